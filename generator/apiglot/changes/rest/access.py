@@ -28,19 +28,28 @@ def compare_access(base: Operation, revision: Operation, location: Location, mod
         return
     yield from _compare_servers(base, revision, location.extend(" servers"), models)
 
-    sides = (
-        (base, models.base.sources.get(base.source, _NO_SOURCE)),
-        (revision, models.revision.sources.get(revision.source, _NO_SOURCE)),
-    )
-    old, new = (_list_requirements(*side) for side in sides)
-    tighter = not all(any(needed <= held for needed in new) for held in old)
-    looser = not all(any(needed <= held for needed in old) for held in new)
-    if tighter or looser:
-        verb = "changed" if tighter and looser else "tightened" if tighter else "loosened"
-        operands = (
-            " or ".join(sorted(" + ".join(sorted(each)) or "anonymous" for each in side)) for side in (old, new)
-        )
-        yield location.extend(" security").create_change(f"security-{verb}", *operands)
+    old = _list_requirements(base, models.base.sources.get(base.source, _NO_SOURCE))
+    new = _list_requirements(revision, models.revision.sources.get(revision.source, _NO_SOURCE))
+    is_tighter = not all(_gives_access(credentials, new) for credentials in old)
+    is_looser = not all(_gives_access(credentials, old) for credentials in new)
+    if is_tighter and is_looser:
+        rule = "security-changed"
+    elif is_tighter:
+        rule = "security-tightened"
+    elif is_looser:
+        rule = "security-loosened"
+    else:
+        return
+    yield location.extend(" security").create_change(rule, _format_requirements(old), _format_requirements(new))
+
+
+def _gives_access(credentials: frozenset[str], requirements: set[frozenset[str]]) -> bool:
+    return any(credentials.issuperset(needed) for needed in requirements)
+
+
+def _format_requirements(requirements: set[frozenset[str]]) -> str:
+    alternatives = [" + ".join(sorted(needed)) or "anonymous" for needed in requirements]
+    return " or ".join(sorted(alternatives))
 
 
 def _compare_servers(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
@@ -53,14 +62,19 @@ def _compare_servers(base: Operation, revision: Operation, location: Location, m
 
     # A document that gains its first server, as from `/pets` to `https://example.com/pets`, has removed no URL.
     only_names_host = not old and (base.webhook or old_urls.keys() <= set(map(strip_origin, new_urls)))
-    for url in () if only_names_host else sorted(old_urls.keys() - new_urls.keys()):
+    removed_urls = [] if only_names_host else sorted(old_urls.keys() - new_urls.keys())
+    for url in removed_urls:
         if old and new:
-            is_known = not any(may_be_same_url(url, other) for other in new_urls)
-        else:  # Often, a side without servers just does not say where the API is.
-            is_known = len(set(map(_describe_origin, (url, *new_urls)))) == 1 and bool(new or not base.webhook)
-        yield location.compare_optional("server", old_urls[url], None, adjustment="" if is_known else "undecided")
-    for url in sorted(new_urls.keys() - old_urls.keys()) if new else ():
-        yield location.compare_optional("server", None, new_urls[url])
+            is_certain = not any(may_be_same_url(url, other) for other in new_urls)
+        elif base.webhook and not new:
+            is_certain = False
+        else:
+            # Often, a side without servers just does not say where the API is. Only URLs of one form are comparable.
+            is_certain = all(_describe_origin(other) == _describe_origin(url) for other in new_urls)
+        yield location.compare_optional("server", old_urls[url], None, adjustment="" if is_certain else "undecided")
+    if new:
+        for url in sorted(new_urls.keys() - old_urls.keys()):
+            yield location.compare_optional("server", None, new_urls[url])
 
 
 def _describe_origin(url: str) -> tuple[bool, bool]:
@@ -85,13 +99,20 @@ def _list_requirements(operation: Operation, source: Source) -> set[frozenset[st
 
 def _describe_credential(credential: Credential, source: Source) -> list[str]:
     """Describe a credential by what a client has to do. Each OAuth flow is an alternative."""
-    scheme = next((each for each in source.security_schemes if each.name == credential.scheme), None)
+    scheme = next((declared for declared in source.security_schemes if declared.name == credential.scheme), None)
     if scheme is None:
         return [credential.scheme]
     # HTTP header names are case-insensitive.
     parameter = scheme.parameter.lower() if scheme.location == "header" else scheme.parameter
     words = (scheme.type, scheme.scheme, scheme.location, parameter, scheme.discovery_url)
-    flows = [
-        (each.name, *dict.fromkeys((each.authorization_url, each.token_url, each.refresh_url))) for each in scheme.flows
-    ]
-    return [" ".join(filter(None, (*words, *flow))) for flow in flows or [("",)]]
+    if not scheme.flows:
+        return [_join_words(*words)]
+    descriptions = []
+    for flow in scheme.flows:
+        distinct_urls = dict.fromkeys((flow.authorization_url, flow.token_url, flow.refresh_url))
+        descriptions.append(_join_words(*words, flow.name, *distinct_urls))
+    return descriptions
+
+
+def _join_words(*words: str) -> str:
+    return " ".join(word for word in words if word)

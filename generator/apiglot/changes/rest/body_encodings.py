@@ -41,10 +41,8 @@ class EncodingComparer:
     def __init__(self, models: ModelPair) -> None:
         self._models = models
         self._xml = XmlComparer(models)
-        self._old_unknown, self._new_unknown = (
-            {name: _list_unknown_keywords(source, index) for name, source in index.sources.items()}
-            for index in (models.base, models.revision)
-        )
+        self._old_unknown = _map_unknown_keywords(models.base)
+        self._new_unknown = _map_unknown_keywords(models.revision)
         self._misplaced: dict[str, set[str]] = {}
         for source in (*models.base.sources.values(), *models.revision.sources.values()):
             self._misplaced.setdefault(source.name, set()).update(source.misplaced_keywords)
@@ -65,13 +63,14 @@ class EncodingComparer:
                 if not (compares_xml or compares_form):
                     continue
 
-                schemas = _resolve(old, old_media, self._models.base), _resolve(new, new_media, self._models.revision)
-                location = place.with_schemas(*schemas)
+                old_schema = _resolve(old, old_media, self._models.base)
+                new_schema = _resolve(new, new_media, self._models.revision)
+                location = place.with_schemas(old_schema, new_schema)
                 if compares_xml:
                     yield from self._xml.compare(location)
                 elif isinstance(old, Body) and isinstance(new, Body):
-                    old_form = _read_form(old, old_media, self._models.base.sources[base.source], schemas[0])
-                    new_form = _read_form(new, new_media, self._models.revision.sources[revision.source], schemas[1])
+                    old_form = _read_form(old, old_media, self._models.base.sources[base.source], old_schema)
+                    new_form = _read_form(new, new_media, self._models.revision.sources[revision.source], new_schema)
                     yield from self._compare_forms(old_form, new_form, location, knows_xml=knows_xml)
 
     def _compare_forms(
@@ -87,6 +86,10 @@ class EncodingComparer:
             yield from _compare_encodings(old, new, location)
             if knows_xml and find_syntax(old.content_type) == find_syntax(new.content_type) == "xml":
                 yield from self._xml.compare(location, name)
+
+
+def _map_unknown_keywords(index: Index) -> dict[str, frozenset[str]]:
+    return {name: _list_unknown_keywords(source, index) for name, source in index.sources.items()}
 
 
 def _list_unknown_keywords(source: Source, index: Index) -> frozenset[str]:
@@ -113,13 +116,14 @@ def _pair_payloads(
     base: Operation, revision: Operation, request: Location, response: Location
 ) -> Iterator[tuple[Body | Response, Body | Response, Location]]:
     if base.body and revision.body:
-        bodies = _add_content(base.body, base.consumes), _add_content(revision.body, revision.consumes)
-        yield *bodies, request.extend(" body")
+        old_body = _add_content(base.body, base.consumes)
+        new_body = _add_content(revision.body, revision.consumes)
+        yield old_body, new_body, request.extend(" body")
     new_responses = {new.code: new for new in revision.responses}
     for old in base.responses:
         if new := new_responses.get(old.code):
-            responses = _add_content(old, base.produces), _add_content(new, revision.produces)
-            yield *responses, response.extend(f" response {old.code}")
+            location = response.extend(f" response {old.code}")
+            yield _add_content(old, base.produces), _add_content(new, revision.produces), location
 
 
 def _add_content(payload: _Payload, media_types: tuple[str, ...]) -> _Payload:
@@ -160,7 +164,9 @@ def _compare_encodings(old: Encoding, new: Encoding, location: Location) -> Iter
         return
     new_kinds = {type(node.type) for node in _list_alternatives(location.context.new)}
     for value in _list_alternatives(location.context.old):
-        if type(value.type) in new_kinds and (change := _compare_value_encodings(old, new, value, location)):
+        if type(value.type) not in new_kinds:
+            continue
+        if change := _compare_value_encodings(old, new, value, location):
             yield change
 
 
@@ -170,7 +176,8 @@ def _compare_value_encodings(old: Encoding, new: Encoding, value: SchemaNode, lo
     if old_style != new_style:
         # Editions of OpenAPI disagree on whether an object without a style is exploded or sent as JSON.
         is_default = {old_style, new_style} == {"", _EXPLODED} and not (old.content_type or new.content_type)
-        before, after = old_style or ", ".join(old_types), new_style or ", ".join(new_types)
+        before = old_style or ", ".join(old_types)
+        after = new_style or ", ".join(new_types)
         return location.create_change(_RULE, before, after, adjustment="undecided" if is_default else "")
 
     sent, accepted = (new_types, old_types) if location.direction == "response" else (old_types, new_types)
@@ -188,7 +195,8 @@ def _format_style(encoding: Encoding, node: SchemaNode) -> str:
         return ""
 
     style = encoding.style or "form"
-    is_exploded = style == "form" if encoding.explode is None else encoding.explode
+    explodes_by_default = style == "form"
+    is_exploded = explodes_by_default if encoding.explode is None else encoding.explode
     # Exploded items have no delimiter, and `deepObject` has one spelling.
     return _EXPLODED if is_exploded and style != "deepObject" else style
 

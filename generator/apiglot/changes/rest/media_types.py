@@ -9,8 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator
-from itertools import count
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
@@ -21,8 +20,16 @@ from apiglot.model.api import Api, Body, MediaType, Operation, Response
 from apiglot.model.types import AnyType, iter_references
 
 _Payload = TypeVar("_Payload", Body, Response)
-_INLINE_ROOT = re.compile(r"(operations\..+?\.(?:body|response\.[^.]+))(?:\.\d+)?(?=\.|\Z)")
-"""Matches the name of an inline payload, such as `operations.addPet.body.2`. Group 1 omits the final `.2`."""
+_INLINE_ROOT = re.compile(r"(?P<stem>operations\..+?\.(?:body|response\.[^.]+))(?:\.\d+)?(?=\.|\Z)")
+"""Matches the name of an inline payload, such as `operations.addPet.body.2`."""
+
+
+class _InlineRoot(NamedTuple):
+    """The outermost inline schema of one media type."""
+
+    name: str
+    stem: str
+    """The name without its number, which all media types of the payload share: `operations.addPet.body`."""
 
 
 def media_type_row(attribute: str) -> Comparison:
@@ -39,35 +46,52 @@ def media_type_row(attribute: str) -> Comparison:
 
 def knows_each_response(operation: Operation) -> bool:
     """Return whether the media types are stored per response. Swagger 2 and older models only pool them."""
-    return not operation.produces or any(each.content for each in operation.responses)
+    return not operation.produces or any(response.content for response in operation.responses)
 
 
 def compare_response_media_types(base: Operation, revision: Operation, location: Location) -> Iterator[Change]:
     """Yield the media types that a response lost or gained. Those of a removed response go with it."""
-    old, new = ({each.code: {media.name for media in each.content} for each in of.responses} for of in (base, revision))
-    pooled = location.extend(" produces")
-    changes = list(pooled.compare_sets("media-type", (), set(revision.produces) - set(base.produces)))
+    old = _index_media_types(base)
+    new = _index_media_types(revision)
+    at_operation = location.extend(" produces")
+    changes = list(at_operation.compare_sets("media-type", (), set(revision.produces) - set(base.produces)))
     for code in sorted(old.keys() & new.keys()):
-        own = location.extend(f" response {code}")
-        lost = sorted(old[code] - new[code])
-        # A media type that no response has any more is reported once, for the operation.
-        changes += (_report_removal(name, new[code], own if name in revision.produces else pooled) for name in lost)
-        changes += own.compare_sets("media-type", (), (new[code] - old[code]) & set(base.produces))
+        at_response = location.extend(f" response {code}")
+        for name in sorted(old[code] - new[code]):
+            # A media type that no response has any more is reported once, for the operation.
+            place = at_response if name in revision.produces else at_operation
+            changes.append(_report_removal(name, new[code], place))
+        new_to_response_only = (new[code] - old[code]) & set(base.produces)
+        changes += at_response.compare_sets("media-type", (), new_to_response_only)
     # Several responses can lose the same type. The most severe verdict comes last, and wins.
-    yield from {each.fingerprint: each for each in sorted(changes, key=severity_order, reverse=True)}.values()
+    changes.sort(key=severity_order, reverse=True)
+    yield from {change.fingerprint: change for change in changes}.values()
+
+
+def _index_media_types(operation: Operation) -> dict[str, set[str]]:
+    return {response.code: {media.name for media in response.content} for response in operation.responses}
 
 
 def _report_removal(name: str, remaining: Collection[str], location: Location) -> Change:
-    is_covered = find_successor(name, remaining) is not None
-    adjustment = "implied" if is_covered else "undecided" if "*" in name or not remaining else ""
+    if find_successor(name, remaining) is not None:
+        adjustment = "implied"
+    elif "*" in name or not remaining:
+        adjustment = "undecided"
+    else:
+        adjustment = ""
     return location.compare_optional("media-type", name, None, adjustment=adjustment)
 
 
 def find_successor(name: str, offered: Collection[str]) -> str | None:
     """Return the offered media type or range that serves a media type best."""
-    by_spelling = {_normalize(each): each for each in offered} | {each: each for each in offered}
-    candidates = (name, _normalize(name), f"{name.partition('/')[0]}/*", "*/*")
-    return next((by_spelling[each] for each in candidates if each in by_spelling), None)
+    normalized = {_normalize(offer): offer for offer in offered}
+    main_type, _, _ = name.partition("/")
+    for candidate in (name, _normalize(name), f"{main_type}/*", "*/*"):
+        if candidate in offered:
+            return candidate
+        if candidate in normalized:
+            return normalized[candidate]
+    return None
 
 
 def _normalize(name: str) -> str:
@@ -76,28 +100,37 @@ def _normalize(name: str) -> str:
 
 def pair_by_media_type(base: _Payload, revision: _Payload) -> Iterator[tuple[str, _Payload, _Payload]]:
     """Yield a suffix for the path, and both payloads with one schema each. Only the first pair keeps their texts."""
-    if not (base.content and revision.content) or not any(each.type for each in (*base.content, *revision.content)):
+    has_schema_per_type = any(media.type for media in (*base.content, *revision.content))
+    if not (base.content and revision.content and has_schema_per_type):
         yield "", base, revision
         return
+    # Media types with the same two schemas are compared once, under the name of the first.
     names: dict[tuple[_Payload, _Payload], str] = {}
     for old, new in match_media_types(base, revision):
         names.setdefault((_select(base, old), _select(revision, new)), old.name)
     # Without a common media type there are no schemas to compare, but the texts can still differ.
     if not names:
         yield "", replace(base, type=AnyType(), facts=None), replace(revision, type=AnyType(), facts=None)
-    for position, (pair, name) in enumerate(names.items()):
-        before, after = (replace(each, description="", examples=()) if position else each for each in pair)
-        yield f" ({name})" if len(names) > 1 else "", before, after
+    for position, (before, after) in enumerate(names):
+        suffix = f" ({names[before, after]})" if len(names) > 1 else ""
+        if position == 0:
+            yield suffix, before, after
+        else:
+            yield suffix, replace(before, description="", examples=()), replace(after, description="", examples=())
 
 
 def match_media_types(base: Body | Response, revision: Body | Response) -> Iterator[tuple[MediaType, MediaType]]:
     """Yield each format of the base with the formats of the revision that take its place."""
-    offered = {each.name: each for each in revision.content}
+    offered = {media.name: media for media in revision.content}
     for old in base.content:
         successor = find_successor(old.name, offered)
+        if successor:
+            yield old, offered[successor]
+            continue
         # A range that became more specific is compared with each type that is left of it.
-        names = [successor] if successor else [name for name in offered if find_successor(name, [old.name])]
-        yield from ((old, offered[name]) for name in names)
+        for name, new in offered.items():
+            if find_successor(name, [old.name]):
+                yield old, new
 
 
 def _select(payload: _Payload, media: MediaType) -> _Payload:
@@ -107,39 +140,58 @@ def _select(payload: _Payload, media: MediaType) -> _Payload:
 
 def find_inline_renames(base: Api, revision: Api) -> dict[str, str]:
     """Return new names for the base's inline schemas, which the importer numbers in the order of their media types."""
-    counterparts = {each.request: each for each in revision.discovery}
+    counterparts = {operation.request: operation for operation in revision.discovery}
     renames: dict[str, str] = {}
     for old in base.discovery:
-        if new := counterparts.get(old.request):
-            responses = {each.code: each for each in new.responses}
-            for before, after in ((old.body, new.body), *((each, responses.get(each.code)) for each in old.responses)):
-                if before and after and before.content and after.content:
-                    renames |= _align_roots(_list_inline_roots(before), _list_inline_roots(after))
+        if old.request not in counterparts:
+            continue
+        for before, after in _pair_payloads(old, counterparts[old.request]):
+            if before.content and after.content:
+                renames |= _align_roots(_list_inline_roots(before), _list_inline_roots(after))
     return renames
 
 
-def _list_inline_roots(payload: Body | Response) -> dict[str, re.Match[str]]:
-    """Map each media type that has an inline schema to the match of `_INLINE_ROOT` in that schema's name."""
+def _pair_payloads(old: Operation, new: Operation) -> Iterator[tuple[Body | Response, Body | Response]]:
+    if old.body and new.body:
+        yield old.body, new.body
+    new_responses = {response.code: response for response in new.responses}
+    for response in old.responses:
+        if response.code in new_responses:
+            yield response, new_responses[response.code]
+
+
+def _list_inline_roots(payload: Body | Response) -> dict[str, _InlineRoot]:
+    """Return the inline schemas of a payload by media type."""
     types = {media.name: media.type or payload.type or AnyType() for media in payload.content}
-    roots = ((name, _INLINE_ROOT.match(each)) for name, type_ in types.items() for each in iter_references(type_))
-    return {name: root for name, root in roots if root}
+    roots = {}
+    for media_type, type_ in types.items():
+        for reference in iter_references(type_):
+            if match := _INLINE_ROOT.match(reference):
+                roots[media_type] = _InlineRoot(match[0], match["stem"])
+    return roots
 
 
-def _align_roots(old: dict[str, re.Match[str]], new: dict[str, re.Match[str]]) -> dict[str, str]:
+def _align_roots(old: dict[str, _InlineRoot], new: dict[str, _InlineRoot]) -> dict[str, str]:
     """Map the old name of each inline schema to the name that the same media type has in the revision.
 
     If an XML body gains a JSON schema, which sorts first, `operations.addPet.body` becomes `operations.addPet.body.2`.
     """
-    labels = {root[1] for root in (*old.values(), *new.values())}
-    if len(labels) != 1 or len({root[0] for root in (*old.values(), *new.values())}) == 1:
+    roots = {*old.values(), *new.values()}
+    stems = {root.stem for root in roots}
+    if len(stems) != 1 or len(roots) == 1:
         return {}
-    label = labels.pop()
-    names: dict[str, str] = {}
+    stem = stems.pop()
+
+    renames: dict[str, str] = {}
     for media in sorted(old.keys() & new.keys()):
-        if old[media][0] not in names and new[media][0] not in names.values():
-            names[old[media][0]] = new[media][0]
+        if old[media].name not in renames and new[media].name not in renames.values():
+            renames[old[media].name] = new[media].name
     # A schema without a partner gets a number that neither side uses, so that it is compared with nothing.
-    unused = (f"{label}.{number}" for number in count(len(old) + len(new) + 1))
-    names |= {root[0]: next(unused) for root in old.values() if root[0] not in names}
+    unpaired = [root.name for root in old.values() if root.name not in renames]
+    for number, name in enumerate(unpaired, start=len(old) + len(new) + 1):
+        renames[name] = f"{stem}.{number}"
+    if all(before == after for before, after in renames.items()):
+        return {}
     # Renaming goes by prefix. Headers belong to no media type, so they are mapped to themselves.
-    return names | {f"{label}.headers": f"{label}.headers"} if any(a != b for a, b in names.items()) else {}
+    renames[f"{stem}.headers"] = f"{stem}.headers"
+    return renames

@@ -29,8 +29,9 @@ def match_operations(base: Index, revision: Index) -> dict[str, str]:
     """
     matches = {}
     for request in base.operations.keys() & revision.operations.keys():
-        old, new = (_list_urls(index.operations[request][0], index) for index in (base, revision))
-        if not old.isdisjoint(new):
+        old, _ = base.operations[request]
+        new, _ = revision.operations[request]
+        if _list_urls(old, base) & _list_urls(new, revision):
             matches[request] = request
 
     # From the strongest evidence to the weakest. Each pass sees only the operations that are still unmatched.
@@ -42,33 +43,36 @@ def match_operations(base: Index, revision: Index) -> dict[str, str]:
 def _match_remaining(base: Index, revision: Index, matches: dict[str, str], identify: _Identify) -> dict[str, str]:
     """Pair the unmatched operations that have the same method and share one of the keys that `identify` gives."""
     candidates: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
-    free = revision.operations.keys() - matches.values()
-    for request in sorted(free):
+    unmatched = revision.operations.keys() - matches.values()
+    for request in sorted(unmatched):
         operation, _ = revision.operations[request]
         for key in identify(operation, revision):
             candidates[operation.method, key].append(request)
 
-    found = {}
+    new_matches = {}
     for request in sorted(base.operations.keys() - matches.keys()):
         operation, _ = base.operations[request]
         partners: set[str] = set()
         for key in identify(operation, base):
-            partners.update(free.intersection(candidates[operation.method, key]))
+            partners.update(unmatched.intersection(candidates[operation.method, key]))
         if partners:
-            found[request] = min(partners)
-            free.remove(found[request])
-    return found
+            new_matches[request] = min(partners)
+            unmatched.remove(new_matches[request])
+    return new_matches
 
 
 def _match_callbacks(base: Index, revision: Index, matches: dict[str, str]) -> dict[str, str]:
     """Pair the callbacks whose operation has another path now. Their names end with it: `onPaid (POST /orders)`."""
-    found = {}
-    free = revision.operations.keys() - matches.values()
+    new_matches = {}
+    unmatched = revision.operations.keys() - matches.values()
     for request in base.operations.keys() - matches.keys():
         name, _, caller = request.removesuffix(")").partition(" (")
-        if caller in matches and (renamed := f"{name} ({matches[caller]})") in free:
-            found[request] = renamed
-    return found
+        if caller not in matches:
+            continue
+        renamed = f"{name} ({matches[caller]})"
+        if renamed in unmatched:
+            new_matches[request] = renamed
+    return new_matches
 
 
 def _list_urls(operation: Operation, index: Index) -> set[str]:
@@ -101,7 +105,7 @@ def strip_origin(url: str) -> str:
 def may_be_same_url(one: str, other: str) -> bool:
     """Return whether two URLs can be equal. A relative one takes its missing parts from the URL of the document."""
     pairs = zip(_split_url(one), _split_url(other), strict=True)
-    return all(first == second or not (first and second) for first, second in pairs)
+    return all(first == second for first, second in pairs if first and second)
 
 
 def _split_url(url: str) -> tuple[str, str, str]:
@@ -114,11 +118,12 @@ def _split_url(url: str) -> tuple[str, str, str]:
 def list_servers(operation: Operation, index: Index) -> set[str]:
     """Return the base URLs of an operation in any document, with each listed value of their variables."""
     source = index.sources.get(operation.source)
+    declared = source.servers if source else ()
     urls: set[str] = set()
     for server in index.further_servers.get(operation.request, ()):
         urls |= _expand_variables(server)
     for position, template in enumerate(operation.servers):
-        servers = [server for server in (source.servers if source else ()) if server.url == template]
+        servers = [server for server in declared if server.url == template]
         # Several servers can share a URL template and differ in the defaults of its variables.
         if position == 0 and operation.server_defaults:
             servers = [server for server in servers if _list_defaults(server) == operation.server_defaults] or servers
@@ -136,7 +141,8 @@ def _expand_variables(server: Server) -> frozenset[str]:
 
 
 def _iter_expansions(server: Server) -> Iterator[str]:
-    for values in product(*(sorted(variable.enum) or [variable.default] for variable in server.variables)):
+    choices = [sorted(variable.enum) or [variable.default] for variable in server.variables]
+    for values in product(*choices):
         url = server.url
         for variable, value in zip(server.variables, values, strict=True):
             url = url.replace(f"{{{variable.name}}}", value)

@@ -82,8 +82,9 @@ def _report_unmatched(rule: str, index: Index, matched: set[str]) -> Iterator[Ch
         operation, location = index.operations[request]
         location = replace(location, path=request, label=request, used_by=1)
         change = replace(location.create_change(rule), operations=(request,))
-        is_removed = rule == "operation-removed"
-        yield replace(change, deprecated=operation.deprecated, sunset=operation.sunset) if is_removed else change
+        if rule == "operation-removed":
+            change = replace(change, deprecated=operation.deprecated, sunset=operation.sunset)
+        yield change
 
 
 def _merge_changes(occurrences: list[_Occurrence]) -> Change:
@@ -92,8 +93,11 @@ def _merge_changes(occurrences: list[_Occurrence]) -> Change:
     if worst.type:  # It is a change to a type, which the operations only led to.
         return worst
     owners = {request: (change.gvk, change.page) for request, change in occurrences}
-    inside = (_Occurrence(request, each) for request, change in occurrences for each in change.differences)
-    return assign_operations(replace(worst, differences=_merge_equal_changes(inside)), worst.path.strip(), owners)
+    inner_occurrences = []
+    for request, change in occurrences:
+        inner_occurrences += [_Occurrence(request, difference) for difference in change.differences]
+    merged = replace(worst, differences=_merge_equal_changes(inner_occurrences))
+    return assign_operations(merged, worst.path.strip(), owners)
 
 
 def _compare_operation(
@@ -163,14 +167,14 @@ def _compare_parameters(
 
 def _strip_to_format_1(operation: Operation) -> Operation:
     """Remove the attributes that model format 1 did not store, because there they are unknown rather than absent."""
-    body = operation.body and replace(operation.body, facts=None, examples=())
+    body = replace(operation.body, facts=None, examples=()) if operation.body else None
     responses = tuple(replace(response, facts=None, headers=(), examples=()) for response in operation.responses)
     return replace(operation, servers=(), security=(), body=body, responses=responses)
 
 
 def _strip_rest_attributes(operation: Operation) -> Operation:
     """Remove the attributes that an import does not store for a Kubernetes operation, where they are unknown."""
-    body = operation.body and replace(operation.body, content=())
+    body = replace(operation.body, content=()) if operation.body else None
     responses = tuple(replace(response, content=()) for response in operation.responses)
     return replace(operation, servers=(), server_defaults=(), security=(), body=body, responses=responses)
 
@@ -211,7 +215,9 @@ def _compare_presence(
 ) -> Change:
     """Report a parameter, body or header that only one side has."""
     variant = "required" if revision and revision.required else ""
-    change = location.compare_optional(subject, base and base.type, revision and revision.type, variant=variant)
+    old_type = base.type if base else None
+    new_type = revision.type if revision else None
+    change = location.compare_optional(subject, old_type, new_type, variant=variant)
     if not isinstance(base, Facts):
         return change
     resolved = SchemaNode(base.type, base, models.base.definitions)
@@ -258,45 +264,47 @@ def _compare_headers(base: Response, revision: Response, location: Location, mod
 
 def _compare_schemas(base: Part, revision: Part, location: Location, models: ModelPair) -> Iterator[Change]:
     """Yield the changes to the type, constraints and texts of a part that both sides have."""
-    old_facts, new_facts = _collect_facts(base), _collect_facts(revision)
+    old_keywords, new_keywords = _collect_keywords(base), _collect_keywords(revision)
     if not (base.type and revision.type):
         if base.type:
             yield location.create_change("type-changed", base.type, "")
         elif revision.type:
             yield location.create_change("type-changed", "", revision.type, variant="compatible")
-        if old_facts.description != new_facts.description:
-            yield from compare_descriptions(old_facts, new_facts, location)
+        if old_keywords.description != new_keywords.description:
+            yield from compare_descriptions(old_keywords, new_keywords, location)
         return
 
-    old = SchemaNode(base.type, old_facts, models.base.definitions)
-    new = SchemaNode(revision.type, new_facts, models.revision.definitions)
+    old = SchemaNode(base.type, old_keywords, models.base.definitions)
+    new = SchemaNode(revision.type, new_keywords, models.revision.definitions)
     rows = FIELD if isinstance(base, Field) else PARAMETER
     is_widened = (
         isinstance(revision, Parameter) and location.direction == "request" and _accepts_old_text(revision, old, new)
     )
-    for change in SchemaComparer().compare_values(old_facts, new_facts, location.with_schemas(old, new), rows):
+    for change in SchemaComparer().compare_values(old_keywords, new_keywords, location.with_schemas(old, new), rows):
         if is_widened and change.rule == "type-changed" and change.effect != "compatible":
             yield classify(replace(change, variant="widened", differences=()), "request-only")
         else:
             yield change
 
 
-def _collect_facts(part: Part) -> Facts:
+def _collect_keywords(part: Part) -> Facts:
     """Return the constraints of a part, with the description and examples that a body or response has beside them."""
-    facts = get_facts(part)
+    keywords = get_facts(part)
     if isinstance(part, Body | Response):
-        return replace(facts, description=part.description, examples=part.examples + facts.examples)
-    return facts
+        return replace(keywords, description=part.description, examples=part.examples + keywords.examples)
+    return keywords
 
 
 def _accepts_old_text(parameter: Parameter, old: SchemaNode, new: SchemaNode) -> bool:
     """Return whether a parameter still accepts every old value. Numbers and booleans were always sent as text."""
-    if isinstance(old.type, Array) and isinstance(new.type, Array) and not (old.names or new.names):
+    are_inline_lists = isinstance(old.type, Array) and isinstance(new.type, Array) and not (old.names or new.names)
+    if are_inline_lists:
         old, new = old.item, new.item
     elif isinstance(new.type, Array) and parameter.serialization == ("form", True):
-        # `shop=1` is also a list of one item.
+        # In the exploded form style, `shop=1` is also a list of one item.
         fewest, most = new.size_range
-        if not fewest <= 1 <= most or new.facts.enum or new.facts.other_rules:
+        allows_one_item = fewest <= 1 <= most
+        if not allows_one_item or new.facts.enum or new.facts.other_rules:
             return False
         new = new.item
         if old.scalar and new.type == old.type and new.inline_facts() == Facts():

@@ -27,14 +27,15 @@ def drop_unread_parts(base: Operation, revision: Operation, models: ModelPair) -
         return revision
 
     parameters = (models.revision.parameters[key] for key in revision.parameters)
-    keys = tuple(each.key for each in parameters if f"querystring {each.name}" not in skipped)
+    keys = tuple(parameter.key for parameter in parameters if f"querystring {parameter.name}" not in skipped)
     revision = replace(revision, parameters=keys)
     if "itemSchema" not in skipped:
         return revision
 
-    known = {response.code: response for response in base.responses}
-    responses = tuple(_drop_items(known.get(response.code), response) for response in revision.responses)
-    return replace(revision, body=revision.body and _drop_items(base.body, revision.body), responses=responses)
+    old_responses = {response.code: response for response in base.responses}
+    responses = tuple(_drop_items(old_responses.get(response.code), response) for response in revision.responses)
+    body = _drop_items(base.body, revision.body) if revision.body else None
+    return replace(revision, body=body, responses=responses)
 
 
 def _drop_items(base: _Payload | None, revision: _Payload) -> _Payload:
@@ -46,6 +47,8 @@ def _drop_items(base: _Payload | None, revision: _Payload) -> _Payload:
     for media in revision.content:
         if media.stream and media.name in old_formats:
             content.append(old_formats[media.name])
-        else:
-            content.append(media if media.type else replace(media, type=revision.type, facts=revision.facts))
+        elif media.type:
+            content.append(media)
+        else:  # It shares the payload's schema, which is replaced below.
+            content.append(replace(media, type=revision.type, facts=revision.facts))
     return replace(revision, type=base.type, facts=base.facts, content=tuple(content))

@@ -73,19 +73,27 @@ class XmlComparer:
 
     def _has_moved(self, old: _Element, new: _Element) -> bool:
         """Return whether the XML paths differ, both as written and with prefixes resolved to namespaces."""
-        if _format_path(old.path) == _format_path(new.path) or _has_unknown_name(old) != _has_unknown_name(new):
+        if _has_unknown_name(old) != _has_unknown_name(new):
+            return False  # The unknown name may well be the known one.
+        if _format_path(old.path) == _format_path(new.path):
             return False
         old_namespaces, new_namespaces = self._namespaces
         return _format_path(old.path, old_namespaces) != _format_path(new.path, new_namespaces)
 
     def _report(self, old: _Element, new: _Element, value: _Value) -> Change:
         """Create the change at the type that causes it, if there is one, so that all uses of that type share it."""
-        old_path, new_path, place = old.path, new.path, value.place
+        old_path, new_path = old.path, new.path
         has_same_wrappers = _format_path(old_path[:-1]) == _format_path(new_path[:-1])
-        if has_same_wrappers and (owner := _find_renaming_type(old.node, new.node)):
-            old_path, new_path, place = old_path[-1:], new_path[-1:], self._models.locate_definition(owner)
-        elif not value.name and (names := value.usage.context.new.names):
-            place = self._models.locate_definition(names[0])
+        renaming_type = _find_renaming_type(old.node, new.node) if has_same_wrappers else ""
+        is_body = not value.name
+        type_names = value.usage.context.new.names
+        if renaming_type:
+            place = self._models.locate_definition(renaming_type)
+            old_path, new_path = old_path[-1:], new_path[-1:]  # The wrappers belong to the type's users.
+        elif is_body and type_names:
+            place = self._models.locate_definition(type_names[0])
+        else:
+            place = value.place
 
         # A type may have been renamed in the document alone.
         is_renamed_type = old.is_named_by_type and new.is_named_by_type and old_path[0].name != new_path[0].name
@@ -97,7 +105,7 @@ class XmlComparer:
         """Yield the values inside an element, and inside the subtypes that can take its place."""
         old, new = usage.context.old, usage.context.new
         if old.names and new.names:
-            key = (*old.names, None, *new.names, usage.direction)
+            key = (tuple(old.names), tuple(new.names), usage.direction)
             if key in self._entered:
                 return
             self._entered.add(key)
@@ -118,10 +126,10 @@ def iter_hints(definition: Definition) -> Iterator[Xml]:
     """Yield each `xml` that a definition states for itself, its fields and their items."""
     pending: list[Facts | None] = [definition, *definition.fields]
     while pending:
-        if facts := pending.pop():
-            pending.append(facts.items)
-            if facts.xml:
-                yield facts.xml
+        if keywords := pending.pop():
+            pending.append(keywords.items)
+            if keywords.xml:
+                yield keywords.xml
 
 
 def _map_prefixes(index: Index) -> dict[str, str]:
@@ -164,13 +172,16 @@ def _iter_elements(node: SchemaNode, name: str, outer_types: set[Type]) -> Itera
 
     if isinstance(node.type, Array):
         # The name of a list counts only if it is wrapped.
-        wrappers = (replace(step, attribute=False),) if hints.wrapped else ()
-        items = list(_iter_elements(node.item, step.name if wrappers else name, outer_types | {node.type}))
+        item_name = step.name if hints.wrapped else name
+        items = list(_iter_elements(node.item, item_name, outer_types | {node.type}))
+        if not hints.wrapped:
+            yield from (item._replace(depth=item.depth + 1) for item in items)
+            return
+        wrapper = replace(step, attribute=False)
         for item in items:
-            is_implied = is_named_by_type if wrappers else item.is_named_by_type
-            yield _Element(item.node, wrappers + item.path, item.depth + 1, is_implied)
-        if wrappers and not items:
-            yield _Element(node, wrappers, 1, is_named_by_type)
+            yield _Element(item.node, (wrapper, *item.path), item.depth + 1, is_named_by_type)
+        if not items:  # A list of itself has only wrappers.
+            yield _Element(node, (wrapper,), 1, is_named_by_type)
     elif isinstance(node.type, OneOf):
         for option in node.type.options:
             alternative = SchemaNode(option, Facts(xml=hints), node.definitions)
@@ -202,8 +213,10 @@ def _find_renaming_type(old: SchemaNode, new: SchemaNode) -> str:
 
 def _find_declaring_type(node: SchemaNode, field: str) -> str:
     """Return the type that a field is inherited from, or the one that has it as its own."""
-    parents = [parent for name in node.names for parent in node.definitions[name].bases if parent in node.definitions]
-    owners = [name for name in (*node.names, *parents) if node.fields[field] in node.definitions[name].fields]
+    candidates = list(node.names)
+    for name in node.names:
+        candidates += [parent for parent in node.definitions[name].bases if parent in node.definitions]
+    owners = [name for name in candidates if node.fields[field] in node.definitions[name].fields]
     return owners[-1] if owners else node.names[0]
 
 
@@ -212,10 +225,15 @@ def _format_path(path: tuple[Xml, ...], namespaces: Mapping[str, str] | None = N
 
     A prefix counts only if it alone identifies the namespace. `namespaces` resolves such prefixes.
     """
+    namespaces = namespaces or {}
     text = ""
     for step in path:
-        name = f"{step.prefix}:{step.name}" if step.prefix else step.name
-        if namespace := step.namespace or (namespaces or {}).get(step.prefix):
-            name = f"{{{namespace}}}{step.name}"
+        namespace = step.namespace or namespaces.get(step.prefix)
+        if namespace:
+            name = "{" + namespace + "}" + step.name
+        elif step.prefix:
+            name = f"{step.prefix}:{step.name}"
+        else:
+            name = step.name
         text += f"@{name}" if step.attribute else f"<{name}>"
     return text

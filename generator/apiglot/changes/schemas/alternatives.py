@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator
-from itertools import chain, count
+from itertools import chain, count, product
 from typing import Any
 
 from msgspec import Struct
@@ -19,14 +19,17 @@ from apiglot.changes.rest.media_types import find_inline_renames
 from apiglot.model.api import Api, Definition
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 
-_NUMBERED = re.compile(r"(.+)\.option\d+")
+_NUMBERED = re.compile(r"(?P<owner>.+)\.option\d+")
+
+_Alternatives = dict[str, set[object]]
+"""The features that tell the alternatives of one owner apart, by the name of each alternative."""
 
 
 def align_alternatives(base: Api, revision: Api) -> Api:
     """Return the base with its alternatives and inline payloads renumbered after their counterparts in the revision."""
     if renames := find_inline_renames(base, revision):
         # `_rename` takes the first prefix that matches, so the longest must come first.
-        base = _rename(base, dict(sorted(renames.items(), key=lambda each: -len(each[0]))))
+        base = _rename(base, {name: renames[name] for name in sorted(renames, key=len, reverse=True)})
     # An alternative inside another one is found once the outer one has its new name.
     while renames := find_retitled(base, revision):
         base = _rename(base, renames)
@@ -38,31 +41,44 @@ def align_alternatives(base: Api, revision: Api) -> Api:
     return base
 
 
-def _group_alternatives(api: Api) -> defaultdict[str, dict[str, set[object]]]:
-    """Map each owner to the names of its alternatives, and those to the features that tell them apart."""
-    groups: defaultdict[str, dict[str, set[object]]] = defaultdict(dict)
-    for each in api.definitions():
-        if match := _NUMBERED.fullmatch(each.name):
-            fields = ((field.name, value) for field in each.fields for value in (None, *field.enum))
-            groups[match[1]][each.name] = {each.type, each.pattern, *each.enum, *fields}
+def _group_alternatives(api: Api) -> defaultdict[str, _Alternatives]:
+    """Return the numbered alternatives of a model by their owner."""
+    groups: defaultdict[str, _Alternatives] = defaultdict(dict)
+    for definition in api.definitions():
+        if match := _NUMBERED.fullmatch(definition.name):
+            groups[match["owner"]][definition.name] = _collect_features(definition)
     return groups
 
 
-def _match(owner: str, old: dict[str, set[object]], new: dict[str, set[object]]) -> dict[str, str]:
+def _collect_features(definition: Definition) -> set[object]:
+    features: set[object] = {definition.type, definition.pattern, *definition.enum}
+    for field in definition.fields:
+        features.add(("field", field.name))
+        features.update(("enum", field.name, value) for value in field.enum)
+    return features
+
+
+def _match(owner: str, old: _Alternatives, new: _Alternatives) -> dict[str, str]:
     """Return the new names of one owner's alternatives, by greedy matching.
 
     The pair with the fewest differing features goes first. In a tie, an alternative keeps its number.
     """
     if old == new:
         return {}
+    ranked_pairs = []
+    for before, after in product(old, new):
+        differences = len(old[before] ^ new[after])
+        is_renumbered = before != after
+        ranked_pairs.append((differences, is_renumbered, before, after))
+
     names: dict[str, str] = {}
-    for _, _, before, after in sorted((len(old[a] ^ new[b]), a != b, a, b) for a in old for b in new):
+    for _, _, before, after in sorted(ranked_pairs):
         if before not in names and after not in names.values():
             names[before] = after
     # An alternative without a partner needs a name that no matched one has taken.
     candidates = chain(sorted(old), (f"{owner}.option{number}" for number in count(1)))
     for before in sorted(old.keys() - names.keys()):
-        names[before] = next(each for each in candidates if each not in names.values())
+        names[before] = next(name for name in candidates if name not in names.values())
     return {before: after for before, after in names.items() if before != after}
 
 
@@ -70,7 +86,10 @@ def _rename(value: Any, renames: dict[str, str]) -> Any:
     """Rename definitions, those nested in them and all references to them, anywhere in a record."""
 
     def convert(name: str) -> str:
-        return next((new + name[len(old) :] for old, new in renames.items() if f"{name}.".startswith(f"{old}.")), name)
+        for old, new in renames.items():
+            if name == old or name.startswith(f"{old}."):
+                return new + name.removeprefix(old)
+        return name
 
     match value:
         case Ref(name):
@@ -80,32 +99,37 @@ def _rename(value: Any, renames: dict[str, str]) -> Any:
         case Array(inner) | Map(inner):
             return type(value)(_rename(inner, renames))
         case tuple():
-            return tuple(_rename(each, renames) for each in value)
+            return tuple(_rename(member, renames) for member in value)
         case Struct():
-            attributes = {key: _rename(each, renames) for key, each in asdict(value).items()}
-            return type(value)(**attributes | ({"name": convert(value.name)} if isinstance(value, Definition) else {}))
+            attributes = {key: _rename(member, renames) for key, member in asdict(value).items()}
+            if isinstance(value, Definition):
+                attributes["name"] = convert(value.name)
+            return type(value)(**attributes)
     return value
 
 
 def find_retitled(base: Api, revision: Api) -> dict[str, str]:
     """Map the old name of each alternative to its new one, if it has the same position and the same fields."""
-    old, new = ({definition.name: definition for definition in api.definitions()} for api in (base, revision))
-    if old.keys() <= new.keys() or new.keys() <= old.keys():
+    old = {definition.name: definition for definition in base.definitions()}
+    new = {definition.name: definition for definition in revision.definitions()}
+    removed = old.keys() - new.keys()
+    added = new.keys() - old.keys()
+    if not removed or not added:
         return {}
 
     successors = _index_options(revision)
     renames = {}
     for position, name in _index_options(base).items():
         successor = successors.get(position, "")
-        if name not in old or name in new or successor not in new or successor in old:
+        if name not in removed or successor not in added:
             continue
         is_inline = bool(old[name].heading and new[successor].heading)
-        if is_inline and _outline(old[name]) == _outline(new[successor]):
+        if is_inline and _summarize_shape(old[name]) == _summarize_shape(new[successor]):
             renames[name] = successor
     return renames
 
 
-def _outline(definition: Definition) -> object:
+def _summarize_shape(definition: Definition) -> object:
     return definition.enum, [(field.name, field.enum) for field in definition.fields]
 
 
@@ -122,11 +146,13 @@ def _index_options(api: Api) -> dict[tuple[str, int], str]:
     options = {}
     for type_ in types:
         for index, name in _iter_options(type_):
-            options[name.rpartition(".")[0], index] = name
+            owner, _, _ = name.rpartition(".")
+            options[owner, index] = name
     return options
 
 
 def _iter_options(type_: Type | None, index: int | None = None) -> Iterator[tuple[int, str]]:
+    """Yield the position and the name of each alternative in a type. `index` is the type's own position in a choice."""
     match type_:
         case OneOf(options):
             for position, option in enumerate(options):

@@ -66,11 +66,11 @@ def _bound_row(attribute: str, keyword: str, *, is_upper: bool) -> Comparison:
     """Return the row for a limit such as `max_items` (keyword `maxItems`), and its exclusive flag if it has one."""
     flag = f"exclusive_{attribute}"
 
-    def read_bound(facts: Facts) -> _Bound | None:
-        limit = getattr(facts, attribute)
+    def read_bound(keywords: Facts) -> _Bound | None:
+        limit = getattr(keywords, attribute)
         if limit is None:
             return None
-        return _Bound(limit, is_exclusive=getattr(facts, flag, False))
+        return _Bound(limit, is_exclusive=getattr(keywords, flag, False))
 
     def compare(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
         old, new = read_bound(base), read_bound(revision)
@@ -207,8 +207,8 @@ def _compare_documented_values(base: Facts, revision: Facts, location: Location)
         yield replace(location.create_change("description-changed"), level="hidden")
 
 
-def _describe_values(facts: Facts) -> str:
-    paragraphs = [f"{value.value}: {value.title} {value.description}" for value in facts.values]
+def _describe_values(keywords: Facts) -> str:
+    paragraphs = [f"{value.value}: {value.title} {value.description}" for value in keywords.values]
     return "\n\n".join(sorted(paragraphs))
 
 
@@ -247,14 +247,14 @@ def _compare_list_types(base: Facts, revision: Facts, location: Location) -> Ite
     yield location.create_change(rule, _format_list_type(base), _format_list_type(revision))
 
 
-def _format_keys(facts: Facts) -> str:
-    return ", ".join(sorted(facts.list_map_keys))
+def _format_keys(keywords: Facts) -> str:
+    return ", ".join(sorted(keywords.list_map_keys))
 
 
-def _format_list_type(facts: Facts) -> str:
+def _format_list_type(keywords: Facts) -> str:
     """Format a list type with its keys: `atomic`, `map (name, port)`."""
-    list_type = facts.list_type or ""
-    keys = _format_keys(facts)
+    list_type = keywords.list_type or ""
+    keys = _format_keys(keywords)
     return f"{list_type} ({keys})".lstrip() if keys else list_type
 
 

@@ -20,21 +20,23 @@ from apiglot.model.views.idioms import read_discriminator
 def compare_discriminators(location: Location) -> Iterator[Change]:
     """Yield the changes to the discriminating field and to its values."""
     old, new = location.context.old, location.context.new
-    before, after = (each and each.field for each in map(_find_discriminator, (old, new)))
-    if before != after:
-        is_idle = None in (before, after) and _members_identify_themselves(old if before else new)
-        yield location.compare_optional("discriminator", before, after, adjustment="implied" if is_idle else "")
+    old_field, new_field = _find_field(old), _find_field(new)
+    if old_field != new_field:
+        is_added_or_removed = old_field is None or new_field is None
+        is_redundant = is_added_or_removed and _members_identify_themselves(old if old_field else new)
+        adjustment = "implied" if is_redundant else ""
+        yield location.compare_optional("discriminator", old_field, new_field, adjustment=adjustment)
         return
 
-    selected, selectable = map_values(old), map_values(new)
-    removed = [value for value in selected if value not in selectable and not _selects_subtype(value, new)]
-    added = [value for value in selectable if value not in selected and not _selects_subtype(value, old)]
+    old_targets, new_targets = map_values(old), map_values(new)
+    removed = [value for value in old_targets if value not in new_targets and not _selects_subtype(value, new)]
+    added = [value for value in new_targets if value not in old_targets and not _selects_subtype(value, old)]
     for value in removed:
         yield location.compare_optional("discriminator-value", Json(value), None)
     for value in added:
         change = location.compare_optional("discriminator-value", None, Json(value))
         # A value that replaces a removed one of the same type reaches old clients. Any other new value only may.
-        is_renamed = any(selected[each] == selectable[value] for each in removed)
+        is_renamed = any(old_targets[old_value] == new_targets[value] for old_value in removed)
         yield classify(change, "breaks-readers") if is_renamed and change.effect == "may-break" else change
 
 
@@ -43,15 +45,19 @@ def map_values(node: SchemaNode) -> dict[str, str]:
 
     A member that the mapping leaves out is selected by the enum of its discriminating field, or else by its name.
     """
-    if not (discriminator := _find_discriminator(node)):
+    discriminator = _find_discriminator(node)
+    if not discriminator:
         return {}
     values = dict(discriminator.mapping)
     mapped = set(values.values())
     for member in _list_members(node):
+        type_name = member.names[0]
         # An inline member has a heading, and no name that a client could send.
-        named = [name for name in member.names if not node.definitions[name].heading][:1]
-        if mapped.isdisjoint([member.names[0], *named]):
-            values |= dict.fromkeys(_list_own_values(member, discriminator.field) or named, member.names[0])
+        public_names = [name for name in member.names if not node.definitions[name].heading]
+        implicit_values = public_names[:1]
+        if type_name not in mapped and mapped.isdisjoint(implicit_values):
+            for value in _list_enum_values(member, discriminator.field) or implicit_values:
+                values[value] = type_name
     return dict(sorted(values.items()))
 
 
@@ -64,31 +70,42 @@ def list_subtypes(node: SchemaNode) -> set[str]:
 
 
 def _find_discriminator(node: SchemaNode) -> Discriminator | None:
-    """On the page of a Kubernetes kind, a model of format 1 or 2 still has the discriminator as a raw rule."""
-    rules = (each.value for each in node.facts.other_rules if each.text.startswith('{"discriminator":'))
-    return node.facts.discriminator or next((read_discriminator(each["discriminator"]) for each in rules), None)
+    if node.facts.discriminator:
+        return node.facts.discriminator
+    # On the page of a Kubernetes kind, a model of format 1 or 2 still has the discriminator as a raw rule.
+    for rule in node.facts.other_rules:
+        if rule.text.startswith('{"discriminator":'):
+            return read_discriminator(rule.value["discriminator"])
+    return None
+
+
+def _find_field(node: SchemaNode) -> str | None:
+    discriminator = _find_discriminator(node)
+    return discriminator.field if discriminator else None
 
 
 def _list_members(node: SchemaNode) -> list[SchemaNode]:
     options = node.type.options if isinstance(node.type, OneOf) else ()
-    members = (SchemaNode(each, None, node.definitions) for each in options if isinstance(each, Ref))
-    return [each for each in members if each.names]
+    members = (SchemaNode(option, None, node.definitions) for option in options if isinstance(option, Ref))
+    return [member for member in members if member.names]
 
 
-def _list_own_values(member: SchemaNode, field: str) -> list[str]:
-    return [str(each.value) for each in member.get_child(field).facts.enum] if field in member.fields else []
+def _list_enum_values(member: SchemaNode, field: str) -> list[str]:
+    if field not in member.fields:
+        return []
+    return [str(option.value) for option in member.get_child(field).facts.enum]
 
 
 def _members_identify_themselves(node: SchemaNode) -> bool:
     """Return whether a discriminator only repeats what the schemas of its members require."""
-    field = found.field if (found := _find_discriminator(node)) else ""
-    return all(_list_own_values(each, field) and each.fields[field].required for each in _list_members(node))
+    field = _find_field(node) or ""
+    return all(_list_enum_values(member, field) and member.fields[field].required for member in _list_members(node))
 
 
 def _selects_subtype(value: str, parent: SchemaNode) -> bool:
     """Return whether a value is the name of a type that extends the discriminator's own."""
     if isinstance(parent.type, OneOf) or not parent.names or value not in parent.definitions:
         return False
-    return parent.names[0] in SchemaNode(Ref(value), None, parent.definitions).names or (
-        parent.names[0] in map(str, parent.definitions[value].bases)
-    )
+    parent_name = parent.names[0]
+    subtype = SchemaNode(Ref(value), None, parent.definitions)
+    return parent_name in subtype.names or parent_name in map(str, parent.definitions[value].bases)

@@ -30,26 +30,33 @@ def define_empty_objects(own: dict[str, Definition], other: Mapping[str, Definit
 
     def define(holder: _Holder, other_type: Type, owner: str) -> _Holder:
         """Point a field or definition at a new, empty definition, if only the other side defines its object."""
-        leaf, depth = other_type, 0
-        while isinstance(leaf, Array | Map):
-            leaf, depth = leaf.items if isinstance(leaf, Array) else leaf.values, depth + 1
+        leaf, depth = _find_leaf(other_type)
         # An inline type is named after its owner. A type with a name of its own is a real change of type.
         if not isinstance(leaf, Ref) or leaf.name in own or not leaf.name.startswith(f"{owner}."):
             return holder
         target = other.get(leaf.name)
         if target is None or _replace_leaf(other_type, target.type) != holder.type:
             return holder
-        rest, facts = _split_object_facts(holder, depth)
-        own[target.name] = Definition(name=target.name, heading=target.heading, type=target.type, **facts)
+        rest, keywords = _split_object_keywords(holder, depth)
+        own[target.name] = Definition(name=target.name, heading=target.heading, type=target.type, **keywords)
         owners[target.name] = owner
         return replace(rest, type=other_type)
 
     for name in sorted(own.keys() & other.keys()):
         if own[name] != other[name]:
-            types = {field.name: field.type for field in other[name].fields}
-            fields = tuple(define(field, types.get(field.name, field.type), name) for field in own[name].fields)
+            other_types = {field.name: field.type for field in other[name].fields}
+            fields = tuple(define(field, other_types.get(field.name, field.type), name) for field in own[name].fields)
             own[name] = replace(define(own[name], other[name].type, name), fields=fields)
     return owners
+
+
+def _find_leaf(type_: Type) -> tuple[Type, int]:
+    """Return the innermost type, and the number of lists and maps around it: `Bulb` and 2 for `[][]Bulb`."""
+    depth = 0
+    while isinstance(type_, Array | Map):
+        type_ = type_.items if isinstance(type_, Array) else type_.values
+        depth += 1
+    return type_, depth
 
 
 def _replace_leaf(type_: Type, leaf: Type) -> Type:
@@ -62,17 +69,20 @@ def _replace_leaf(type_: Type, leaf: Type) -> Type:
             return leaf
 
 
-_Facts = TypeVar("_Facts", bound=Facts)
+_Record = TypeVar("_Record", bound=Facts)
 
 
-def _split_object_facts(holder: _Facts, depth: int) -> tuple[_Facts, dict[str, Any]]:
+def _split_object_keywords(holder: _Record, depth: int) -> tuple[_Record, dict[str, Any]]:
     """Separate the constraints of an object, `depth` lists or maps down, from those of its holder."""
-    if depth:
-        inner, facts = _split_object_facts(holder.items or Facts(), depth - 1)
-        if depth == 1:
-            # The text about each item is the text of the item's own section.
-            facts["description"], inner = inner.description, replace(inner, description="")
-        return replace(holder, items=None if inner == Facts() else inner), facts
-    nothing = Facts()
-    facts = {name: getattr(holder, name) for name in OBJECT_FACTS}
-    return replace(holder, **{name: getattr(nothing, name) for name in OBJECT_FACTS}), facts
+    defaults = Facts()
+    if depth == 0:
+        keywords = {name: getattr(holder, name) for name in OBJECT_FACTS}
+        cleared = {name: getattr(defaults, name) for name in OBJECT_FACTS}
+        return replace(holder, **cleared), keywords
+
+    items, keywords = _split_object_keywords(holder.items or defaults, depth - 1)
+    if depth == 1:
+        # The text about each item is the text of the item's own section.
+        keywords["description"] = items.description
+        items = replace(items, description="")
+    return replace(holder, items=None if items == defaults else items), keywords

@@ -44,30 +44,49 @@ def _pair_by_similarity(
         similarity: Scores a pair. A pair that scores 0 is never chosen.
         keys: If there are too many pairs to score, only values that are neighbors by one of these keys are tried.
     """
-    ours, theirs = {*base}, {*revision}
-    old, new = sorted(ours - theirs, key=repr), sorted(theirs - ours, key=repr)
-    pairs: Iterable[tuple[int, int]] = product(range(len(old)), range(len(new)))
-    if len(old) * len(new) > _MAX_PAIRS:
-        pairs = {pair for key in keys for pair in _iter_neighbors(map(key, old), map(key, new))}
-    # The two texts are sorted, so that ties are broken the same way when base and revision are swapped.
-    candidates = sorted((-similarity(old[i], new[j]), sorted((repr(old[i]), repr(new[j]))), i, j) for i, j in pairs)
-    taken: dict[int, int] = {}
-    partners: set[int] = set()
-    for negative, _, i, j in candidates:
-        if negative < 0 and i not in taken and j not in partners:
-            taken[i] = j
-            partners.add(j)
-    yield from ((old[i], new[j]) for i, j in sorted(taken.items()))
-    yield from ((value, None) for i, value in enumerate(old) if i not in taken)
-    yield from ((None, value) for j, value in enumerate(new) if j not in partners)
+    old_values, new_values = set(base), set(revision)
+    old = sorted(old_values - new_values, key=repr)
+    new = sorted(new_values - old_values, key=repr)
+
+    ranked_pairs = []
+    for old_index, new_index in _list_candidate_pairs(old, new, keys):
+        score = similarity(old[old_index], new[new_index])
+        if score > 0:
+            # The two texts are sorted, so that ties are broken the same way when base and revision are swapped.
+            tie_breaker = sorted((repr(old[old_index]), repr(new[new_index])))
+            ranked_pairs.append((-score, tie_breaker, old_index, new_index))
+
+    matches: dict[int, int] = {}
+    matched_new: set[int] = set()
+    for _, _, old_index, new_index in sorted(ranked_pairs):
+        if old_index not in matches and new_index not in matched_new:
+            matches[old_index] = new_index
+            matched_new.add(new_index)
+    yield from ((old[index], new[matches[index]]) for index in sorted(matches))
+    yield from ((value, None) for index, value in enumerate(old) if index not in matches)
+    yield from ((None, value) for index, value in enumerate(new) if index not in matched_new)
 
 
-def _iter_neighbors(old: Iterable[str], new: Iterable[str]) -> Iterator[tuple[int, int]]:
-    """Yield the positions of each old and new text that are adjacent when all are sorted together."""
-    merged = sorted((text, index, side) for side, texts in enumerate((old, new)) for index, text in enumerate(texts))
-    for (_, first, first_side), (_, second, second_side) in pairwise(merged):
-        if first_side != second_side:
-            yield (second, first) if first_side else (first, second)
+class _SortedValue(NamedTuple):
+    key: str
+    position: int
+    is_new: bool
+
+
+def _list_candidate_pairs(old: list[T], new: list[T], keys: Iterable[Callable[[T], str]]) -> Iterable[tuple[int, int]]:
+    """Return the indexes of all pairs or, if those are too many, of neighbors when both lists are sorted together."""
+    if len(old) * len(new) <= _MAX_PAIRS:
+        return product(range(len(old)), range(len(new)))
+    pairs = set()
+    for key in keys:
+        merged = [_SortedValue(key(value), position, is_new=False) for position, value in enumerate(old)]
+        merged += [_SortedValue(key(value), position, is_new=True) for position, value in enumerate(new)]
+        for first, second in pairwise(sorted(merged)):
+            if second.is_new and not first.is_new:
+                pairs.add((first.position, second.position))
+            elif first.is_new and not second.is_new:
+                pairs.add((second.position, first.position))
+    return pairs
 
 
 def compare_validations(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
@@ -78,9 +97,11 @@ def compare_validations(base: Facts, revision: Facts, location: Location) -> Ite
             yield location.create_change("validation-message-changed", _format_message(old), _format_message(new))
             continue
         same_message = old and new and _format_message(old) == _format_message(new)
-        operands = (each and (_format_expression if same_message else _format_rule)(each) for each in (old, new))
+        format_rule = _format_expression if same_message else _format_rule
+        old_text = format_rule(old) if old else None
+        new_text = format_rule(new) if new else None
         adjustment = judge_validation(new, location.context) if new else ""
-        change = location.compare_optional("validation", *operands, adjustment=adjustment)
+        change = location.compare_optional("validation", old_text, new_text, adjustment=adjustment)
         yield replace(change, base_expression=old.rule if old else "", revision_expression=new.rule if new else "")
 
 
@@ -143,16 +164,17 @@ class _Choice(NamedTuple):
     """A discriminator field identifies the union, whatever its members are."""
 
 
-def _iter_choices(facts: Facts) -> Iterator[_Choice]:
-    for union in facts.unions:
+def _iter_choices(keywords: Facts) -> Iterator[_Choice]:
+    for union in keywords.unions:
         members = {f"{field} ({value})" if value else field for field, value in union.fields}
         yield _Choice(f" union {union.discriminator}".rstrip(), tuple(sorted(members)), bool(union.discriminator))
-    for choice in facts.required_sets:
+    for choice in keywords.required_sets:
         yield _convert_required_set(choice)
 
 
 def _convert_required_set(choice: RequiredSet) -> _Choice:
-    return _Choice(f" {choice.rule}", tuple(sorted({" + ".join(sorted(member)) for member in choice.members})))
+    members = {" + ".join(sorted(field_names)) for field_names in choice.members}
+    return _Choice(f" {choice.rule}", tuple(sorted(members)))
 
 
 def compare_choices(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
@@ -161,21 +183,30 @@ def compare_choices(base: Facts, revision: Facts, location: Location) -> Iterato
     for old, new in _pair_by_similarity(_iter_choices(base), _iter_choices(revision), _choice_similarity):
         adjustment = judge_required_set(enforced[new], location.context) if new in enforced else ""
         if old and new:
-            common = ", ".join(sorted({*old.members} & {*new.members}))
-            inner = location.extend(f"{old.name} ({common})")
-            for member in sorted({*old.members} ^ {*new.members}):
-                before, after = (member if member in each.members else None for each in (old, new))
-                # A new alternative that breaks nothing keeps its warning, because readers may not know it.
-                is_extension = after and adjustment == "implied"
-                yield inner.compare_optional(
-                    "one-of-member", before, after, adjustment="" if is_extension else adjustment
-                )
-        elif either := old or new:
-            operands = (each and ", ".join(each.members) for each in (old, new))
-            yield location.extend(either.name).compare_optional("one-of", *operands, adjustment=adjustment)
+            yield from _compare_members(old, new, location, adjustment)
+        elif old:
+            yield location.extend(old.name).create_change("one-of-removed", base=", ".join(old.members))
+        elif new:
+            members = ", ".join(new.members)
+            yield location.extend(new.name).create_change("one-of-added", revision=members, adjustment=adjustment)
+
+
+def _compare_members(old: _Choice, new: _Choice, owner: Location, adjustment: str) -> Iterator[Change]:
+    old_members, new_members = set(old.members), set(new.members)
+    common = ", ".join(sorted(old_members & new_members))
+    location = owner.extend(f"{old.name} ({common})")
+    for member in sorted(old_members ^ new_members):
+        if member in old_members:
+            yield location.create_change("one-of-member-removed", base=member, adjustment=adjustment)
+        elif member and adjustment == "implied":
+            # A new alternative that breaks nothing keeps its warning, because readers may not know it.
+            yield location.create_change("one-of-member-added", revision=member)
+        else:
+            yield location.create_change("one-of-member-added", revision=member, adjustment=adjustment)
 
 
 def _choice_similarity(base: _Choice, revision: _Choice) -> float:
     if base.name != revision.name:
         return 0
-    return _overlap(Counter(base.members), Counter(revision.members)) + base.discriminated
+    overlap = _overlap(Counter(base.members), Counter(revision.members))
+    return overlap + 1 if base.discriminated else overlap

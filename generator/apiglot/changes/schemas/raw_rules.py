@@ -54,17 +54,23 @@ class Witness(NamedTuple):
 def judge_raw_rules(changes: list[Change], location: Location) -> Iterator[Change]:
     """Yield the added and removed raw rules of a REST value, with the verdict that a proof or a witness gives."""
     old, new = location.context.old, location.context.new
-    rules = [Json(json.loads(each.base or each.revision)) for each in changes if each.adjustment != "equivalent"]
+    effective = [change for change in changes if change.adjustment != "equivalent"]
+    rules = [Json(json.loads(change.base or change.revision)) for change in effective]
     refused = _find_witnesses(old, new, rules) if location.direction != "response" else []
     unexpected = _find_witnesses(new, old, rules) if location.direction != "request" else []
-    added = {keyword for each in changes if each.revision for keyword in _list_keywords(each.revision)}
-    removed = {keyword for each in changes if each.base for keyword in _list_keywords(each.base)}
+    added: set[str] = set()
+    removed: set[str] = set()
+    for change in changes:
+        if change.revision:
+            added |= _list_keywords(change.revision)
+        if change.base:
+            removed |= _list_keywords(change.base)
 
     for change in changes:
         keywords = _list_keywords(change.base or change.revision) if change.adjustment != "equivalent" else set()
         # A replaced keyword is two changes. The new half answers for requests, and the old half for responses.
-        in_request = _select(refused, keywords if change.revision else keywords - added)
-        in_response = _select(unexpected, keywords if change.base else keywords - removed)
+        in_request = _select_witness(refused, keywords if change.revision else keywords - added)
+        in_response = _select_witness(unexpected, keywords if change.base else keywords - removed)
         if in_request:
             yield classify(replace(change, detail=f"{in_request.value} is now refused"), "proven")
         elif in_response:
@@ -79,14 +85,18 @@ def judge_raw_rules(changes: list[Change], location: Location) -> Iterator[Chang
 def _list_keywords(rule: str) -> set[str]:
     """Return the keywords of a rule, and those whose meaning depends on them."""
     value = json.loads(rule)
-    own = set(value) if isinstance(value, dict) else {"allOf"}
-    return own.union(*(group for group in _SIBLINGS if group & own))
+    keywords = set(value) if isinstance(value, dict) else {"allOf"}
+    for siblings in _SIBLINGS:
+        if siblings & keywords:
+            keywords |= siblings
+    return keywords
 
 
-def _select(witnesses: list[Witness], keywords: set[str]) -> Witness | None:
+def _select_witness(witnesses: list[Witness], keywords: set[str]) -> Witness | None:
     """Return the best witness for some keywords: preferably one that breaks a guarantee, then the shortest."""
-    own = (each for each in witnesses if each.keywords & keywords)
-    return min(own, key=lambda each: (not each.breaks_guarantee, len(each.value.text)), default=None)
+    relevant = [witness for witness in witnesses if witness.keywords & keywords]
+    preferred = [witness for witness in relevant if witness.breaks_guarantee]
+    return min(preferred or relevant, key=lambda witness: len(witness.value.text), default=None)
 
 
 def _find_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -> list[Witness]:
@@ -96,7 +106,7 @@ def _find_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -
         is_new_restriction = rule in target.facts.other_rules and not is_implied(rule.value, source)
         if is_new_restriction or _exempts_values(rule):
             keywords.update(_list_keywords(rule.text))
-    witnesses = (each for each in _iter_witnesses(source, target, rules) if each.keywords & keywords)
+    witnesses = (witness for witness in _iter_witnesses(source, target, rules) if witness.keywords & keywords)
     return list(islice(witnesses, _ENOUGH_WITNESSES)) if keywords else []
 
 
@@ -108,7 +118,9 @@ def _exempts_values(rule: Json) -> bool:
 def _iter_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -> Iterator[Witness]:
     with suppress(RecursionError, UndecidedError):
         for value in _iter_valid_values(source, target, rules):
-            yield from (_describe(violation, value) for violation in list_violations(_convert(target).json, value))
+            yield from (
+                _create_witness(violation, value) for violation in list_violations(_convert(target).json, value)
+            )
 
 
 def _iter_valid_values(source: SchemaNode, target: SchemaNode, rules: Iterable[Json]) -> Iterator[Any]:
@@ -116,7 +128,10 @@ def _iter_valid_values(source: SchemaNode, target: SchemaNode, rules: Iterable[J
     # A client of one schema does not know the fields that only the other has.
     sampler = ValueSampler(_STEPS, excluded=target.fields.keys() - source.fields.keys())
     accepting = _convert(source).json
-    hints = [_convert(source if each in source.facts.other_rules else target).convert_rule(each) for each in rules]
+    hints = []
+    for rule in rules:
+        owner = source if rule in source.facts.other_rules else target
+        hints.append(_convert(owner).convert_rule(rule))
     seen: set[Json] = set()
     with suppress(BudgetError):
         while True:
@@ -128,13 +143,14 @@ def _iter_valid_values(source: SchemaNode, target: SchemaNode, rules: Iterable[J
 
 def doubt_unproven_breaks(changes: Iterable[Change], location: Location) -> list[Change]:
     """Lower a breaking REST constraint to "may break" if raw rules could imply it and no sample shows a break."""
-    return [classify(each, "unproven") if _is_unproven(each, location) else each for each in changes]
+    return [classify(change, "unproven") if _is_unproven(change, location) else change for change in changes]
 
 
 def _is_unproven(change: Change, location: Location) -> bool:
     """Return whether a breaking constraint stands beside raw rules, and every sample passes in spite of it."""
-    is_open = change.effect == "breaking" and not change.detail and change.variant != "write-only"
-    if not (is_open and location.direction and change.rule.startswith(_CONSTRAINTS)):
+    is_rest_constraint = location.direction and change.rule.startswith(_CONSTRAINTS) and change.variant != "write-only"
+    has_proof = bool(change.detail)
+    if change.effect != "breaking" or has_proof or not is_rest_constraint:
         return False
     if change.path.removeprefix(location.path).startswith("."):
         return False  # A field's changes were judged with that field.
@@ -143,12 +159,15 @@ def _is_unproven(change: Change, location: Location) -> bool:
     if change.rule.startswith("field-became-") and context.parent:
         context = context.parent
     old, new = context.old, context.new
-    if all(each == WRITE_ONLY for each in (*old.facts.other_rules, *new.facts.other_rules)):
+    has_raw_rules = any(rule != WRITE_ONLY for rule in (*old.facts.other_rules, *new.facts.other_rules))
+    if not has_raw_rules:
         return False
     if change.rule == "type-changed" and not (isinstance(old.type, Array) and isinstance(new.type, Array)):
         return False
-    pairs = {"request": [(old, new)], "response": [(new, old)]}.get(location.direction, [(old, new), (new, old)])
-    return all(_accepts_all_samples(*pair) for pair in pairs)
+    requests_pass = location.direction == "response" or _accepts_all_samples(old, new)
+    if not requests_pass:
+        return False
+    return location.direction == "request" or _accepts_all_samples(new, old)
 
 
 @lru_cache(maxsize=16)
@@ -173,8 +192,11 @@ def _convert(node: SchemaNode) -> Subschema:
     return Converter(node.definitions).refer(node.declared_type, node.declared_facts)
 
 
-def _describe(violation: Violation, value: Any) -> Witness:
-    keyword, *rest = map(str, violation.schema_path or ["allOf"])
-    # The conversion moves a rule into `allOf` if its keyword is taken.
-    keywords = set(rest[1:2] or [keyword]) if keyword == "allOf" else {keyword}
-    return Witness(Json(value), keywords, violation.keyword in _GUARANTEES)
+def _create_witness(violation: Violation, value: Any) -> Witness:
+    match [str(step) for step in violation.schema_path or ()]:
+        # The conversion moves a rule into `allOf` if its keyword is taken.
+        case ["allOf", _, keyword, *_] | [keyword, *_]:
+            keywords = {keyword}
+        case _:
+            keywords = {"allOf"}
+    return Witness(Json(value), keywords, breaks_guarantee=violation.keyword in _GUARANTEES)

@@ -9,6 +9,7 @@ import math
 import re
 import warnings
 from collections.abc import Iterable, Iterator
+from itertools import chain, product
 from typing import Any
 
 from apiglot.changes.schemas.nodes import SchemaNode
@@ -19,6 +20,10 @@ MAX_LENGTH = 10_000
 _MAX_MATCHES = 256
 _PLAIN_PATTERN = re.compile(r"(?>(?:\(\?:|[\w /()|\[\]^$-]|\\[./-]|(?<!\()\?)*)", re.ASCII)
 """Literals, groups, character classes and `?`, which Python and RE2 read alike."""
+_LATER_BRANCHES = re.compile(r"(?=((?<!\\)\|(?:[^()]|\([^()]*\))*))")
+"""In `(a|b|c)`, group 1 is `|b|c`, and then `|c`. The lookahead lets the matches overlap."""
+_OPTIONAL_QUANTIFIER = re.compile(r"(?<![(\\])[*?]")
+"""A `*` or `?` that is neither escaped nor part of `(?:`."""
 _CHARACTERS = "bzAZ019-._/: *@+%\u00e9\n"
 
 
@@ -40,8 +45,17 @@ def measure_pattern(pattern: str) -> tuple[float, float]:
     except (re.error, OverflowError, RecursionError):
         return 0, math.inf
     low, high = tree.getwidth()
-    anchored = len(tree) and (tree[0][1] is OPCODES.AT_BEGINNING and tree[-1][1] is OPCODES.AT_END)
-    return low, high if anchored and high < MAX_LENGTH else math.inf
+    if _has_both_anchors(tree) and high < MAX_LENGTH:
+        return low, high
+    return low, math.inf
+
+
+def _has_both_anchors(tree: Any) -> bool:
+    if not tree:
+        return False
+    _, first = tree[0]
+    _, last = tree[-1]
+    return first is OPCODES.AT_BEGINNING and last is OPCODES.AT_END
 
 
 def list_matches(pattern: str) -> list[str]:
@@ -52,9 +66,13 @@ def list_matches(pattern: str) -> list[str]:
         spelled = _expand(_parse_pattern(pattern))
     except (re.error, RecursionError):
         return []
-    # Each expansion needs both anchors: `^a|b$` matches any string that starts with `a`.
-    found = [re.fullmatch(r"\^([^^$]*)\$", each) for each in spelled]
-    return [each[1] for each in found if each] if all(found) else []
+    matches = []
+    for text in spelled:
+        anchored = re.fullmatch(r"\^([^^$]*)\$", text)
+        if not anchored:
+            return []  # `^a|b$` matches any string that starts with `a`.
+        matches.append(anchored[1])
+    return matches
 
 
 def _expand(tree: Any) -> list[str]:
@@ -64,27 +82,43 @@ def _expand(tree: Any) -> list[str]:
     """
     texts = [""]
     for opcode, argument in tree:
-        parts: list[list[str]] = []
-        if opcode is OPCODES.LITERAL:
-            parts = [[chr(argument)]]
-        elif opcode is OPCODES.AT:
-            parts = [["^" if argument is OPCODES.AT_BEGINNING else "$"]]
-        elif opcode is OPCODES.RANGE:
-            parts = [[chr(code) for code in range(argument[0], argument[1] + 1)]]
-        elif opcode is OPCODES.IN:
-            # A literal `^` or `$` in a character class would be mistaken for an anchor, so give up.
-            parts = [[] if {"^", "$"} & set(each) else each for each in (_expand([member]) for member in argument)]
-        elif opcode is OPCODES.BRANCH:
-            parts = [_expand(branch) for branch in argument[1]]
-        elif opcode is OPCODES.SUBPATTERN:
-            parts = [_expand(argument[-1])]
-        elif opcode is OPCODES.MAX_REPEAT:
-            # `?` is the only quantifier that `_PLAIN_PATTERN` lets through.
-            parts = [[""], _expand(argument[2])]
-        if not all(parts) or len(texts) * sum(map(len, parts)) > _MAX_MATCHES:
+        endings = _expand_node(opcode, argument)
+        if not endings or len(texts) * len(endings) > _MAX_MATCHES:
             return []
-        texts = [text + end for text in texts for part in parts for end in part]
+        texts = [text + ending for text, ending in product(texts, endings)]
     return texts
+
+
+def _expand_node(opcode: Any, argument: Any) -> list[str]:
+    """Return the spellings of one node of the syntax tree, or [] if they cannot be listed."""
+    spellings = []
+    if opcode is OPCODES.LITERAL:
+        spellings = [chr(argument)]
+    elif opcode is OPCODES.AT:
+        spellings = ["^" if argument is OPCODES.AT_BEGINNING else "$"]
+    elif opcode is OPCODES.RANGE:
+        first, last = argument
+        spellings = [chr(code) for code in range(first, last + 1)]
+    elif opcode is OPCODES.IN:
+        spellings = _expand_alternatives([member] for member in argument)
+        if "^" in spellings or "$" in spellings:
+            return []  # Such a character would be mistaken for an anchor.
+    elif opcode is OPCODES.BRANCH:
+        _, branches = argument
+        spellings = _expand_alternatives(branches)
+    elif opcode is OPCODES.SUBPATTERN:
+        *_, group = argument
+        spellings = _expand(group)
+    elif opcode is OPCODES.MAX_REPEAT:
+        # `?` is the only quantifier that `_PLAIN_PATTERN` lets through, so the choice is nothing or its operand.
+        *_, operand = argument
+        spellings = _expand_alternatives([(), operand])
+    return spellings
+
+
+def _expand_alternatives(trees: Iterable[Any]) -> list[str]:
+    expansions = [_expand(tree) for tree in trees]
+    return list(chain.from_iterable(expansions)) if all(expansions) else []
 
 
 def iter_strings(node: SchemaNode, literals: Iterable[str], lengths: Iterable[int]) -> Iterator[str]:
@@ -94,18 +128,18 @@ def iter_strings(node: SchemaNode, literals: Iterable[str], lengths: Iterable[in
     words = re.findall(r"\w+", pattern)
     literals = list(literals)
     yield from (seed, "a", "b", *literals)
-    for length in sorted({node.size_range[0], *lengths}):
+    min_length, _ = node.size_range
+    for length in sorted({min_length, *lengths}):
         if 0 < length <= MAX_LENGTH:
             yield from iter_resized(seed, length)
     # Sample each branch of an alternation by making it the last one in its group.
-    # In `(a|b|c)`, this cuts out `|b|c`, and then `|c`.
-    for branch in re.finditer(r"(?=((?<!\\)\|(?:[^()]|\([^()]*\))*))", pattern[:MAX_LENGTH]):
+    for branch in _LATER_BRANCHES.finditer(pattern[:MAX_LENGTH]):
         yield sample_string(pattern[: branch.start(1)] + pattern[branch.end(1) :])
     # Make each optional part appear: `ab?` becomes `ab+`.
-    for quantifier in re.finditer(r"(?<![(\\])[*?]", pattern):
+    for quantifier in _OPTIONAL_QUANTIFIER.finditer(pattern):
         yield sample_string(f"{pattern[: quantifier.start()]}+{pattern[quantifier.end() :]}")
     yield from ("", *words, *(literal + seed for literal in literals))
-    padded = seed.ljust(min(node.size_range[0], MAX_LENGTH), seed[-1])
+    padded = seed.ljust(min(min_length, MAX_LENGTH), seed[-1])
     # Mutate the sample by one character: at its end, at its start, after it, and between two copies.
     for character in dict.fromkeys(_CHARACTERS + pattern):
         yield from (padded[:-1] + character, character + padded[1:], padded + character, padded + character + seed)

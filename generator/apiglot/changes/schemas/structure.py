@@ -34,7 +34,7 @@ FIELD: tuple[Comparison, ...] = (
 )
 _IMPLIED_FORMATS = {"integer": "int64", "number": "double", "string": "password"}
 """For each scalar type, the format that allows all of its values."""
-_IGNORED_FACTS: tuple[Comparison, ...] = tuple((attributes, None) for attributes, _ in FACTS)
+_IGNORED_KEYWORDS: tuple[Comparison, ...] = tuple((attributes, None) for attributes, _ in FACTS)
 _LOST_LIMITS = ("bound-loosened", "enum-removed", "pattern-removed")
 """A choice has its limits in its alternatives, so it only seems to lose them."""
 _MALFORMED_STRING = "% %"
@@ -52,9 +52,9 @@ def compare_definitions(base: Definition, revision: Definition, models: ModelPai
     if old.names != new.names and isinstance(old.type, Object) and isinstance(new.type, Object):
         # The parent types changed, so inherited fields and constraints count as the definition's own.
         field_names = old.fields.keys() | new.fields.keys()
-        old_facts = _with_own_texts(old.facts, base)
-        new_facts = _with_own_texts(new.facts, revision)
-        yield from compare_records(old_facts, new_facts, location, FACTS)
+        old_keywords = _with_own_texts(old.facts, base)
+        new_keywords = _with_own_texts(new.facts, revision)
+        yield from compare_records(old_keywords, new_keywords, location, FACTS)
         yield from models.compare_registrations(base, revision, location)
     else:
         field_names = {field.name for field in (*base.fields, *revision.fields)}
@@ -67,9 +67,9 @@ def compare_definitions(base: Definition, revision: Definition, models: ModelPai
     yield from comparer.compare_fields(field_names, location)
 
 
-def _with_own_texts(facts: Facts, definition: Definition) -> Facts:
+def _with_own_texts(keywords: Facts, definition: Definition) -> Facts:
     return replace(
-        facts,
+        keywords,
         title=definition.title,
         description=definition.description,
         example=definition.example,
@@ -83,6 +83,7 @@ class SchemaComparer:
     def __init__(self) -> None:
         self._seen: dict[object, list[Change]] = {}
         self._depth = 0
+        """The number of named types that the comparison is inside."""
 
     def compare_fields(self, names: Iterable[str], owner: Location) -> Iterator[Change]:
         """Yield the changes to the named fields of an object. A field may exist on one side only."""
@@ -125,9 +126,10 @@ class SchemaComparer:
         # A constraint that only moved into or out of a named type is not a change. So a difference between the
         # records counts only if the resolved schemas have it too, or if it is not about a constraint.
         structural = self.compare_structure(location)
-        beside_facts = compare_records(base, revision, location, (*_IGNORED_FACTS, *rows))
-        confirmed = [*structural, *doubt_unproven_breaks(beside_facts, location)]
+        other_attributes = compare_records(base, revision, location, (*_IGNORED_KEYWORDS, *rows))
+        confirmed = [*structural, *doubt_unproven_breaks(other_attributes, location)]
         if written:
+            # `compare_structure` leaves out notes.
             resolved = compare_records(old.inline_facts(), new.inline_facts(), location, FACTS)
             confirmed += [change for change in resolved if change.level == "note"]
         reported = [change for change in written if change in confirmed or change.rule in TEXT_RULES]
@@ -135,9 +137,9 @@ class SchemaComparer:
         unreported = [change for change in structural if change not in reported]
         summary = _summarize(location, str(old_type), str(new_type), unreported)
         if summary.differences and not self._depth:
-            # The remembered differences have the path of the first field with this type.
-            own = [change for change in SchemaComparer().compare_structure(location) if change not in reported]
-            summary = replace(summary, differences=_summarize(location, "", "", own).differences)
+            # The remembered differences have the path of the first field with this type, so compare it afresh.
+            at_this_path = [change for change in SchemaComparer().compare_structure(location) if change not in reported]
+            summary = replace(summary, differences=_summarize(location, "", "", at_this_path).differences)
         return [*reported, *selections, summary]
 
     def _compare_selections(self, base: Facts | None, revision: Facts | None, location: Location) -> Iterator[Change]:
@@ -176,7 +178,7 @@ class SchemaComparer:
             *compare_records(old.inline_facts(), new.inline_facts(), location, FACTS),
         ]
         if location.direction == "request" and _becomes_choice(location):
-            differences = [each for each in differences if each.rule not in _LOST_LIMITS]
+            differences = [change for change in differences if change.rule not in _LOST_LIMITS]
         return doubt_unproven_breaks(filter(_is_structural, differences), location)
 
     def _compare_types(self, location: Location) -> list[Change]:
@@ -226,12 +228,12 @@ class SchemaComparer:
         old_options = _list_alternatives(location.context.old)
         new_options = _list_alternatives(location.context.new)
         # The limits of a single value may have moved into its alternative.
-        limited = [location.context.old] if _becomes_choice(location) else []
+        old_with_limits = [location.context.old] if _becomes_choice(location) else []
         matched_old, matched_new = set(), set()
         for old_index, old in enumerate(old_options):
             for new_index, new in enumerate(new_options):
-                fits = (self._is_compatible(location.with_schemas(each, new)) for each in (old, *limited))
-                if old.declared_type == new.declared_type or any(fits):
+                comparisons = (location.with_schemas(schema, new) for schema in (old, *old_with_limits))
+                if old.declared_type == new.declared_type or any(map(self._is_compatible, comparisons)):
                     matched_old.add(old_index)
                     matched_new.add(new_index)
         return _describe_relation(
@@ -246,7 +248,7 @@ def _locate_field(owner: Location, name: str) -> Location:
     old, new = owner.context.old, owner.context.new
     before = old.get_child(name) if name in old.fields else new.get_child(name)
     after = new.get_child(name) if name in new.fields else before
-    owner_name = next(reversed(old.names), "")
+    owner_name = old.names[-1] if old.names else ""
     location = owner.enter_field(name, before, after)
     if owner.stages.is_behind_gate(owner_name, name, before.facts.description):
         return replace(location, stage=owner.stage + 1)
@@ -304,7 +306,8 @@ def _includes_format(name: str, inner: SchemaNode, *, is_crd: bool) -> bool:
     if inner.scalar == "integer" and name in INTEGER_LIMITS:
         limit = INTEGER_LIMITS[name]
         listed = [value for value in inner.list_all_values() if isinstance(value, int)]
-        return all(-limit <= value < limit for value in listed or inner.value_range)
+        extremes = listed or inner.value_range
+        return all(-limit <= value < limit for value in extremes)
     if not is_crd:
         return False
     if inner.scalar != "string":
@@ -337,19 +340,32 @@ def _is_own_type(difference: Change, location: Location) -> bool:
 
 def _flatten(differences: Iterable[Change], location: Location) -> tuple[Change, ...]:
     """Return the changes at any depth of a replaced type, each with the definition that has it."""
-    new, seen = location.context.new, set()
-    while isinstance(new.type, Array | Map) and new.type not in seen:
-        seen.add(new.type)
-        new = new.item
+    element = _get_innermost_item(location.context.new)
     parts = {}
     for difference in differences:
-        field = "" if difference.path.rstrip("[]") == location.path else difference.field
-        owners = [name for name in new.names if any(each.name == field for each in new.definitions[name].fields)]
-        owner = next(iter(owners or new.names), "")
+        is_in_field = difference.path.rstrip("[]") != location.path
+        field = difference.field if is_in_field else ""
+        owner = _find_declaring_type(element, field)
+        inner_field = (owner, field) if owner else None
         for part in split_replacement(difference):
-            inner_field = part.inner_field or ((owner, field) if owner else None)
-            parts[part.fingerprint] = replace(part, replacement=None, inner_field=inner_field)
+            parts[part.fingerprint] = replace(part, replacement=None, inner_field=part.inner_field or inner_field)
     return tuple(parts.values())
+
+
+def _get_innermost_item(node: SchemaNode) -> SchemaNode:
+    seen: set[Type] = set()  # A list can be its own item.
+    while isinstance(node.type, Array | Map) and node.type not in seen:
+        seen.add(node.type)
+        node = node.item
+    return node
+
+
+def _find_declaring_type(node: SchemaNode, field_name: str) -> str:
+    """Return the nearest definition of a schema that has a field, or else the nearest one, or "" if it has none."""
+    for name in node.names:
+        if any(field.name == field_name for field in node.definitions[name].fields):
+            return name
+    return node.names[0] if node.names else ""
 
 
 def _summarize(location: Location, base: str, revision: str, differences: list[Change]) -> Change:
@@ -364,10 +380,13 @@ def _summarize(location: Location, base: str, revision: str, differences: list[C
         # Without the kind, the fingerprint is the same in every operation that shares the change.
         without_kind = (replace(difference, gvk=None) for difference in inside)
         change = replace(change, contents=fingerprint_changes(without_kind))
-    if not location.context.is_crd:  # Its types have no names.
-        others = (each for each in differences if not (each is worst and _is_own_type(each, location)))
-        change = replace(change, differences=_flatten(others, location))
-    if _is_own_type(worst, location):
+    # A change of the value's own type is the summary itself, so it is not also a difference inside it.
+    is_summary_itself = _is_own_type(worst, location)
+    if is_summary_itself:
+        differences = [difference for difference in differences if difference is not worst]
+    if not location.context.is_crd:  # A CRD's types have no names.
+        change = replace(change, differences=_flatten(differences, location))
+    if is_summary_itself:
         return classify(replace(change, variant=worst.variant), worst.adjustment)
 
     variant = "compatible" if worst.effect == "compatible" else ""
