@@ -16,7 +16,7 @@ from apiglot.files.plan import Plan
 from apiglot.output import format_outcomes, sanitize_line, sanitize_text
 
 if TYPE_CHECKING:
-    from apiglot.changes.reports.text import Line
+    from apiglot.changes.reports.lines import Line
 
 _STYLES: dict[str, dict[str, Any]] = {
     "error": {"fg": "red", "bold": True},

@@ -85,12 +85,14 @@ def _advise_on_release(report: Report) -> Iterator[str]:
         naming = f"If one release has everything that users have, {_NAME_RELEASE[report.caller]}."
         remedy = _COMPLETE_CLONE[report.caller] if report.is_clone_incomplete else naming
         yield f"Every field counts as released, because {report.unknown_release}. {remedy}"
-    if not (release := report.release):
+    release = report.release
+    if not release:
         return
 
     name = quote_tag(release.name)
-    for reason in _explain_kept_levels(release) if fails else ():
-        yield f"A field or operation that {name} lacks counts as released, because {reason}."
+    if fails:
+        for reason in _explain_kept_levels(release):
+            yield f"A field or operation that {name} lacks counts as released, because {reason}."
     if any(change.unreleased and change.lowered_from for change in report.changes):
         age = "" if release.age_days is None else f", which is {format_count(release.age_days, 'day')} old"
         yield (
@@ -144,7 +146,8 @@ def format_acknowledgements(report: Report) -> list[str]:
             lines += format_entry(fingerprint, f"{format_count(len(members), 'change')} in {subtree}", subtree)
         else:
             subjects |= dict(_name_changes(members))
-    for problem in report.pages.open_problems if report.pages else ():
+    problems = report.pages.open_problems if report.pages else ()
+    for problem in problems:
         if problem.level in failing:
             subjects[problem.fingerprint] = f"{problem.rule} {problem.path}"
 
@@ -159,19 +162,22 @@ def _name_group(change: Change) -> str:
 
 def _name_changes(changes: Sequence[Change]) -> Iterator[tuple[str, str]]:
     """Yield the fingerprint and the name of each change. Each of a few operations gets an entry of its own."""
-    # The fingerprint of a replaced type stands for exactly the breaks inside it.
-    for stated in changes:
-        whole = None if stated.effect == "compatible" else stated.replacement
-        change = select_operations(whole, stated.operations) if whole else stated
+    for reported in changes:
+        change = reported
+        if reported.replacement and reported.effect != "compatible":
+            # The fingerprint of a replaced type stands for exactly the breaks inside it.
+            change = select_operations(reported.replacement, reported.operations)
         # A server moves for all of its operations at once, so there is nothing to decide for each.
         is_one_entry = change.rule in _SERVER_RULES or len(change.operations) > _MAX_OPERATION_ENTRIES
-        for part in [change] if is_one_entry else split_by_operation(change):
+        parts = [change] if is_one_entry else split_by_operation(change)
+        for part in parts:
             yield part.fingerprint, f"{part.rule} {format_location(part)}"
 
 
 def _has_entries(report: Report) -> bool:
     problems = report.pages.problems if report.pages else ()
-    return bool(report.ack_count or report.acknowledged or report.unused or any(each.reason for each in problems))
+    has_accepted_problem = any(problem.reason for problem in problems)
+    return bool(report.ack_count or report.acknowledged or report.unused or has_accepted_problem)
 
 
 def _group_by_subtree(changes: Sequence[Change]) -> Iterator[tuple[str, list[Change]]]:
@@ -184,14 +190,22 @@ def _group_by_subtree(changes: Sequence[Change]) -> Iterator[tuple[str, list[Cha
     for change in changes:
         steps = _split_label(change)
         is_deep = change.gvk and len(steps) > _MIN_SUBTREE_DEPTH
-        groups[steps[:_MIN_SUBTREE_DEPTH] if is_deep else ()].append(change)
+        start = steps[:_MIN_SUBTREE_DEPTH] if is_deep else ()
+        groups[start].append(change)
     for start, members in groups.items():
-        common = []
-        for steps in zip(*map(_split_label, members), strict=False):
-            if len(set(steps)) > 1:
-                break
-            common.append(steps[0])
-        yield ".".join(common) if start and len(members) >= _MIN_SUBTREE_CHANGES else "", members
+        if start and len(members) >= _MIN_SUBTREE_CHANGES:
+            yield _find_common_label(members), members
+        else:
+            yield "", members
+
+
+def _find_common_label(changes: Sequence[Change]) -> str:
+    common = []
+    for steps in zip(*map(_split_label, changes), strict=False):
+        if len(set(steps)) > 1:
+            break
+        common.append(steps[0])
+    return ".".join(common)
 
 
 def _split_label(change: Change) -> tuple[str, ...]:

@@ -1,17 +1,14 @@
-"""The content that all report formats share: entries, sections, sentences and counts.
+"""The content that all report formats share: the `Report`, its entries and sections, and their counts.
 
 Changes are grouped twice. `group_entries` makes one entry of equal changes, such as a description that was edited alike
-in ten types. `group_sections` puts the entries under the heading of their page. `describe_entry` then writes an entry's
-sentence in parts, which each format escapes in its own way.
+in ten types. `group_sections` puts the entries under the heading of their page.
 """
 
 from __future__ import annotations
 
-import re
-import string
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Literal, NamedTuple
+from collections.abc import Callable, Iterable
+from typing import Literal
 
 from msgspec.structs import replace
 
@@ -19,10 +16,10 @@ from apiglot.changes.change import LEVELS, Change, Level, severity_order
 from apiglot.changes.notices import DiffNotice
 from apiglot.changes.pages import PageDiff
 from apiglot.changes.reports.page_summary import format_page_summary
-from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
+from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.shared_changes import get_part
 from apiglot.changes.verdicts.acknowledgements import Ack, Acknowledged
-from apiglot.changes.wording import format_name, format_placeholders
+from apiglot.changes.wording import format_name
 from apiglot.config import Diff
 from apiglot.model.api import Api
 from apiglot.model.types import version_priority
@@ -36,7 +33,11 @@ Locator = Callable[[Change], tuple[str, int] | None]
 """File and line (from 1) of a change, relative to the project; None when it has none.
 
 The line is 0 if only the file is known."""
-_ENUM_GROWTH = "enum-value-added"
+ENUM_GROWTH = "enum-value-added"
+MAX_LISTED_LOCATIONS = 3
+_MAX_LISTED_OMISSIONS = 8
+_GROUPS, _KINDS, _COMMON_TYPES, _OPERATIONS = range(4)
+"""The order of the sections."""
 
 MessageState = Literal["fuzzy", "new", "gone", "kept"]
 
@@ -46,7 +47,7 @@ class Cost(Record, frozen=True, kw_only=True):
 
     messages: int
     words: int
-    """Words of the English text."""
+    """Words of the source text."""
 
     def __str__(self) -> str:
         """`3 (42)`: messages, and their words."""
@@ -58,9 +59,9 @@ class MessageImpact(Record, frozen=True, kw_only=True):
 
     state: MessageState
     msgid: str
-    """The English text in the revision; for a message that is gone, in the base."""
+    """The source text in the revision; for a message that is gone, in the base."""
     previous: str
-    """The English text that the translation was made for; of a fuzzy or kept message."""
+    """For a fuzzy or kept message, the source text that the translation was made for."""
     reference: str
     """Where a translator finds it: `storage/v1 CSIDriverSpec.attachRequired (boolean), paragraph 2`."""
 
@@ -156,7 +157,7 @@ class Report(Record, frozen=True, kw_only=True):
     @property
     def all_changes(self) -> tuple[Change, ...]:
         """The changes, including the acknowledged ones."""
-        return (*self.changes, *(each.change for each in self.acknowledged))
+        return (*self.changes, *(accepted.change for accepted in self.acknowledged))
 
     @property
     def needless(self) -> tuple[Ack, ...]:
@@ -180,20 +181,17 @@ class ReportEntry(Record, frozen=True, kw_only=True):
     members: tuple[Change, ...] = ()
     """For an embedded type, all its changes. `change` is then the most severe one, at the highest level."""
 
+    @property
+    def changes(self) -> tuple[Change, ...]:
+        """All changes that the entry stands for."""
+        return self.members or (self.change, *self.also)
+
 
 class ReportSection(Record, frozen=True, kw_only=True):
     """The entries of one page."""
 
     heading: str
     entries: tuple[ReportEntry, ...]
-
-
-class SentencePart(NamedTuple):
-    """A piece of a sentence."""
-
-    text: str
-    code: bool = False
-    """The text comes from the API, so each format must escape it."""
 
 
 def locate_nothing(_change: Change) -> None:
@@ -218,7 +216,8 @@ def count_levels(changes: Iterable[Change]) -> dict[Level, int]:
 def reaches_threshold(report: Report, fail_on: FailOn) -> bool:
     """Return whether an unacknowledged change, a page problem or a rule that could not run has at least a level."""
     levels = {change.level for change in report.changes} | {notice.level for notice in report.notices}
-    levels |= {problem.level for problem in report.pages.open_problems} if report.pages else set()
+    if report.pages:
+        levels |= {problem.level for problem in report.pages.open_problems}
     return not levels.isdisjoint(list_failing_levels(fail_on))
 
 
@@ -230,19 +229,23 @@ def list_failing_levels(fail_on: FailOn) -> tuple[Level, ...]:
 def format_location(change: Change) -> str:
     """Return a change's full path, as people would write it."""
     if len(change.operations) > 1:
-        operations = format_list(change.operations, _MAX_LISTED_LOCATIONS)
-        return f"{part} in {operations}" if (part := get_part(change)) else operations
+        operations = format_list(change.operations, MAX_LISTED_LOCATIONS)
+        part = get_part(change)
+        return f"{part} in {operations}" if part else operations
     return change.path if change.gvk else format_name(change.path, change.field)
 
 
 def list_acknowledged(report: Report) -> list[tuple[str, str, str]]:
     """Return the rule, the location and the reason of each accepted change. An embedded type is listed once."""
-    rows = []
-    for each in report.acknowledged:
-        if not each.change.embedded:
-            rows.append((each.change.rule, format_location(each.change), each.reason))
-        elif (row := ("embedded", each.change.embedded, each.reason)) not in rows:
-            rows.append(row)
+    rows: list[tuple[str, str, str]] = []
+    for accepted in report.acknowledged:
+        change = accepted.change
+        if change.embedded:
+            row = ("embedded", change.embedded, accepted.reason)
+            if row not in rows:
+                rows.append(row)
+        else:
+            rows.append((change.rule, format_location(change), accepted.reason))
     return rows
 
 
@@ -255,12 +258,16 @@ def has_no_effect(change: Change) -> bool:
 
 def group_entries(changes: Iterable[Change]) -> tuple[ReportEntry, ...]:
     """Group the visible changes. An embedded type is one entry, and so is the same change in several places."""
-    own: list[Change] = []
+    authored: list[Change] = []
     embedded: defaultdict[str, list[Change]] = defaultdict(list)
     for change in changes:
-        if change.level != "hidden":
-            (embedded[change.embedded] if change.embedded else own).append(change)
-    return (*_group_equal_changes(own), *map(_group_embedded_changes, embedded.values()))
+        if change.level == "hidden":
+            continue
+        if change.embedded:
+            embedded[change.embedded].append(change)
+        else:
+            authored.append(change)
+    return (*_group_equal_changes(authored), *map(_group_embedded_changes, embedded.values()))
 
 
 def _group_embedded_changes(members: list[Change]) -> ReportEntry:
@@ -276,12 +283,14 @@ def list_risky_members(entry: ReportEntry) -> list[ReportEntry]:
 
 def split_breaking(changes: Iterable[Change]) -> tuple[list[Change], list[Change]]:
     """Return the changes of the entries that are errors or breaking, with which a report starts, and the others."""
-    first: list[Change] = []
+    urgent: list[Change] = []
     others: list[Change] = []
     for entry in group_entries(changes):
-        is_urgent = entry.change.level == "error" or entry.change.effect == "breaking"
-        (first if is_urgent else others).extend(entry.members or (entry.change, *entry.also))
-    return first, others
+        if entry.change.level == "error" or entry.change.effect == "breaking":
+            urgent += entry.changes
+        else:
+            others += entry.changes
+    return urgent, others
 
 
 def select_level(changes: Iterable[Change], level: Level) -> list[Change]:
@@ -289,7 +298,7 @@ def select_level(changes: Iterable[Change], level: Level) -> list[Change]:
     selected: list[Change] = []
     for entry in group_entries(changes):
         if entry.change.level == level:
-            selected += entry.members or (entry.change, *entry.also)
+            selected += entry.changes
     return selected
 
 
@@ -303,27 +312,30 @@ def identify_entry(entry: ReportEntry) -> tuple[str, str]:
 def _group_equal_changes(visible: list[Change]) -> tuple[ReportEntry, ...]:
     new_values: defaultdict[object, set[str]] = defaultdict(set)
     for change in visible:
-        if change.rule == _ENUM_GROWTH:
-            new_values[_locate(change)].add(change.revision)
+        if change.rule == ENUM_GROWTH:
+            new_values[identify_place(change)].add(change.revision)
     # All new values of an enum count as one value.
     growth = {place: "\n".join(sorted(values)) for place, values in new_values.items()}
     groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
     for number, change in enumerate(visible):
-        if change.rule == _ENUM_GROWTH:
+        if change.rule == ENUM_GROWTH:
+            # In a REST API, enums with the same new values are grouped whatever their fields are called.
             name = "" if change.direction else change.field
-            groups[change.rule, change.level, change.adjustment, name, growth[_locate(change)]].append(change)
+            groups[change.rule, change.level, change.adjustment, name, growth[identify_place(change)]].append(change)
         else:
             groups[_group_key(change, number)].append(change)
     return tuple(ReportEntry(change=first, also=tuple(others)) for first, *others in groups.values())
 
 
-def _locate(change: Change) -> object:
+def identify_place(change: Change) -> object:
+    """Return a key that is equal for all changes to one value, such as the new values of one enum."""
     return change.path, change.gvk, change.operations
 
 
 def _group_key(change: Change, number: int) -> tuple[str, ...]:
     """Return the key that the changes of one entry share. The unique `number` keeps a change by itself."""
-    if not (change.type and (change.base or change.revision)) or change.rule.startswith(("gvk-", "version-")):
+    has_operands = change.base or change.revision
+    if not change.type or not has_operands or change.rule.startswith(("gvk-", "version-")):
         return (str(number),)
     # Equal descriptions are grouped everywhere, equal constraints only for fields of the same name.
     name = "" if change.rule == "description-changed" else change.field
@@ -343,23 +355,26 @@ def _group_key(change: Change, number: int) -> tuple[str, ...]:
 
 def group_sections(changes: Iterable[Change]) -> tuple[ReportSection, ...]:
     """Return the entries by page, most severe first. Within a level: groups, kinds, common types, then operations."""
-    found: defaultdict[tuple[object, ...], list[ReportEntry]] = defaultdict(list)
+    by_section: defaultdict[tuple[object, ...], list[ReportEntry]] = defaultdict(list)
     for entry in group_entries(changes):
-        found[_section_key(entry.change)].append(entry)
-    sections = (
-        ReportSection(heading=format_heading(found[key][0].change), entries=tuple(sorted(found[key], key=_entry_order)))
-        for key in sorted(found)
-    )
+        by_section[_section_key(entry.change)].append(entry)
+    sections = []
+    for key in sorted(by_section):
+        entries = by_section[key]
+        heading = format_heading(entries[0].change)
+        sections.append(ReportSection(heading=heading, entries=tuple(sorted(entries, key=_entry_order))))
     return tuple(sorted(sections, key=lambda section: LEVELS.index(section.entries[0].change.level)))
 
 
 def _section_key(change: Change) -> tuple[object, ...]:
     if change.gvk:
         older_last = tuple(-number for number in version_priority(change.gvk.version)[:3])
-        return (1, change.gvk.group, change.gvk.kind, older_last, change.gvk.version)
+        return (_KINDS, change.gvk.group, change.gvk.kind, older_last, change.gvk.version)
     if change.page:
-        return (2, change.page, "", (), "")
-    return (3, "", "", (), "") if change.operations else (0, change.path, "", (), "")
+        return (_COMMON_TYPES, change.page)
+    if change.operations:
+        return (_OPERATIONS,)
+    return (_GROUPS, change.path)
 
 
 def format_heading(change: Change) -> str:
@@ -373,125 +388,6 @@ def format_heading(change: Change) -> str:
 
 def _entry_order(entry: ReportEntry) -> tuple[int, bool, str, str]:
     return (LEVELS.index(entry.change.level), bool(entry.members), entry.change.label, entry.change.rule)
-
-
-def describe_entry(entry: ReportEntry, max_operations: int | None = None) -> Iterator[SentencePart]:
-    """Return the sentence of an entry, with its effect, its reason and its other locations.
-
-    It names all operations whose clients may break, or `max_operations` of them.
-    """
-    return _describe_embedded_type(entry) if entry.members else _describe_change(entry, max_operations)
-
-
-def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator[SentencePart]:
-    change = entry.change
-    sentence = get_rule(change.rule).text(change.variant)
-    values = format_placeholders(change)
-    # The sentence ends with the operations that its label does not name. A label includes a single operation already.
-    # For a change to several whole operations, the first becomes the label.
-    unnamed, lead = change.operations, "; in "
-    if "{label}" in sentence and len(unnamed) == 1:
-        unnamed = ()
-    elif "{label}" in sentence and unnamed and not get_part(change):
-        values["label"], unnamed, lead = unnamed[0], unnamed[1:], "; the same in "
-    if change.rule == _ENUM_GROWTH:
-        added = dict.fromkeys(each.revision for each in (change, *entry.also))
-        values["revision"] = format_list(added, _MAX_LISTED_VALUES)
-    yield SentencePart(_EFFECT_LABELS[change.effect])
-    for text, name, _, _ in string.Formatter().parse(sentence):
-        if text:
-            yield SentencePart(text)
-        if name is not None:
-            yield SentencePart(values[name], code=True) if values[name] else SentencePart("nothing")
-    yield from _describe_circumstances(change)
-    is_harmless = change.effect == "compatible" and change.level != "error"
-    yield from _list_names(lead, unnamed, _MAX_LISTED_LOCATIONS if is_harmless else max_operations)
-    yield from _describe_other_locations(entry)
-
-
-def _describe_circumstances(change: Change) -> Iterator[SentencePart]:
-    if change.detail:
-        yield SentencePart(": ")
-        yield SentencePart(change.detail, code=True)
-    if change.adjustment:
-        yield SentencePart(f"; {ADJUSTMENTS[change.adjustment].trigger}")
-    for word, version in (("to", change.graduated_to), ("from", change.graduated_from)):
-        if version:
-            yield SentencePart(f"; graduated {word} ")
-            yield SentencePart(version, code=True)
-    yield from _describe_announcement(change)
-    if change.unreleased:
-        yield SentencePart("; not in ")
-        yield SentencePart(change.unreleased, code=True)
-    if change.used_by > 1 and not change.operations:
-        yield SentencePart(f"; used by {change.used_by} kinds")
-
-
-def _describe_announcement(change: Change) -> Iterator[SentencePart]:
-    if change.deprecated:
-        yield SentencePart("; deprecated")
-    if change.deprecated_since:
-        yield from (SentencePart(" since "), SentencePart(change.deprecated_since, code=True))
-    if change.sunset:
-        yield from (SentencePart("; its sunset date is "), SentencePart(change.sunset, code=True))
-    if change.unstable:
-        yield SentencePart("; unstable by tag")
-
-
-_MAX_LISTED_LOCATIONS = 3
-_MAX_LISTED_VALUES = 6
-_MAX_LISTED_OMISSIONS = 8
-_EFFECT_LABELS = {"breaking": "Breaking: ", "may-break": "May break: ", "compatible": ""}
-
-
-def _describe_embedded_type(entry: ReportEntry) -> Iterator[SentencePart]:
-    yield SentencePart(f"{_EFFECT_LABELS[entry.change.effect]}The embedded Kubernetes type ")
-    yield SentencePart(entry.change.embedded.rpartition(".")[2], code=True)
-    yield SentencePart(f" has {format_count(len(entry.members), 'change')}")
-    if breaking := sum(change.effect == "breaking" for change in entry.members):
-        yield SentencePart(f", {breaking} breaking")
-    yield SentencePart(", as after an update of the Kubernetes libraries")
-
-
-def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
-    """Name the first few other places with the same change."""
-    others = list(entry.also)
-    if entry.change.rule == _ENUM_GROWTH:
-        places = {_locate(change): change for change in others}
-        others = [change for place, change in places.items() if place != _locate(entry.change)]
-    names = []
-    for change in others:
-        is_near = change.page == entry.change.page and len(change.operations) <= 1
-        names.append(format_placeholders(change)["label"] if is_near else format_location(change))
-    yield from _list_names("; the same in ", names, _MAX_LISTED_LOCATIONS)
-
-
-def _list_names(lead: str, names: Sequence[str], limit: int | None) -> Iterator[SentencePart]:
-    listed = names[:limit]
-    for number, name in enumerate(listed):
-        yield SentencePart(", " if number else lead)
-        yield SentencePart(name, code=True)
-    if rest := len(names) - len(listed):
-        yield SentencePart(f" and {rest} more")
-
-
-_SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
-"""A sentence boundary: the space in `Done. Next`, or line breaks."""
-
-
-def extract_changed_sentences(change: Change) -> tuple[str, str]:
-    """Return the old and new sentences that differ, or two empty strings if the change is not to a text."""
-    if change.embedded or change.rule not in {"description-changed", "deprecation-warning-changed"}:
-        return "", ""
-    old, new = _SENTENCE.split(change.base), _SENTENCE.split(change.revision)
-    start = _common_length(old, new)
-    end = _common_length(old[start:][::-1], new[start:][::-1])
-    return " ".join(old[start : len(old) - end]), " ".join(new[start : len(new) - end])
-
-
-def _common_length(base: list[str], revision: list[str]) -> int:
-    pairs = enumerate(zip(base, revision, strict=False))
-    return next((length for length, (old, new) in pairs if old != new), min(len(base), len(revision)))
 
 
 def format_counts(counts: dict[Level, int]) -> str:
@@ -510,17 +406,21 @@ def format_summary(report: Report) -> str:
 def _format_api_summary(report: Report, if_unchanged: str) -> str:
     """Return the counts, with anything that could make them look better than they are."""
     text = format_counts(count_levels(report.changes)) or if_unchanged
-    changes = [entry.change for entry in group_entries(report.changes)]
-    if tolerated := sum(each.effect == "breaking" and each.level != "error" for each in changes):
-        text += f" ({format_count(tolerated, 'breaking change')} below error level)"
-    if hidden := sum(
-        each.effect == "breaking" and each.level == "hidden" and not each.cause for each in report.changes
-    ):
-        text = (
-            f"{text if changes else 'nothing listed'} ({format_count(hidden, 'breaking change')} hidden by the policy)"
-        )
+    listed = [entry.change for entry in group_entries(report.changes)]
+    tolerated = [change for change in listed if change.effect == "breaking" and change.level != "error"]
+    if tolerated:
+        text += f" ({format_count(len(tolerated), 'breaking change')} below error level)"
+
+    hidden_by_policy = [change for change in report.changes if change.level == "hidden" and not change.cause]
+    hidden_breaks = sum(change.effect == "breaking" for change in hidden_by_policy)
+    if hidden_breaks:
+        if not listed:
+            text = "nothing listed"
+        text += f" ({format_count(hidden_breaks, 'breaking change')} hidden by the policy)"
+
     if report.not_compared:
-        text += "" if changes else " in the compared parts"
+        if not listed:
+            text += " in the compared parts"
         text += f"; {format_count(len(report.not_compared), 'item')} not compared"
     return text
 
@@ -529,5 +429,6 @@ def group_not_compared(report: Report) -> list[tuple[str, str]]:
     """Return the names of the omitted items and their explanation, once per explanation."""
     groups = defaultdict(list)
     for item in report.not_compared:
-        groups[item.explanation + ("" if item.side == "both" else f" ({item.side} only)")].append(item.what)
+        side = "" if item.side == "both" else f" ({item.side} only)"
+        groups[item.explanation + side].append(item.what)
     return [(format_list(names, _MAX_LISTED_OMISSIONS), explanation) for explanation, names in groups.items()]

@@ -27,13 +27,14 @@ _Dumper.add_representer(str, _Dumper.represent_text)
 def format_counterexample(example: Counterexample) -> list[str]:
     """Return the lines of the manifest, under comments that say what happens to it."""
     path = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in example.path).lstrip(".")
-    reason = truncate_middle(sanitize_value(": ".join(filter(None, (path, example.message)))))
+    problem = ": ".join(part for part in (path, example.message) if part)
+    reason = truncate_middle(sanitize_value(problem))
     lines = [f"# Valid before, {_OUTCOMES[example.outcome]} now. {reason}"]
     if example.subresource:
         lines.append(f"# Send it to the {example.subresource} subresource.")
     if example.previous:
         lines.append("# The second manifest is an update of the first.")
-    documents = [each.value for each in (example.previous, example.manifest) if each]
+    documents = [manifest.value for manifest in (example.previous, example.manifest) if manifest]
     text = yaml.dump_all(documents, Dumper=_Dumper, width=2 * _MAX_CHARACTERS)
     if len(text) > _MAX_CHARACTERS:
         return [*lines, "# The manifest is too long to show here. Use --format json."]

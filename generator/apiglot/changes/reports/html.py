@@ -17,7 +17,6 @@ from apiglot.changes.reports.advice import advise_on_acknowledgements, format_ac
 from apiglot.changes.reports.content import (
     Locator,
     Report,
-    describe_entry,
     format_place,
     format_summary,
     group_not_compared,
@@ -32,6 +31,7 @@ from apiglot.changes.reports.content import (
 )
 from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.page_folds import fold_pages, join_translations
+from apiglot.changes.reports.sentences import describe_entry
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict
 from apiglot.changes.reports.words import compare_words
@@ -51,8 +51,8 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         lstrip_blocks=True,
     )
     diff = report.pages or PageDiff()
-    used = {cause for page in diff.pages for cause in page.causes}
-    used |= {cause for change in diff.translations for cause in change.causes}
+    used_causes = {cause for page in diff.pages for cause in page.causes}
+    used_causes |= {cause for change in diff.translations for cause in change.causes}
     pages = page_summary.index_pages(diff)
     folds, repeated = fold_pages(diff)
     urgent, others = split_breaking(report.changes)
@@ -85,7 +85,7 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         format_place=format_place,
         format_counterexample=format_counterexample,
         api_not_compared=group_not_compared(report),
-        causes=[cause for cause in CAUSES if cause in used],
+        causes=[cause for cause in CAUSES if cause in used_causes],
         pages=pages,
         find_pages=lambda locale, src_uris: [pages[locale, uri] for uri in src_uris if (locale, uri) in pages],
         describe_entry=describe_entry,
@@ -110,8 +110,10 @@ def _mark_words(before: Runs, after: Runs) -> dict[str, Markup]:
     old, new, both = [], [], []
     for segment in compare_words(before, after):
         removed, added = _format_runs(segment.before), _format_runs(segment.after)
-        if segment.is_changed:
-            removed, added = removed and Markup("<del>%s</del>") % removed, added and Markup("<ins>%s</ins>") % added
+        if segment.is_changed and removed:
+            removed = Markup("<del>%s</del>") % removed
+        if segment.is_changed and added:
+            added = Markup("<ins>%s</ins>") % added
         old.append(removed)
         new.append(added)
         both.append(removed + added if segment.is_changed else added)

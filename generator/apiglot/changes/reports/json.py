@@ -21,8 +21,9 @@ SCHEMA_VERSION = 1
 
 def render_json(report: Report, where: Locator = locate_nothing) -> str:
     """Return the report as indented JSON. docs/en/guides/json-reports.md describes the keys."""
-    levels, shown = Counter(change.level for change in report.changes), count_levels(report.changes)
-    whole: dict[str, Any] = {
+    change_counts = Counter(change.level for change in report.changes)
+    entry_counts = count_levels(report.changes)
+    data: dict[str, Any] = {
         "schema_version": SCHEMA_VERSION,
         "verdict": {
             "passed": not reaches_threshold(report, report.fail_on),
@@ -34,23 +35,24 @@ def render_json(report: Report, where: Locator = locate_nothing) -> str:
         "base": report.base,
         "revision": report.revision,
         "summary": {
-            **{level: levels[level] for level in LEVELS},
-            "breaking": sum(each.effect == "breaking" and not each.cause for each in report.changes),
+            **{level: change_counts[level] for level in LEVELS},
+            "breaking": sum(change.effect == "breaking" and not change.cause for change in report.changes),
             "acknowledged": len(report.acknowledged),
-            "entries": {level: shown[level] for level in LEVELS if level != "hidden"},
+            "entries": {level: entry_counts[level] for level in LEVELS if level != "hidden"},
         },
         "changes": [_convert_change(change, where) for change in report.changes],
         "acknowledged": [
-            {"change": _convert_change(each.change, where), "reason": each.reason} for each in report.acknowledged
+            {"change": _convert_change(accepted.change, where), "reason": accepted.reason}
+            for accepted in report.acknowledged
         ],
         "unused_acknowledgements": [asdict(ack) for ack in report.unused],
         "not_compared": [asdict(item) for item in report.not_compared],
     }
     if report.translations is not None:
-        whole["translations"] = msgspec.to_builtins(report.translations)
+        data["translations"] = msgspec.to_builtins(report.translations)
     if report.pages is not None:
-        whole["page_diff"] = convert_pages(report.pages)
-    text = json.dumps(whole, ensure_ascii=False, indent=2)
+        data["page_diff"] = convert_pages(report.pages)
+    text = json.dumps(data, ensure_ascii=False, indent=2)
     # A document may hold half a surrogate pair, which no encoding takes.
     return text.encode("utf-8", "replace").decode() + "\n"
 
@@ -64,7 +66,8 @@ def _convert_change(change: Change, where: Locator) -> dict[str, Any]:
     del fields["differences"], fields["replacement"], fields["inner_field"]  # Each part is listed, with its line
     del fields["is_due"]  # `lowered_from` shows its effect
     if example := change.counterexample:
-        manifests = {"manifest": example.manifest.value, "previous": example.previous and example.previous.value}
+        previous = example.previous.value if example.previous else None
+        manifests = {"manifest": example.manifest.value, "previous": previous}
         fields["counterexample"] = asdict(example) | manifests
     file, line = where(change) or ("", 0)
     return fields | {"gvk": str(change.gvk or ""), "file": file, "line": line, "fingerprint": change.fingerprint}

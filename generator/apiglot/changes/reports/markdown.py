@@ -31,8 +31,6 @@ from apiglot.changes.reports.content import (
     Report,
     ReportEntry,
     TranslationImpact,
-    describe_entry,
-    extract_changed_sentences,
     format_heading,
     format_place,
     format_summary,
@@ -56,6 +54,7 @@ from apiglot.changes.reports.pages import (
     list_page_problems,
     render_pages_table,
 )
+from apiglot.changes.reports.sentences import describe_entry, extract_changed_sentences
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.output import (
@@ -89,6 +88,8 @@ _SHORTEST_EXCERPT = 2000
 """The least room that is worth giving to one of many added pages."""
 _RESERVE = 400
 """The room kept free for the line that says what was left out."""
+_FRAME_SIZE = len("<details open><summary></summary></details>") + 8
+"""The size of the element around a part, with its line breaks."""
 _Measure = Callable[[str], int]
 """Returns the size of a text in the unit of a limit."""
 
@@ -117,9 +118,10 @@ class _Part:
     def measure_items(self, measure: _Measure) -> Iterator[int]:
         """Yield the size that each item adds."""
         for position, item in enumerate(self.items):
-            # The first item also pays for the `<details>` element and its line breaks.
-            frame = 0 if position else measure(self.title) + len("<details open><summary></summary></details>") + 8
-            yield frame + measure(self._format_heading(position) + item.text) + 1
+            size = measure(self._format_heading(position) + item.text) + len("\n")
+            if position == 0:
+                size += measure(self.title) + _FRAME_SIZE
+            yield size
 
     def measure_counterexamples(self, measure: _Measure) -> Iterator[int]:
         """Yield the size that each counterexample adds."""
@@ -130,18 +132,22 @@ class _Part:
         if not self.shown_items:
             return
         yield from (f"<details{' open' if self.is_open else ''}><summary>{self.title}</summary>", "")
-        number = 0
+        counterexamples_left = self.shown_counterexamples
         for position, item in enumerate(self.items[: self.shown_items]):
-            number += bool(item.counterexample)
-            counterexample = item.counterexample if number <= self.shown_counterexamples else ""
-            yield self._format_heading(position) + item.text + counterexample
+            text = self._format_heading(position) + item.text
+            if item.counterexample and counterexamples_left:
+                text += item.counterexample
+                counterexamples_left -= 1
+            yield text
         yield from ("", "</details>")
 
     def _format_heading(self, position: int) -> str:
         heading = self.items[position].heading
-        if not heading or (position and heading == self.items[position - 1].heading):
+        is_repeated = position > 0 and heading == self.items[position - 1].heading
+        if not heading or is_repeated:
             return ""
-        return "\n" * bool(position) + f"**{code_span(heading)}**\n\n"
+        blank_line = "\n" if position > 0 else ""
+        return f"{blank_line}**{code_span(heading)}**\n\n"
 
 
 def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: int = COMMENT_LIMIT) -> str:
@@ -163,14 +169,19 @@ def _render_within(report: Report, where: Locator, limit: int, measure: _Measure
     urgent, others = split_breaking(report.changes)
     errors = _list_level(urgent, "error", where)
     breaks = _list_tolerated_breaks(urgent, where)
-    warnings, infos, notes = (_list_level(others, level, where) for level in LEVELS[1:-1])
-    offer, omissions = _offer_acknowledgements(report), _list_not_compared(report)
-    # The page diff lists outdated translations itself.
-    impacts = () if report.pages and report.pages.translations else report.translations or ()
-    messages, accepted = _list_messages(impacts), _list_acknowledgements(report)
+    warnings = _list_level(others, "warning", where)
+    infos = _list_level(others, "info", where)
+    notes = _list_level(others, "note", where)
+    offer = _offer_acknowledgements(report)
+    omissions = _list_not_compared(report)
+    accepted = _list_acknowledgements(report)
     footer = list(_count_notes_without_effect(report))
     pages = report.pages or PageDiff()
-    (problems, skipped), details = _convert_lists(list_page_problems(pages)), _convert_lists(list_page_details(pages))
+    problems, skipped = _convert_lists(list_page_problems(pages))
+    details = _convert_lists(list_page_details(pages))
+    # The page diff lists outdated translations itself.
+    impacts = None if pages.translations else report.translations
+    messages = _list_messages(impacts or ())
 
     room = limit - _RESERVE - measure("\n".join([*head, *tables, *footer]))
     # These two lists give the priority for space. The order on the page is that of `lines`.
@@ -178,7 +189,8 @@ def _render_within(report: Report, where: Locator, limit: int, measure: _Measure
     minor = [*details, accepted, messages, infos, notes]
     new_pages = [_convert_new_page(page) for page in list_new_pages(pages)]
     # The text of new pages may take a third of the room from the minor parts, and whatever those leave.
-    reserved = min(sum(sum(part.measure_items(measure)) for part in new_pages), max(room, 0) // 3)
+    new_pages_size = sum(sum(part.measure_items(measure)) for part in new_pages)
+    reserved = min(new_pages_size, max(room, 0) // 3)
     left_out, room = _fit(major, minor, room, reserved, measure)
     left_out += _fit_new_pages(new_pages, room, measure)
 
@@ -198,7 +210,10 @@ def _render_parts(*parts: _Part) -> list[str]:
 
 
 def _convert_lists(lists: list[PageList]) -> list[_Part]:
-    return [_Part(each.title, each.noun, list(map(_Item, each.lines)), each.is_open) for each in lists]
+    return [
+        _Part(page_list.title, page_list.noun, list(map(_Item, page_list.lines)), page_list.is_open)
+        for page_list in lists
+    ]
 
 
 def _fit(major: list[_Part], minor: list[_Part], room: int, reserved: int, measure: _Measure) -> tuple[list[str], int]:
@@ -209,8 +224,10 @@ def _fit(major: list[_Part], minor: list[_Part], room: int, reserved: int, measu
     Returns:
         What is left out, and the remaining room.
     """
+    missing: Counter[str] = Counter()
 
     def take(sizes: Iterator[int], noun: str, floor: int) -> int:
+        """Return how many of the items fit without bringing the room below `floor`. Count the others as missing."""
         nonlocal room
         taken = 0
         for size in sizes:
@@ -221,7 +238,6 @@ def _fit(major: list[_Part], minor: list[_Part], room: int, reserved: int, measu
                 taken += 1
         return taken
 
-    missing: Counter[str] = Counter()
     for parts, floor in ((major, 0), (minor, reserved)):
         for part in parts:
             part.shown_items = take(part.measure_items(measure), part.noun, floor)
@@ -238,7 +254,8 @@ def _convert_new_page(new_page: NewPage) -> _Part:
 
 
 def _wrap_line(line: str) -> list[str]:
-    indent = " " * min(len(line) - len(line.lstrip(" ")), _PAGE_WIDTH // 2)
+    leading_spaces = len(line) - len(line.lstrip(" "))
+    indent = " " * min(leading_spaces, _PAGE_WIDTH // 2)
     # Sanitized after wrapping, since a row that starts with `::` would be a workflow command.
     rows = textwrap.wrap(line, _PAGE_WIDTH - len(indent), break_long_words=False, break_on_hyphens=False)
     return [indent + sanitize_value(row) for row in rows]
@@ -247,9 +264,11 @@ def _wrap_line(line: str) -> list[str]:
 def _fit_new_pages(parts: list[_Part], room: int, measure: _Measure) -> list[str]:
     """Give each added page a fair share of the room, as far as each gets enough to read. Return what is left out."""
     sizes = [list(part.measure_items(measure)) for part in parts]
-    totals = [sum(each) for each in sizes]
-    count = len(parts) if sum(totals) <= room else max(room // _SHORTEST_EXCERPT, 1)
-    for part, item_sizes, share in zip(parts, sizes, share_room(totals[:count], room), strict=False):
+    totals = [sum(item_sizes) for item_sizes in sizes]
+    if sum(totals) > room:
+        max_pages = max(room // _SHORTEST_EXCERPT, 1)
+        totals = totals[:max_pages]
+    for part, item_sizes, share in zip(parts, sizes, share_room(totals, room), strict=False):
         part.shown_items = sum(used <= share for used in accumulate(item_sizes))
     missing = sum(len(part.items) - part.shown_items for part in parts)
     return [f"{format_count(missing, 'line')} of added pages"] if missing else []
@@ -268,13 +287,14 @@ def _render_head(report: Report) -> Iterator[str]:
 
 
 def _render_table(report: Report) -> Iterator[str]:
-    found = group_entries(report.changes)
-    if not found:
+    entries = group_entries(report.changes)
+    if not entries:
         return
     yield "| level | API changes | rules |"
     yield "|---|--:|---|"
     for level in LEVELS:
-        rules = Counter(identify_entry(entry)[0] for entry in found if entry.change.level == level)
+        identities = (identify_entry(entry) for entry in entries if entry.change.level == level)
+        rules = Counter(rule for rule, _ in identities)
         if rules:
             named = ", ".join(f"`{rule}` {number}" for rule, number in sorted(rules.items()))
             yield f"| {level} | {rules.total()} | {named} |"
@@ -288,8 +308,10 @@ def _list_level(changes: Sequence[Change], level: Level, where: Locator) -> _Par
 
 
 def _list_tolerated_breaks(urgent: Sequence[Change], where: Locator) -> _Part:
-    items = _list_entries([change for level in LEVELS[1:] for change in select_level(urgent, level)], where)
-    return _Part(f"{format_count(len(items), 'breaking change')} below error level", "breaking change", items, True)
+    below_error = [change for level in LEVELS[1:] for change in select_level(urgent, level)]
+    items = _list_entries(below_error, where)
+    title = f"{format_count(len(items), 'breaking change')} below error level"
+    return _Part(title, "breaking change", items, is_open=True)
 
 
 def _list_entries(changes: Sequence[Change], where: Locator) -> list[_Item]:
@@ -350,16 +372,19 @@ def _list_not_compared(report: Report) -> _Part:
 
 def _may_hide_changes(report: Report) -> bool:
     """Return whether an omission deserves attention. Vendor extensions that both sides have do not."""
-    return any(each.reason != "vendor-extension" or each.side != "both" for each in report.not_compared)
+    return any(omission.reason != "vendor-extension" or omission.side != "both" for omission in report.not_compared)
 
 
 def _render_difference(base: str, revision: str) -> Iterator[str]:
     """A fenced diff inside a list item; each line has its sign before it, so that no text can close the fence."""
-    lines = [
-        f"  {sign} {truncate_middle(sanitize_value(text))}" for sign, text in (("-", base), ("+", revision)) if text
-    ]
-    if lines:
-        yield from ("", "  ```diff", *lines, "  ```")
+    if not base and not revision:
+        return
+    yield from ("", "  ```diff")
+    if base:
+        yield f"  - {truncate_middle(sanitize_value(base))}"
+    if revision:
+        yield f"  + {truncate_middle(sanitize_value(revision))}"
+    yield "  ```"
 
 
 def _render_translation_table(report: Report) -> Iterator[str]:
@@ -373,7 +398,9 @@ def _render_translation_table(report: Report) -> Iterator[str]:
 
 def _list_messages(impacts: tuple[TranslationImpact, ...]) -> _Part:
     """List the messages that became fuzzy, by locale."""
-    fuzzy = [(impact, message) for impact in impacts for message in impact.messages if message.state == "fuzzy"]
+    fuzzy = []
+    for impact in impacts:
+        fuzzy += [(impact, message) for message in impact.messages if message.state == "fuzzy"]
     items = [_Item("\n".join(_render_message(impact, message))) for impact, message in fuzzy[:_NAMED_MESSAGES]]
     if len(fuzzy) > _NAMED_MESSAGES:
         items.append(_Item(f"- and {len(fuzzy) - _NAMED_MESSAGES} more"))
@@ -410,7 +437,8 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
         shown[severity] += 1
         text = sanitize_value(f"{notice.what}: {notice.explanation}")
         annotations.append(format_annotation(severity, text, title=NOTICE_TITLES[notice.reason]))
-    if report.lacks_stable_version and split_breaking(report.changes)[0]:
+    urgent, _ = split_breaking(report.changes)
+    if report.lacks_stable_version and urgent:
         shown["warning"] += 1
         annotations.append(format_annotation("warning", advise_on_stability(report), title="No stable version"))
     if _may_hide_changes(report):
@@ -431,7 +459,8 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
 
 def _rank_annotation(entry: ReportEntry) -> tuple[bool, int]:
     change = entry.change
-    return change.level != "error" and change.effect != "breaking", LEVELS.index(change.level)
+    is_urgent = change.level == "error" or change.effect == "breaking"
+    return not is_urgent, LEVELS.index(change.level)
 
 
 def _render_annotation(command: AnnotationLevel, entry: ReportEntry, where: Locator) -> str:
@@ -441,4 +470,5 @@ def _render_annotation(command: AnnotationLevel, entry: ReportEntry, where: Loca
         for part in describe_entry(entry, _LISTED_OPERATIONS)
     )
     text = f"{sanitize_value(format_heading(entry.change))}: {sentence}"
-    return format_annotation(command, text, file=sanitize_value(file), line=line, title=identify_entry(entry)[0])
+    rule, _ = identify_entry(entry)
+    return format_annotation(command, text, file=sanitize_value(file), line=line, title=rule)

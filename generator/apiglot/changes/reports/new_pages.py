@@ -19,19 +19,23 @@ class NewPage(NamedTuple):
 def list_new_pages(diff: PageDiff) -> list[NewPage]:
     """Return each added page in its first language, without the lists of the places that use a type."""
     pages = index_pages(diff)
-    found: dict[str, NewPage] = {}
-    for text in diff.added:
-        if text.src_uri not in found:
-            passages = (join_runs(passage.runs) for passage in text.passages if not passage.is_back_reference)
-            lines = [line for passage in passages for line in passage.splitlines() if line.strip()]
-            found[text.src_uri] = NewPage(pages[text.locale, text.src_uri], lines)
-    return list(found.values())
+    new_pages: dict[str, NewPage] = {}
+    for added in diff.added:
+        if added.src_uri not in new_pages:
+            lines = []
+            for passage in added.passages:
+                if not passage.is_back_reference:
+                    lines += [line for line in join_runs(passage.runs).splitlines() if line.strip()]
+            new_pages[added.src_uri] = NewPage(pages[added.locale, added.src_uri], lines)
+    return list(new_pages.values())
 
 
 def share_room(sizes: list[int], room: int) -> list[int]:
     """Divide space by max-min fairness: the sizes 10, 80 and 90 get 10, 45 and 45 of 100."""
     shares = [0] * len(sizes)
-    for rank, position in enumerate(sorted(range(len(sizes)), key=sizes.__getitem__)):
-        shares[position] = min(sizes[position], max(room, 0) // (len(sizes) - rank))
+    smallest_first = sorted(range(len(sizes)), key=lambda position: sizes[position])
+    for served, position in enumerate(smallest_first):
+        equal_share = max(room, 0) // (len(sizes) - served)
+        shares[position] = min(sizes[position], equal_share)
         room -= shares[position]
     return shares

@@ -13,7 +13,8 @@ _ANNOTATED = 5
 """GitHub shows ten annotations of a level, and API changes need some."""
 _NOTICES = 4
 """For each kind of loss."""
-_LOST, _EDITED = "translation-lost", "page-edited"
+_LOST = "translation-lost"
+_EDITED = "page-edited"
 _REPLACED = "Translation removed; readers see a built-in or shared one"
 
 
@@ -34,16 +35,22 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
 
     minor = [problem for problem in diff.open_problems if problem.level not in {"error", "warning"}]
     lost = {change.problem_path: change for change in diff.translations if change.state == "lost"}
-    translations = [_locate(_describe(each), lost.get(each.path), diff) for each in minor if each.rule == _LOST]
-    replaced = filter(_is_replaced_by_inherited, diff.translations)
-    translations += [_locate(f"{_REPLACED}: {_shorten(each.problem_path)}", each, diff) for each in replaced]
-    pages = [_Loss(_describe(each), diff.project_path + each.path) for each in minor if each.rule == _EDITED]
+    translations = []
+    pages = []
+    for problem in minor:
+        if problem.rule == _LOST:
+            translations.append(_locate(_describe(problem), lost.get(problem.path), diff))
+        elif problem.rule == _EDITED:
+            pages.append(_Loss(_describe(problem), diff.project_path + problem.path))
+    for change in diff.translations:
+        if _is_replaced_by_inherited(change):
+            translations.append(_locate(f"{_REPLACED}: {_shorten(change.problem_path)}", change, diff))
     yield from _annotate_losses(translations, _LOST, "lost translation")
     yield from _annotate_losses(pages, _EDITED, "edited page")
 
 
 def _is_replaced_by_inherited(change: TranslationChange) -> bool:
-    """Return whether a person's text was emptied where another translation takes its place, so that none is lost."""
+    """Return whether the project's translation was removed, and a built-in or shared one now shows in its place."""
     before, after = change.before, change.after
     if before is None or after is None or change.previous_english:
         return False

@@ -78,20 +78,23 @@ class PageFold(NamedTuple):
 
 def fold_pages(diff: PageDiff) -> tuple[list[PageFold], list[RepeatedEdit]]:
     """Return the pages, and the edits that several of them share, those on the most pages first."""
-    own_edits, repeated = _separate_repeats(_join_languages(diff.passages))
-    positions = defaultdict(list)
+    edits_by_page, repeated = _separate_repeats(_join_languages(diff.passages))
+    repeats_by_page = defaultdict(list)
     for position, repeat in enumerate(repeated):
         for place in repeat.places:
-            positions[place.src_uri].append(position)
+            repeats_by_page[place.src_uri].append(position)
     pages = defaultdict(list)
     for page in sort_pages(sorted(diff.pages, key=lambda page: page.src_uri)):
         pages[page.src_uri, page.state].append(page)
     folds = []
     for (src_uri, state), versions in pages.items():
-        edits, shared = (own_edits[src_uri], positions[src_uri]) if state == "changed" else ([], [])
-        all_edits = [*edits, *(repeated[position].edits[0] for position in shared)]
-        is_minor = bool(all_edits) and all(edit.is_back_reference for edit in all_edits)
-        folds.append(PageFold(tuple(versions), tuple(edits), tuple(shared), is_minor))
+        if state != "changed":
+            folds.append(PageFold(tuple(versions), edits=(), repeated=()))
+            continue
+        edits = edits_by_page[src_uri]
+        all_edits = edits + [repeated[position].edits[0] for position in repeats_by_page[src_uri]]
+        has_only_back_references = bool(all_edits) and all(edit.is_back_reference for edit in all_edits)
+        folds.append(PageFold(tuple(versions), tuple(edits), tuple(repeats_by_page[src_uri]), has_only_back_references))
     return folds, repeated
 
 
@@ -119,8 +122,8 @@ def _join_languages(passages: Iterable[PassageChange]) -> list[PassageEdit]:
     return [PassageEdit(tuple(versions[key]), place) for key, place in places.items()]
 
 
-def _separate_repeats(edits: Iterable[PassageEdit]) -> tuple[defaultdict[str, list[PassageEdit]], list[RepeatedEdit]]:
-    """Group edits by their changed words. Return those on one page, by `src_uri`, and those on several pages."""
+def _group_by_changed_words(edits: Iterable[PassageEdit]) -> list[list[PassageEdit]]:
+    """Group the edits that change the same words, for the same causes, in the same languages."""
     alike = defaultdict(list)
     signatures = {}
     for edit in edits:
@@ -132,17 +135,22 @@ def _separate_repeats(edits: Iterable[PassageEdit]) -> tuple[defaultdict[str, li
                 signatures[id(version)] = (version.locale, version.causes, bool(version.partial), words)
             signature.append(signatures[id(version)])
         alike[tuple(signature)].append(edit)
+    return list(alike.values())
 
-    own_edits: defaultdict[str, list[PassageEdit]] = defaultdict(list)
+
+def _separate_repeats(edits: Iterable[PassageEdit]) -> tuple[defaultdict[str, list[PassageEdit]], list[RepeatedEdit]]:
+    """Return the edits that only one page has, by `src_uri`, and those that several pages have."""
+    edits_by_page: defaultdict[str, list[PassageEdit]] = defaultdict(list)
     repeated = []
-    for group in alike.values():
+    for group in _group_by_changed_words(edits):
         first_places: dict[str, PassagePosition] = {}
         distinct: dict[object, PassageEdit] = {}
         for edit in group:
             first_places.setdefault(edit.place.src_uri, edit.place)
-            distinct.setdefault(tuple(map(id, edit.versions)), edit)
+            passage_ids = tuple(id(version) for version in edit.versions)
+            distinct.setdefault(passage_ids, edit)
         if len(first_places) > 1:
             repeated.append(RepeatedEdit(tuple(distinct.values()), tuple(first_places.values())))
         else:
-            own_edits[group[0].place.src_uri] += group
-    return own_edits, sorted(repeated, key=lambda repeat: (repeat.edits[0].is_back_reference, -len(repeat.places)))
+            edits_by_page[group[0].place.src_uri] += group
+    return edits_by_page, sorted(repeated, key=lambda repeat: (repeat.edits[0].is_back_reference, -len(repeat.places)))

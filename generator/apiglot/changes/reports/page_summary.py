@@ -85,9 +85,13 @@ def format_translation_counts(counts: Counter[str]) -> str:
 
 
 def _format_states(counts: Counter[str], states: Iterable[str], noun: str) -> str:
-    found = [state for state in states if counts[state]]
-    first = [f"{format_count(counts[state], noun)} {state}" for state in found[:1]]
-    return ", ".join((*first, *(f"{counts[state]} {state}" for state in found[1:])))
+    parts: list[str] = []
+    for state in states:
+        if counts[state]:
+            # Only the first count has the noun.
+            amount = str(counts[state]) if parts else format_count(counts[state], noun)
+            parts.append(f"{amount} {state}")
+    return ", ".join(parts)
 
 
 def format_page_summary(diff: PageDiff) -> str:
@@ -98,15 +102,15 @@ def format_page_summary(diff: PageDiff) -> str:
     errors = sum(problem.level == "error" for problem in diff.open_problems)
     built_in = sum(change.is_built_in for change in diff.translations)
     parts = (
-        errors and format_count(errors, "page error"),
+        format_count(errors, "page error") if errors else "",
         format_page_counts(Counter(page.state for page in diff.pages)),
-        lost_urls and f"{format_count(lost_urls, 'URL')} without a redirect",
+        f"{format_count(lost_urls, 'URL')} without a redirect" if lost_urls else "",
         format_translation_counts(Counter(change.outcome for change in diff.translations if not change.is_built_in)),
-        built_in and f"{format_count(built_in, 'built-in translation')} changed",
-        diff.edited and f"{format_count(len(diff.edited), 'generated file')} edited",
-        diff.not_compared and f"{format_count(len(diff.not_compared), 'item')} outside the page diff",
+        f"{format_count(built_in, 'built-in translation')} changed" if built_in else "",
+        f"{format_count(len(diff.edited), 'generated file')} edited" if diff.edited else "",
+        f"{format_count(len(diff.not_compared), 'item')} outside the page diff" if diff.not_compared else "",
     )
-    return "; ".join(str(part) for part in parts if part)
+    return "; ".join(part for part in parts if part)
 
 
 def list_problems(diff: PageDiff) -> list[PageProblem]:
@@ -114,8 +118,11 @@ def list_problems(diff: PageDiff) -> list[PageProblem]:
 
     A lost translation that cannot fail a run is left to the list of translations.
     """
-    shown = (each for each in diff.problems if each.level != "hidden")
-    shown = (each for each in shown if (each.rule, each.level) != ("translation-lost", "note"))
+    shown = []
+    for problem in diff.problems:
+        is_minor_loss = problem.rule == "translation-lost" and problem.level == "note"
+        if problem.level != "hidden" and not is_minor_loss:
+            shown.append(problem)
     return sorted(shown, key=lambda problem: (bool(problem.reason), LEVELS.index(problem.level)))
 
 
@@ -136,17 +143,20 @@ def group_passages(passages: Iterable[PassageChange]) -> list[Passages]:
 
     Lists such as "Appears in" come last.
     """
-    groups: defaultdict[object, list[PassageChange]] = defaultdict(list)
+    by_edit: defaultdict[object, list[PassageChange]] = defaultdict(list)
     for passage in passages:
-        groups[passage.locale, passage.causes, bool(passage.partial), list_edited_words(passage)].append(passage)
-    found = [Passages(first, tuple(others)) for first, *others in groups.values()]
-    return sorted(found, key=lambda group: (group.first.is_back_reference, -len(group.src_uris)))
+        by_edit[passage.locale, passage.causes, bool(passage.partial), list_edited_words(passage)].append(passage)
+    groups = [Passages(first, tuple(others)) for first, *others in by_edit.values()]
+    return sorted(groups, key=lambda group: (group.first.is_back_reference, -len(group.src_uris)))
 
 
 def list_edited_words(passage: PassageChange) -> tuple[str, ...]:
     """Return the old and the new words of each change in a passage."""
-    changed = (segment for segment in compare_words(passage.before, passage.after) if segment.is_changed)
-    return tuple(join_runs(side).strip() for segment in changed for side in segment)
+    words = []
+    for segment in compare_words(passage.before, passage.after):
+        if segment.is_changed:
+            words += [join_runs(segment.before).strip(), join_runs(segment.after).strip()]
+    return tuple(words)
 
 
 def name_languages(problem: PageProblem) -> str:
@@ -164,7 +174,7 @@ def describe_origins(change: TranslationChange) -> str:
     """Say where a translation comes from, unless it is a reviewed one of the project on both sides."""
     if change.outcome == "approved":
         return ""
-    before, after = (_name_origin(wording) for wording in (change.before, change.after))
+    before, after = _name_origin(change.before), _name_origin(change.after)
     if before and after and before != after and change.outcome != "corrected":
         return f"was {before}, now {after}"
     latest = change.after or change.before
@@ -198,7 +208,8 @@ def excerpt_changes(before: Runs, after: Runs) -> Iterator[tuple[str, str]]:
             yield from _excerpt_change(segment)
         else:
             # Unchanged text keeps context only at an end that touches a change.
-            head, tail = _CONTEXT * (index > 0), _CONTEXT * (index < len(segments) - 1)
+            head = _CONTEXT if index > 0 else 0
+            tail = _CONTEXT if index < len(segments) - 1 else 0
             yield "", _shorten(join_runs(segment.before), head, tail)
 
 
@@ -214,5 +225,7 @@ def _shorten(text: str, head: int, tail: int) -> str:
     if len(line) <= head + tail + _CONTEXT // 2:
         return line
     start, end = line[:head], line[len(line) - tail :]
-    kept = (start.rpartition(" ")[0] or start, "…", end.partition(" ")[2] or end)
+    first_words, _, _ = start.rpartition(" ")
+    _, _, last_words = end.partition(" ")
+    kept = (first_words or start, "…", last_words or end)
     return " ".join(filter(None, kept))

@@ -26,6 +26,7 @@ from apiglot.changes.pages import (
     TranslationChange,
     join_runs,
 )
+from apiglot.changes.reports.lines import Line, Styled
 from apiglot.changes.reports.new_pages import list_new_pages
 from apiglot.changes.reports.page_summary import (
     PROBLEM_TITLES,
@@ -54,12 +55,13 @@ from apiglot.output import (
 )
 
 _T = TypeVar("_T")
-Span = tuple[str, str]
-"""A text and its style in the terminal."""
 _LISTED = 10
 """The entries of each list in a summary."""
-_ADDED_PAGES, _ADDED_LINES = 3, 40
-"""How much of the added pages a terminal shows."""
+_LISTED_ERRORS = 50
+_LISTED_EDITS = 3
+_ADDED_PAGES = 3
+_ADDED_LINES = 40
+"""How much of each added page a terminal shows."""
 _OPEN_UP_TO = 5
 _NAMED_PAGES = 6
 _LONGEST_TITLE = 60
@@ -68,7 +70,7 @@ _WORD_MARKS = {"": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 _WORD_TAGS = {"": "{}", "removed": "<del>{}</del>", "added": "<ins>{}</ins>"}
 
 
-def list_page_sections(diff: PageDiff) -> dict[str, Iterator[tuple[Span, ...]]]:
+def list_page_sections(diff: PageDiff) -> dict[str, Iterator[Line]]:
     """Return the lines of each section about pages in the text report, by heading."""
     return {
         "Page problems": _list_problems_text(diff),
@@ -76,70 +78,88 @@ def list_page_sections(diff: PageDiff) -> dict[str, Iterator[tuple[Span, ...]]]:
         "Added pages": _list_added_text(diff),
         "Changed passages": _list_passages_text(diff),
         "Translations": _list_translations_text(diff.translations),
-        "Outside the page diff": (
-            ((f"  {sanitize_value(each.what)}", "code"), (f": {sanitize_value(each.explanation)}", ""))
-            for each in diff.not_compared
-        ),
+        "Outside the page diff": _list_skipped_text(diff),
     }
 
 
-def _list_pages_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
+def _list_pages_text(diff: PageDiff) -> Iterator[Line]:
     for counts in count_by_locale(diff):
         pages = [page for page in diff.pages if page.locale == counts.locale]
         if pages:
-            yield ((f"  {counts.locale}: {format_page_counts(counts.pages)}", ""),)
+            yield (Styled(f"  {counts.locale}: {format_page_counts(counts.pages)}"),)
         for page in sort_pages(pages)[:_LISTED]:
             redirect = f"; redirects to {sanitize_value(page.redirect)}" if page.redirect else ""
-            causes = f"  ({name_causes(page.causes)}{redirect})"
-            yield (f"    {page.state:<9}", ""), (sanitize_value(page.url or "/"), "code"), (causes, "faint")
-        yield from (((f"    {line}", "faint"),) for line in _count_rest(pages))
+            yield (
+                Styled(f"    {page.state:<9}"),
+                Styled(sanitize_value(page.url or "/"), "code"),
+                Styled(f"  ({name_causes(page.causes)}{redirect})", "faint"),
+            )
+        yield from _count_rest_text(pages, indent=4)
 
 
-def _list_added_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
+def _list_added_text(diff: PageDiff) -> Iterator[Line]:
     new_pages = list_new_pages(diff)
     for page, lines in new_pages[:_ADDED_PAGES]:
-        yield (f"  {page.locale} ", ""), (sanitize_value(page.title), "code")
-        yield from (((f"    {sanitize_value(line)}", "added"),) for line in lines[:_ADDED_LINES])
-        yield from (((f"    {line}", "faint"),) for line in _count_rest(lines, _ADDED_LINES))
-    yield from (((f"  {line}", "faint"),) for line in _count_rest(new_pages, _ADDED_PAGES))
+        yield Styled(f"  {page.locale} "), Styled(sanitize_value(page.title), "code")
+        for line in lines[:_ADDED_LINES]:
+            yield (Styled(f"    {sanitize_value(line)}", "added"),)
+        yield from _count_rest_text(lines, _ADDED_LINES, indent=4)
+    yield from _count_rest_text(new_pages, _ADDED_PAGES)
 
 
-def _list_passages_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
-    groups, pages = group_passages(diff.passages), index_pages(diff)
+def _list_passages_text(diff: PageDiff) -> Iterator[Line]:
+    groups = group_passages(diff.passages)
+    pages = index_pages(diff)
     for group in groups[:_LISTED]:
         name, extent = _locate_passages(group, pages)
-        yield (f"  {group.first.locale} ", ""), (sanitize_value(name), "code"), (f"  ({extent})", "faint")
-        yield ("    ", ""), *_mark_words(group.first.before, group.first.after)
-    yield from (((f"  {line}", "faint"),) for line in _count_rest(groups))
+        yield Styled(f"  {group.first.locale} "), Styled(sanitize_value(name), "code"), Styled(f"  ({extent})", "faint")
+        yield Styled("    "), *_mark_words(group.first.before, group.first.after)
+    yield from _count_rest_text(groups)
 
 
-def _list_translations_text(changes: Sequence[TranslationChange]) -> Iterator[tuple[Span, ...]]:
+def _list_translations_text(changes: Sequence[TranslationChange]) -> Iterator[Line]:
     changes = sort_translations(changes)
     for change in changes[:_LISTED]:
         notes = ", ".join(filter(None, (describe_origins(change), _format_position(change.file, change.line))))
-        style = "warning" if change.state == "lost" else ""
-        name = (f"{change.locale} {sanitize_value(change.reference)}", "code")
-        yield (f"  {change.outcome:<8} ", style), name, (notes and f"  ({sanitize_value(notes)})", "faint")
+        yield (
+            Styled(f"  {change.outcome:<8} ", "warning" if change.state == "lost" else ""),
+            Styled(f"{change.locale} {sanitize_value(change.reference)}", "code"),
+            Styled(f"  ({sanitize_value(notes)})" if notes else "", "faint"),
+        )
         for language, before, after in _pair_texts(change):
-            yield (f"           {language}: ", "faint"), *_mark_words(before, after)
-    yield from (((f"  {line}", "faint"),) for line in _count_rest(changes))
+            yield Styled(f"           {language}: ", "faint"), *_mark_words(before, after)
+    yield from _count_rest_text(changes)
 
 
-def _list_problems_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
+def _list_problems_text(diff: PageDiff) -> Iterator[Line]:
     problems = list_problems(diff)
-    for problem in _limit_problems(problems):
-        level = ("  accepted ", "faint") if problem.reason else (f"  {problem.level:<8}", problem.level)
-        subject = truncate_middle(sanitize_value(problem.path))
-        rule = f"  [{problem.rule} {problem.fingerprint}] {sanitize_value(problem.reason)}".rstrip()
-        languages = (_sanitize_part(name_languages(problem)), "")
-        yield level, (f"{PROBLEM_TITLES[problem.rule]}: ", ""), (subject, "code"), languages, (rule, "faint")
-        yield from ((("          ", ""), *_mark_words(*pair)) for pair in _list_edits(problem, diff))
-    yield from (((f"  {line}", "faint"),) for line in _count_rest(problems, len(_limit_problems(problems))))
+    shown = _limit_problems(problems)
+    for problem in shown:
+        yield (
+            Styled("  accepted ", "faint") if problem.reason else Styled(f"  {problem.level:<8}", problem.level),
+            Styled(f"{PROBLEM_TITLES[problem.rule]}: "),
+            Styled(truncate_middle(sanitize_value(problem.path)), "code"),
+            Styled(_sanitize_part(name_languages(problem))),
+            Styled(f"  [{problem.rule} {problem.fingerprint}] {sanitize_value(problem.reason)}".rstrip(), "faint"),
+        )
+        for generated, committed in _list_edits(problem, diff):
+            yield Styled("          "), *_mark_words(generated, committed)
+    yield from _count_rest_text(problems, len(shown))
 
 
-def _mark_words(before: Runs, after: Runs) -> Iterator[Span]:
+def _list_skipped_text(diff: PageDiff) -> Iterator[Line]:
+    for skipped in diff.not_compared:
+        yield Styled(f"  {sanitize_value(skipped.what)}", "code"), Styled(f": {sanitize_value(skipped.explanation)}")
+
+
+def _count_rest_text(entries: Sequence[object], shown: int = _LISTED, indent: int = 2) -> Iterator[Line]:
+    for line in _count_rest(entries, shown):
+        yield (Styled(" " * indent + line, "faint"),)
+
+
+def _mark_words(before: Runs, after: Runs) -> Iterator[Styled]:
     for state, text in excerpt_changes(before, after):
-        yield _WORD_MARKS[state].format(_sanitize_part(text)), state
+        yield Styled(_WORD_MARKS[state].format(_sanitize_part(text)), state)
 
 
 class PageList(NamedTuple):
@@ -156,7 +176,7 @@ def list_page_problems(diff: PageDiff) -> list[PageList]:
     problems = list_problems(diff)
     shown = [_render_problem(problem, diff) for problem in _limit_problems(problems)]
     shown += (f"- {line}" for line in _count_rest(problems, len(shown)))
-    skipped = [f"- {code_span(each.what)}: {code_span(each.explanation)}" for each in diff.not_compared]
+    skipped = [f"- {code_span(item.what)}: {code_span(item.explanation)}" for item in diff.not_compared]
     return [
         PageList(f"Page problems: {len(problems)}", "page problem", shown, is_open=True),
         PageList(f"Outside the page diff: {len(skipped)}", "omission", skipped, is_open=True),
@@ -168,7 +188,7 @@ def list_page_details(diff: PageDiff) -> list[PageList]:
     translations, pages = sort_translations(diff.translations), index_pages(diff)
     needs_reading = any(change.outcome in {"lost", "corrected"} for change in translations)
     explained = {"api", "translation"} if diff.translations else {"api"}
-    groups = group_passages(each for each in diff.passages if not explained.issuperset(each.causes))
+    groups = group_passages(passage for passage in diff.passages if not explained.issuperset(passage.causes))
     return [
         _list_first("translation", translations, _render_translation, is_open=needs_reading),
         _list_first("passage", groups, lambda group: _render_passages(group, pages)),
@@ -181,7 +201,8 @@ def _render_problem(problem: PageProblem, diff: PageDiff) -> str:
     if name_languages(problem):
         subject += f" in {code_span(', '.join(problem.locales))}"
     line = f"- {level} {PROBLEM_TITLES[problem.rule]}: {subject} (`{problem.rule}` `{problem.fingerprint}`)"
-    return "<br>".join((line, *(_tag_words(*pair) for pair in _list_edits(problem, diff))))
+    edits = [_tag_words(generated, committed) for generated, committed in _list_edits(problem, diff)]
+    return "<br>".join([line, *edits])
 
 
 def render_pages_table(diff: PageDiff | None) -> Iterator[str]:
@@ -189,7 +210,9 @@ def render_pages_table(diff: PageDiff | None) -> Iterator[str]:
     if not (diff and diff.pages):
         return
     yield from ("| language | pages | causes |", "|---|---|---|")
-    for counts in (counts for counts in count_by_locale(diff) if counts.pages):
+    for counts in count_by_locale(diff):
+        if not counts.pages:
+            continue
         causes = name_causes(cause for cause in CAUSES if counts.causes[cause])
         pages = "<br>".join(_name_pages([page for page in diff.pages if page.locale == counts.locale]))
         yield f"| {html_code(counts.locale)} | {pages} | {causes} |"
@@ -197,24 +220,30 @@ def render_pages_table(diff: PageDiff | None) -> Iterator[str]:
 
 
 def _list_first(noun: str, entries: Sequence[_T], render: Callable[[_T], str], *, is_open: bool = False) -> PageList:
-    lines = [f"- {line}" for line in (*map(render, entries[:_LISTED]), *_count_rest(entries))]
+    lines = [f"- {render(entry)}" for entry in entries[:_LISTED]]
+    lines += [f"- {line}" for line in _count_rest(entries)]
     return PageList(f"{noun.capitalize()}s: {len(entries)}", noun, lines, is_open or len(entries) <= _OPEN_UP_TO)
 
 
 def _render_translation(change: TranslationChange) -> str:
-    position = _format_position(change.file, change.line)
-    extent = f"on {len(change.src_uris)} pages" if len(change.src_uris) > 1 else ""
-    notes = ", ".join(filter(None, (describe_origins(change), extent, position and code_span(position))))
-    head = f"**{change.outcome}** {code_span(f'{change.locale} {change.reference}')}{notes and f' ({notes})'}"
+    notes = []
+    if origins := describe_origins(change):
+        notes.append(origins)
+    if len(change.src_uris) > 1:
+        notes.append(f"on {len(change.src_uris)} pages")
+    if position := _format_position(change.file, change.line):
+        notes.append(code_span(position))
+    head = f"**{change.outcome}** " + code_span(f"{change.locale} {change.reference}")
+    if notes:
+        head += f" ({', '.join(notes)})"
     texts = (f"{language}: {_tag_words(before, after)}" for language, before, after in _pair_texts(change))
     return "<br>".join((head, *texts))
 
 
 def _render_passages(group: Passages, pages: dict[tuple[str, str], PageChange]) -> str:
     name, extent = _locate_passages(group, pages)
-    return (
-        f"{code_span(f'{group.first.locale} {name}')} ({extent})<br>{_tag_words(group.first.before, group.first.after)}"
-    )
+    place = code_span(f"{group.first.locale} {name}")
+    return f"{place} ({extent})<br>{_tag_words(group.first.before, group.first.after)}"
 
 
 def _name_pages(pages: Sequence[PageChange]) -> Iterator[str]:
@@ -245,17 +274,21 @@ def convert_pages(diff: PageDiff) -> dict[str, Any]:
         "added": [
             asdict(page) | {"passages": [join_runs(passage.runs) for passage in page.passages]} for page in diff.added
         ],
-        "translations": [
-            asdict(change)
-            | {"is_built_in": change.is_built_in, "outcome": change.outcome}
-            | {"before": change.before and asdict(change.before), "after": change.after and asdict(change.after)}
-            for change in diff.translations
-        ],
+        "translations": [_convert_translation(change) for change in diff.translations],
         "edited": [
             asdict(page) | {"passages": [_convert_texts(*pair) for pair in page.passages]} for page in diff.edited
         ],
         "problems": [asdict(problem) | {"fingerprint": problem.fingerprint} for problem in diff.problems],
         "not_compared": msgspec.to_builtins(diff.not_compared),
+    }
+
+
+def _convert_translation(change: TranslationChange) -> dict[str, Any]:
+    return asdict(change) | {
+        "is_built_in": change.is_built_in,
+        "outcome": change.outcome,
+        "before": asdict(change.before) if change.before else None,
+        "after": asdict(change.after) if change.after else None,
     }
 
 
@@ -267,22 +300,24 @@ def _convert_passage(passage: PassageChange) -> dict[str, Any]:
 def _convert_texts(before: Runs, after: Runs) -> dict[str, Any]:
     words = []
     for segment in compare_words(before, after):
-        parts = (
-            (("removed", segment.before), ("added", segment.after)) if segment.is_changed else (("", segment.after),)
-        )
-        words += [{"state": state, "text": join_runs(runs)} for state, runs in parts if runs]
+        parts = {"removed": segment.before, "added": segment.after} if segment.is_changed else {"": segment.after}
+        words += [{"state": state, "text": join_runs(runs)} for state, runs in parts.items() if runs]
     return {"before": join_runs(before), "after": join_runs(after), "words": words}
 
 
 def _limit_problems(problems: Sequence[PageProblem]) -> Sequence[PageProblem]:
     """Return the first few problems, and more if they are errors."""
     errors = sum(problem.level == "error" and not problem.reason for problem in problems)
-    return problems[: min(max(errors, _LISTED), 5 * _LISTED)]
+    return problems[: min(max(errors, _LISTED), _LISTED_ERRORS)]
 
 
 def _list_edits(problem: PageProblem, diff: PageDiff) -> list[tuple[Runs, Runs]]:
     """Return the first pairs of generated and committed text, if the problem is a hand-edited page."""
-    return [pair for page in diff.edited if page.file == problem.path for pair in page.passages[:3]]
+    edits: list[tuple[Runs, Runs]] = []
+    for page in diff.edited:
+        if page.file == problem.path:
+            edits += page.passages[:_LISTED_EDITS]
+    return edits
 
 
 def _pair_texts(change: TranslationChange) -> Iterator[tuple[str, Runs, Runs]]:
@@ -293,14 +328,18 @@ def _pair_texts(change: TranslationChange) -> Iterator[tuple[str, Runs, Runs]]:
 
 def _locate_passages(group: Passages, pages: dict[tuple[str, str], PageChange]) -> tuple[str, str]:
     """Return the name of a passage's first place, and its causes and extent."""
-    passage, count = group.first, len(group.src_uris)
-    causes, place = name_causes(passage.causes), passage.places[0]
-    if passage.partial:
-        names = format_list([each.partial for each in (passage, *group.others)], 3)
-        return names, f"{causes}; a partial on {format_count(count, 'page')}"
-    name = ": ".join(filter(None, (pages[passage.locale, place.src_uri].title, place.label)))
-    places = sum(len(each.places) for each in (passage, *group.others))
-    extent = f"; the same edit in {places} places on {format_count(count, 'page')}" if places > 1 else ""
+    passages = (group.first, *group.others)
+    causes = name_causes(group.first.causes)
+    page_count = format_count(len(group.src_uris), "page")
+    if group.first.partial:
+        names = format_list([passage.partial for passage in passages], 3)
+        return names, f"{causes}; a partial on {page_count}"
+
+    place = group.first.places[0]
+    title = pages[group.first.locale, place.src_uri].title
+    name = ": ".join(filter(None, (title, place.label)))
+    place_count = sum(len(passage.places) for passage in passages)
+    extent = f"; the same edit in {place_count} places on {page_count}" if place_count > 1 else ""
     return name, causes + extent
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
-from typing import NamedTuple
 
 from apiglot.changes.change import Change
 from apiglot.changes.notices import NOTICE_TITLES, DiffNotice
@@ -14,8 +13,6 @@ from apiglot.changes.reports.content import (
     Locator,
     Report,
     ReportEntry,
-    describe_entry,
-    extract_changed_sentences,
     format_place,
     format_summary,
     group_not_compared,
@@ -28,21 +25,12 @@ from apiglot.changes.reports.content import (
     split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
-from apiglot.changes.reports.pages import Span, list_page_sections
+from apiglot.changes.reports.lines import Line, Styled
+from apiglot.changes.reports.pages import list_page_sections
+from apiglot.changes.reports.sentences import describe_entry, extract_changed_sentences
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.output import sanitize_value, truncate_middle
-
-
-class Styled(NamedTuple):
-    """Text in one style."""
-
-    text: str
-    style: str = ""
-    """`error`, `warning`, `info`, `note`, `heading`, `code`, `faint`, `removed`, `added`, or '' for none."""
-
-
-Line = tuple[Styled, ...]
 
 
 def strip_styles(line: Line) -> str:
@@ -59,7 +47,8 @@ def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Lin
     breaking, others = split_breaking(report.changes)
     yield from _render_changes(breaking, where)
     for advice in list_advice(report):
-        yield from ((Styled(advice, "warning"),), ())
+        yield (Styled(advice, "warning"),)
+        yield ()
     yield from _render_section("Page problems", page_sections.pop("Page problems"))
     yield from _render_changes(others, where)
     if report.not_compared:
@@ -98,9 +87,11 @@ def _render_changes(changes: Sequence[Change], where: Locator) -> Iterator[Line]
         yield ()
 
 
-def _render_section(heading: str, section: Iterable[tuple[Span, ...]]) -> Iterator[Line]:
-    if lines := [tuple(Styled(*span) for span in line) for line in section]:
-        yield from ((Styled(heading, "heading"),), *lines, ())
+def _render_section(heading: str, section: Iterable[Line]) -> Iterator[Line]:
+    if lines := list(section):
+        yield (Styled(heading, "heading"),)
+        yield from lines
+        yield ()
 
 
 def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
@@ -116,8 +107,9 @@ def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
         yield (Styled(f"          - {truncate_middle(sanitize_value(removed))}", "removed"),)
     if added:
         yield (Styled(f"          + {truncate_middle(sanitize_value(added))}", "added"),)
-    for line in format_counterexample(change.counterexample) if change.counterexample else ():
-        yield (Styled(f"            {line}", "faint" if line.startswith("#") else "code"),)
+    if change.counterexample:
+        for line in format_counterexample(change.counterexample):
+            yield (Styled(f"            {line}", "faint" if line.startswith("#") else "code"),)
 
 
 def _render_sentence(entry: ReportEntry) -> Iterator[Styled]:
@@ -146,7 +138,7 @@ def _render_acknowledgements(report: Report) -> Iterator[Line]:
         yield ()
 
 
-def _count_translations(report: Report) -> Iterator[tuple[Span, ...]]:
+def _count_translations(report: Report) -> Iterator[Line]:
     for row in count_translations(report):
         counts = ", ".join(f"{cell} {column}" for column, cell in zip(COLUMNS, row.cells, strict=True) if cell)
-        yield ((f"  {sanitize_value(row.locale)}: {counts}", ""),)
+        yield (Styled(f"  {sanitize_value(row.locale)}: {counts}"),)

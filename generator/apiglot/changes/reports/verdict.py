@@ -31,21 +31,30 @@ def format_verdict(report: Report) -> str:
         findings = ", ".join(_count_findings(report, failing))
         tolerated = _count_tolerated_breaks(report, failing)
         return f"Failed: {findings}, and {tolerated}" if tolerated else f"Failed: {findings}"
-    reasons = {notice.reason for notice in report.notices}
-    if any(notice.level == "error" for notice in report.notices):
-        reasons.discard("not-checked")  # It is counted among the errors.
-    caveats = [text for reason, text in _CAVEATS.items() if reason in reasons]
+
     tolerated = _count_tolerated_breaks(report, ["error"])
     if errors := ", ".join(_count_findings(report, ["error"])):
-        verdict = f"Passed: --fail-on is none, despite {errors}" + (f", and {tolerated}" if tolerated else "")
+        verdict = f"Passed: --fail-on is none, despite {errors}"
+        if tolerated:
+            verdict += f", and {tolerated}"
     elif tolerated:
         verdict = f"Passed: {tolerated}"
     else:
         verdict = "Passed: no API errors" if report.is_api_only else "Passed: no errors"
     problems = report.pages.problems if report.pages else ()
-    if accepted := len(report.acknowledged) + sum(bool(problem.reason) for problem in problems):
+    accepted = len(report.acknowledged) + sum(1 for problem in problems if problem.reason)
+    if accepted:
         verdict += f" ({format_count(accepted, 'change')} acknowledged)"
-    return f"{verdict}, but {' and '.join(caveats)}" if caveats else verdict
+    if caveats := _list_caveats(report.notices):
+        verdict += f", but {' and '.join(caveats)}"
+    return verdict
+
+
+def _list_caveats(notices: Sequence[DiffNotice]) -> list[str]:
+    reasons = {notice.reason for notice in notices}
+    if any(notice.level == "error" for notice in notices):
+        reasons.discard("not-checked")  # It is counted among the errors.
+    return [text for reason, text in _CAVEATS.items() if reason in reasons]
 
 
 def _count_tolerated_breaks(report: Report, counted: Sequence[Level]) -> str:
@@ -57,7 +66,7 @@ def _count_tolerated_breaks(report: Report, counted: Sequence[Level]) -> str:
         return ""
     text = f"{format_count(len(breaks), 'breaking change')} below {counted[-1]} level"
     reasons = Counter(map(_explain_tolerance, breaks))
-    shares = [f"{reasons[what]} {what}" for what in _TOLERANCES if reasons[what]]
+    shares = [f"{reasons[reason]} {reason}" for reason in _TOLERANCES if reasons[reason]]
     return f"{text} ({', '.join(shares)})" if shares else text
 
 
@@ -73,7 +82,8 @@ def _explain_tolerance(change: Change) -> str:
 
 def _count_findings(report: Report, levels: Sequence[Level]) -> Iterator[str]:
     changes = count_levels(report.changes)
-    problems = Counter(problem.level for problem in (report.pages.open_problems if report.pages else ()))
+    open_problems = report.pages.open_problems if report.pages else ()
+    problems = Counter(problem.level for problem in open_problems)
     for level in levels:
         if changes[level]:
             yield format_count(changes[level], f"API {level}")

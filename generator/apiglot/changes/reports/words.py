@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from functools import lru_cache
 from itertools import groupby
@@ -43,7 +43,7 @@ def compare_words(before: Runs, after: Runs) -> tuple[Segment, ...]:
     """Split two texts into alternating unchanged and changed segments. Each format of a report asks again."""
     old, new = _split_words(before), _split_words(after)
     segments = list(_match_words(old, new))
-    shared = sum(len(join_runs(each.before)) for each in segments if not each.is_changed)
+    shared = sum(len(join_runs(segment.before)) for segment in segments if not segment.is_changed)
     if shared < _MIN_SHARED * min(len(join_runs(before)), len(join_runs(after))):
         return (Segment(before, after),)
     return tuple(_merge_segments(segments))
@@ -61,34 +61,48 @@ def _split_words(runs: Runs) -> Runs:
 
 def _match_words(old: Runs, new: Runs) -> Iterator[Segment]:
     """Split off the common prefix and suffix, and match the words between them with difflib."""
-    start = _count_common(old, new)
-    end = _count_common(old[start:][::-1], new[start:][::-1])
-    removed, added = old[start : len(old) - end], new[start : len(new) - end]
-    yield Segment(old[:start], old[:start])
+    start, end = count_common_ends(old, new)
+    prefix = old[:start]
+    suffix = old[len(old) - end :]
+    removed = old[start : len(old) - end]
+    added = new[start : len(new) - end]
+    yield Segment(prefix, prefix)
     if len(removed) * len(added) > _MAX_COMPARISONS:
         yield Segment(removed, added)
     else:
         matcher = SequenceMatcher(lambda word: word.text.isspace(), removed, added, autojunk=False)
-        yield from (Segment(removed[i1:i2], added[j1:j2]) for _, i1, i2, j1, j2 in matcher.get_opcodes())
-    yield Segment(old[len(old) - end :], old[len(old) - end :])
+        for _, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+            yield Segment(removed[old_start:old_end], added[new_start:new_end])
+    yield Segment(suffix, suffix)
 
 
-def _count_common(old: Runs, new: Runs) -> int:
-    pairs = enumerate(zip(old, new, strict=False))
-    return next((count for count, (first, second) in pairs if first != second), min(len(old), len(new)))
+def count_common_ends(old: Sequence[object], new: Sequence[object]) -> tuple[int, int]:
+    """Return the lengths of the common prefix and the common suffix of two sequences. The two do not overlap."""
+    shortest = min(len(old), len(new))
+    prefix = 0
+    while prefix < shortest and old[prefix] == new[prefix]:
+        prefix += 1
+    suffix = 0
+    while prefix + suffix < shortest and old[-1 - suffix] == new[-1 - suffix]:
+        suffix += 1
+    return prefix, suffix
 
 
 def _merge_segments(segments: list[Segment]) -> Iterator[Segment]:
     """Join changes that only spaces or punctuation separate, so that a rewritten phrase is one change."""
-    segments = [each for each in segments if each.before or each.after]
+    segments = [segment for segment in segments if segment.before or segment.after]
 
     def is_in_change(index: int) -> bool:
-        is_inner = 0 < index < len(segments) - 1 and segments[index - 1].is_changed and segments[index + 1].is_changed
+        if segments[index].is_changed:
+            return True
+        if index in (0, len(segments) - 1):
+            return False
         text = join_runs(segments[index].before)
-        return segments[index].is_changed or (is_inner and "\n" not in text and not any(map(str.isalnum, text)))
+        is_separator = "\n" not in text and not any(map(str.isalnum, text))
+        return is_separator and segments[index - 1].is_changed and segments[index + 1].is_changed
 
     for _, indexes in groupby(range(len(segments)), is_in_change):
         group = [segments[index] for index in indexes]
-        before = tuple(run for each in group for run in each.before)
-        after = tuple(run for each in group for run in each.after)
+        before = tuple(run for segment in group for run in segment.before)
+        after = tuple(run for segment in group for run in segment.after)
         yield Segment(merge_runs(before), merge_runs(after))

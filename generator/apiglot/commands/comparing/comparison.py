@@ -36,7 +36,7 @@ from apiglot.commands.comparing.api.last_release import Judged, judge_by_release
 from apiglot.commands.comparing.api.untried import report_untried_changes
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.arguments import load_request
-from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.loading import Side, Sides
 from apiglot.commands.importing.language_hint import suggest_source_locale
 from apiglot.config import FILE_NAME, Diff, Stability, require_choice
 from apiglot.errors import ConfigError
@@ -78,9 +78,7 @@ def run_comparison(
     acks = read_acknowledgements(request.ack)
     project, before, after = load_request(project, request)
     for side in (before, after):
-        receive = (warn or log) if side.is_note_a_warning else log
-        if side.note and receive:
-            receive(side.note)
+        _show_note(side, log, warn or log)
     if log and not project and after.inputs and not request.api_only:
         for hint in suggest_source_locale(after.api, after.inputs.config):
             log(hint)
@@ -105,6 +103,12 @@ def run_comparison(
     return Comparison(report, before, after, project)
 
 
+def _show_note(side: Side, log: Callable[[str], None] | None, warn: Callable[[str], None] | None) -> None:
+    show = warn if side.is_note_a_warning else log
+    if side.note and show:
+        show(side.note)
+
+
 def _compare_apis(
     base: Side, revision: Side, project: ProjectState | None, request: DiffRequest, acks: tuple[Ack, ...]
 ) -> Report:
@@ -113,17 +117,16 @@ def _compare_apis(
     policy = replace(policy, stability=request.stability or policy.stability)
     with watch_demand() as demand:
         changes = find_side_changes(base, revision, project)
-    old, new = base.imported or base.api, revision.imported or revision.api
-    changes = mark_embedded_changes(changes, old, new)
-    changes, unannounced = mark_announced_changes(changes, (base, revision), project, request, policy)
+    changes = mark_embedded_changes(changes, base.imported_api, revision.imported_api)
+    sides = Sides(base, revision)
+    changes, unannounced = mark_announced_changes(changes, sides, project, request, policy)
     changes = date_deprecations(changes, base.api.releases)
-    changes = date_deprecations_by_tags(changes, (base, revision), project, request)
+    changes = date_deprecations_by_tags(changes, sides, project, request)
     judged = Judged(changes)
     if policy.unreleased != "error" or request.released:
-        judged = judge_by_release(changes, (base, revision), project, request)
-    report = build_report(
-        judged.changes, (base, revision), policy, acks, read_former_acknowledgements(request.ack, base)
-    )
+        judged = judge_by_release(changes, sides, project, request)
+    spent_acks = read_former_acknowledgements(request.ack, base)
+    report = build_report(judged.changes, sides, policy, acks, spent_acks)
     return replace(
         report,
         notices=tuple(report_untried_changes(report, policy, request.fail_on, lacks_cel=demand.is_unmet)),

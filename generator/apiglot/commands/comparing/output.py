@@ -9,8 +9,9 @@ from pathlib import Path
 from apiglot.changes.reports.content import Locator, Report
 from apiglot.changes.reports.html import render_html
 from apiglot.changes.reports.json import render_json
+from apiglot.changes.reports.lines import Line
 from apiglot.changes.reports.markdown import render_github, render_markdown
-from apiglot.changes.reports.text import Line, render_text, strip_styles
+from apiglot.changes.reports.text import render_text, strip_styles
 from apiglot.changes.reports.verdict import format_verdict
 from apiglot.files.plan import convert_os_error, locate_errors_in, plan_files, read_files
 from apiglot.files.writing import apply_plan
@@ -30,10 +31,10 @@ def render_report(
     elif form == "markdown":
         yield render_markdown(report, where)
     elif form == "github":
-        found = render_github(report, where)
+        github = render_github(report, where)
         yield format_verdict(report)
-        yield from found.annotations
-        _append_summary(found.summary)
+        yield from github.annotations
+        _append_summary(github.summary)
     else:
         yield from map(paint, render_text(report, where))
 

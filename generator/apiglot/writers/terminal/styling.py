@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.changes.reports.text import Line, Styled
+from apiglot.changes.reports.lines import Line, Styled
 from apiglot.document import phrases
 from apiglot.document.briefs import Brief
 from apiglot.document.phrases import SEPARATOR

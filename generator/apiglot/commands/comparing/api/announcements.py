@@ -23,7 +23,7 @@ from apiglot.changes.verdicts.lifecycle import mark_due_removals, mark_unstable_
 from apiglot.commands.comparing.api.last_release import read_comparison_time, read_named_release
 from apiglot.commands.comparing.api.release_apis import get_commit_tree, list_sources, read_commit
 from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.loading import Sides
 from apiglot.commands.comparing.sides.releases.release_tags import find_last_release
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError
@@ -48,7 +48,7 @@ class _Release(NamedTuple):
 
 def mark_announced_changes(
     changes: Sequence[Change],
-    sides: tuple[Side, Side],
+    sides: Sides,
     project: ProjectState | None,
     request: DiffRequest,
     policy: Diff,
@@ -58,7 +58,7 @@ def mark_announced_changes(
     Raises:
         ApiglotError: The release that the user named does not exist, or has no readable API.
     """
-    base, revision = (side.imported or side.api for side in sides)
+    base, revision = sides.base.imported_api, sides.revision.imported_api
     now = datetime.now(UTC)
 
     def mark(released: Sequence[Api]) -> list[Change]:
@@ -73,8 +73,8 @@ def mark_announced_changes(
     # Reading a release takes an import, so first see whether the base excuses any break at all.
     by_base = mark(())
     is_lenient = any(change.effect != "compatible" and (change.is_due or change.unstable) for change in by_base)
-    has_releases = policy.unreleased != "error" or request.released
-    release = _read_release(sides, project, request) if is_lenient and has_releases else None
+    counts_releases = policy.unreleased != "error" or request.released
+    release = _read_release(sides, project, request) if is_lenient and counts_releases else None
     if release is None:
         return Announced(by_base)
     confirmed = mark(release.apis) if release.apis else list(changes)
@@ -98,21 +98,21 @@ def _confirm_removals(changes: list[Change], release: Api, base: Api, revision: 
     return confirmed
 
 
-def _read_release(sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest) -> _Release | None:
+def _read_release(sides: Sides, project: ProjectState | None, request: DiffRequest) -> _Release | None:
     """Return the last release, whatever its age, or None if the API is known to have none."""
     if request.released:
-        apis = read_named_release(request.released, sides[0], project, request).apis
+        apis = read_named_release(request.released, sides.base, project, request).apis
         return _Release(apis, f"{quote_tag(request.released)} lacks it")
-    tree = get_commit_tree(sides[0])
+    tree = get_commit_tree(sides.base)
     if tree is None:
         return None
 
     git = tree.revision
-    last = find_last_release(git, list_sources(sides[0], project), read_comparison_time(sides))
+    last = find_last_release(git, list_sources(sides.base, project), read_comparison_time(sides))
     if last is None:
         is_incomplete = git.is_shallow() or git.may_lack_tags()
         return _Release((), "this clone may lack the last release") if is_incomplete else None
     with suppress(ApiglotError):
-        if release := read_commit(f"refs/tags/{last.name}", sides[0], project, request):
+        if release := read_commit(f"refs/tags/{last.name}", sides.base, project, request):
             return _Release(release.apis, f"the last release, {quote_tag(last.name)}, lacks it")
     return _Release((), f"the API cannot be read at the last release, {quote_tag(last.name)}")

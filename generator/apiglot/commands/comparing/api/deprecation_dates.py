@@ -16,7 +16,7 @@ from apiglot.changes.diff import find_changes
 from apiglot.changes.shared_changes import identify_parts
 from apiglot.commands.comparing.api.release_apis import get_commit_tree, list_sources, read_commit
 from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.loading import Sides
 from apiglot.commands.comparing.sides.releases.release_tags import list_final_releases
 from apiglot.errors import ApiglotError
 from apiglot.workspace.state import ProjectState
@@ -33,13 +33,13 @@ class _TooManyImportsError(Exception):
 
 
 def date_deprecations_by_tags(
-    changes: Sequence[Change], sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
+    changes: Sequence[Change], sides: Sides, project: ProjectState | None, request: DiffRequest
 ) -> list[Change]:
     """Return the changes, with any missing `deprecated_since` set to the first tag that has the deprecation.
 
     Tags are not read with `--render` or `--released`, or in a clone that may lack some of the history.
     """
-    tree = get_commit_tree(sides[0])
+    tree = get_commit_tree(sides.base)
     undated = [change for change in changes if change.deprecated and not change.deprecated_since]
     if not (undated and tree) or request.render or request.released:
         return list(changes)
@@ -47,7 +47,7 @@ def date_deprecations_by_tags(
     if git.is_shallow() or git.is_partial() or git.may_lack_tags():
         return list(changes)
 
-    history = _History(list_final_releases(git, list_sources(sides[0], project)), sides, project, request)
+    history = _History(list_final_releases(git, list_sources(sides.base, project)), sides, project, request)
     dates = {}
     for change in undated:
         with suppress(_TooManyImportsError):
@@ -56,10 +56,11 @@ def date_deprecations_by_tags(
 
 
 class _History:
-    def __init__(
-        self, tags: Sequence[str], sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
-    ) -> None:
-        self._tags, self._sides, self._project, self._request = tags, sides, project, request
+    def __init__(self, tags: Sequence[str], sides: Sides, project: ProjectState | None, request: DiffRequest) -> None:
+        self._tags = tags
+        self._sides = sides
+        self._project = project
+        self._request = request
         self._announced: dict[str, set[_Removal] | None] = {}
 
     def find_deprecation(self, change: Change) -> str:
@@ -67,7 +68,8 @@ class _History:
         removals = identify_parts(change)
 
         def is_deprecated(tag: str) -> bool:
-            return removals <= (self._list_announced(tag) or set())
+            announced = self._list_announced(tag)
+            return announced is not None and removals <= announced
 
         if not (self._tags and is_deprecated(self._tags[-1])):
             return ""
@@ -87,9 +89,11 @@ class _History:
         release = None
         with suppress(ApiglotError):
             release = read_commit(f"refs/tags/{tag}", base, self._project, self._request)
-        announced = None
+        announced: set[_Removal] | None = None
         if release:
-            changes = find_changes(release.apis[-1], revision.imported or revision.api, search=False)
-            announced = set().union(*(identify_parts(change) for change in changes if change.deprecated))
+            announced = set()
+            for change in find_changes(release.apis[-1], revision.imported_api, search=False):
+                if change.deprecated:
+                    announced |= identify_parts(change)
         self._announced[tag] = announced
         return announced

@@ -26,7 +26,9 @@ _DEFAULT = "its default"
 
 def list_notices(base: Side, revision: Side, policy: Diff, others: Iterable[DiffNotice]) -> tuple[DiffNotice, ...]:
     """Return the notices of both sides and `others` in the order of the report, each with its level."""
-    notices = [*base.notices, *(each for each in revision.notices if each.reason != "base-empty"), *others]
+    notices = list(base.notices)
+    notices += [notice for notice in revision.notices if notice.reason != "base-empty"]
+    notices += others
     notices += _report_submodules(base, revision)
     if base.inputs and base.inputs.config.diff != policy:
         notices += _report_policy(base.inputs.config.diff, policy)
@@ -71,7 +73,9 @@ def lacks_stable_version(apis: Iterable[Api], policy: Diff, fail_on: FailOn) -> 
     stages: set[int] = set()
     for api in apis:
         stages.update(get_stage(resource.version) for resource in api.resources)
-        stages.update(get_stage(parse_group_version(operation)[1]) for operation in api.discovery)
+        for operation in api.discovery:
+            _, version = parse_group_version(operation)
+            stages.add(get_stage(version))
     if not stages or policy.stability == "stable" or fail_on == "none":
         return False
     return get_rule("field-removed").get_level(min(stages)) not in list_failing_levels(fail_on)
@@ -96,11 +100,12 @@ def _report_submodules(base: Side, revision: Side) -> Iterator[DiffNotice]:
         gaps = [side[folder] for side in (old, new) if folder in side]
         is_unchanged = folder in old and folder in new and old[folder].commit == new[folder].commit
         if not is_unchanged:
-            yield report_unread_submodule(folder, tuple(sorted({rule for gap in gaps for rule in gap.rules})))
+            rules = {rule for gap in gaps for rule in gap.rules}
+            yield report_unread_submodule(folder, tuple(sorted(rules)))
 
 
 def _report_policy(old: Diff, new: Diff) -> Iterator[DiffNotice]:
-    """Yield each changed setting. The values are ours, because the settings admit only a few words."""
+    """Yield each changed setting. Its values need no escaping, because the settings admit only a few words."""
     values: dict[str, tuple[str, str]] = {
         "diff.stability": (old.stability, new.stability),
         "diff.unreleased": (old.unreleased, new.unreleased),

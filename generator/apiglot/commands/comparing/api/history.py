@@ -62,12 +62,41 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> R
     """
     if any(_is_document(project, tag) for tag in tags):
         return _collect_from_documents(project, tags)
+    return _collect_from_tags(project, tags, match)
+
+
+class _Recorder:
+    """Records reports as releases, oldest first."""
+
+    def __init__(self, project: ProjectState) -> None:
+        self._project = project
+        self._api = project.imported
+        self._releases: list[Release] = []
+        self._unchecked: list[str] = []
+
+    def record(self, report: Report, name: str, base: str) -> None:
+        without_releases = replace(self._api, releases=())
+        self._api = record_report(
+            without_releases, report, name, base, show_internal=self._project.config.show_internal
+        )
+        self._releases += self._api.releases
+        if any(notice.reason == "not-checked" for notice in report.notices):
+            self._unchecked.append(name)
+
+    def build_history(self) -> ReleaseHistory:
+        merged = _merge_releases(self._project.imported.releases, self._releases[::-1])
+        api = replace(self._api, releases=merged)
+        return ReleaseHistory(api=api, releases=tuple(self._releases), skipped=(), unchecked=tuple(self._unchecked))
+
+
+def _collect_from_tags(project: ProjectState, tags: Sequence[str], match: str) -> ReleaseHistory:
+    # Each tag is first a revision and then a base, so the last two are cached.
     load_model = lru_cache(maxsize=2)(partial(_load_model, project))
     load_sources = lru_cache(maxsize=2)(partial(load_sources_at_tag, project))
-    api, previous = project.imported, ""
-    releases: list[Release] = []
+    recorder = _Recorder(project)
+    recorded_names = {release.name for release in project.imported.releases}
+    previous = ""
     skipped = []
-    unchecked = []
     for tag in dict.fromkeys(tags) or _find_version_tags(project, match):
         if not (load_model(tag) or load_sources(tag)):
             skipped.append(tag)
@@ -81,25 +110,18 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> R
                 after = load_sources(tag) or load_model(tag)
             assert before is not None  # Tags with neither form were skipped.
             assert after is not None
-            report = compare_sides(before, after, project)
-            name = next((each.name for each in project.imported.releases if each.name == tag), _name_release(tag))
-            api = record_report(
-                replace(api, releases=()), report, name, previous, show_internal=project.config.show_internal
-            )
-            releases += api.releases
-            if _is_unchecked(report):
-                unchecked.append(name)
+            name = tag if tag in recorded_names else _name_release(tag)
+            recorder.record(compare_sides(before, after, project), name, base=previous)
         previous = tag
-    if not releases:
+
+    history = recorder.build_history()
+    if not history.releases:
         raise ConfigError(
             "Fewer than two version tags contain the model or the `sources` of apiglot.yml. "
             "Run `git fetch --tags`, set `sources`, or name the tags.",
             where="history",
         )
-    merged = _merge_releases(project.imported.releases, releases[::-1])
-    return ReleaseHistory(
-        api=replace(api, releases=merged), releases=tuple(releases), skipped=tuple(skipped), unchecked=tuple(unchecked)
-    )
+    return replace(history, skipped=tuple(skipped))
 
 
 def _is_document(project: ProjectState, name: str) -> bool:
@@ -121,33 +143,23 @@ def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> Rele
     sides = [load_side(path, project) for path in paths]
     names = _name_documents(sides)
     sides = [replace(side, api=select_documented_groups(side.api, api)) for side in sides]
-    releases: list[Release] = []
-    unchecked = []
+    recorder = _Recorder(project)
     reworded = {}
     for (base, before), (name, after) in pairwise(zip(names, sides, strict=True)):
-        # A name that is not a version parses as `()`, and has no order.
-        if () < parse_version(name) < parse_version(base):
+        if _is_older(name, than=base):
             raise ConfigError(
                 f"Release {name} is older than {base}. List the documents oldest first.", where=after.name
             )
-        reworded[name] = tuple(list_reworded_fields(before.api, after.api, project.imported))
-        report = omit_foreign_changes(compare_sides(before, after, project), project.imported, sides[-1].api)
-        api = record_report(replace(api, releases=()), report, name, base, show_internal=project.config.show_internal)
-        releases += api.releases
-        if _is_unchecked(report):
-            unchecked.append(name)
-    merged = _merge_releases(project.imported.releases, releases[::-1])
-    return ReleaseHistory(
-        api=replace(api, releases=merged),
-        releases=tuple(releases),
-        skipped=(),
-        unchecked=tuple(unchecked),
-        reworded=reworded,
-    )
+        reworded[name] = tuple(list_reworded_fields(before.api, after.api, api))
+        report = omit_foreign_changes(compare_sides(before, after, project), api, newest=sides[-1].api)
+        recorder.record(report, name, base)
+    return replace(recorder.build_history(), reworded=reworded)
 
 
-def _is_unchecked(report: Report) -> bool:
-    return any(notice.reason == "not-checked" for notice in report.notices)
+def _is_older(name: str, *, than: str) -> bool:
+    """Compare the names of two releases. A name that is not a version has no order."""
+    version = parse_version(name)
+    return bool(version) and version < parse_version(than)
 
 
 def _name_documents(sides: Sequence[Side]) -> list[str]:
@@ -172,18 +184,22 @@ def _find_stated_version(api: Api) -> str:
 
 def _find_version_in_path(path: str) -> str:
     """Return the version in the name of a document, or else in the name of the nearest folder that has one."""
-    matches = filter(None, map(_VERSION_IN_NAME.search, reversed(Path(path).parts)))
-    return next((match[0] for match in matches), "")
+    for part in reversed(Path(path).parts):
+        if match := _VERSION_IN_NAME.search(part):
+            return match[0]
+    return ""
 
 
 def _find_version_tags(project: ProjectState, match: str) -> list[str]:
-    tags = GitRevision(project.root, "HEAD").list_tags(match)
-    found = [parts for tag in tags if (parts := VERSION_TAG.fullmatch(tag))]
-    series = {parts["prefix"]: parts.string for parts in found}
+    series = {}  # One tag of each prefix.
+    by_version = {}
+    for tag in GitRevision(project.root, "HEAD").list_tags(match):
+        if parts := VERSION_TAG.fullmatch(tag):
+            series[parts["prefix"]] = tag
+            by_version[parse_version(tag)] = tag
     if len(series) > 1:
         message = f"The tags form several series ({', '.join(series.values())}). Choose one, such as --match 'v*'."
         raise ConfigError(message, where="history")
-    by_version = {parse_version(parts.string): parts.string for parts in found}
     # A tag such as v1 beside v1.2 is a moving alias, not a release.
     aliases = {version[:1] for version in by_version if len(version) > 1}
     return [tag for version, tag in sorted(by_version.items()) if version not in aliases]
@@ -194,19 +210,21 @@ def _name_release(tag: str) -> str:
     return parts["version"] if parts else tag
 
 
-def _merge_releases(recorded: Sequence[Release], found: Sequence[Release]) -> tuple[Release, ...]:
-    """Merge two lists, each newest first. A new release goes above its base, or else above the first lower version."""
-    by_name = {each.name: each for each in found}
-    merged = [by_name.pop(each.name, each) for each in recorded]
-    for release in reversed(by_name.values()):
-        version = parse_version(release.name)
-        older = (
-            index
-            for index, each in enumerate(merged)
-            if each.name == _name_release(release.base) or () < parse_version(each.name) < version
-        )
-        merged.insert(next(older, len(merged)), release)
+def _merge_releases(recorded: Sequence[Release], collected: Sequence[Release]) -> tuple[Release, ...]:
+    """Merge two lists, each newest first. A collected release replaces the recorded one of the same name."""
+    unplaced = {release.name: release for release in collected}
+    merged = [unplaced.pop(release.name, release) for release in recorded]
+    for release in reversed(unplaced.values()):
+        merged.insert(_find_position(release, merged), release)
     return tuple(merged)
+
+
+def _find_position(new: Release, releases: Sequence[Release]) -> int:
+    """Return the index for a new release: above its base or the first lower version, or else at the end."""
+    for index, release in enumerate(releases):
+        if release.name == _name_release(new.base) or _is_older(release.name, than=new.name):
+            return index
+    return len(releases)
 
 
 def _load_model(project: ProjectState, tag: str) -> Side | None:

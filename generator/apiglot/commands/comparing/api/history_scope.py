@@ -1,4 +1,4 @@
-"""Limit the history that documents give to what the site's own pages show."""
+"""Limit a history from whole API documents to the kinds and texts that the project's site shows."""
 
 from __future__ import annotations
 
@@ -72,13 +72,13 @@ def omit_foreign_changes(report: Report, model: Api, newest: Api) -> Report:
         types = {definition.name for definition in model.definitions()}
         left_out = {page.definitions[0].name for page in newest.resources if page.gvk not in kinds}
         left_out |= {page.definitions[0].name for page in newest.common} - types
-    own_pages = [page for page in model.pages() if not page.source]
-    own_types = {definition.name for page in own_pages for definition in page.definitions}
-    own_kinds = {page.gvk for page in model.resources if not page.source}
-    is_all_handwritten = bool(own_pages) and not model.sources
+    handwritten_pages = [page for page in model.pages() if not page.source]
+    handwritten_types = {definition.name for page in handwritten_pages for definition in page.definitions}
+    handwritten_kinds = {page.gvk for page in model.resources if not page.source}
+    is_all_handwritten = bool(handwritten_pages) and not model.sources
 
     def is_foreign(change: Change) -> bool:
-        is_handwritten = is_all_handwritten or change.type in own_types or change.gvk in own_kinds
+        is_handwritten = is_all_handwritten or change.type in handwritten_types or change.gvk in handwritten_kinds
         return change.page in left_out or (is_handwritten and change.rule in TEXT_RULES)
 
     return replace(report, changes=tuple(change for change in report.changes if not is_foreign(change)))

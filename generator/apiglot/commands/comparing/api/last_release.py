@@ -31,7 +31,7 @@ from apiglot.commands.comparing.api.release_apis import (
 )
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.git import GitRevision
-from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.loading import Side, Sides
 from apiglot.commands.comparing.sides.releases.release_tags import DAY_SECONDS, MAX_AGE_DAYS, find_last_release
 from apiglot.commands.comparing.sides.releases.tag_search import Suspect, TagSearch
 from apiglot.commands.comparing.sides.trees import CommitTree
@@ -68,14 +68,14 @@ class Judged(NamedTuple):
 
 
 def judge_by_release(
-    changes: Sequence[Change], sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
+    changes: Sequence[Change], sides: Sides, project: ProjectState | None, request: DiffRequest
 ) -> Judged:
     """Mark the changes to unreleased parts of the API. Releases are read only if a change may break clients.
 
     Raises:
         ApiglotError: The release that the user named does not exist, or has no readable API.
     """
-    tree = get_commit_tree(sides[0])
+    tree = get_commit_tree(sides.base)
     name = request.released or ""
     if name:
         _is_path(name, tree)  # A misspelled name is an error in every run.
@@ -83,10 +83,10 @@ def judge_by_release(
         return Judged(list(changes))
 
     if name:
-        release = read_named_release(name, sides[0], project, request)
-        age_days = (
-            max(read_comparison_time(sides) - release.commit.read_date(), 0) // DAY_SECONDS if release.commit else None
-        )
+        release = read_named_release(name, sides.base, project, request)
+        age_days = None
+        if release.commit:
+            age_days = max(read_comparison_time(sides) - release.commit.read_date(), 0) // DAY_SECONDS
         check = ReleaseCheck(name=name, age_days=age_days)
         return Judged(_mark(changes, _compare(changes, release, sides).unreleased, name), release=check)
     if tree is None:
@@ -113,13 +113,14 @@ def read_named_release(name: str, base: Side, project: ProjectState | None, requ
 class _TagProof:
     """Judges changes by the tags. The last release comes first, because it settles most runs that fail."""
 
-    def __init__(
-        self, tree: CommitTree, sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
-    ) -> None:
-        self._tree, self._git = tree, tree.revision
-        self._sides, self._project, self._request = sides, project, request
+    def __init__(self, tree: CommitTree, sides: Sides, project: ProjectState | None, request: DiffRequest) -> None:
+        self._tree = tree
+        self._git = tree.revision
+        self._sides = sides
+        self._project = project
+        self._request = request
         self._now = read_comparison_time(sides)
-        self._sources = list_sources(sides[0], project)
+        self._sources = list_sources(sides.base, project)
 
     def judge(self, changes: Sequence[Change]) -> Judged:
         """Mark the changes to what is recent, and in no tag. Raises _NoProofError if the tags cannot show that."""
@@ -148,8 +149,8 @@ class _TagProof:
         check = ReleaseCheck(
             name=last.name,
             age_days=last.age_days,
-            other_tags=tuple(sorted({each.tag for each in holders.values() if not each.is_elsewhere})),
-            suspected_tags=tuple(sorted({each.tag for each in holders.values() if each.is_elsewhere})),
+            other_tags=tuple(sorted({holder.tag for holder in holders.values() if not holder.is_elsewhere})),
+            suspected_tags=tuple(sorted({holder.tag for holder in holders.values() if holder.is_elsewhere})),
             exceeded_days=MAX_AGE_DAYS if len(recent) < len(unreleased) else 0,
         )
         return Judged(_mark(changes, set(recent) - holders.keys(), last.name), release=check)
@@ -160,12 +161,16 @@ class _TagProof:
         The last release can be a new patch of an old branch. That it lacks a field does not make the field recent.
         """
         limit = self._now - MAX_AGE_DAYS * DAY_SECONDS
-        if (self._git.find_fork_date(tag) or 0) >= limit or not (commit := self._git.find_state_at(limit)):
+        fork_date = self._git.find_fork_date(tag) or 0
+        if fork_date >= limit:
+            return list(changes)
+        commit = self._git.find_state_at(limit)
+        if not commit:  # The whole branch is younger.
             return list(changes)
         return list(self._compare_commit(changes, commit, f"the commit of {MAX_AGE_DAYS} days ago").unreleased)
 
     def _find_holders(self, unreleased: Mapping[Change, Spelling], last: str) -> dict[Change, Suspect]:
-        """Return a tag that has the subject of a change, or cannot be shown to lack it, for each such change."""
+        """Map each change whose subject another tag has, or cannot be shown to lack, to one such tag."""
         suspects = self._list_suspects(set(unreleased.values()), last)
         holders: dict[Change, Suspect] = {}
         changes_by_tag: dict[str, list[Change]] = {}
@@ -201,21 +206,23 @@ class _TagProof:
     def _compare_commit(self, changes: Iterable[Change], commit: str, description: str) -> _Finding:
         release = None
         with suppress(ApiglotError):
-            release = read_commit(commit, self._sides[0], self._project, self._request)
+            release = read_commit(commit, self._sides.base, self._project, self._request)
         if release is None:
             raise _NoProofError(f"the API cannot be read at {description}")
         return _compare(changes, release, self._sides)
 
     def _list_source_roots(self) -> list[str]:
-        inputs = self._sides[0].inputs
+        inputs = self._sides.base.inputs
         assert inputs
         return [self._tree.describe(inputs.root / inputs.config.source_root)] if inputs.config.source_root else []
 
 
-def read_comparison_time(sides: tuple[Side, Side]) -> int:
+def read_comparison_time(sides: Sides) -> int:
     """Return the Unix time of a comparison: that of its later commit, so that the verdict can be repeated, or now."""
     base, revision = map(get_commit_tree, sides)
-    return max(base.revision.read_date(), revision.revision.read_date()) if base and revision else int(time.time())
+    if base and revision:
+        return max(base.revision.read_date(), revision.revision.read_date())
+    return int(time.time())
 
 
 def _mark(changes: Sequence[Change], unreleased: Iterable[Change], name: str) -> list[Change]:
@@ -223,18 +230,21 @@ def _mark(changes: Sequence[Change], unreleased: Iterable[Change], name: str) ->
     return [replace(change, unreleased=name) if change in marked else change for change in changes]
 
 
-def _compare(changes: Iterable[Change], release: ReleaseApi, sides: tuple[Side, Side]) -> _Finding:
-    base, revision = (side.imported or side.api for side in sides)
+def _compare(changes: Iterable[Change], release: ReleaseApi, sides: Sides) -> _Finding:
+    base, revision = sides.base.imported_api, sides.revision.imported_api
     comparisons = [ReleaseComparison(api, base, revision) for api in release.apis]
     unreleased = comparisons[0].find_unreleased(changes)
     for comparison in comparisons[1:]:
         unreleased = comparison.find_unreleased(unreleased)
 
     # A CRD that the release's sources lack may have been shipped from another file, such as a chart's template.
-    known = {(page.group, page.kind) for api in release.apis for page in api.resources}
+    released_kinds = {(page.group, page.kind) for api in release.apis for page in api.resources}
     for group, kind, plural in {(page.group, page.kind, page.plural) for page in base.resources}:
         affected = {change for change in unreleased if _concerns(change, group, kind)}
-        if affected and (group, kind) not in known and release.commit and release.commit.mentions(f"{plural}.{group}"):
+        if not affected or (group, kind) in released_kinds:
+            continue
+        crd_name = f"{plural}.{group}"
+        if release.commit and release.commit.mentions(crd_name):
             unreleased = {change: spelling for change, spelling in unreleased.items() if change not in affected}
     return _Finding(unreleased, any(comparison.is_same_api() for comparison in comparisons))
 

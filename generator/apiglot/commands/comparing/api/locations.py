@@ -19,7 +19,7 @@ from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.shared_changes import get_part
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import SourceError
-from apiglot.model.api import Api, Page, Resource
+from apiglot.model.api import Api, Operation, Page, Resource
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
 from apiglot.model.storage.comments import index_entries
@@ -30,6 +30,7 @@ from apiglot.text.origins import Origin, get_origins
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _EntryPath = tuple[str, ...]
+"""The keys of an entry in a model file, such as `("definitions", "Lamp")`. It is empty for the file as a whole."""
 
 
 def create_locator(project: ProjectState | None, revision: Side, base: Side, *, from_top: bool = False) -> Locator:
@@ -43,14 +44,18 @@ def create_locator(project: ProjectState | None, revision: Side, base: Side, *, 
         return _create_source_locator(revision, base, from_top=from_top)
     if project is None or not revision.texts:
         return locate_nothing
-    folder = f"{path_in_repository(project.root) if from_top else ''}{project.config.paths.model}"
+    prefix = path_in_repository(project.root) if from_top else ""
+    folder = prefix + project.config.paths.model
     new_lines, old_lines = ModelLines(revision), ModelLines(base)
 
     def locate(change: Change) -> tuple[str, int] | None:
-        place = new_lines.locate(change)
-        if not place and (former := old_lines.locate(change, is_base=True)):
-            place = (former[0], 0) if former[0] in revision.texts else former
-        return (f"{folder}/{place[0]}", place[1]) if place else None
+        if place := new_lines.locate(change):
+            file, line = place
+            return f"{folder}/{file}", line
+        if place := old_lines.locate(change, is_base=True):
+            file, line = place
+            return f"{folder}/{file}", 0 if file in revision.texts else line
+        return None
 
     return locate
 
@@ -60,11 +65,13 @@ def _create_source_locator(revision: Side, base: Side, *, from_top: bool) -> Loc
 
     def locate(change: Change) -> tuple[str, int] | None:
         if place := new_lines.locate(change):
-            return _name_file(revision, place[0], from_top=from_top), place[1]
+            document, line = place
+            return _name_file(revision, document, from_top=from_top), line
         if place := old_lines.locate(change, is_base=True):
-            file = _name_file(base, place[0], from_top=from_top)
-            kept_files = (_name_file(revision, each, from_top=from_top) for each in new_lines.positions.files.values())
-            return file, 0 if file in kept_files else place[1]
+            document, line = place
+            file = _name_file(base, document, from_top=from_top)
+            kept_files = (_name_file(revision, kept, from_top=from_top) for kept in new_lines.positions.files.values())
+            return file, 0 if file in kept_files else line
         return None
 
     return locate
@@ -88,7 +95,7 @@ class SourceLines:
         """The positions of the side's parts. The faults of a base are in the report already."""
         limits = self._side.inputs.config.limits if self._side.inputs else Limits()
         try:
-            return trace_documents([replace(each, found=True) for each in self._side.documents], limits)
+            return trace_documents([replace(document, found=True) for document in self._side.documents], limits)
         except SourceError:
             return Positions(Api(), {}, self._side.documents)
 
@@ -96,17 +103,20 @@ class SourceLines:
         """Return the place of a change. For a part that this side lacks, return that of its nearest owner."""
         if change.rule == "operation-removed" and not is_base and change.path in self.positions.operations:
             return None  # The same path on another server is another operation.
-        for origin in chain(self._iter_in_type(change), self._iter_in_operation(change), self._iter_in_kind(change)):
-            return self.positions.files[origin.file], self.positions.find_line(origin)
-        return None
+        candidates = chain(self._iter_in_type(change), self._iter_in_operation(change), self._iter_in_kind(change))
+        origin = next(candidates, None)
+        if origin is None:
+            return None
+        return self.positions.files[origin.file], self.positions.find_line(origin)
 
     def _iter_in_type(self, change: Change) -> Iterator[Origin]:
         """Yield the field, its type, and then the enclosing ones. An inline type has a name like `Lamp.spec`."""
         name, field_name = change.inner_field or (change.type, change.field)
         while name:
             if definition := self.positions.types.get(name):
-                for field in (each for each in definition.documented_fields if each.name == field_name):
-                    yield from get_origins(field.name)
+                for field in definition.documented_fields:
+                    if field.name == field_name:
+                        yield from get_origins(field.name)
                 if change.gvk in definition.kinds and not field_name:
                     yield from self._iter_in_kind(change)
                 yield from get_origins(definition.name)
@@ -114,35 +124,51 @@ class SourceLines:
 
     def _iter_in_operation(self, change: Change) -> Iterator[Origin]:
         """Yield the changed part, such as `query limit` or `response 200`, and then its operation."""
-        operations, part = self.positions.operations, get_part(change).lower()
-        for operation in filter(None, map(operations.get, change.operations)):
-            parameters = self.positions.parameters.get(operation.request, ())
-            names = {f"{each.location} {each.name}": each.name for each in parameters}
-            for response in operation.responses:
-                names |= {f"response {response.code} header {each.name}": each.name for each in response.headers}
-                names[f"response {response.code}"] = response.code
-            if operation.body and operation.body.content:
-                names["body"] = operation.body.content[0].name
+        operations = self.positions.operations
+        part = get_part(change).lower()
+        for request in change.operations:
+            if request not in operations:
+                continue
+            names = self._index_parts(operations[request])
             for label in sorted(names, key=len, reverse=True):
-                yield from get_origins(names[label]) if is_at_or_below(part, label.lower()) else ()
-            yield from get_origins(operation.id)
+                if is_at_or_below(part, label.lower()):
+                    yield from get_origins(names[label])
+            yield from get_origins(operations[request].id)
+
         # A removed method is shown at its path, if another method remains there.
         paths = {request.partition(" ")[2] for request in change.operations}
-        for sibling in (each for each in operations.values() if each.path in paths):
-            yield from (Origin(file, pointer[:-1]) for file, pointer in get_origins(sibling.id))
+        for sibling in operations.values():
+            if sibling.path in paths:
+                for file, method_pointer in get_origins(sibling.id):
+                    yield Origin(file, method_pointer[:-1])
+
+    def _index_parts(self, operation: Operation) -> dict[str, str]:
+        """Map the path of each part of an operation to its traced name, a string that knows its place in the source."""
+        parameters = self.positions.parameters.get(operation.request, ())
+        names = {f"{parameter.location} {parameter.name}": parameter.name for parameter in parameters}
+        for response in operation.responses:
+            for header in response.headers:
+                names[f"response {response.code} header {header.name}"] = header.name
+            names[f"response {response.code}"] = response.code
+        if operation.body and operation.body.content:
+            names["body"] = operation.body.content[0].name
+        return names
 
     def _iter_in_kind(self, change: Change) -> Iterator[Origin]:
         """Yield the version in a CRD, then the CRD's list of versions, or the whole CRD for a change to its group."""
         gvk = change.gvk
-        for resource in sorted(self.positions.api.resources, key=lambda each: each.gvk != gvk):
+        same_version_first = sorted(self.positions.api.resources, key=lambda resource: resource.gvk != gvk)
+        for resource in same_version_first:
             for file, pointer in get_origins(resource.version):
                 # In a CRD, the pointer ends with ("spec", "versions", 0, "name").
                 if pointer[-1] != "name":
                     continue
+                versions_pointer = pointer[:-2]
+                crd_pointer = pointer[:-4]
                 if gvk and (resource.group, resource.kind) == (gvk.group, gvk.kind):
-                    yield Origin(file, pointer if resource.gvk == gvk else pointer[:-2])
+                    yield Origin(file, pointer if resource.gvk == gvk else versions_pointer)
                 elif change.rule.startswith("group-") and resource.group == change.label:
-                    yield Origin(file, pointer[:-4])
+                    yield Origin(file, crd_pointer)
 
 
 class ModelLines:
@@ -161,7 +187,8 @@ class ModelLines:
             return None  # The same path on another server is another operation.
         for path, entry in self._iter_entries(change):
             if path in self._side.texts and entry in self._lines(path):
-                return path, self._lines(path)[entry] + 1 if entry else 1
+                line_index = self._lines(path)[entry] if entry else 0
+                return path, line_index + 1
         return None
 
     def _iter_entries(self, change: Change) -> Iterator[tuple[str, _EntryPath]]:
@@ -197,7 +224,8 @@ def _iter_page_entries(page: Page, change: Change) -> Iterator[_EntryPath]:
     for name in (change.type, change.type.rpartition(".")[2]):
         yield "definitions", name, "fields", change.field
         yield "definitions", name
-    for operation in page.operations if isinstance(page, Resource) else ():
+    operations = page.operations if isinstance(page, Resource) else ()
+    for operation in operations:
         if operation.request in (change.path, *change.operations):
             yield "operations", operation.request
             yield ("operations",)

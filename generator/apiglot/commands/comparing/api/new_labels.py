@@ -23,9 +23,11 @@ def find_new_labels(base: Side, revision: Side) -> list[Message]:
         return []
     built_in = read_tree(bundled_path("templates"), suffixes=TEMPLATE_SUFFIXES)
     # A base that has every template used no built-in one, and those may come from the revision itself.
-    has_all_templates = old.keys() >= built_in.keys() - changed.keys()
-    known = {label.key for label in _iter_labels(old if has_all_templates else {**built_in, **old})}
-    return list({label.key: label for label in _iter_labels(changed) if label.key not in known}.values())
+    has_all_templates = all(name in old or name in changed for name in built_in)
+    base_templates = old if has_all_templates else {**built_in, **old}
+    known = {label.key for label in _iter_labels(base_templates)}
+    new_labels = {label.key: label for label in _iter_labels(changed) if label.key not in known}
+    return list(new_labels.values())
 
 
 def _read_templates(inputs: Inputs) -> Mapping[str, bytes]:

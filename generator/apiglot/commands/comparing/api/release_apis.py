@@ -39,14 +39,18 @@ def list_sources(base: Side, project: ProjectState | None) -> list[str]:
     assert base.inputs
     names = [strip_glob(source) for source in base.sources]
     if project and not names:
-        tracked = list_tracked_sources(project).values()
-        names = [base.inputs.config.paths.model, *(strip_glob(path) for paths in tracked for path in paths)]
-    places = [base.inputs.root / name for name in names] + [each.path for each in base.documents if each.path]
+        names = [base.inputs.config.paths.model, *map(strip_glob, _list_tracked_paths(project))]
+    places = [base.inputs.root / name for name in names]
+    places += [document.path for document in base.documents if document.path]
     sources = set()
     for place in places:
-        path = tree.describe(tree.locate(place) if not tree.contains(place) else place)
+        path = tree.describe(place if tree.contains(place) else tree.locate(place))
         sources |= {path, tree.revision.follow_links(path)}
     return sorted(sources)
+
+
+def _list_tracked_paths(project: ProjectState) -> list[str]:
+    return [path for paths in list_tracked_sources(project).values() for path in paths]
 
 
 def read_path(name: str, project: ProjectState | None) -> ReleaseApi | None:
@@ -61,19 +65,23 @@ def read_commit(name: str, base: Side, project: ProjectState | None, request: Di
         folder = inputs.tree.locate_working(inputs.root)
         tree = open_commit(inputs.tree.working.top, name, request.render)
         at_release = Inputs(tree=tree, root=tree.locate(folder), config=inputs.config, is_project=False)
-        side = import_base(name, at_release, base.sources, Imported(base, base.documents, {}, base.sources))
+        # The release takes the role of a base, and the base that of its revision.
+        newer = Imported(base, base.documents, errors={}, sources=base.sources)
+        side = import_base(name, at_release, base.sources, newer)
         return _collect_apis([side], tree.revision)
     if project is None:
         raise ConfigError("The sides are paths, so give the release as a path too.", where=name)
     model = load_git_revision(name, project, base)
-    sources = [path for paths in list_tracked_sources(project).values() for path in paths]
-    sides = [model if model.texts else None, load_sources_at_tag(project, name, sources)]
-    return _collect_apis([side for side in sides if side], CommitTree(project.root, name).revision)
+    sides = [model] if model.texts else []
+    if from_sources := load_sources_at_tag(project, name, _list_tracked_paths(project)):
+        sides.append(from_sources)
+    return _collect_apis(sides, CommitTree(project.root, name).revision)
 
 
 def _collect_apis(sides: Sequence[Side], commit: GitRevision | None) -> ReleaseApi | None:
     """Return None unless the whole API was read. With a part of it missing, released fields would pass for new."""
     notices = [notice for side in sides for notice in side.notices]
-    if not sides or any(each.rules or each.reason in ("base-fault", "base-empty") for each in notices):
+    is_incomplete = any(notice.rules or notice.reason in ("base-fault", "base-empty") for notice in notices)
+    if not sides or is_incomplete:
         return None
-    return ReleaseApi([side.imported or side.api for side in sides], commit)
+    return ReleaseApi([side.imported_api for side in sides], commit)

@@ -11,7 +11,8 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change, change_order
 from apiglot.changes.diff import find_changes
 from apiglot.changes.replacements import join_replacements
-from apiglot.changes.reports.content import Report, extract_changed_sentences, group_sections
+from apiglot.changes.reports.content import Report, group_sections
+from apiglot.changes.reports.sentences import extract_changed_sentences
 from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api, Release, ReleaseChange
@@ -55,28 +56,32 @@ def record_release(api: Api, changes: Iterable[Change], name: str, base: str) ->
     if list_rest_sources(api):
         changes = tuple(_remove_comments(changes))
     release = Release(name=name, base=base, changes=tuple(_convert_changes(changes)))
-    others = tuple(each for each in api.releases if each.name != name)
-    if others and others[0].changes and _differences(others[0]) <= _differences(release):
+    others = tuple(other for other in api.releases if other.name != name)
+    previous = others[0] if others else None
+    if previous and previous.changes and _differences(previous) <= _differences(release):
         raise ConfigError(
-            f"these changes are already recorded as release {others[0].name}; choose a BASE that includes them, "
+            f"these changes are already recorded as release {previous.name}; choose a BASE that includes them, "
             "or delete that release from changes.yaml to record it under another name",
             where=base,
         )
     releases = (release, *others)
     added = {(change.type, change.field) for change in changes if change.rule in _ADDED}
     # A new type gets the "since" badge; its fields do not repeat it.
-    dates = {(type_, field): name for type_, field in added if not field or (type_, "") not in added}
+    new_types = {type_ for type_, field in added if not field}
+    dates = {(type_, field): name for type_, field in added if not field or type_ not in new_types}
     return replace(set_since(api, dates), releases=releases)
 
 
 def shorten_base_name(name: str) -> str:
     """Reduce a path to its last component. Git revisions stay as they are."""
     path = Path(name)
-    return path.stem if path.is_file() else path.resolve().name if path.exists() else name
+    if path.is_file():
+        return path.stem
+    return path.resolve().name if path.exists() else name
 
 
 def _restore_level(change: Change) -> Change:
-    """Undo what the gate allows an author. For readers, a change matters whoever made it."""
+    """Undo the lowering of a level by the policy. For readers, a change matters whoever made it."""
     return replace(change, level=change.lowered_from or change.level, embedded="")
 
 
@@ -99,20 +104,27 @@ def _differences(release: Release) -> set[ReleaseChange]:
 def _convert_changes(changes: tuple[Change, ...]) -> Iterator[ReleaseChange]:
     """Yield the changes that readers should see, in report order."""
     for section in group_sections(changes):
-        for change in (change for entry in section.entries for change in (entry.change, *entry.also)):
-            if change.level == "hidden" or change.adjustment == "under-overlay":
-                continue
-            texts = extract_changed_sentences(change)
-            yield ReleaseChange(
-                rule=change.rule,
-                variant=change.variant,
-                level=change.level,
-                type=change.type,
-                field=change.field,
-                label=change.label or change.path,
-                page=change.page,
-                kind=str(change.gvk or ""),
-                base=texts[0] if any(texts) else change.base,
-                revision=texts[1] if any(texts) else change.revision,
-                used_by=change.used_by,
-            )
+        for entry in section.entries:
+            for change in (entry.change, *entry.also):
+                if change.level != "hidden" and change.adjustment != "under-overlay":
+                    yield _convert_change(change)
+
+
+def _convert_change(change: Change) -> ReleaseChange:
+    base, revision = extract_changed_sentences(change)
+    if not base and not revision:
+        base, revision = change.base, change.revision
+    assert change.level != "hidden"
+    return ReleaseChange(
+        rule=change.rule,
+        variant=change.variant,
+        level=change.level,
+        type=change.type,
+        field=change.field,
+        label=change.label or change.path,
+        page=change.page,
+        kind=str(change.gvk or ""),
+        base=base,
+        revision=revision,
+        used_by=change.used_by,
+    )

@@ -22,16 +22,18 @@ from apiglot.i18n.po.files import Catalog, MessageKey
 from apiglot.workspace.languages import ProjectLanguages
 
 _MAX_LISTED_MESSAGES = 20
+_NO_COST = Cost(messages=0, words=0)
 
 
 def find_side_impacts(base: Side, revision: Side, languages: ProjectLanguages) -> Iterator[TranslationImpact]:
     """Yield the impact on the base's catalogs, or on the project's if the base has none."""
     current = languages.catalogs.readable()
-    catalogs = [each for each in (base.catalogs or current).catalogs if each.locale in languages.targets]
+    catalogs = [catalog for catalog in (base.catalogs or current).catalogs if catalog.locale in languages.targets]
     old_texts, new_texts = _list_source_messages(base, revision, languages)
     labels = list(languages.address_labels(find_new_labels(base, revision))) if languages.targets else []
     new_texts += labels
-    if base.api == revision.api and [each.key for each in old_texts] == [each.key for each in new_texts]:
+    has_same_texts = [message.key for message in old_texts] == [message.key for message in new_texts]
+    if has_same_texts and base.api == revision.api:
         return
     before = _add_messages(languages.texts(base.api), old_texts)
     after = _add_messages(languages.texts(revision.api), new_texts)
@@ -80,30 +82,31 @@ def find_translation_impacts(
     date, and then with the revision's. New messages that are in `inherited` for a locale already have a
     translation, so they are neither untranslated nor in need of review.
     """
-    old, new = ({message.msgid: message for message in messages} for messages in (base, revision))
+    old = {message.msgid: message for message in base}
+    new = {message.msgid: message for message in revision}
+    inherited = inherited or {}
     up_to_date = merge_catalogs((), tuple(catalogs), tuple(base), layout)
     keys = {message.key for message in revision}
     gone = [message.msgid for message in base if message.key not in keys]
-    for locale in merge_catalogs(up_to_date.pots, up_to_date.catalogs, tuple(revision), layout).report.locales:
-        covered = {msgid for _, msgid in (inherited or {}).get(locale.locale, ())}
+    merged = merge_catalogs(up_to_date.pots, up_to_date.catalogs, tuple(revision), layout)
+    for locale in merged.report.locales:
+        covered = {msgid for _, msgid in inherited.get(locale.locale, ())}
         outdated = [change for change in locale.fuzzy if change.new not in covered]
         replaced = {change.old for change in (*outdated, *locale.carried)}
-        costs = {
-            "fuzzy": _sum_costs((change.new for change in outdated), new),
-            "new": _sum_costs((msgid for msgid in locale.untranslated if msgid not in covered), new),
-            "gone": _sum_costs((msgid for msgid in gone if msgid not in replaced), old),
-            "kept": _sum_costs((change.new for change in locale.carried), new),
-        }
-        fuzzy = [
-            (new[change.new].domain, _message_impact(new[change.new], change.old))
-            for change in outdated[:_MAX_LISTED_MESSAGES]
-        ]
-        for domain in sorted({domain for found in costs.values() for domain in found}):
+        fuzzy = _sum_costs((change.new for change in outdated), new)
+        untranslated = _sum_costs((msgid for msgid in locale.untranslated if msgid not in covered), new)
+        unused = _sum_costs((msgid for msgid in gone if msgid not in replaced), old)
+        kept = _sum_costs((change.new for change in locale.carried), new)
+        for domain in sorted({*fuzzy, *untranslated, *unused, *kept}):
+            listed = [change for change in outdated[:_MAX_LISTED_MESSAGES] if new[change.new].domain == domain]
             yield TranslationImpact(
                 locale=locale.locale,
                 domain=domain,
-                **{state: found.get(domain, Cost(messages=0, words=0)) for state, found in costs.items()},
-                messages=tuple(message for of, message in fuzzy if of == domain),
+                fuzzy=fuzzy.get(domain, _NO_COST),
+                new=untranslated.get(domain, _NO_COST),
+                gone=unused.get(domain, _NO_COST),
+                kept=kept.get(domain, _NO_COST),
+                messages=tuple(_message_impact(new[change.new], change.old) for change in listed),
             )
 
 
@@ -114,9 +117,9 @@ def _message_impact(message: Message, previous: str) -> MessageImpact:
 
 def _sum_costs(msgids: Iterable[str], messages: Mapping[str, Message]) -> dict[str, Cost]:
     """Count messages and words per domain."""
-    found: dict[str, Cost] = {}
+    costs: dict[str, Cost] = {}
     for msgid in msgids:
         domain = messages[msgid].domain
-        cost = found.get(domain, Cost(messages=0, words=0))
-        found[domain] = Cost(messages=cost.messages + 1, words=cost.words + count_words(msgid))
-    return found
+        cost = costs.get(domain, _NO_COST)
+        costs[domain] = Cost(messages=cost.messages + 1, words=cost.words + count_words(msgid))
+    return costs

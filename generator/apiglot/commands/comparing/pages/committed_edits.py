@@ -14,7 +14,7 @@ from contextlib import suppress
 from functools import cache, partial
 
 from apiglot.changes.pages import EditedPage
-from apiglot.commands.comparing.pages.editions import plan_steps
+from apiglot.commands.comparing.pages.editions import open_edition
 from apiglot.commands.comparing.pages.hand_edits import decode_page, find_edited_pages, list_changed_files
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.snapshots import Snapshot
@@ -35,7 +35,8 @@ def review_edits(
         revision: A commit, or the working tree.
         project: The project in the working tree.
     """
-    if not (revision.commit or revision.root == project.root.resolve()) or not base.generated:
+    has_history = revision.commit or revision.root == project.root.resolve()
+    if not has_history or not base.generated:
         return tuple(edited)
     head = GitRevision(project.root, revision.commit or "HEAD")
     if head.commit == base.commit:
@@ -48,11 +49,13 @@ def review_edits(
     confirmed = [page for page in edited if page.file in uncommitted or history.was_edited(head.commit, page.file)]
 
     # A workflow that regenerates the pages first has erased the edits from its checkout.
-    earlier = {f"{docs}/{path}": content for path, content in base.generated.items()}
-    overwritten = uncommitted.keys() & list_changed_files(earlier, committed).keys()
-    if overwritten := overwritten - {page.file for page in confirmed}:
-        erased = (page for page in history.list_edits(head.commit).values() if page.file in overwritten)
-        confirmed += (page for page in erased if history.was_edited(head.commit, page.file))
+    in_base = {f"{docs}/{path}": content for path, content in base.generated.items()}
+    overwritten = uncommitted.keys() & list_changed_files(in_base, committed).keys()
+    overwritten -= {page.file for page in confirmed}
+    if overwritten:
+        for page in history.list_edits(head.commit).values():
+            if page.file in overwritten and history.was_edited(head.commit, page.file):
+                confirmed.append(page)
     return tuple(confirmed)
 
 
@@ -71,21 +74,23 @@ class _History:
 
     def was_edited(self, commit: str, file: str) -> bool:
         """Return whether someone, and not Apiglot or git, gave a file the content that it has in a commit."""
-        writer, *parents = self._open(commit).find_last_change(file) or [commit]
-        edits = self._find_edits(writer)
+        last_change, *parents = self._open(commit).find_last_change(file) or [commit]
+        edits = self._find_edits(last_change)
         if edits is not None and file not in edits:
             return False
-        if len(parents) > 1 and self._is_merged(file, writer, parents):
+        if len(parents) > 1 and self._is_merged(file, last_change, parents):
             return any(self.was_edited(parent, file) for parent in parents)
         return True
 
     def _is_merged(self, file: str, merge: str, parents: Sequence[str]) -> bool:
-        """Return whether a merge has only its parents' lines, and all that they share."""
-        merged, *versions = (
-            set(decode_page(b"".join(self._open(commit).read_files(file).values())).splitlines())
-            for commit in (merge, *parents)
-        )
+        """Return whether git could have merged a file: it keeps the lines that all parents share, and adds none."""
+        merged = self._read_lines(merge, file)
+        versions = [self._read_lines(parent, file) for parent in parents]
         return set.intersection(*versions) <= merged <= set.union(*versions)
+
+    def _read_lines(self, commit: str, file: str) -> set[str]:
+        content = b"".join(self._open(commit).read_files(file).values())  # Empty if the commit lacks the file.
+        return set(decode_page(content).splitlines())
 
     def _find_edits(self, commit: str) -> dict[str, EditedPage] | None:
         """Return None if the commit cannot be rendered."""
@@ -95,7 +100,7 @@ class _History:
                 side = load_git_revision(commit, self._project)
                 if side.inputs:
                     snapshot = Snapshot(side)
-                    find_reader = partial(PageReader, plan_steps(snapshot, snapshot)[0].edition, use_overrides=True)
+                    find_reader = partial(PageReader, open_edition(snapshot), use_overrides=True)
                     pages = find_edited_pages(self._base, snapshot, find_reader)
                     self._edits[commit] = {page.file: page for page in pages}
         return self._edits[commit]

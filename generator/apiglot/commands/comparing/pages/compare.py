@@ -12,9 +12,18 @@ from functools import cache, partial
 from msgspec.structs import replace
 
 from apiglot.changes.notices import DiffNotice, report_base_fault
-from apiglot.changes.pages import PAGE_RULES, EditedPage, PageChange, PageDiff, PageState, SkippedInput, sort_causes
+from apiglot.changes.pages import (
+    PAGE_RULES,
+    EditedPage,
+    PageChange,
+    PageDiff,
+    PageProblem,
+    PageState,
+    SkippedInput,
+    sort_causes,
+)
 from apiglot.commands.comparing.pages.committed_edits import review_edits
-from apiglot.commands.comparing.pages.editions import Edition, EditionStep, plan_steps
+from apiglot.commands.comparing.pages.editions import Edition, EditionStep, open_edition, plan_steps
 from apiglot.commands.comparing.pages.hand_edits import find_edited_pages
 from apiglot.commands.comparing.pages.locales import LocaleComparison, describe_page
 from apiglot.commands.comparing.pages.mixed_pages import compare_mixed_pages
@@ -69,7 +78,7 @@ def _blame_failure(error: ApiglotError, revision: Side) -> DiffNotice:
     """Return a notice that can fail the run, unless the revision can be rendered on its own."""
     try:
         side = Snapshot(revision)
-        edition = plan_steps(side, side)[0].edition
+        edition = open_edition(side)
         for locale in _open_site(side).locales:
             PageReader(edition, locale, use_overrides=False)
     except ApiglotError as own_error:
@@ -84,19 +93,19 @@ class _Comparison:
     """Compares two snapshots. Its methods raise ApiglotError if one cannot be rendered."""
 
     def __init__(self, base: Snapshot, revision: Snapshot) -> None:
-        self._base, self._revision = base, revision
-        self._old_site, self._new_site = _open_site(base), _open_site(revision)
+        self._base = base
+        self._revision = revision
+        self._old_site = _open_site(base)
+        self._new_site = _open_site(revision)
         self._steps = plan_steps(base, revision)
         self._open_reader = cache(_open_reader)
 
     def compare(self) -> PageDiff:
         """Return the page diff without the edited pages."""
         old, new = self._old_site, self._new_site
-        is_unchanged = len(self._steps) == 1 and (old.files, old.config_files) == (new.files, new.config_files)
-        lost_urls = () if is_unchanged else find_lost_urls(self._list_urls(0), self._list_urls(-1))
         diff = PageDiff(
             locales=tuple(dict.fromkeys((*new.locales, *old.locales))),
-            problems=tuple(lost_urls),
+            problems=self._find_lost_urls(),
             not_compared=tuple(list_skipped(self._base, self._revision, (old, new))),
             site_url=new.url,
         )
@@ -113,9 +122,14 @@ class _Comparison:
         find_reader = partial(self._open_reader, self._steps[-1].edition, use_overrides=True)
         return tuple(find_edited_pages(self._base, self._revision, find_reader))
 
-    def _list_urls(self, step: int) -> dict[str, set[str]]:
-        """Return the URLs by language: those of the base for step 0, and of the revision for step -1."""
-        return (self._old_site, self._new_site)[step].list_urls(self._steps[step].edition)
+    def _find_lost_urls(self) -> tuple[PageProblem, ...]:
+        old, new = self._old_site, self._new_site
+        has_same_inputs = len(self._steps) == 1
+        if has_same_inputs and old.files == new.files and old.config_files == new.config_files:
+            return ()
+        old_urls = old.list_urls(self._steps[0].edition)
+        new_urls = new.list_urls(self._steps[-1].edition)
+        return tuple(find_lost_urls(old_urls, new_urls))
 
     def _compare_locales(self, diff: PageDiff, *, use_overrides: bool) -> PageDiff:
         base, revision = self._base, self._revision
@@ -123,9 +137,9 @@ class _Comparison:
         affects_all = any(step.causes != ("translation",) for step in self._steps[1:])
         for locale in diff.locales:
             if locale not in self._old_site.locales:
-                part = self._place(PageDiff(pages=tuple(self._list_all_pages(self._steps[-1], locale, "added"))))
+                part = self._list_all_pages(self._steps[-1], locale, "added")
             elif locale not in self._new_site.locales:
-                part = self._place(PageDiff(pages=tuple(self._list_all_pages(self._steps[0], locale, "removed"))))
+                part = self._list_all_pages(self._steps[0], locale, "removed")
             elif affects_all or base.read_translation_input(locale) != revision.read_translation_input(locale):
                 part = self._compare_locale(locale, use_overrides=use_overrides)
             else:
@@ -150,7 +164,7 @@ class _Comparison:
             part = PageDiff(pages=tuple(pages), passages=tuple(passages), added=tuple(comparison.read_added_pages()))
         if readers[-1].document.locale.translations.has_messages:
             part = _add_translations(part, self._steps, readers)
-        part = self._place(part)
+        part = self._move_into_host(part)
 
         # A page that is new is hand-written as a whole.
         existing = {page.location.src_uri for page in self._old_site.list_mixed_pages(locale)}
@@ -164,24 +178,30 @@ class _Comparison:
         for page in self._new_site.list_including_pages(locale):
             yield page._replace(includes=page.includes.intersection(old.get(page.location, ())))
 
-    def _list_all_pages(self, step: EditionStep, locale: str, state: PageState) -> Iterator[PageChange]:
+    def _list_all_pages(self, step: EditionStep, locale: str, state: PageState) -> PageDiff:
+        """Return the diff of a locale that only one side has."""
         reader = self._open_reader(step.edition, locale, use_overrides=False)
         pages = step.edition.outline.pages if self._new_site.has_reference else ()
-        return (describe_page(reader, page.src_uri, state, ("setting",)) for page in pages)
+        changes = tuple(describe_page(reader, page.src_uri, state, ("setting",)) for page in pages)
+        return self._move_into_host(PageDiff(pages=changes))
 
-    def _place(self, part: PageDiff) -> PageDiff:
+    def _move_into_host(self, part: PageDiff) -> PageDiff:
         """Give the pages of the reference the files and URLs that they have in a host's site."""
         if not self._revision.inputs.host:
             return part
 
         def locate(locale: str, src_uri: str) -> PageLocation:
-            return (self._new_site if locale in self._new_site.locales else self._old_site).locate(locale, src_uri)
+            site = self._new_site if locale in self._new_site.locales else self._old_site
+            return site.locate(locale, src_uri)
 
-        # A host has no redirects for removed pages.
-        pages = [replace(page, **locate(page.locale, page.src_uri)._asdict(), redirect="") for page in part.pages]
+        pages = []
+        for page in part.pages:
+            src_uri, url = locate(page.locale, page.src_uri)
+            # A host has no redirects for removed pages.
+            pages.append(replace(page, src_uri=src_uri, url=url, redirect=""))
         passages = []
         for passage in part.passages:
-            places = (replace(each, src_uri=locate(passage.locale, each.src_uri).src_uri) for each in passage.places)
+            places = (replace(place, src_uri=locate(passage.locale, place.src_uri).src_uri) for place in passage.places)
             passages.append(replace(passage, places=tuple(places)))
         translations = []
         for change in part.translations:

@@ -31,7 +31,7 @@ from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
 _ORDER: tuple[Cause, ...] = ("setting", "api", "overlay", "example", "translation", "template")
-"""Translations follow the English, so that catalogs which only keep up with the API are not a cause."""
+"""Translations follow the source text, so that catalogs which only keep up with the API are not a cause."""
 _OUTLINE_CAUSES = frozenset({"setting", "api", "overlay", "example"})
 
 
@@ -44,9 +44,12 @@ class Edition(ProjectState):
 
     def __init__(self, sources: Mapping[Cause, Snapshot]) -> None:
         self.sources = sources
-        settings, catalogs = sources["setting"], sources["translation"]
+        settings = sources["setting"]
+        catalogs = sources["translation"]
+        # An edit inside the shared catalogs has the cause `translation`, but naming other ones has the cause `setting`.
         has_same_shared = settings.config.translations.shared == catalogs.config.translations.shared
-        translations = replace(settings.config.translations, shared=(catalogs if has_same_shared else settings).shared)
+        shared = catalogs.shared if has_same_shared else settings.shared
+        translations = replace(settings.config.translations, shared=shared)
         self.root = catalogs.root
         self.config = replace(settings.config, paths=catalogs.config.paths, translations=translations)
         self.imported = sources["api"].imported
@@ -54,14 +57,17 @@ class Edition(ProjectState):
         self.samples = sources["example"].samples
         self.languages = ProjectLanguages(self)
         self.languages.catalogs = catalogs.catalogs
-        self._same_outline = self
+        self._outline_owner = self
+        """The first edition that has this outline. It computes `usage` and `model_messages` for all of them."""
 
     def with_input(self, cause: Cause, side: Snapshot) -> Edition:
         """Return the edition that takes one kind of input from another side, sharing what does not depend on it."""
         edition = Edition({**self.sources, cause: side})
         if cause not in _OUTLINE_CAUSES:
-            edition.api, edition.visible, edition.outline = self.api, self.visible, self.outline
-            edition._same_outline = self._same_outline
+            edition.api = self.api
+            edition.visible = self.visible
+            edition.outline = self.outline
+            edition._outline_owner = self._outline_owner
         if cause == "template":
             edition.languages = self.languages
         return edition
@@ -69,7 +75,7 @@ class Edition(ProjectState):
     @cached_property
     def usage(self) -> Usage:
         """The pages that use each text and partial."""
-        return map_usage(self.outline) if self._same_outline is self else self._same_outline.usage
+        return map_usage(self.outline) if self._outline_owner is self else self._outline_owner.usage
 
     @cached_property
     def api_messages(self) -> tuple[Message, ...]:
@@ -86,11 +92,11 @@ class Edition(ProjectState):
     @cached_property
     def model_messages(self) -> tuple[Message, ...]:
         """The messages of the model's descriptions."""
-        return self.languages.texts(self.api) if self._same_outline is self else self._same_outline.model_messages
+        return self.languages.texts(self.api) if self._outline_owner is self else self._outline_owner.model_messages
 
     @cached_property
     def message_keys(self) -> frozenset[MessageKey]:
-        """The context and the English of every description and group title."""
+        """The context and the source text of every description and group title."""
         return frozenset((*(message.key for message in self.api_messages), *self.usage.texts))
 
     @property
@@ -123,12 +129,20 @@ def plan_steps(base: Snapshot, revision: Snapshot) -> list[EditionStep]:
     return steps
 
 
+def open_edition(side: Snapshot) -> Edition:
+    """Return the edition that has all inputs of one side. Raises ApiglotError if one of them is invalid."""
+    return plan_steps(side, side)[0].edition
+
+
 def blame_steps(steps: Sequence[EditionStep], values: Sequence[object]) -> tuple[Cause, ...]:
-    """Return the causes of the steps that changed a value, given what it is at each. None, if it ends as it began."""
+    """Return the causes of the steps that changed a value, given the value at each. Empty if it ends as it began."""
     if values[0] == values[-1]:
         return ()
-    changes = zip(steps[1:], pairwise(values), strict=True)
-    return sort_causes(cause for step, (old, new) in changes if old != new for cause in step.causes)
+    causes: list[Cause] = []
+    for step, (old, new) in zip(steps[1:], pairwise(values), strict=True):
+        if old != new:
+            causes += step.causes
+    return sort_causes(causes)
 
 
 def _iter_valid_steps(current: Edition, pending: list[Cause], revision: Snapshot) -> Iterator[EditionStep]:
@@ -136,7 +150,7 @@ def _iter_valid_steps(current: Edition, pending: list[Cause], revision: Snapshot
     for cause in pending:
         try:
             edition = current.with_input(cause, revision)
-            _ = edition.outline
+            _ = edition.outline  # Building it shows whether the inputs fit together.
         except ApiglotError:
             continue
         yield EditionStep((cause,), edition)

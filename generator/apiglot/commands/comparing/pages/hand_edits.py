@@ -6,6 +6,7 @@ import hashlib
 import json
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 
 from apiglot.changes.pages import EditedPage
 from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_passages
@@ -42,34 +43,41 @@ def _find_in_locale(
     src_uris = {page.src_uri for page in reader.document.outline.pages}
     for path, committed in changed.items():
         folder, _, src_uri = path.partition("/")
-        if folder != locale or not (src_uri in src_uris or path in reader.partials):
+        is_page = src_uri in src_uris
+        if folder != locale or not (is_page or path in reader.partials):
             continue
-        generated = reader.render_page(src_uri) if src_uri in src_uris else reader.partials[path]
+        generated = reader.render_page(src_uri) if is_page else reader.partials[path]
         if committed == generated:
             continue
-        texts = (generated, committed, decode_page(base.generated.get(path, b"")))
-        expected, found, earlier = (_read_file(reader, src_uri if src_uri in src_uris else "", each) for each in texts)
-        # If the file is also stale, leave out what it merely kept from the base.
-        edited_anchors: set[str] = set()
-        for hunk in find_hunks(earlier, found):
-            edited_anchors |= _collect_anchors(hunk)
-        edited_hunks = [hunk for hunk in find_hunks(expected, found) if _collect_anchors(hunk) & edited_anchors]
-        passages = tuple(hunk.texts for hunk in edited_hunks)
+        read: Callable[[str], list[Passage]] = partial(_read_page, reader, src_uri) if is_page else read_partial
+        in_base = decode_page(base.generated.get(path, b""))
+        hunks = _find_edited_hunks(read(generated), read(committed), read(in_base))
+        passages = tuple(hunk.texts for hunk in hunks)
         file = f"{revision.config.paths.docs}/{path}"
         yield EditedPage(locale=locale, file=file, passages=passages, edit=_digest_edit(generated, committed))
 
 
+def _find_edited_hunks(generated: list[Passage], committed: list[Passage], in_base: list[Passage]) -> list[Hunk]:
+    """Return the differences from the generated text, except stale passages that the file kept from the base."""
+    edited_anchors: set[str] = set()
+    for hunk in find_hunks(in_base, committed):
+        edited_anchors |= _collect_anchors(hunk)
+    return [hunk for hunk in find_hunks(generated, committed) if _collect_anchors(hunk) & edited_anchors]
+
+
 def _collect_anchors(hunk: Hunk) -> set[str]:
     """Return the anchors of the passages on both sides of a hunk."""
-    return {passage.anchor for side in hunk for passage in side}
+    return {passage.anchor for passage in (*hunk.before, *hunk.after)}
 
 
 def _digest_edit(generated: str, committed: str) -> str:
     """Return a hash of the added and removed lines, which other changes to the page leave as it is."""
     old, new = Counter(generated.splitlines()), Counter(committed.splitlines())
-    # An edit that only reorders lines has neither.
-    lines = (sorted((old - new).elements()), sorted((new - old).elements())) if old != new else committed
-    return hashlib.sha256(json.dumps(lines).encode()).hexdigest()[:12]
+    removed = sorted((old - new).elements())
+    added = sorted((new - old).elements())
+    # An edit that only reorders lines has neither, so the whole text identifies it.
+    edit = (removed, added) if removed or added else committed
+    return hashlib.sha256(json.dumps(edit).encode()).hexdigest()[:12]
 
 
 def list_changed_files(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> dict[str, str]:
@@ -78,10 +86,7 @@ def list_changed_files(before: Mapping[str, bytes], after: Mapping[str, bytes]) 
     return {path: text for path, text in changed.items() if path not in before or text != decode_page(before[path])}
 
 
-def _read_file(reader: PageReader, src_uri: str, markdown: str) -> list[Passage]:
-    """Return the passages of a page, or of a partial if there is no `src_uri`."""
-    if not src_uri:
-        return read_partial(markdown)
+def _read_page(reader: PageReader, src_uri: str, markdown: str) -> list[Passage]:
     return split_passages(reader.convert_page(src_uri, reader.expand(markdown, {})))
 
 

@@ -49,10 +49,10 @@ class HostSite:
         self._i18n = find_options(host.values.get("plugins"), "i18n") or {}
         self._builders: dict[PageReader, ExcerptBuilder] = {}
         self._folder = Path(os.path.normpath(host.file.parent / str(host.values.get("docs_dir") or "docs")))
-        self._prefixes = self._read_languages()
+        self._url_prefixes = self._read_languages()
         self._languages: dict[str, str] = {}
         """The first language of the site that shows each locale."""
-        for language in self._prefixes:
+        for language in self._url_prefixes:
             self._languages.setdefault(self._choose_locale(host.guest.locale or language), language)
         self.locales = tuple(self._languages)
         self.url = read_site_url(host.values)
@@ -73,7 +73,7 @@ class HostSite:
             common += edition.adoption.pages
         return {
             language: {self._format_url(path) for path in (*common, *self._list_pages(language))}
-            for language in self._prefixes
+            for language in self._url_prefixes
         }
 
     def list_including_pages(self, locale: str) -> tuple[()]:  # noqa: ARG002 - part of the Site protocol
@@ -104,19 +104,27 @@ class HostSite:
         return "\n".join(parts)
 
     def _choose_locale(self, language: str) -> str:
+        """Return the locale of the reference that best matches a language of the site, or else the first locale."""
         return next(iter(match_locales(language, self._codes)), self._codes[0])
 
     def _read_languages(self) -> dict[str, str]:
         """Return the start of the URLs of each language that is built, the default language first."""
-        entries = self._i18n.get("languages")
-        built = [each for each in entries if isinstance(each, dict)] if isinstance(entries, list) else []
+        setting = self._i18n.get("languages")
+        if not isinstance(setting, list):
+            setting = []
+        entries = [entry for entry in setting if isinstance(entry, dict)]
         prefixes = {}
-        for entry in sorted(built, key=lambda entry: not entry.get("default")):
-            if entry.get("build", True) and (language := str(entry.get("locale"))) != "null":
+        for entry in sorted(entries, key=lambda entry: not entry.get("default")):
+            language = str(entry.get("locale"))
+            # In mkdocs-static-i18n, the locale "null" is only a link in the language switcher.
+            if entry.get("build", True) and language != "null":
                 prefixes[language] = "" if entry.get("default") else f"{language}/"
+        return prefixes or {self._read_theme_language(): ""}
+
+    def _read_theme_language(self) -> str:
         theme = self._host.values.get("theme")
         options = theme if isinstance(theme, dict) else {}
-        return prefixes or {str(options.get("language") or options.get("locale") or ENGLISH): ""}
+        return str(options.get("language") or options.get("locale") or ENGLISH)
 
     @cached_property
     def _docs(self) -> Mapping[str, bytes]:
@@ -136,22 +144,24 @@ class HostSite:
 
     def _list_pages(self, language: str) -> dict[str, bytes]:
         """Return the hand-written pages of a language, by the path that they have in every language."""
-        default = next(iter(self._prefixes))
+        default = next(iter(self._url_prefixes))
         falls_back = language == default or self._i18n.get("fallback_to_default", True)
         # Later files replace earlier ones: for German, `a.de.md` wins over `a.en.md`, and that over `a.md`.
         preference = ["", default, language] if falls_back else [language]
         pages = {}
         for wanted in preference:
             for path, content in self._pages.items():
-                own_language, common_path = self._split_language(path)
-                if own_language == wanted:
+                file_language, common_path = self._split_language(path)
+                if file_language == wanted:
                     pages[common_path] = content
         return pages
 
     def _split_language(self, path: str) -> tuple[str, str]:
         """Return the language that a file's folder or suffix names for mkdocs-static-i18n, and the path without it."""
+        if not self._i18n:
+            return "", path
         has_folders = self._i18n.get("docs_structure") == "folder"
-        for language in self._prefixes if self._i18n else ():
+        for language in self._url_prefixes:
             stem, _, extension = path.rpartition(f".{language}.")
             if has_folders and path.startswith(f"{language}/"):
                 return language, path.removeprefix(f"{language}/")
@@ -160,7 +170,7 @@ class HostSite:
         return "", path
 
     def _locate_file(self, language: str, path: str) -> PageLocation:
-        return PageLocation(path, self._prefixes[language] + self._format_url(path))
+        return PageLocation(path, self._url_prefixes[language] + self._format_url(path))
 
     def _format_url(self, path: str) -> str:
         has_directory_urls = self._host.values.get("use_directory_urls") is not False

@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from functools import cache
-from itertools import groupby
+from itertools import chain, groupby
 from typing import Any, NamedTuple
 
 import lxml.html
@@ -89,10 +89,14 @@ def split_versions(versions: Sequence[str]) -> list[list[Passage]]:
         return [split_passages(html) for html in versions]
     parts = [_PART_START.split(html) for html in versions]
     shared = set(parts[0]).intersection(*parts[1:])
-    if len({tuple(filter(shared.__contains__, version)) for version in parts}) > 1:
+    orders = {tuple(part for part in version if part in shared) for version in parts}
+    if len(orders) > 1:
         shared = set()  # Parts have moved, which is a change.
     # The title stays, so that the changes before and after a part remain apart.
-    titles = {part: title[0] for part in shared if (title := _PART_TITLE.match(part))}
+    titles = {}
+    for part in shared:
+        if title := _PART_TITLE.match(part):
+            titles[part] = title[0]
     read_section = cache(split_passages)
     passages = []
     for version in parts:
@@ -103,33 +107,48 @@ def split_versions(versions: Sequence[str]) -> list[list[Passage]]:
 
 def join_passages(passages: Sequence[Passage]) -> Runs:
     """Return passages as one text, each on its own line."""
-    return merge_runs(tuple(run for passage in passages for run in (TextRun("\n"), *passage.runs))[1:])
+    runs: list[TextRun] = []
+    for position, passage in enumerate(passages):
+        if position > 0:
+            runs.append(TextRun("\n"))
+        runs += passage.runs
+    return merge_runs(tuple(runs))
 
 
 def find_hunks(before: Sequence[Passage], after: Sequence[Passage]) -> Iterator[Hunk]:
     """Yield the differences in reading order, one for each changed field or section."""
-    if [each.runs for each in before] == [each.runs for each in after]:
+    if [passage.runs for passage in before] == [passage.runs for passage in after]:
         return
+    old_keys = [passage.key for passage in before]
+    new_keys = [passage.key for passage in after]
     # A passage that one field repeats, such as the label of each rule, would make the matching cubic.
-    repeats = max(Counter(each.key for each in after).values(), default=0)
-    old_keys, new_keys = [each.key for each in before], [each.key for each in after]
+    repeats = max(Counter(new_keys).values(), default=0)
     matcher = SequenceMatcher(None, old_keys, new_keys, autojunk=repeats > _MAX_REPEATS)
-    for tag, i1, i2, j1, j2 in matcher.get_opcodes():
+    for tag, old_start, old_end, new_start, new_end in matcher.get_opcodes():
         if tag != "equal":
-            yield from _split_by_anchor(before[i1:i2], after[j1:j2])
+            yield from _split_by_anchor(before[old_start:old_end], after[new_start:new_end])
 
 
 def _split_by_anchor(before: Sequence[Passage], after: Sequence[Passage]) -> Iterator[Hunk]:
     """Split a run of changed passages, so that edits of two neighbouring fields are two hunks."""
-    old, new = ([list(group) for _, group in groupby(side, lambda each: each.anchor)] for side in (before, after))
-    matcher = SequenceMatcher(None, [each[0].anchor for each in old], [each[0].anchor for each in new], autojunk=False)
-    for _, i1, i2, j1, j2 in matcher.get_opcodes():
-        if i2 - i1 == j2 - j1:
-            hunks = list(map(Hunk, old[i1:i2], new[j1:j2]))
+    old, new = _group_by_anchor(before), _group_by_anchor(after)
+    old_anchors = [group[0].anchor for group in old]
+    new_anchors = [group[0].anchor for group in new]
+    matcher = SequenceMatcher(None, old_anchors, new_anchors, autojunk=False)
+    for _, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+        old_groups, new_groups = old[old_start:old_end], new[new_start:new_end]
+        if len(old_groups) == len(new_groups):
+            hunks = list(map(Hunk, old_groups, new_groups))
         else:
-            hunks = [Hunk([each for group in old[i1:i2] for each in group], [e for group in new[j1:j2] for e in group])]
-        # Passages whose anchor alone changed read the same.
-        yield from (hunk for hunk in hunks if hunk.texts[0] != hunk.texts[1])
+            hunks = [Hunk(list(chain(*old_groups)), list(chain(*new_groups)))]
+        for hunk in hunks:
+            old_text, new_text = hunk.texts
+            if old_text != new_text:  # Passages whose anchor alone changed read the same.
+                yield hunk
+
+
+def _group_by_anchor(passages: Sequence[Passage]) -> list[list[Passage]]:
+    return [list(group) for _, group in groupby(passages, lambda passage: passage.anchor)]
 
 
 class _Reader:
@@ -152,7 +171,8 @@ class _Reader:
             self._add_passage((TextRun(element.text_content().strip("\n"), is_code=True),), "code")
             return
         was_in_back_reference = self._in_back_reference
-        self._in_back_reference |= not _BACK_REFERENCE_CLASSES.isdisjoint(element.get("class", "").split())
+        if not _BACK_REFERENCE_CLASSES.isdisjoint(element.get("class", "").split()):
+            self._in_back_reference = True
         is_code = is_code or tag == "code"
         self._add_text(_describe_start(element))
         self._add_text(element.text, is_code=is_code)
@@ -167,7 +187,8 @@ class _Reader:
 
     def _name_position(self, element: Any) -> None:
         if element.tag in _HEADINGS:
-            self._heading, self._term = "" if element.tag == "h1" else join_runs(tuple(self._runs)).strip(), ""
+            self._heading = "" if element.tag == "h1" else join_runs(tuple(self._runs)).strip()
+            self._term = ""
         elif element.tag == "dt" and element.get("id") and self._runs:
             self._term = self._runs[0].text.strip()
 
@@ -192,6 +213,7 @@ class _Reader:
 
 
 def _describe_start(element: Any) -> str:
+    """Return the text that stands for an opening tag: a separator before a cell, a space, or an image's `alt`."""
     if element.tag in {"td", "th"} and element.getprevious() is not None:
         return _CELL_SEPARATOR
     return " " if element.tag == "br" else element.get("alt", "")

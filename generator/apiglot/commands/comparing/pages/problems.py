@@ -27,9 +27,9 @@ def find_lost_urls(base: Mapping[str, set[str]], revision: Mapping[str, set[str]
 
 def list_other_problems(diff: PageDiff) -> Iterator[PageProblem]:
     """Yield a problem for each lost translation and each edited page."""
-    for each in diff.translations:
-        if each.state == "lost":
-            yield PageProblem(rule="translation-lost", path=each.problem_path, locales=(each.locale,))
+    for change in diff.translations:
+        if change.state == "lost":
+            yield PageProblem(rule="translation-lost", path=change.problem_path, locales=(change.locale,))
     for page in diff.edited:
         yield PageProblem(rule="page-edited", path=page.file, locales=(page.locale,), edit=page.edit)
 
@@ -37,14 +37,11 @@ def list_other_problems(diff: PageDiff) -> Iterator[PageProblem]:
 def judge_problems(diff: PageDiff, policy: Diff, acks: tuple[Ack, ...]) -> PageDiff:
     """Give each problem the level that the policy sets, and the reason of the acknowledgement that covers it."""
     reasons = {ack.subject: ack.reason for ack in acks}
-    problems = (
-        replace(
-            problem,
-            level=policy.levels.get(problem.rule, problem.level),
-            reason=next(filter(None, map(reasons.get, problem.subjects)), ""),
-        )
-        for problem in diff.problems
-    )
+    problems = []
+    for problem in diff.problems:
+        level = policy.levels.get(problem.rule, problem.level)
+        given = [reasons[subject] for subject in problem.subjects if reasons.get(subject)]
+        problems.append(replace(problem, level=level, reason=given[0] if given else ""))
     return replace(diff, problems=tuple(problems))
 
 

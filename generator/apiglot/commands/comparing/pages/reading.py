@@ -80,8 +80,8 @@ class PageReader:
     @cached_property
     def ui_catalogs(self) -> list[Catalog]:
         """The project's own and shared translations of UI strings."""
-        own = self.edition.languages.catalogs.of(self._locale)
-        return [*(each for each in own if each.domain == UI), *self.document.locale.translations.shared.labels]
+        catalogs = [catalog for catalog in self.edition.languages.catalogs.of(self._locale) if catalog.domain == UI]
+        return [*catalogs, *self.document.locale.translations.shared.labels]
 
     @cached_property
     def partials(self) -> dict[str, str]:
@@ -98,7 +98,8 @@ class PageReader:
         """Return the HTML of a part of the reference that a host's page embeds."""
         md = PageMarkdown(page.src_uri, self.document, jinja=self._jinja)
         markdown = render_template(self._jinja, page.template, page.src_uri, md=md, page=page, field=field)
-        html = self._notices.annotate(convert_markdown(strip_front_matter(self.expand(markdown, {}))), None)
+        expanded = strip_front_matter(self.expand(markdown, {}))
+        html = self._notices.annotate(convert_markdown(expanded), None)
         has_built_in = self.document.shows_built_in((page, field) if field else page)
         return html + self._notices.format_built_in_notice() if has_built_in else html
 
@@ -127,7 +128,7 @@ class PageReader:
             text = partials.get(snippet.path) or self.partials.get(snippet.path)
             if text is None and (content := self.edition.sources["template"].includes.get(snippet.path)):
                 text = content.decode(errors="replace")
-            return text and snippet.select(text)
+            return snippet.select(text) if text else text
 
         return expand_snippets(markdown, include)
 

@@ -86,8 +86,11 @@ class ComparedSite(Protocol):
 
 def select_published(paths: Iterable[str], settings: Mapping[str, Any]) -> list[str]:
     """Return the pages among the files of a docs folder, without those that its MkDocs settings leave out."""
-    patterns = [text for name in ("exclude_docs", "draft_docs") if isinstance(text := settings.get(name), str)]
-    excluded = PathSpec().run_validation("\n".join([".*", "/templates/", *patterns]))
+    patterns = [".*", "/templates/"]  # MkDocs excludes these by default.
+    for name in ("exclude_docs", "draft_docs"):
+        if isinstance(settings.get(name), str):
+            patterns.append(settings[name])
+    excluded = PathSpec().run_validation("\n".join(patterns))
     return [path for path in paths if path.endswith(PAGE_SUFFIXES) and not excluded.match_file(path)]
 
 
@@ -118,35 +121,47 @@ class OwnSite:
     def list_urls(self, edition: Edition) -> dict[str, set[str]]:
         """Return the URLs of all pages and redirects by locale."""
         outline = edition.outline
-        src_uris = (*(page.src_uri for page in outline.pages), *edition.adoption.pages)
-        common = set(map(folder_uri, (*src_uris, *list_redirected_pages(self._settings))))
+        src_uris = [page.src_uri for page in outline.pages]
+        src_uris += edition.adoption.pages
+        src_uris += list_redirected_pages(self._settings)
+        common = {folder_uri(src_uri) for src_uri in src_uris}
         common |= {redirect.uri for redirect in outline.redirects}
         return {locale: common.union(self._iter_handwritten_urls(locale)) for locale in self.locales}
 
     def list_mixed_pages(self, locale: str) -> Iterator[MixedPage]:
         """Yield the pages that list the kinds, which by default is the home page."""
         for src_uri, content in self._list_pages(locale).items():
-            if _parse_page(content)[1].get("groups"):
+            _, meta = _parse_page(content)
+            if meta.get("groups"):
                 location, title = self.locate(locale, src_uri), read_title(content, src_uri)
                 yield MixedPage(location, title, lambda find_reader: find_reader(locale).render_home())
 
     def list_including_pages(self, locale: str) -> Iterator[IncludingPage]:
         """Yield the hand-written pages that include a file, with the files that those include in turn."""
         for src_uri, content in self._list_pages(locale).items():
-            # `--8<--` is the include marker of pymdownx.snippets. The list grows while the loop reads it.
-            paths = sorted(list_includes(_parse_page(content)[0])) if b"8<" in content else []
-            for path in paths:
-                included = self._side.handwritten.get(path) or self._side.generated.get(path, b"")
-                paths += sorted(list_includes(_parse_page(included)[0]).difference(paths))
-            if paths:
-                yield IncludingPage(self.locate(locale, src_uri), read_title(content, src_uri), frozenset(paths))
+            if b"8<" not in content:  # `--8<--` is the include marker of pymdownx.snippets.
+                continue
+            if paths := self._collect_includes(content):
+                yield IncludingPage(self.locate(locale, src_uri), read_title(content, src_uri), paths)
+
+    def _collect_includes(self, content: bytes) -> frozenset[str]:
+        paths: set[str] = set()
+        pending = [content]
+        while pending:
+            body, _ = _parse_page(pending.pop())
+            for path in list_includes(body) - paths:
+                paths.add(path)
+                pending.append(self._side.handwritten.get(path) or self._side.generated.get(path, b""))
+        return frozenset(paths)
 
     def _list_pages(self, locale: str) -> Mapping[str, bytes]:
         if not self._side.inputs.is_project:
             return _HOME
         files = self._side.handwritten.items() if self._side.config.site else ()
-        own = {posixpath.relpath(path, locale): content for path, content in files if path.startswith(f"{locale}/")}
-        return {path: own[path] for path in select_published(own, self._settings)}
+        in_locale = {
+            posixpath.relpath(path, locale): content for path, content in files if path.startswith(f"{locale}/")
+        }
+        return {path: in_locale[path] for path in select_published(in_locale, self._settings)}
 
     def _iter_handwritten_urls(self, locale: str) -> Iterator[str]:
         """Yield the URL of each hand-written page, and those that its front matter redirects to it."""
@@ -154,7 +169,8 @@ class OwnSite:
             yield folder_uri(path) if path.endswith(".md") else path.removesuffix("index.html")
             # The build reports an invalid entry.
             with suppress(PluginError):
-                yield from resolve_former_urls(path, _parse_page(content)[1])
+                _, meta = _parse_page(content)
+                yield from resolve_former_urls(path, meta)
 
 
 def _parse_page(content: bytes) -> tuple[str, dict[str, Any]]:

@@ -19,52 +19,38 @@ def list_skipped(
 ) -> Iterator[SkippedInput]:
     """Yield what differs between two sides outside the content of reference pages."""
     yield from (*base.skipped, *revision.skipped)
-    paths = revision.config.paths
-    templates = [
-        path for path in _list_differences(base.templates, revision.templates) if path.startswith(OTHER_TEMPLATES)
-    ]
+    old_site, new_site = sites
+
+    folder = revision.config.paths.templates
+    templates = _list_differences(base.templates, revision.templates)
+    theme_files = [f"{folder}/{path}" for path in templates if path.startswith(OTHER_TEMPLATES)]
+    if theme_files:
+        yield _skip("theme", theme_files, "changed, but the theme and the exports are not compared")
+    if config_files := _list_differences(old_site.config_files, new_site.config_files):
+        yield _skip("mkdocs-config", config_files, "changed, but MkDocs and its plugins are not run")
+    if pages := _list_differences(old_site.files, new_site.files):
+        explanation = "changed, but only the URLs and the generated parts of hand-written pages are compared"
+        yield _skip("handwritten", pages, explanation)
+
     old, new = _read_site_settings(base.config), _read_site_settings(revision.config)
-    found = (
-        (
-            "theme",
-            [f"{paths.templates}/{path}" for path in templates],
-            "changed, but the theme and the exports are not compared",
-        ),
-        (
-            "mkdocs-config",
-            _list_differences(sites[0].config_files, sites[1].config_files),
-            "changed, but MkDocs and its plugins are not run",
-        ),
-        (
-            "handwritten",
-            _list_differences(sites[0].files, sites[1].files),
-            "changed, but only the URLs and the generated parts of hand-written pages are compared",
-        ),
-        (
-            "site-settings",
-            [name for name in new if old[name] != new[name]],
-            "changed in the settings, with effects outside the content of pages",
-        ),
-    )
-    for reason, names, explanation in found:
-        if names:
-            yield SkippedInput(reason=reason, what=format_list(names, _NAMED_FILES), explanation=explanation)
+    settings = [name for name in new if old[name] != new[name]]
+    if settings:
+        yield _skip("site-settings", settings, "changed in the settings, with effects outside the content of pages")
+
+
+def _skip(reason: str, names: list[str], explanation: str) -> SkippedInput:
+    return SkippedInput(reason=reason, what=format_list(names, _NAMED_FILES), explanation=explanation)
 
 
 def _list_differences(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> list[str]:
-    return sorted({*list_changed_files(before, after), *(before.keys() - after.keys())})
+    deleted = before.keys() - after.keys()
+    return sorted(deleted.union(list_changed_files(before, after)))
 
 
 def _read_site_settings(config: ConfigFile) -> dict[str, object]:
     """Return the settings that affect the navigation, the links for translators or other outputs."""
-    names = (
-        "title",
-        "repo_url",
-        "edit_uri",
-        "translate_uri",
-        "schemas",
-        "outputs",
-        "site",
-    )
-    labels = {each.code: (each.name, each.title, each.min_coverage) for each in config.languages}
-    return {name: getattr(config, name) for name in names} | {"locales": {k: v for k, v in labels.items() if any(v)}}
+    names = ("title", "repo_url", "edit_uri", "translate_uri", "schemas", "outputs", "site")
+    settings: dict[str, object] = {name: getattr(config, name) for name in names}
+    by_locale = {language.code: (language.name, language.title, language.min_coverage) for language in config.languages}
+    settings["locales"] = {code: options for code, options in by_locale.items() if any(options)}
+    return settings

@@ -60,7 +60,7 @@ class Snapshot:
         self.inputs = side.inputs
         self.root = side.inputs.root if side.inputs.is_project else _NO_FOLDER
         self.config = side.inputs.config
-        self.imported = side.imported or side.api
+        self.imported = side.imported_api
         self.model_texts = side.texts
         self.catalogs = read_side_catalogs(side)
         self.skipped: list[SkippedInput] = []
@@ -91,8 +91,8 @@ class Snapshot:
     def read_translation_input(self, locale: str) -> object:
         """Return the same as `read_input("translation")`, without the PO files of other locales."""
         files = self._locale_files.items()
-        own = {path: data for path, data in files if path.startswith(f"{locale}/") or not path.endswith(".po")}
-        return own, self._shared_files
+        relevant = {path: data for path, data in files if path.startswith(f"{locale}/") or not path.endswith(".po")}
+        return relevant, self._shared_files
 
     def replace_faulty_inputs(self, revision: Snapshot) -> list[DiffNotice]:
         """Use the revision's shared catalogs and MkDocs settings if this side's cannot be read. Return the notices."""
@@ -119,8 +119,10 @@ class Snapshot:
     @cached_property
     def samples(self) -> tuple[SampleManifest, ...]:
         """The manifests of the `examples` setting."""
-        found = (read_samples(root, [entry], self.config.source_root) for entry, root in self.examples.items())
-        return tuple(dict.fromkeys(sample for files in found for sample in files.samples))
+        samples: list[SampleManifest] = []
+        for entry, root in self.examples.items():
+            samples += read_samples(root, [entry], self.config.source_root).samples
+        return tuple(dict.fromkeys(samples))
 
     @cached_property
     def templates(self) -> Mapping[str, bytes]:
@@ -155,7 +157,8 @@ class Snapshot:
     @cached_property
     def includes(self) -> Mapping[str, bytes]:
         """The hand-written files that an override could include in a page."""
-        return self.handwritten if any(b"8<" in text for text in self.page_templates.values()) else {}
+        has_include_marker = any(b"8<" in text for text in self.page_templates.values())  # `--8<--`
+        return self.handwritten if has_include_marker else {}
 
     @cached_property
     def mkdocs_files(self) -> Mapping[str, bytes]:
@@ -187,7 +190,8 @@ class Snapshot:
             current = self._locate_working(self.inputs.root) / source
             exists = _has_catalogs(current)
             self.skipped.append(_skip_untracked("shared-catalogs", source, self.name, exists=exists))
-            yield from [str(current.resolve())] if exists else []
+            if exists:
+                yield str(current.resolve())
 
     def _fetch_shared(self, path: Path) -> None:
         """Fetch a folder of catalogs, or only the settings and the catalogs of a project."""
@@ -208,7 +212,8 @@ class Snapshot:
                 continue
             exists = bool(find_sample_files(self._locate_working(root), entry))
             self.skipped.append(_skip_untracked("examples", entry, self.name, exists=exists))
-            yield from [(entry, self._locate_working(root))] if exists else []
+            if exists:
+                yield entry, self._locate_working(root)
 
     def _is_in_tree(self, path: Path) -> bool:
         """Return whether a path gives this side's files. A commit has none outside the repository."""

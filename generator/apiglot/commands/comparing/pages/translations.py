@@ -36,14 +36,18 @@ def compare_translations(steps: Sequence[EditionStep], readers: Sequence[PageRea
 def count_unpublished_drafts(base: PageReader, revision: PageReader) -> int:
     """Return the number of drafts that the revision adds or rewords, and that readers do not see."""
     old, new = base.document.locale.translations, revision.document.locale.translations
-    catalogs = [each for each in revision.edition.languages.catalogs.of(new.locale) if each.domain != ARCHIVE]
-    entries = (entry for catalog in catalogs for entry in catalog.by_key.values())
-    drafts = (entry for entry in entries if entry.state == "draft" and not entry.is_published)
-    return sum(
-        new.lookup(draft.msgid, draft.msgctxt).state != "draft"
-        and getattr(old.entry(draft.msgid, draft.msgctxt), "forms", ()) != draft.forms
-        for draft in drafts
-    )
+    count = 0
+    for catalog in revision.edition.languages.catalogs.of(new.locale):
+        if catalog.domain == ARCHIVE:
+            continue
+        drafts = [entry for entry in catalog.by_key.values() if entry.state == "draft" and not entry.is_published]
+        for draft in drafts:
+            is_shown = new.lookup(draft.msgid, draft.msgctxt).state == "draft"
+            old_entry = old.entry(draft.msgid, draft.msgctxt)
+            old_forms = old_entry.forms if old_entry else ()
+            if not is_shown and draft.forms != old_forms:
+                count += 1
+    return count
 
 
 class _Shown(NamedTuple):
@@ -55,16 +59,20 @@ class _Shown(NamedTuple):
 
 class _Comparison:
     def __init__(self, steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> None:
-        self._steps, self._readers = steps, readers
-        self._base, self._revision = readers[0], readers[-1]
-        self._old, self._new = (each.document.locale.translations for each in (self._base, self._revision))
+        self._steps = steps
+        self._readers = readers
+        self._base = readers[0]
+        self._revision = readers[-1]
+        self._old = self._base.document.locale.translations
+        self._new = self._revision.document.locale.translations
         self._messages = {message.key: message for message in self._revision.edition.api_messages}
 
     def compare_descriptions(self) -> Iterator[TranslationChange]:
         for key, src_uris in self._map_messages().items():
             is_new = key not in self._base.edition.message_keys
             previous = self._find_predecessor(key) if is_new else key
-            before, after = previous and _read_wording(self._old, previous), _read_wording(self._new, key)
+            before = _read_wording(self._old, previous) if previous else None
+            after = _read_wording(self._new, key)
             # The translation that Apiglot supplies for a new text is not the pull request's work.
             is_supplied = is_new and not before and after and after.origin == "built-in"
             if before != after and not is_supplied:
@@ -75,16 +83,24 @@ class _Comparison:
         catalogs = (*self._base.ui_catalogs, *self._revision.ui_catalogs)
         keys = dict.fromkeys(key for catalog in catalogs for key in catalog.by_key)
         pots = self._revision.edition.languages.catalogs.pots
-        in_use = {key for pot in pots if pot.domain == UI for key in pot.by_key}
-        for key in (key for key in keys if key not in self._revision.edition.message_keys):
+        in_use: set[MessageKey] = set()
+        for pot in pots:
+            if pot.domain == UI:
+                in_use.update(pot.by_key)
+        for key in keys:
+            if key in self._revision.edition.message_keys:
+                continue
             history = [_Shown(key, _read_ui_wording(reader, key)) for reader in self._readers]
-            if history[0] != history[-1] and (history[-1].wording or key in in_use):
+            before, after = history[0].wording, history[-1].wording
+            is_obsolete = after is None and key not in in_use
+            if before != after and not is_obsolete:
                 yield self._describe(history, self._name_message(key, "UI string"), ())
 
     def _name_message(self, key: MessageKey, default: str) -> str:
         if key in self._messages:
             return self._messages[key].comment.partition("\n")[0]
-        if key[0] == URL:
+        context, _ = key
+        if context == URL:
             return "Link URL"
         return "Link title" if key in self._link_titles else default
 
@@ -97,39 +113,48 @@ class _Comparison:
         """Return the pages of each message. Texts that differ only in a name share the message of their pattern."""
         pages: defaultdict[MessageKey, set[str]] = defaultdict(set, {key: set() for key in self._messages})
         for (context, text), src_uris in sorted(self._revision.edition.usage.texts.items()):
-            keys = {translations.lookup(text, context).key for translations in (self._old, self._new)}
-            pages[keys.pop() if len(keys) == 1 else (context, text)] |= src_uris
+            old_key = self._old.lookup(text, context).key
+            new_key = self._new.lookup(text, context).key
+            key = new_key if old_key == new_key else (context, text)
+            pages[key] |= src_uris
         return pages
 
     @cached_property
     def _predecessors(self) -> dict[MessageKey, list[MessageKey]]:
         base = self._base.edition
         entries = base.languages.layout.pot("", base.api_messages).entries
-        found = find_predecessors(entries, self._messages.values())
-        return {key: [each.key for each in candidates] for key, candidates in found.items()}
+        predecessors = find_predecessors(entries, self._messages.values())
+        return {key: [candidate.key for candidate in candidates] for key, candidates in predecessors.items()}
 
     def _find_predecessor(self, key: MessageKey) -> MessageKey | None:
         """Return the translated message that a new one replaced."""
-        return next((each for each in self._predecessors.get(key, ()) if _read_wording(self._old, each)), None)
+        for candidate in self._predecessors.get(key, ()):
+            if _read_wording(self._old, candidate):
+                return candidate
+        return None
 
     def _describe(self, history: Sequence[_Shown], reference: str, src_uris: tuple[str, ...]) -> TranslationChange:
-        (previous, before), (key, after) = history[0], history[-1]
-        context, english = key
-        state: TranslationState = "changed" if before else "added"
-        if not after:
-            state = "lost" if previous[1] == english else "outdated"
-        own = self._revision.edition.languages.catalogs.of(self._new.locale)
-        catalog = next((each for each in own if key in each.by_key), None)
-        old = self._old.entry(english, context)
+        """Return the change of a message, given how each edition shows it."""
+        previous_key, before = history[0]
+        key, after = history[-1]
+        context, msgid = key
+        _, previous_msgid = previous_key
+        is_reworded = previous_msgid != msgid
+        state: TranslationState
+        if after:
+            state = "changed" if before else "added"
+        else:
+            state = "outdated" if is_reworded else "lost"
+        project_catalogs = self._revision.edition.languages.catalogs.of(self._new.locale)
+        catalog = next((candidate for candidate in project_catalogs if key in candidate.by_key), None)
         is_reviewed = after is not None and after.origin == "project" and not after.is_draft
-        draft = "\n".join(old.forms) if is_reviewed and old and old.has_text and not old.is_published else ""
         return TranslationChange(
             locale=self._new.locale,
             state=state,
-            english=english,
-            source_locale=self._new.source.of(english),
+            english=msgid,
+            source_locale=self._new.source.of(msgid),
             context=context,
-            previous_english="" if previous[1] == english else previous[1],
+            previous_english=previous_msgid if is_reworded else "",
             before=before,
             after=after,
             causes=blame_steps(self._steps, history),
@@ -137,30 +162,42 @@ class _Comparison:
             file=catalog.where if catalog else "",
             line=catalog.by_key[key].lineno if catalog else 0,
             src_uris=src_uris,
-            draft=draft,
+            draft=_read_draft(self._old, key) if is_reviewed else "",
         )
 
 
 def _read_message(reader: PageReader, key: MessageKey, previous: MessageKey | None) -> _Shown:
     """Return a message as an edition shows it, or its predecessor if the edition does not have it yet."""
     shown = key if key in reader.edition.message_keys else previous
-    return _Shown(shown or key, shown and _read_wording(reader.document.locale.translations, shown))
+    if shown is None:
+        return _Shown(key, None)
+    return _Shown(shown, _read_wording(reader.document.locale.translations, shown))
+
+
+def _read_draft(translations: Translations, key: MessageKey) -> str:
+    """Return the unpublished text of a message, or "" if it has none."""
+    context, msgid = key
+    entry = translations.entry(msgid, context)
+    if entry and entry.has_text and not entry.is_published:
+        return "\n".join(entry.forms)
+    return ""
 
 
 def _read_wording(translations: Translations, key: MessageKey) -> Wording | None:
-    found = translations.lookup(key[1], key[0])
-    if found.state == "fallback" or translations.is_native(key[1]):
+    context, msgid = key
+    translation = translations.lookup(msgid, context)
+    if translation.state == "fallback" or translations.is_native(msgid):
         return None
-    return Wording(text=found.text, origin=found.origin, is_draft=found.state == "draft")
+    return Wording(text=translation.text, origin=translation.origin, is_draft=translation.state == "draft")
 
 
 def _read_ui_wording(reader: PageReader, key: MessageKey) -> Wording | None:
     """Return the translation of a UI string, with each plural form on its own line."""
     translations = reader.document.locale.translations
-    found = translations.find_label(key)
-    if found is None:
+    label = translations.find_label(key)
+    if label is None:
         return None
-    _, entry = found
+    _, entry = label
     # The project's catalogs include the archive, which gets the title of a link that is gone.
     catalogs = (*reader.ui_catalogs, *reader.edition.languages.catalogs.of(translations.locale))
     is_supplied = all(catalog.by_key.get(key) is not entry for catalog in catalogs)

@@ -36,8 +36,7 @@ def report_generated_sources(base: Side, revision: Side, tree: CommitTree, reque
     inputs = revision.inputs
     if isinstance(inputs.tree, CommitTree):
         return base
-    documents = [each for each in revision.documents if each.path and looks_like_api(each.data)]
-    paths = [each.path for each in documents if each.path]
+    paths = [document.path for document in revision.documents if document.path and looks_like_api(document.data)]
     if request.render and base.api != Api():
         # The command may make a file for the revision alone, but it must make the source on both sides.
         sources = (Path(os.path.normpath(inputs.root / strip_glob(source))) for source in revision.sources)
@@ -53,13 +52,16 @@ def report_generated_sources(base: Side, revision: Side, tree: CommitTree, reque
     generated = list_untracked_files(inputs.tree.top, sorted(names), ignored_only=may_be_new)
     if not generated:
         return base
-    option = "pass it with `--render`" if request.caller == "command" else "set it as the input `render`"
-    explanation = f"git does not track this, so the base never has it; commit it, or if a command makes it, {option}"
-    if request.render:
-        explanation = "git does not track this, and the command did not make it for the base; correct the command"
-    notices = [each for each in base.notices if each.reason != "base-empty"]
-    notices.append(report_unchecked_api(format_list(generated, _NAMED_FILES), explanation))
+    notices = [notice for notice in base.notices if notice.reason != "base-empty"]
+    notices.append(report_unchecked_api(format_list(generated, _NAMED_FILES), _explain_untracked(request)))
     return replace(base, notices=tuple(notices), note="")
+
+
+def _explain_untracked(request: DiffRequest) -> str:
+    if request.render:
+        return "git does not track this, and the command did not make it for the base; correct the command"
+    option = "pass it with `--render`" if request.caller == "command" else "set it as the input `render`"
+    return f"git does not track this, so the base never has it; commit it, or if a command makes it, {option}"
 
 
 def drop_sparse_documents(
@@ -85,37 +87,42 @@ def follow_moved_documents(
     """Return the deleted documents whose kinds or operations reappear in the sources, and notices about deleted ones.
 
     Args:
-        base: What the base has at the sources.
-        documents: The documents that it came from.
-        inputs: The base's.
+        base: The API that the base has at the paths of the sources.
+        documents: The documents of that API.
+        inputs: The base's tree and settings.
         revision: The other side.
     """
-    tree, other = inputs.tree, revision.side.inputs
+    tree = inputs.tree
+    new_inputs = revision.side.inputs
     assert isinstance(tree, CommitTree)
-    assert other
+    assert new_inputs
     new_subjects = _list_subjects(revision.side.api) - _list_subjects(base)
-    named_files = (
-        [] if inputs.host else [other.root / each for each in revision.sources if (other.root / each).is_file()]
-    )
+    # The files that the command line names one by one, perhaps because the shell has expanded a glob.
+    named_files = []
+    if not inputs.host:
+        named_files = [new_inputs.root / source for source in revision.sources if (new_inputs.root / source).is_file()]
     if not (new_subjects or named_files):
         return [], []
 
     known = {document.path for document in documents}
-    deleted = [path for path in list_deleted_documents(tree, other.tree) if path not in known]
+    deleted = [path for path in list_deleted_documents(tree, new_inputs.tree) if path not in known]
     moved = [path for path in deleted if new_subjects and _has_successor(path, inputs, new_subjects)]
     if not named_files:
         # A folder that moved as a whole takes its deleted files along.
-        folders = {path.parent for path in moved if not other.tree.has_file(tree.describe(path.parent))}
+        folders = {path.parent for path in moved if not new_inputs.tree.has_file(tree.describe(path.parent))}
         moved = [path for path in deleted if path in moved or path.parent in folders]
 
     notices = []
     if moved:
         explanation = "the sources now have the API of these deleted files, so they were compared too"
         notices.append(DiffNotice(reason="moved", what=_name_files(tree, moved), explanation=explanation))
-    named = [tree.top / other.tree.describe(path) for path in named_files]
+    named_in_base = [tree.top / new_inputs.tree.describe(path) for path in named_files]
+    is_base_empty = base == Api() and not moved
     for path in deleted:
-        siblings = {each.name for each in named if (each.parent, each.suffix) == (path.parent, path.suffix)}
-        if path not in moved and (siblings or (base == Api() and not moved)):
+        if path in moved:
+            continue
+        siblings = {file.name for file in named_in_base if file.parent == path.parent and file.suffix == path.suffix}
+        if siblings or is_base_empty:
             notices.append(_report_deleted(path, siblings, inputs, revision))
     return [document for path in moved for document in _read_file(path, inputs)], notices
 
@@ -131,7 +138,8 @@ def _report_deleted(path: Path, siblings: set[str], inputs: Inputs, revision: Im
     explanation = "this deleted file is not among the sources; if it was, name its folder or quote the glob"
     folder = (revision.side.inputs.tree.top / name).parent
     unnamed = (file for file in folder.glob(f"*{path.suffix}") if file.name not in siblings and file.is_file())
-    if siblings and not any(looks_like_api(file.read_bytes()) for file in unnamed):
+    are_all_named = siblings and not any(looks_like_api(file.read_bytes()) for file in unnamed)
+    if are_all_named:
         groups = {page.gvk.group for page in revision.side.api.resources}
         if len(siblings) > 1 or any(page.gvk.group in groups for page in _import_file(path, inputs).resources):
             return report_unchecked_api(name, explanation)
@@ -143,7 +151,9 @@ def _has_successor(path: Path, inputs: Inputs, new_subjects: set[object]) -> boo
     old = _import_file(path, inputs)
     subjects = _list_subjects(old)
     shared = subjects & new_subjects
-    return bool(shared) and (bool(old.resources) or 2 * len(shared) >= len(subjects))
+    if not shared:
+        return False
+    return bool(old.resources) or len(shared) >= len(subjects) / 2
 
 
 def _list_subjects(api: Api) -> set[object]:
@@ -155,9 +165,10 @@ def _list_subjects(api: Api) -> set[object]:
 
 def _import_file(path: Path, inputs: Inputs) -> Api:
     try:
-        return import_api(_read_file(path, inputs), inputs.config)[0]
+        api, _ = import_api(_read_file(path, inputs), inputs.config)
     except SourceError:
         return Api()
+    return api
 
 
 def _read_file(path: Path, inputs: Inputs) -> list[InputFile]:

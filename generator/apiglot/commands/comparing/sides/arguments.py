@@ -64,12 +64,12 @@ def load_request(project: ProjectState | None, request: DiffRequest) -> tuple[Pr
         if host and host.project:
             folder = host.file.parent / host.project
             project = ProjectState(folder.parent if folder.name == FILE_NAME else folder)
-        elif not (host or request.sources):
-            if request.revision:
-                GitRevision(Path.cwd(), request.revision)  # It may be a misspelled source.
-            raise _explain_missing_sources(request.base)
-        else:
+        elif host or request.sources:
             return None, *_load_commits_of_sources(request, host)
+        else:
+            if request.revision:
+                GitRevision(Path.cwd(), request.revision)  # This raises the better error for a misspelled source.
+            raise _explain_missing_sources(request.base)
     if request.render:
         message = "This needs a git revision and sources without a project, as in `apiglot diff main... crds.yaml`."
         raise ConfigError(message, where="--render")
@@ -89,7 +89,8 @@ def _separate_sources(request: DiffRequest) -> DiffRequest:
     if second is None:
         return request
     is_rendered_later = bool(request.render) and not _is_revision(second)
-    if not (is_rendered_later or _is_path(second) or glob.glob(second, recursive=True)):  # noqa: PTH207
+    is_source = is_rendered_later or _is_path(second) or glob.glob(second, recursive=True)  # noqa: PTH207
+    if not is_source:
         return request
     if Path(second, FILE_NAME).is_file():
         raise ConfigError("This is a project, not a source. Pass it with --project.", where=second)
@@ -122,16 +123,20 @@ def _load_in_project(project: ProjectState, request: DiffRequest) -> tuple[Side,
     base, revision, name = resolve_range(project.root, request.base, request.revision)
     before, after = _load_pair(project, request, base, revision)
     before = _name_base(before, name, project.root, base, revision)
-    if revision is None or (_is_commit(revision) and GitRevision(project.root, revision).is_checked_out()):
+    is_working_tree = revision is None or (
+        _is_commit(revision) and GitRevision(project.root, revision).is_checked_out()
+    )
+    if is_working_tree:
         after = add_unread_sources(after, before, project)
     return (before, after) if request.api_only else attach_hosts(before, after, project)
 
 
 def _name_base(side: Side, name: str, root: Path, base: str, revision: str | None) -> Side:
     """Give the base its name in the report, and a warning if the revision is behind it."""
-    notices = tuple(replace(each, what=name) if each.reason == "base-empty" else each for each in side.notices)
+    notices = tuple(replace(notice, what=name) if notice.reason == "base-empty" else notice for notice in side.notices)
     side = replace(side, name=name, notices=notices)
-    if _is_commit(base) and (revision is None or _is_commit(revision)) and not side.note:
+    are_both_in_git = _is_commit(base) and (revision is None or _is_commit(revision))
+    if are_both_in_git and not side.note:
         warning = warn_if_behind(root, base, revision)
         return replace(side, note=warning, is_note_a_warning=bool(warning))
     return side
@@ -153,15 +158,22 @@ def _load_pair(
         after = load_project(project.config.paths.model, project)
     else:
         after = load_side(revision, project)
-    current = project or after.project
-    if current and after.inputs and _is_project(base):
-        return load_base_project(base, after, current), after
-    if project and not _is_path(base):
-        before = load_git_revision(base, project, after)
-        # A base without a model may be from before the site changed from plain sources to a project.
-        is_empty = [notice.reason for notice in before.notices] == ["base-empty"]
-        return (is_empty and load_former_sources(base, project)) or before, after
-    return load_side(base, project), after
+    return _load_base(base, after, project), after
+
+
+def _load_base(name: str, revision: Side, project: ProjectState | None) -> Side:
+    current = project or revision.project
+    if current and revision.inputs and _is_project(name):
+        return load_base_project(name, revision, current)
+    if not project or _is_path(name):
+        return load_side(name, project)
+
+    base = load_git_revision(name, project, revision)
+    # A base without a model may be from before the site changed from plain sources to a project.
+    is_empty = [notice.reason for notice in base.notices] == ["base-empty"]
+    if is_empty:
+        return load_former_sources(name, project) or base
+    return base
 
 
 def _describe_plain_inputs(project: ProjectState | None, request: DiffRequest) -> Inputs:

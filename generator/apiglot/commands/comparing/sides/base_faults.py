@@ -41,7 +41,8 @@ def parse_sound_files(
     Raises:
         ModelError: The model has a newer format, which an upgrade fixes.
     """
-    files, unused = dict(files), dict(stand_ins)
+    files = dict(files)
+    unused_stand_ins = dict(stand_ins)
     faults: Faults = {}
     while True:
         try:
@@ -49,17 +50,20 @@ def parse_sound_files(
         except ApiglotError as error:
             if _has_newer_format(files):
                 raise
-            location = error.where.removeprefix(f"{folder}/")
-            # Without these, the error is found in the files that need them.
-            absent = [path for path in _NEEDED_BY_OTHERS if path in unused and not _has_stem(files, path)]
-            blamed = absent[:1] or _find_files_at(location, files)
-            # A file is replaced once, and dropped if it fails again. An error that names no file drops them all.
-            for path in blamed or list(files):
-                faults.setdefault(path, MISSING if absent else error.message)
-                if blamed and path in unused:
-                    files[path] = unused.pop(path)
-                else:
-                    del files[path]
+            # If one of these is missing, the error names a file that needs it, which is not at fault.
+            missing = [path for path in _NEEDED_BY_OTHERS if path in unused_stand_ins and not _has_stem(files, path)]
+            if missing:
+                blamed, message = [missing[0]], MISSING
+            else:
+                blamed, message = _find_files_at(error.where.removeprefix(f"{folder}/"), files), error.message
+
+        # A file is replaced once, and dropped if it fails again. An error that names no file drops them all.
+        for path in blamed or list(files):
+            faults.setdefault(path, message)
+            if blamed and path in unused_stand_ins:
+                files[path] = unused_stand_ins.pop(path)
+            else:
+                del files[path]
 
 
 def _find_files_at(location: str, files: Mapping[str, bytes]) -> list[str]:
@@ -73,7 +77,8 @@ def _has_stem(files: Mapping[str, bytes], path: str) -> bool:
 
 def _has_newer_format(files: Mapping[str, bytes]) -> bool:
     with suppress(ApiglotError):
-        return (read_format(files.get(_HEADER, b"").decode(errors="replace"), _HEADER) or 0) > FORMAT
+        number = read_format(files.get(_HEADER, b"").decode(errors="replace"), _HEADER)
+        return number is not None and number > FORMAT
     return False
 
 
@@ -88,14 +93,20 @@ def find_missing_pages(baseline: bytes | None, base: Api, revision: Api) -> Iter
         yield from (f"{stem}.yaml" for stem, page in added if ("pages", page.definitions[0].name) in imported)
 
 
-def replace_faulty_catalogs(base: Catalogs, revision: Catalogs, folders: tuple[str, str]) -> tuple[Catalogs, Faults]:
+def replace_faulty_catalogs(
+    base: Catalogs, revision: Catalogs, *, base_folder: str, revision_folder: str
+) -> tuple[Catalogs, Faults]:
     """Return the base's catalogs with the revision's in place of the unreadable ones.
 
-    `folders` are the locales folders of the base and the revision. The faults are relative to the project.
+    The folders are each side's `paths.locales`. The faults are relative to the project.
     """
-    faults = {re.sub(r":\d+$", "", error.where): error.message for error in base.errors}
-    wanted = {folders[1] + path.removeprefix(folders[0]) for path in faults}
-    glossaries = (each for each in revision.glossaries if f"{folders[1]}/{each[0]}/glossary.csv" in wanted)
+    faults = {re.sub(r":\d+$", "", error.where): error.message for error in base.errors}  # Without the line number.
+    wanted = {revision_folder + path.removeprefix(base_folder) for path in faults}
+    glossaries = [
+        (locale, glossary)
+        for locale, glossary in revision.glossaries
+        if f"{revision_folder}/{locale}/glossary.csv" in wanted
+    ]
     repaired = replace(
         base,
         pots=(*base.pots, *(catalog for catalog in revision.pots if catalog.where in wanted)),

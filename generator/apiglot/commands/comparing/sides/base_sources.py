@@ -65,9 +65,10 @@ def _read_base_documents(
     # Sources that the base names but lacks, and that the revision no longer names.
     misnamed = [source for source in missing if source not in revision.sources]
     if inputs.host and misnamed:
-        replacements, _ = _read_sources(inputs, [each for each in revision.sources if each not in sources], revision)
+        new_sources = [source for source in revision.sources if source not in sources]
+        replacements, _ = _read_sources(inputs, new_sources, revision)
         known = {document.path for document in documents}
-        documents += (each for each in replacements if each.path not in known)
+        documents += (replacement for replacement in replacements if replacement.path not in known)
         detail = f"the source {misnamed[0]} is not in the repository"
         notices.append(report_base_fault(inputs.tree.describe(inputs.host.file), detail))
 
@@ -95,40 +96,54 @@ def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) ->
 def _restore_referenced_files(documents: Sequence[InputFile], inputs: Inputs, revision: Imported) -> list[DiffNotice]:
     """Replace the base's missing and broken files that its documents refer to by those of the revision."""
     assert revision.side.inputs
-    other = revision.side.inputs
+    roots = [replace(document, found=False) for document in documents if is_openapi(document.data)]
+    if not roots:
+        return []
     faults: dict[Path, str] = {}
-    roots = [replace(each, found=False) for each in documents if is_openapi(each.data)]
     # An import stops at its first error, so repeat it until no further file can be restored.
-    while roots:
-        try:
-            api, _ = import_api(roots, replace(inputs.config, strict=False))
-        except SourceError as error:
-            name = error.where.partition(":")[0]
-            found = {} if any(name == each.name for each in roots) else {Path(name): error.message}
-        else:
-            references = list_missing_references(api) - list_missing_references(revision.side.api)
-            found = dict.fromkeys(_find_absent(references, roots, inputs, other), MISSING)
-        restored = {path: message for path, message in found.items() if restore_file(path, inputs, other)}
-        if not restored:
-            break
-        faults |= restored
+    has_restored = True
+    while has_restored:
+        has_restored = False
+        for path, message in _find_faulty_references(roots, inputs, revision.side).items():
+            if restore_file(path, inputs, revision.side.inputs):
+                faults[path] = message
+                has_restored = True
     return [report_base_fault(path.as_posix(), message) for path, message in faults.items()]
+
+
+def _find_faulty_references(roots: Sequence[InputFile], inputs: Inputs, revision: Side) -> dict[Path, str]:
+    """Import the base's documents, and return the first broken file that they refer to, or else the missing ones."""
+    assert revision.inputs
+    try:
+        api, _ = import_api(roots, replace(inputs.config, strict=False))
+    except SourceError as error:
+        name = _strip_position(error.where)
+        is_root = any(root.name == name for root in roots)
+        return {} if is_root else {Path(name): error.message}
+    references = list_missing_references(api) - list_missing_references(revision.api)
+    return dict.fromkeys(_find_absent(references, roots, lacking=inputs, having=revision.inputs), MISSING)
+
+
+def _strip_position(where: str) -> str:
+    """Return the file of an error's location, such as `api.yaml:12`."""
+    return where.partition(":")[0]
 
 
 def _refuse_lost_references(base: Api, inputs: Inputs, revision: Imported) -> None:
     """Raise a SourceError if the revision has deleted a file that a `$ref` still names."""
     assert revision.side.inputs
     references = list_missing_references(revision.side.api) - list_missing_references(base)
-    for path in _find_absent(references, revision.documents, revision.side.inputs, inputs):
-        raise SourceError(
-            "is gone, but a document still refers to it; restore it, or correct the $ref", where=str(path)
-        )
+    if deleted := _find_absent(references, revision.documents, lacking=revision.side.inputs, having=inputs):
+        message = "is gone, but a document still refers to it; restore it, or correct the $ref"
+        raise SourceError(message, where=str(deleted[0]))
 
 
 def _find_absent(references: set[str], documents: Sequence[InputFile], lacking: Inputs, having: Inputs) -> list[Path]:
     folders = {Path(having.config.source_root or Path(document.name).parent) for document in documents}
-    searches = product(sorted(references), sorted(folders))
-    return [path for reference, folder in searches for path in find_absent_files(reference, folder, lacking, having)]
+    paths: list[Path] = []
+    for reference, folder in product(sorted(references), sorted(folders)):
+        paths += find_absent_files(reference, folder, lacking, having)
+    return paths
 
 
 def _import_sound_documents(
@@ -136,23 +151,32 @@ def _import_sound_documents(
 ) -> tuple[Api, dict[str, SourceError]]:
     """Import what can be imported, and return the errors of the rest."""
     remaining = [replace(document, found=True) for document in documents]
-    kept = {document.name for document in revision.documents}
     errors: dict[str, SourceError] = {}
     while remaining:
         try:
             api, skipped = import_api(remaining, replace(config, strict=False))
         except SourceError as error:
-            blamed = [each for each in remaining if error.where.partition(":")[0] == each.name] or remaining
-            # Of two documents that conflict, the faulty one is the one that the revision deletes.
-            rival = error.other.partition(":")[0] if isinstance(error, SourceConflictError) else ""
-            if blamed[0].name in kept and any(each.name == rival for each in remaining) and rival not in kept:
-                errors[rival] = SourceError(f"it conflicts with {blamed[0].name}", where=rival)
-            else:
-                errors |= {each.name: _explain_failure(each, config) or error for each in blamed}
-            remaining = [each for each in remaining if each.name not in errors]
+            errors |= _blame_documents(error, remaining, config, revision)
+            remaining = [document for document in remaining if document.name not in errors]
         else:
             return api, errors | skipped
     return Api(), errors
+
+
+def _blame_documents(
+    error: SourceError, documents: Sequence[InputFile], config: ConfigFile, revision: Imported
+) -> dict[str, SourceError]:
+    """Return the documents that made an import fail, each with its error. If the error names none, that is all."""
+    named = [document for document in documents if document.name == _strip_position(error.where)]
+    blamed = named or documents
+    if isinstance(error, SourceConflictError):
+        # Of two documents that conflict, the faulty one is the one that the revision deletes.
+        kept = {document.name for document in revision.documents}
+        deleted = {document.name for document in documents} - kept
+        rival = _strip_position(error.other)
+        if blamed[0].name in kept and rival in deleted:
+            return {rival: SourceError(f"it conflicts with {blamed[0].name}", where=rival)}
+    return {document.name: _explain_failure(document, config) or error for document in blamed}
 
 
 def _explain_failure(document: InputFile, config: ConfigFile) -> SourceError | None:

@@ -35,7 +35,8 @@ def resolve_range(root: Path, base: str, revision: str | None) -> ComparedRevisi
         return ComparedRevisions(base, revision, base)
     if match["revision"] and revision:
         raise ConfigError(f"The range already names a revision. Leave out {revision}.", where=base)
-    base, revision = match["base"], match["revision"] or revision
+    base = match["base"]
+    revision = match["revision"] or revision
     if match["dots"] == "..":
         return ComparedRevisions(base, revision, base)
     ancestor = GitRevision(root, base).find_merge_base(GitRevision(root, revision or "HEAD"))
@@ -44,7 +45,8 @@ def resolve_range(root: Path, base: str, revision: str | None) -> ComparedRevisi
 
 def warn_if_behind(root: Path, base: str, revision: str | None) -> str:
     """Return a warning if a base commit has history that the revision lacks. Both must be git revisions."""
-    if not (behind := GitRevision(root, base).count_commits_missing_from(revision or "HEAD")):
+    behind = GitRevision(root, base).count_commits_missing_from(revision or "HEAD")
+    if not behind:
         return ""
     return (
         f"warning: {revision or 'this branch'} is {format_count(behind, 'commit')} behind {base}, whose own changes "

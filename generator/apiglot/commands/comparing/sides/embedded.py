@@ -26,7 +26,7 @@ from apiglot.commands.comparing.sides.rendering.command import (
     open_commit,
     open_revision,
 )
-from apiglot.commands.comparing.sides.source_sides import WORKING_TREE, import_revision
+from apiglot.commands.comparing.sides.source_sides import WORKING_TREE, Imported, import_revision
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME, ConfigFile, parse_config
 from apiglot.errors import ConfigError, ModelError, SourceError
@@ -64,8 +64,9 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
         GitRevision(folder, request.base)  # A wrong name is reported before anything is rendered or imported.
     tree = open_revision(folder, request.revision, request.render)
     new_host = _find_host_in_commit(tree, host) if isinstance(tree, CommitTree) else host.relocate(tree, host.file)
-    inputs = _describe_inputs(tree, new_host if new_host.sources else host.relocate(tree, new_host.file))
-    revision = import_revision(request.revision or WORKING_TREE, inputs, new_host.sources or host.sources)
+    if not new_host.sources:
+        new_host = host.relocate(tree, new_host.file)
+    revision = import_revision(request.revision or WORKING_TREE, _describe_inputs(tree, new_host), new_host.sources)
     if not has_base:
         return create_empty_side(request.base, "is not a commit"), revision.side
     try:
@@ -73,32 +74,39 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
     except RenderFailedError as error:
         return create_unrendered_side(request.base, error), revision.side
 
+    base = _load_base(request.base, base_tree, host, revision)
+    return report_generated_sources(base, revision.side, base_tree, request), revision.side
+
+
+def _load_base(name: str, tree: CommitTree, host: Host, revision: Imported) -> Side:
     notices = []
     try:
-        old_host = _find_host_in_commit(base_tree, host)
-        # A base that embeds a project has no sources of its own, but probably has the revision's.
-        base_inputs = _describe_inputs(base_tree, old_host if old_host.sources else _assume_host(base_tree, host))
+        old_host = _find_host_in_commit(tree, host)
+        if not old_host.sources:
+            # A base that embeds a project has no sources of its own, but probably has the revision's.
+            old_host = _assume_host(tree, host)
+        inputs = _describe_inputs(tree, old_host)
     except ConfigError as error:
-        base_inputs = _describe_inputs(base_tree, _assume_host(base_tree, host))
-        notices.append(report_base_fault(base_tree.working.describe(host.file), error.message))
-    assert base_inputs.host
-    if base_inputs.host.file != base_tree.locate(host.file):
+        old_host = _assume_host(tree, host)
+        inputs = _describe_inputs(tree, old_host)
+        notices.append(report_base_fault(tree.working.describe(host.file), error.message))
+    if old_host.file != tree.locate(host.file):
         explanation = "the site was compared with its former configuration"
-        notices.append(
-            DiffNotice(reason="moved", what=base_tree.describe(base_inputs.host.file), explanation=explanation)
-        )
-    base = import_base(request.base, base_inputs, base_inputs.host.sources, revision)
-    return report_generated_sources(base.add_notices(*notices), revision.side, base_tree, request), revision.side
+        notices.append(DiffNotice(reason="moved", what=tree.describe(old_host.file), explanation=explanation))
+    return import_base(name, inputs, old_host.sources, revision).add_notices(*notices)
 
 
 def load_former_sources(name: str, project: ProjectState) -> Side | None:
     """Load a commit at which the site that embeds a project still named its sources. Otherwise, return None."""
-    host = None if project.config.site or NULL_COMMIT.fullmatch(name) else _find_host_of_project(project)
+    if project.config.site or NULL_COMMIT.fullmatch(name):
+        return None
+    host = _find_host_of_project(project)
     if host is None:
         return None
     tree = CommitTree(project.root, name)
     with suppress(ConfigError, ModelError, SourceError):
-        if (former := _find_host_in_commit(tree, host)).sources:
+        former = _find_host_in_commit(tree, host)
+        if former.sources:
             return import_revision(name, _describe_inputs(tree, former), former.sources).side
     return None
 
@@ -150,9 +158,10 @@ def _find_host_in_commit(tree: CommitTree, host: Host) -> Host:
     Raises:
         ConfigError: The configuration is invalid.
     """
-    if found := read_host(tree, tree.locate(host.file)):
-        return found
-    former = [found for file in list_lost_files(tree, HOST_FILES) if (found := read_host(tree, file))]
+    if unmoved := read_host(tree, tree.locate(host.file)):
+        return unmoved
+    candidates = (read_host(tree, file) for file in list_lost_files(tree, HOST_FILES))
+    former = [candidate for candidate in candidates if candidate]
     return former[0] if len(former) == 1 else _assume_host(tree, host)
 
 

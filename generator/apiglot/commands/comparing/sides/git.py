@@ -24,14 +24,17 @@ from apiglot.git_process import run_git
 from apiglot.sources.reading.gate import Gate, OutsideRootError
 
 # The modes of entries in a git tree.
-_EXECUTABLE, _LINK, _SUBMODULE = "100755", "120000", "160000"
+_EXECUTABLE = "100755"
+_LINK = "120000"
+_SUBMODULE = "160000"
+
 _MAX_STEPS = 256
 """A path that takes more steps to follow has a loop of links."""
 _BLOBS_PER_READ = 64
 _TREE_DIFFERENCE = re.compile(
     r"\w+ (?P<tree>\w+)\n|:\d+ (?P<mode>\d+) \w+ (?P<object>\w+) (?P<status>\w)\0(?P<path>[^\0]*)\0"
 )
-"""A header or an entry of `git diff-tree --stdin -z`."""
+"""A header of `git diff-tree --stdin -z`, `OLD NEW`, or an entry such as `:100644 100644 OLD NEW M` and its path."""
 
 
 class _Entry(NamedTuple):
@@ -116,7 +119,8 @@ class GitRevision:
 
     def follow_links(self, name: str) -> str:
         """Return the path that a path leads to in the commit. It may be outside the repository."""
-        path, waiting = "", name.split("/")
+        path = ""
+        waiting = name.split("/")
         for _ in range(_MAX_STEPS):
             if not waiting:
                 break
@@ -126,12 +130,13 @@ class GitRevision:
                 target = self._read("cat-file", "blob", entry.object_id).decode(errors="replace")
                 path = "/" if target.startswith("/") else posixpath.dirname(path)
                 waiting = target.split("/") + waiting
-        return "/" if waiting else path
+        is_loop = bool(waiting)
+        return "/" if is_loop else path
 
     def find_last_change(self, path: str) -> list[str]:
         """Return the commit that gave a file its content, followed by its parents. Empty if there is no such file."""
-        listing = self._read("rev-list", "--max-count=1", self._commit, "--", path).decode().strip()
-        return self._read("rev-parse", listing, f"{listing}^@").decode().split() if listing else []
+        commit = self._read("rev-list", "--max-count=1", self._commit, "--", path).decode().strip()
+        return self._read("rev-parse", commit, f"{commit}^@").decode().split() if commit else []
 
     def find_merge_base(self, other: GitRevision) -> str:
         """Return the latest commit that both revisions descend from. Raises ConfigError if there is none."""
@@ -153,12 +158,16 @@ class GitRevision:
 
     def read_date(self) -> int:
         """Return the Unix time of the commit."""
-        return int(self._read("rev-list", "--timestamp", "--max-count=1", self._commit).split()[0])
+        return self._read_commit_date(self._commit)
 
     def find_fork_date(self, tag: str) -> int | None:
         """Return the Unix time of the last commit that this revision shares with a tag, if they are related."""
         ancestor = self._run("merge-base", self._commit, f"refs/tags/{tag}").stdout.decode().strip()
-        return int(self._read("rev-list", "--timestamp", "--max-count=1", ancestor).split()[0]) if ancestor else None
+        return self._read_commit_date(ancestor) if ancestor else None
+
+    def _read_commit_date(self, commit: str) -> int:
+        timestamp, _ = self._read("rev-list", "--timestamp", "--max-count=1", commit).split()
+        return int(timestamp)
 
     def find_state_at(self, date: int) -> str:
         """Return the commit that this revision's branch was on at a Unix time, or "" if it is younger."""
@@ -184,12 +193,10 @@ class GitRevision:
         values: defaultdict[str, set[str]] = defaultdict(set)
         for line in settings.splitlines():
             key, _, value = line.partition(" ")
-            values[key.rpartition(".")[0]].add(value.lstrip("+").partition(":")[0])
-        return any(
-            remote.isdisjoint({"refs/*", "refs/tags/*", "--tags"})
-            and ("refs/heads/*" not in remote or "--no-tags" in remote)
-            for remote in values.values()
-        )
+            remote, _, _ = key.rpartition(".")
+            fetched_refs, _, _ = value.lstrip("+").partition(":")
+            values[remote].add(fetched_refs)
+        return not all(_fetches_all_tags(remote_values) for remote_values in values.values())
 
     def list_tags(self, pattern: str, *filters: str) -> list[str]:
         """Return the tags that match a glob and options of `git tag`, including those on other branches."""
@@ -198,7 +205,12 @@ class GitRevision:
     def list_tag_dates(self) -> dict[str, int]:
         """Return the Unix time of each tag's commit. The date of the tag itself says nothing about its content."""
         lines = self.list_tags("*", "--format=%(refname:strip=2) %(committerdate:unix)%(*committerdate:unix)")
-        return {name: int(date) for name, _, date in (line.partition(" ") for line in lines) if date}
+        dates = {}
+        for line in lines:
+            name, _, date = line.partition(" ")
+            if date:
+                dates[name] = int(date)
+        return dates
 
     def list_tagged_trees(self) -> dict[str, str]:
         """Return one tag for each different tree, by the tree's id, from the highest version to the lowest."""
@@ -234,7 +246,9 @@ class GitRevision:
         files: dict[str, str] = {}
         for tree, mode, object_id, status, path in _TREE_DIFFERENCE.findall(differences):
             if tree:
-                files = files_by_tag[tags[tree]] = dict(files)
+                # The next tag starts with the files of the previous one, and the entries that follow update them.
+                files = dict(files)
+                files_by_tag[tags[tree]] = files
             elif mode == _SUBMODULE:
                 files[path] = f"submodule {object_id}"
             elif status != "D" and (path.lower().endswith(suffixes) or path in names):
@@ -307,10 +321,14 @@ class GitRevision:
 
     def _find_submodules(self, paths: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
         """Yield each submodule that overlaps with the paths, and the paths as seen from inside it."""
-        for folder in (name for name, entry in self._entries.items() if entry.mode == _SUBMODULE):
-            if match_paths(paths)(folder):
+        is_wanted = match_paths(paths)
+        for folder, entry in self._entries.items():
+            if entry.mode != _SUBMODULE:
+                continue
+            inner_paths = [posixpath.relpath(path, folder) for path in paths if path.startswith(f"{folder}/")]
+            if is_wanted(folder):
                 yield folder, ["."]
-            elif inner_paths := [posixpath.relpath(path, folder) for path in paths if path.startswith(f"{folder}/")]:
+            elif inner_paths:
                 yield folder, inner_paths
 
     def _open_submodule(self, folder: str) -> GitRevision | None:
@@ -360,8 +378,13 @@ def list_submodules(root: Path) -> dict[str, str]:
         listing = os.fsdecode(run_git(root, "ls-files", "--stage", "-z").stdout)
     except FileNotFoundError:
         return {}
-    entries = (line.partition("\t") for line in listing.split("\0") if line.startswith(_SUBMODULE))
-    return {name: details.split()[1] for details, _, name in entries}
+    commits = {}
+    for line in listing.split("\0"):
+        if line.startswith(_SUBMODULE):
+            details, _, name = line.partition("\t")
+            _mode, commit, _stage = details.split()
+            commits[name] = commit
+    return commits
 
 
 def list_sparse_files(root: Path) -> dict[str, str]:
@@ -372,7 +395,8 @@ def list_sparse_files(root: Path) -> dict[str, str]:
             details, _, name = line.partition("\t")
             # `S` marks an entry with the skip-worktree bit.
             if details.startswith("S ") and not os.path.lexists(root / name):
-                files[name] = details.split()[2]
+                _status, _mode, object_id, _stage = details.split()
+                files[name] = object_id
     return files
 
 
@@ -387,6 +411,13 @@ def match_paths(paths: Sequence[str]) -> Callable[[str], bool]:
     """Return a test for whether a name is one of the paths, or below one."""
     prefixes = tuple("" if path == "." else f"{path}/" for path in map(posixpath.normpath, paths))
     return lambda name: f"{name}/".startswith(prefixes)
+
+
+def _fetches_all_tags(values: set[str]) -> bool:
+    """Return whether a remote's refspecs and `tagOpt` fetch the tags, either explicitly or along with all branches."""
+    if values & {"refs/*", "refs/tags/*", "--tags"}:
+        return True
+    return "refs/heads/*" in values and "--no-tags" not in values
 
 
 def _is_plain_path(name: str) -> bool:

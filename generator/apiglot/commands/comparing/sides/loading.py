@@ -10,6 +10,7 @@ import contextlib
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -49,6 +50,8 @@ from apiglot.workspace.state import ProjectState
 NULL_COMMIT = re.compile(r"0{40}|0{64}")
 """GitHub reports this as the previous commit of a new branch."""
 _MODEL_SUFFIXES = (".yaml", ".yml")
+_SOURCE_KEY = re.compile(rb"(?m)^\W*(openapi|swagger|apiVersion)\W*:")
+"""`openapi:` or `"apiVersion":` at the start of a line."""
 
 
 class Inputs(Record, frozen=True, kw_only=True):
@@ -94,9 +97,21 @@ class Side(Record, frozen=True, kw_only=True):
     sources: Sequence[str] = ()
     """The files, folders and globs that name those in a revision."""
 
+    @property
+    def imported_api(self) -> Api:
+        """The model as it was imported, without any overlays."""
+        return self.imported or self.api
+
     def add_notices(self, *notices: DiffNotice) -> Side:
         """Return this side with more notices."""
         return replace(self, notices=(*self.notices, *notices))
+
+
+class Sides(NamedTuple):
+    """The two sides of a comparison."""
+
+    base: Side
+    revision: Side
 
 
 def create_empty_side(name: str, cause: str) -> Side:
@@ -121,7 +136,8 @@ def load_side(name: str, project: ProjectState | None) -> Side:
     if path.exists() or "://" in name:
         config = project.config if project else ConfigFile()
         documents = list(read_documents(name, config, project.root if project else Path.cwd()))
-        return Side(name=name, api=import_api(documents, config)[0], documents=documents)
+        api, _ = import_api(documents, config)
+        return Side(name=name, api=api, documents=documents)
     if project is None:
         raise ConfigError("No such file or directory. To compare with a git revision, name it first.", where=name)
     return load_git_revision(name, project)
@@ -130,10 +146,7 @@ def load_side(name: str, project: ProjectState | None) -> Side:
 def is_model_directory(path: Path) -> bool:
     """Tell a model from a source directory, whose OpenAPI document may also be called api.yaml."""
     files = (path / "api.yaml", path / "api.yml")
-    return any(
-        file.is_file() and not re.search(rb"(?m)^\W*(openapi|swagger|apiVersion)\W*:", file.read_bytes())
-        for file in files
-    )
+    return any(file.is_file() and not _SOURCE_KEY.search(file.read_bytes()) for file in files)
 
 
 def import_api(documents: Sequence[InputFile], config: ConfigFile) -> tuple[Api, dict[str, SourceError]]:
@@ -178,6 +191,7 @@ def load_git_revision(name: str, project: ProjectState, revision: Side | None = 
         return create_empty_side(name, "is not a commit")
     tree = CommitTree(project.root, name)
     side = _load_stored(name, tree, tree.locate(project.root.resolve()), project, revision)
+    # If the commit has no model in this folder, the project may have moved since.
     lost_projects = [] if side.inputs else list_lost_projects(tree)
     if former := choose_former_project(tree, lost_projects, project.model_texts):
         explanation = "the project was compared with its former folder"
@@ -197,6 +211,7 @@ def _report_lost_project(folder: str) -> DiffNotice:
 
 
 def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, revision: Side | None) -> Side:
+    """Load the project at `root` in a tree. Without a model there, the side is empty and has no `inputs`."""
     config, config_fault = _read_config(tree, root, current.config)
     inputs = Inputs(tree=tree, root=root, config=config)
     _fetch_model_and_catalogs(inputs)
@@ -214,16 +229,21 @@ def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, revis
     catalogs, catalog_faults = _load_catalogs(side, inputs, current, revision)
     side = replace(side, name=name, catalogs=catalogs, inputs=inputs)
     if revision is None:
-        unchecked = DiffNotice(
-            reason="not-checked",
-            what=f"{name}:{FILE_NAME}",
-            explanation="the current settings were used instead; correct the file",
-            detail=config_fault,
-            rules=PAGE_RULES,
-        )
-        return side.add_notices(unchecked) if config_fault else side
-    faults |= catalog_faults | ({FILE_NAME: config_fault} if config_fault else {})
+        return side.add_notices(_report_unread_settings(name, config_fault)) if config_fault else side
+    faults |= catalog_faults
+    if config_fault:
+        faults[FILE_NAME] = config_fault
     return side.add_notices(*(report_base_fault(tree.describe(root / path), text) for path, text in faults.items()))
+
+
+def _report_unread_settings(side_name: str, fault: str) -> DiffNotice:
+    return DiffNotice(
+        reason="not-checked",
+        what=f"{side_name}:{FILE_NAME}",
+        explanation="the current settings were used instead; correct the file",
+        detail=fault,
+        rules=PAGE_RULES,
+    )
 
 
 def _has_model(files: Mapping[str, bytes]) -> bool:
@@ -261,18 +281,19 @@ def _load_model(
 ) -> tuple[Side, Faults]:
     """Return the model, and its faults by their path in the project. Only a base has any."""
     folder = inputs.config.paths.model
-    label, links = f"{name}:{folder}", _find_refused_links(inputs)
+    label = f"{name}:{folder}"
+    link_errors = _find_refused_links(inputs)
     if revision is None:
-        for error in links.values():
-            raise error
+        if link_errors:
+            raise next(iter(link_errors.values()))
         return _parse_model(label, files, current), {}
     stand_ins = {path: text.encode() for path, text in revision.texts.items()}
-    side, faults = parse_sound_files(files, stand_ins, lambda each: _parse_model(label, each, current), label)
-    imported = inputs.tree.read(inputs.root / folder / baseline.FILE)
-    for path in find_missing_pages(imported, side.imported or side.api, revision.imported or revision.api):
+    side, faults = parse_sound_files(files, stand_ins, lambda candidate: _parse_model(label, candidate, current), label)
+    import_record = inputs.tree.read(inputs.root / folder / baseline.FILE)
+    for path in find_missing_pages(import_record, side.imported_api, revision.imported_api):
         faults.setdefault(path, MISSING)
     by_path = {f"{folder}/{path}": message for path, message in faults.items()}
-    return side, by_path | {path: error.message for path, error in links.items()}
+    return side, by_path | {path: error.message for path, error in link_errors.items()}
 
 
 def _find_refused_links(inputs: Inputs) -> dict[str, ApiglotError]:
@@ -298,6 +319,7 @@ def _parse_model(name: str, files: Mapping[str, bytes], current: ProjectState | 
             )
     imported = load_model(texts, folder=name)
     overlays = follow_renames(imported, load_overlays(texts, folder=name))
+    # These two are parsed only to raise their errors here.
     parse_adoption(texts.get(IN_MODEL, ""), f"{name}/{IN_MODEL}")
     parse_harvested_contexts(texts.get(HARVESTED_CONTEXTS, ""), f"{name}/{HARVESTED_CONTEXTS}")
     return Side(name=name, api=apply_overlays(imported, overlays), texts=texts, imported=imported if overlays else None)
@@ -309,17 +331,21 @@ def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: 
     layout = Layout(locales=tuple(locales), folder=config.paths.locales, source=config.source_locale)
     stored = read_catalogs(inputs.root, layout, find_keys=current.languages.find_keys)
     stored = migrate_repository_copy(stored, inputs.root / layout.folder)
-    sound = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(side.api).api, config.splits)
-    sound = _settle_copies(sound, current.languages)
+    readable = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(side.api).api, config.splits)
+    readable = _settle_copies(readable, current.languages)
     if revision is None:
         # Name the revision, because the same catalog may be valid in the working tree.
         commit = side.name.rpartition(":")[0]
         errors = (CatalogError(error.message, where=f"{commit}:{error.where}") for error in stored.errors)
-        return replace(sound, errors=tuple(errors)), {}
+        return replace(readable, errors=tuple(errors)), {}
     if not stored.errors:
-        return sound, {}
-    folders = config.paths.locales, (revision.inputs or inputs).config.paths.locales
-    return replace_faulty_catalogs(replace(sound, errors=stored.errors), read_side_catalogs(revision), folders)
+        return readable, {}
+    return replace_faulty_catalogs(
+        replace(readable, errors=stored.errors),
+        read_side_catalogs(revision),
+        base_folder=config.paths.locales,
+        revision_folder=(revision.inputs or inputs).config.paths.locales,
+    )
 
 
 def _settle_copies(catalogs: Catalogs, languages: ProjectLanguages) -> Catalogs:
@@ -333,4 +359,6 @@ def _settle_copies(catalogs: Catalogs, languages: ProjectLanguages) -> Catalogs:
 
 def read_side_catalogs(side: Side) -> Catalogs:
     """Return the catalogs of a side. Only a project has any."""
-    return side.catalogs or (side.project.languages.catalogs if side.project else Catalogs())
+    if side.catalogs:
+        return side.catalogs
+    return side.project.languages.catalogs if side.project else Catalogs()

@@ -41,15 +41,19 @@ def choose_former_project(tree: CommitTree, candidates: Sequence[Path], model_fi
     """Return the project that has the most of the given model files, or None if no single one does."""
     # Top-level files have the same names in most models, so those in folders tell projects apart better.
     files_in_folders = {path for path in model_files if "/" in path and not path.startswith(".")}
-    own_files = files_in_folders or set(model_files)
+    distinctive_files = files_in_folders or set(model_files)
     scores = {}
     for root in candidates:
         # The model's folder may have been renamed as well, so compare only the ends of the paths.
-        paths = [path.split("/") for path in tree.revision.list_files(tree.describe(root))]
-        endings = {"/".join(parts[-length:]) for parts in paths for length in (1, 2)}
-        scores[root] = len(own_files & endings)
-    best = [root for root, score in scores.items() if score and score == max(scores.values())]
-    return best[0] if len(best) == 1 else None
+        endings = set()
+        for path in tree.revision.list_files(tree.describe(root)):
+            parts = path.split("/")
+            endings.add(parts[-1])  # `lamp.yaml`
+            endings.add("/".join(parts[-2:]))  # `light/lamp.yaml`
+        scores[root] = len(distinctive_files & endings)
+    top_score = max(scores.values(), default=0)
+    best = [root for root, score in scores.items() if score == top_score]
+    return best[0] if top_score and len(best) == 1 else None
 
 
 def list_deleted_documents(base: CommitTree, revision: Tree) -> list[Path]:

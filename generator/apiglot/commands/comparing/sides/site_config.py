@@ -49,8 +49,10 @@ def read_site_config(tree: Tree, file: Path, depth: int = 0) -> dict[str, Any]:
 
 def find_options(entries: object, name: str) -> dict[str, Any] | None:
     """Return the options of a plugin or an extension. MkDocs takes a list of them, or a mapping."""
-    for entry in entries if isinstance(entries, list) else [entries]:
-        if isinstance(entry, dict) and isinstance(options := entry.get(name), dict):
+    mappings = entries if isinstance(entries, list) else [entries]
+    for mapping in mappings:
+        options = mapping.get(name) if isinstance(mapping, dict) else None
+        if isinstance(options, dict):
             return options
     return None
 
@@ -63,7 +65,8 @@ def read_site_url(settings: Mapping[str, Any]) -> str:
 
 def list_redirected_pages(settings: Mapping[str, Any]) -> list[str]:
     """Return the former pages that mkdocs-redirects keeps a URL for."""
-    redirects = (find_options(settings.get("plugins"), "redirects") or {}).get("redirect_maps")
+    options = find_options(settings.get("plugins"), "redirects") or {}
+    redirects = options.get("redirect_maps")
     return [str(path) for path in redirects] if isinstance(redirects, dict) else []
 
 

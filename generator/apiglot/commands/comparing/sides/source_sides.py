@@ -28,7 +28,7 @@ from apiglot.workspace.source_files import SUFFIXES, read_documents
 
 WORKING_TREE = "working tree"
 """The name of that side in reports."""
-_REFERENCED = (*SUFFIXES, ".md", ".markdown", ".txt")
+_REFERENCED_SUFFIXES = (*SUFFIXES, ".md", ".markdown", ".txt")
 _TEMPLATE_ACTION = re.compile(rb"(?m)(^|[:-] )\s*\{\{")
 """A Helm action at the start of a line or a value, as in `name: {{ .Values.name }}`."""
 
@@ -79,9 +79,9 @@ def check_skipped_files(base: Imported, revision: Imported) -> Side:
         counterpart = _find_counterpart(document, revision)
         new_error = revision.errors.get(counterpart.name) if counterpart else None
         if error := base.errors.get(document.name):
-            if counterpart and counterpart.name in unreadable:
-                continue
-            if looks_like_api(document.data) or (counterpart and not new_error):
+            is_reported = counterpart and counterpart.name in unreadable
+            is_repaired = counterpart and not new_error
+            if not is_reported and (is_repaired or looks_like_api(document.data)):
                 notices.append(report_base_fault(document.name, error.message))
         elif looks_like_api(document.data):
             if new_error:
@@ -101,7 +101,8 @@ def _report_unreadable_files(base: Imported, revision: Imported) -> Iterator[Dif
         if error is None or not looks_like_api(document.data):
             continue
         former = _find_counterpart(document, base)
-        if former and former.name not in base.errors and looks_like_api(former.data):
+        was_imported = former and former.name not in base.errors and looks_like_api(former.data)
+        if was_imported:
             continue
         if _TEMPLATE_ACTION.search(document.data):
             explanation = (
@@ -126,12 +127,15 @@ def read_source(inputs: Inputs, source: str) -> Iterator[InputFile]:
             raise ConfigError("is outside the repository, so it has no history; name a source inside it", where=source)
         source = os.path.relpath(tree.locate(working), root)
     named = Path(os.path.normpath(root / strip_glob(source)))
-    suffixes = _REFERENCED if source.endswith(SUFFIXES) or not Path(source).suffix else ()
+    # A source with an unusual extension needs files that the filter would leave out.
+    has_usual_name = source.endswith(SUFFIXES) or not Path(source).suffix
+    suffixes = _REFERENCED_SUFFIXES if has_usual_name else ()
     source_roots = [root / config.source_root] if config.source_root else []
     tree.fetch(named, [API_RULES], suffixes=suffixes, within=[named, *source_roots])
     # A document can refer to the files around it.
-    for folder in (*([named.parent] if named.is_file() else []), *source_roots):
-        tree.fetch(folder, None, suffixes=_REFERENCED, within=[folder, *source_roots])
+    folders = [named.parent, *source_roots] if named.is_file() else source_roots
+    for folder in folders:
+        tree.fetch(folder, None, suffixes=_REFERENCED_SUFFIXES, within=[folder, *source_roots])
     try:
         yield from read_documents(os.path.normpath(root / source), config, root)
     except SourceError as error:
@@ -140,8 +144,8 @@ def read_source(inputs: Inputs, source: str) -> Iterator[InputFile]:
 
 def _find_counterpart(document: InputFile, other: Imported) -> InputFile | None:
     """Return the other side's version of a document: with the same path, or else the same name in its source."""
-    same_path = (each for each in other.documents if each.name == document.name)
-    same_member = (each for each in other.documents if each.member == document.member)
+    same_path = (candidate for candidate in other.documents if candidate.name == document.name)
+    same_member = (candidate for candidate in other.documents if candidate.member == document.member)
     return next(same_path, None) or next(same_member, None)
 
 

@@ -163,7 +163,9 @@ class CommitTree(Tree):
         files = self.revision.read_files(real, suffixes=suffixes, folders=folders)
         self.require(path, rules)
         for folder in self.revision.find_unread_submodules(real):
-            files |= self._read_working_files(max(folder, real, key=len), suffixes)
+            # One of the two contains the other, and only the inner one is needed.
+            inner_path = max(folder, real, key=len)
+            files |= self._read_working_files(inner_path, suffixes)
         for file, content in files.items():
             target = self.top / name / Path(file).relative_to(real)
             # Like the commit, the working tree may have a file where the other has a folder.
@@ -192,6 +194,7 @@ class CommitTree(Tree):
         return self.revision.find_refused_links(self.describe(path), folders=folders)
 
     def _read_working_files(self, name: str, suffixes: tuple[str, ...]) -> dict[str, bytes]:
+        """Return the working tree's files at or below a path, without links and without git's own files."""
         top = self.working.top
         files = {name: (top / name).read_bytes()} if (top / name).is_file() else read_tree(top, name, suffixes=suffixes)
         return {
@@ -203,4 +206,5 @@ class CommitTree(Tree):
 
 def strip_glob(pattern: str) -> str:
     """Return the part of a path before its first wildcard."""
-    return str(Path(*takewhile(lambda part: glob.escape(part) == part, Path(pattern).parts)))
+    literal_parts = takewhile(lambda part: glob.escape(part) == part, Path(pattern).parts)
+    return str(Path(*literal_parts))

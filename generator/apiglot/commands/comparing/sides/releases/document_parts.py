@@ -82,25 +82,28 @@ def parse_entry(entry: Entry) -> dict[Any, Any]:
 
 
 def _is_section(parent: Pointer, key: str) -> bool:
-    return bool(parent) or key in _SECTIONS
+    return parent == ("components",) or key in _SECTIONS
 
 
 def _split_json(text: bytes | msgspec.Raw, pointer: Pointer) -> Iterator[MappingSection]:
     members = _JSON_OBJECT.decode(text)
-    for key in list(members) if pointer in _PARENTS else ():
-        if _is_section(pointer, key) and _JSON_START.match(members[key]):
-            yield from _split_json(members.pop(key), (*pointer, key))
+    if pointer in _PARENTS:
+        for key in list(members):
+            if _is_section(pointer, key) and _JSON_START.match(members[key]):
+                yield from _split_json(members.pop(key), (*pointer, key))
     yield MappingSection(pointer, list(zip(members, map(bytes, members.values()), strict=True)))
 
 
 def _split_yaml(text: bytes, pointer: Pointer) -> Iterator[MappingSection]:
     first = _YAML_INDENT.search(text)
-    # The items of a list, and the value of an explicit key, are as far left as their key.
-    before_key = rb"\n(?=%s[^\s#:-])" % (first[1] if first else b"")
+    indent = first[1] if first else b""
+    # A key starts at this indentation. So may a list item (`-`) or the value of an explicit key (`:`).
+    before_key = rb"\n(?=%s[^\s#:-])" % indent
     entries: list[Entry] = []
     for lines in re.split(before_key, text):
-        heading = pointer in _PARENTS and _YAML_HEADING.match(lines)
-        if heading and _is_section(pointer, key := heading[1].decode()):
+        heading = _YAML_HEADING.match(lines) if pointer in _PARENTS else None
+        key = heading[1].decode() if heading else ""
+        if heading and _is_section(pointer, key):
             yield from _split_yaml(lines[heading.end() :], (*pointer, key))
         else:
             entries.append((None, lines))

@@ -68,9 +68,9 @@ class PlaceFinder:
         self._follow_references = cache(_follow_references)
 
     def find_places(self, path: str, content: bytes, searches: Iterable[Names]) -> dict[Names, frozenset[Place]]:
-        """Return the places of the names of each search, and of the references that lead to them, unless unclear.
+        """Return the places of each search's names, and of the references that lead to them.
 
-        A document has no field, value or operation of such a name that another one with all of its places lacks.
+        A search is left out of the result if only an import can tell its places.
         """
         places = {}
         searches = list(searches)
@@ -82,24 +82,28 @@ class PlaceFinder:
                         places[names] = self._search_sections(sections, names)
                 return places
 
+        # A file of CRDs, or an OpenAPI document that cannot be divided, is parsed as a whole.
         with suppress(SourceError):
             parsed = parse_values(InputFile(name=path, source=path, data=content), Limits(), LimitUsage())
             for names in searches:
                 with suppress(_UnclearError, RecursionError):
-                    found = (_follow_references([_search_value(value, (), names)]) for value, _ in parsed)
-                    places[names] = frozenset().union(*found)
+                    by_document = (_follow_references([_search_value(value, (), names)]) for value, _ in parsed)
+                    places[names] = frozenset().union(*by_document)
         return places
 
     def _search_sections(self, sections: Sequence[MappingSection], names: Names) -> frozenset[Place]:
         findings: set[_Findings] = set()
         for pointer, entries in sections:
-            known = self._findings.setdefault((names, pointer), {})
-            for entry in set(entries).difference(known):
-                found = _search_value(self._parse_entry(entry), pointer, names)
-                known[entry] = self._distinct.setdefault(found, found)
-            findings.update(map(known.__getitem__, entries))
+            findings_by_entry = self._findings.setdefault((names, pointer), {})
+            for entry in set(entries).difference(findings_by_entry):
+                in_entry = _search_value(self._parse_entry(entry), pointer, names)
+                findings_by_entry[entry] = self._distinct.setdefault(in_entry, in_entry)
+            findings.update(map(findings_by_entry.__getitem__, entries))
 
-        root = {key: value for entry in sections[-1].entries for key, value in self._parse_entry(entry).items()}
+        # A search of the whole document would start each place with the identifying keys of its root.
+        root = {}
+        for entry in sections[-1].entries:
+            root.update(self._parse_entry(entry))
         return frozenset((*_identify(root), *place) for place in self._follow_references(frozenset(findings)))
 
 
@@ -113,9 +117,9 @@ def _follow_references(findings: Collection[_Findings]) -> frozenset[Place]:
     """Return the places of the names, and those of the references that lead to them."""
     references: dict[Pointer, list[_Occurrence]] = {}
     pending: list[_Occurrence] = []
-    for found in findings:
-        pending += found.occurrences
-        for target, reference in found.references:
+    for part in findings:
+        pending += part.occurrences
+        for target, reference in part.references:
             references.setdefault(target, []).append(reference)
 
     places = set()
@@ -139,7 +143,7 @@ class _Search:
         self.references: list[tuple[Pointer, _Occurrence]] = []
 
     def visit(self, value: Any, place: Place, pointer: tuple[str, ...]) -> None:
-        """Record the names and the references in a value."""
+        """Record the names and the references in a value. `pointer` is its `place` without the steps of `_identify`."""
         if isinstance(value, dict):
             self._visit_mapping(value, place, pointer)
         elif isinstance(value, list):
@@ -149,7 +153,7 @@ class _Search:
             target = _name_component(value.split("/")[1:])
             self.references.append((target, _Occurrence((*place, value), _name_component(pointer))))
         elif isinstance(value, str) and pointer[-1:] == ("$ref",):
-            raise _UnclearError
+            raise _UnclearError  # It refers to another file.
         elif (text := str(value).lower()) in self._names:
             self._record((*place, text), pointer)
 
@@ -169,10 +173,12 @@ class _Search:
 
     def _has_segment(self, servers: str) -> bool:
         """Return whether a URL or a variable of some servers has a segment, which the paths then lack."""
+        # `servers` is the `str()` of the parsed value, so `/pets` appears as in `'/v1/pets'` or `'default': 'pets'`.
         patterns = (rf"[/']{re.escape(segment[1:])}[/']" for segment in self._segments)
         return any(re.search(pattern, f"{servers.lower()}/") for pattern in patterns)
 
     def _record_operations(self, path: str, item: Any, place: Place) -> None:
+        """Record each method of a path item whose path has one of the segments. Its servers are part of its place."""
         if not (isinstance(item, dict) and any(segment in path.lower() for segment in self._segments)):
             return
         if "$ref" in item or "additionalOperations" in item:
@@ -186,8 +192,11 @@ class _Search:
 
 
 def _name_component(pointer: Sequence[str]) -> tuple[str, ...]:
-    """Return the start of a pointer. Where a reference would have to escape a name, only the section is given."""
-    length = 3 if pointer[:1] and pointer[0] == "components" else 2
+    """Return the component that a pointer is in, such as `components/schemas/Pet` or `definitions/Pet`.
+
+    Where a reference would have to escape a name, only the section is given.
+    """
+    length = 3 if pointer and pointer[0] == "components" else 2
     start = tuple(pointer[:length])
     is_plain = all(part.isascii() and not set(part) & set("/~% {") for part in start)
     return start if is_plain else start[:1]

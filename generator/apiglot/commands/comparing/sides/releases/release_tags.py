@@ -48,18 +48,27 @@ def find_last_release(base: GitRevision, sources: Collection[str], now: int) -> 
         sources: The paths of the API from the top of the repository. A tag's prefix may name one of their folders.
         now: The Unix time of the revision.
     """
-    own_series, later = _list_own_series(sources), _list_later_tags(base)
+    own_series = _list_own_series(sources)
+    later_tags = _list_later_tags(base)
     ranked = []
     for name, date in base.list_tag_dates().items():
-        if tag := _parse_tag(name):
-            age_days = max(now - date, 0) // DAY_SECONDS
-            is_own, is_earlier = tag.series in own_series, name not in later
-            # Among recent tags the highest version wins, and among stale ones the youngest.
-            rank = (is_own, is_earlier, -age_days if age_days > MAX_AGE_DAYS else 0, tag.version, tag.is_final, date)
-            doubt = _describe_doubt(name, age_days, is_own=is_own, is_earlier=is_earlier)
-            ranked.append((rank, LastRelease(name, age_days, doubt)))
-    releases = (release for _, release in sorted(ranked, reverse=True))
-    return next((release for release in releases if base.find_fork_date(release.name) is not None), None)
+        tag = _parse_tag(name)
+        if not tag:
+            continue
+        age_days = max(now - date, 0) // DAY_SECONDS
+        is_own = tag.series in own_series
+        is_earlier = name not in later_tags
+        # Among recent tags the highest version wins, and among stale ones the youngest.
+        staleness = age_days if age_days > MAX_AGE_DAYS else 0
+        rank = (is_own, is_earlier, -staleness, tag.version, tag.is_final, date)
+        doubt = _describe_doubt(name, age_days, is_own=is_own, is_earlier=is_earlier)
+        ranked.append((rank, LastRelease(name, age_days, doubt)))
+
+    for _, release in sorted(ranked, reverse=True):
+        shares_history = base.find_fork_date(release.name) is not None
+        if shares_history:
+            return release
+    return None
 
 
 def list_final_releases(base: GitRevision, sources: Collection[str]) -> list[str]:
@@ -101,4 +110,5 @@ def _parse_tag(name: str) -> _VersionTag | None:
     if parts is None:
         return None
     version = tuple(map(int, parts["version"].split(".")))
-    return _VersionTag(version, not parts.groupdict().get("suffix"), parts["prefix"].rstrip("-/_@").lower())
+    suffix = parts.groupdict().get("suffix")
+    return _VersionTag(version, is_final=not suffix, series=parts["prefix"].rstrip("-/_@").lower())

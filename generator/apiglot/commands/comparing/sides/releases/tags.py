@@ -7,13 +7,13 @@ import os
 import re
 import tempfile
 from collections.abc import Sequence
-from itertools import takewhile
 from pathlib import Path
 
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.trees import strip_glob
 from apiglot.errors import SourceError
-from apiglot.sources import ImportOptions, import_documents
+from apiglot.sources import ImportOptions, InputFile, import_documents
 from apiglot.workspace.source_files import read_documents
 from apiglot.workspace.state import ProjectState, path_in_repository
 
@@ -29,8 +29,9 @@ def parse_version(name: str) -> tuple[int, ...]:
 
 def load_sources_at_tag(project: ProjectState, tag: str, sources: Sequence[str] = ()) -> Side | None:
     """Import sources, by default the `sources` of today's apiglot.yml, as they were at a tag."""
-    config, below = project.config, path_in_repository(project.root)
-    top = (project.root / ("../" * below.count("/"))).resolve()
+    config = project.config
+    project_path = path_in_repository(project.root)
+    top = (project.root / ("../" * project_path.count("/"))).resolve()
     sources = sources or [path for _, path in sorted(config.sources.items())]
     paths = (Path(os.path.normpath(project.root.resolve() / path)) for path in sources)
     patterns = [path.relative_to(top) for path in paths if path.is_relative_to(top)]
@@ -38,22 +39,21 @@ def load_sources_at_tag(project: ProjectState, tag: str, sources: Sequence[str] 
         return None
     # Whole directories are read, because a document can refer to the files beside it.
     folders = [_find_source_folder(top, pattern) for pattern in patterns]
-    folders += [os.path.normpath(below + config.source_root)] if config.source_root else []
+    if config.source_root:
+        folders.append(os.path.normpath(project_path + config.source_root))
     options = ImportOptions(limits=config.limits, drop_internal=config.texts.drop_internal)
-    with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
-        GitRevision(top, tag, folders).write_files(Path(folder), *folders)
-        present = [each for each in patterns if glob.glob(str(each), root_dir=folder, recursive=True)]  # noqa: PTH207
+    with tempfile.TemporaryDirectory(prefix="apiglot-") as checkout:
+        GitRevision(top, tag, folders).write_files(Path(checkout), *folders)
+        documents: list[InputFile] = []
         try:
-            documents = [
-                document
-                for each in present
-                for document in read_documents(str(folder / each), config, Path(folder, below))
-            ]
+            for pattern in patterns:
+                if glob.glob(str(pattern), root_dir=checkout, recursive=True):  # noqa: PTH207
+                    documents += read_documents(str(checkout / pattern), config, Path(checkout, project_path))
             return Side(name=tag, api=import_documents(documents, options=options).api) if documents else None
         except SourceError as error:
             raise SourceError(error.message, where=f"{tag}:{error.where}") from None
 
 
 def _find_source_folder(top: Path, pattern: Path) -> str:
-    literal = Path(*takewhile(lambda part: glob.escape(part) == part, pattern.parts))
+    literal = Path(strip_glob(str(pattern)))
     return (literal.parent if (top / literal).is_file() else literal).as_posix()

@@ -78,7 +78,8 @@ class RenderedTree(CommitTree):
 
         written = {file for file, modified in _list_files(self.top).items() if committed.get(file) != modified}
         _, different, missing = filecmp.cmpfiles(self.top, empty, list(map(str, written)), shallow=False)
-        return any((self.top / file).stat().st_size for file in written) and not different and not missing
+        has_output = any((self.top / file).stat().st_size > 0 for file in written)
+        return has_output and not different and not missing
 
     def fetch(
         self,

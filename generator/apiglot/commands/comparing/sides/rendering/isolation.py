@@ -22,10 +22,12 @@ _MACHINE_VARIABLES = ("HOME", "TMPDIR")
 """Some CI jobs put these folders into the checkout. They have no sources, and tools need them to exist."""
 _PYTHON = r"\bpython[\d.]*(?:\s+(?:-[WX]\s*\S+|-[abd-ln-zA-Z]+))*?\s+"
 """The interpreter and its leading options, such as `python3 -W ignore `."""
-# In order: `python -I` or `python -sE`; `PYTHONPATH=. python -B`; `env -i`.
 _ESCAPES = (
+    # `python -I` or `python -sE`, which ignore PYTHONPATH
     re.compile(rf"{_PYTHON}(-[bdiqsuvBOPS]*[IE][a-zA-Z]*)"),
+    # `PYTHONPATH=. python -B`, but not `PYTHONPATH=.:$PYTHONPATH python -B`
     re.compile(rf"(?s)\bPYTHONPATH=(?!\S*\$\{{?PYTHONPATH).*?{_PYTHON}(-[bdiqsuvOPS]*B[a-zA-Z]*)"),
+    # `env -i`
     re.compile(r"\benv\s+(-i|--ignore-environment)\s"),
 )
 """Options with which Python neither loads the guard nor leaves bytecode that shows what it imported."""
@@ -33,8 +35,10 @@ _ESCAPES = (
 
 def find_escape(command: str) -> str:
     """Return the option that hides from `Isolation` what a command reads, or an empty string."""
-    matches = (pattern.search(command) for pattern in _ESCAPES)
-    return next((match[1] for match in matches if match), "")
+    for pattern in _ESCAPES:
+        if match := pattern.search(command):
+            return match[1]
+    return ""
 
 
 class Isolation:
@@ -50,9 +54,12 @@ class Isolation:
         self._folder = Path(tempfile.mkdtemp(dir=copy.parent))
         self._log = self._folder / "log"
         self._bytecode = self._folder / "bytecode"
-        # The checkout's own name may have spaces. A path may follow an option, as in -I/usr/include.
-        start = r"(?:(?<![\w.})*~-])|(?<=-[A-Za-z]))"
-        self._absolute_path = re.compile(rf"""{start}(?:{re.escape(str(top))}|/(?!/))[^\s:;,'"`<>|&()]*""")
+        # A path may follow an option, as in `-I/usr/include`, but not a name, as in `src/api` or `${DIR}/api`.
+        boundary = r"(?:(?<![\w.})*~-])|(?<=-[A-Za-z]))"
+        # The checkout's own name may have spaces. Any other path starts with a single slash.
+        start = rf"(?:{re.escape(str(top))}|/(?!/))"
+        until_separator = r"""[^\s:;,'"`<>|&()]*"""
+        self._absolute_path = re.compile(boundary + start + until_separator)
 
     def create_environment(self) -> dict[str, str]:
         """Return the variables with their paths redirected to the copy, and with the guard for Python processes."""
@@ -73,7 +80,8 @@ class Isolation:
         """Return whether a command has an absolute path into the checkout, even after its variables are redirected."""
         variables = {name: self._redirect_variable(name, value) for name, value in copy_environment().items()}
         variables.pop("PATH", None)
-        expanded = Template(re.sub(r"(?<![^\s=])~(?=/)", "$HOME", command)).safe_substitute(variables)
+        without_tildes = re.sub(r"(?<![^\s=])~(?=/)", "$HOME", command)  # `~/repo` or `DIR=~/repo`
+        expanded = Template(without_tildes).safe_substitute(variables)
         return any(map(self._checkout.redirect, self._absolute_path.findall(expanded)))
 
     def explain_leak(self) -> str:
@@ -88,6 +96,7 @@ class Isolation:
         return ""
 
     def _iter_compiled_modules(self) -> Iterator[Path]:
+        """Yield the source of each cached module: `/repo/farm.py` for `bytecode/repo/farm.cpython-312.pyc`."""
         for file in sorted(self._bytecode.rglob("*.pyc")):
             folder = self._checkout.top.anchor / file.parent.relative_to(self._bytecode)
             yield folder / f"{file.name.partition('.')[0]}.py"
@@ -97,8 +106,9 @@ class Isolation:
             return value
         entries = []
         for entry in value.split(os.pathsep):
-            entries.append(self._redirect_entry(entry))
-            if name == "PATH" and entries[-1] != entry and not self._has_tracked_files(entry):
+            redirected = self._redirect_entry(entry)
+            entries.append(redirected)
+            if name == "PATH" and redirected != entry and not self._has_tracked_files(entry):
                 entries.append(entry)  # Downloaded tools, as in node_modules/.bin, are not in the copy.
         return os.pathsep.join(entries)
 

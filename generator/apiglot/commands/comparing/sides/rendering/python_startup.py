@@ -44,7 +44,8 @@ class Checkout:
         # The temporary folder around the copy may itself be in the checkout.
         if self.top not in lineage or self.copy.parent in lineage:
             return None
-        if any(map(_is_environment, lineage[: lineage.index(self.top)])):
+        below_top = lineage[: lineage.index(self.top)]
+        if any(map(_is_environment, below_top)):
             return None
         return self.copy / real.relative_to(self.top)
 
@@ -88,7 +89,8 @@ class _Guard:
         self._log = log
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
-        for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
+        later_finders = sys.meta_path[sys.meta_path.index(self) + 1 :]
+        for finder in later_finders:
             spec = finder.find_spec(name, path, target) if hasattr(finder, "find_spec") else None
             if spec:
                 return self._redirect_spec(spec)
@@ -142,14 +144,14 @@ def _start() -> None:
         sys.pycache_prefix = None  # The separate cache is only for processes without this guard.
 
     # Run the module that this one hides.
-    own = sys.modules.pop(__name__)
+    this_module = sys.modules.pop(__name__)
     try:
         import_module(__name__)
     except ModuleNotFoundError as error:
         if error.name != __name__:
             raise
     finally:
-        sys.modules.setdefault(__name__, own)
+        sys.modules.setdefault(__name__, this_module)
 
 
 if __name__ == "sitecustomize":

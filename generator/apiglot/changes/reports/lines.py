@@ -1,0 +1,16 @@
+"""Styled lines for a terminal."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+
+class Styled(NamedTuple):
+    """Text in one style."""
+
+    text: str
+    style: str = ""
+    """`error`, `warning`, `info`, `note`, `heading`, `code`, `faint`, `removed`, `added`, or '' for none."""
+
+
+Line = tuple[Styled, ...]

@@ -1,0 +1,151 @@
+"""Write the sentence of a report's entry, in parts that each format escapes in its own way.
+
+A sentence has the effect, such as "Breaking: ", then the rule's own sentence from rules.yaml, then circumstances such
+as "; deprecated", and last the other places that have the same change.
+"""
+
+from __future__ import annotations
+
+import re
+import string
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from apiglot.changes.change import Change
+from apiglot.changes.reports.content import (
+    ENUM_GROWTH,
+    MAX_LISTED_LOCATIONS,
+    ReportEntry,
+    format_location,
+    identify_place,
+)
+from apiglot.changes.reports.words import count_common_ends
+from apiglot.changes.rules import ADJUSTMENTS, get_rule
+from apiglot.changes.shared_changes import get_part
+from apiglot.changes.wording import format_placeholders
+from apiglot.output import format_count, format_list
+
+_MAX_LISTED_VALUES = 6
+_EFFECT_LABELS = {"breaking": "Breaking: ", "may-break": "May break: ", "compatible": ""}
+_SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
+"""A sentence boundary: the space in `Done. Next`, or line breaks."""
+
+
+class SentencePart(NamedTuple):
+    """A piece of a sentence."""
+
+    text: str
+    code: bool = False
+    """The text comes from the API, so each format must escape it."""
+
+
+def describe_entry(entry: ReportEntry, max_operations: int | None = None) -> Iterator[SentencePart]:
+    """Return the sentence of an entry, with its effect, its reason and its other locations.
+
+    It names all operations whose clients may break, or `max_operations` of them.
+    """
+    return _describe_embedded_type(entry) if entry.members else _describe_change(entry, max_operations)
+
+
+def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator[SentencePart]:
+    change = entry.change
+    sentence = get_rule(change.rule).text(change.variant)
+    values = format_placeholders(change)
+    # The sentence ends with the operations that its label does not name.
+    unnamed = change.operations
+    lead = "; in "
+    if "{label}" in sentence and change.operations:
+        if len(change.operations) == 1:
+            unnamed = ()  # The label includes it already.
+        elif not get_part(change):
+            # For a change to several whole operations, the first becomes the label.
+            values["label"] = change.operations[0]
+            unnamed = change.operations[1:]
+            lead = "; the same in "
+    if change.rule == ENUM_GROWTH:
+        added = dict.fromkeys(addition.revision for addition in entry.changes)
+        values["revision"] = format_list(added, _MAX_LISTED_VALUES)
+    yield SentencePart(_EFFECT_LABELS[change.effect])
+    yield from _fill_placeholders(sentence, values)
+    yield from _describe_circumstances(change)
+    is_harmless = change.effect == "compatible" and change.level != "error"
+    yield from _list_names(lead, unnamed, MAX_LISTED_LOCATIONS if is_harmless else max_operations)
+    yield from _describe_other_locations(entry)
+
+
+def _fill_placeholders(sentence: str, values: dict[str, str]) -> Iterator[SentencePart]:
+    for text, placeholder, _, _ in string.Formatter().parse(sentence):
+        if text:
+            yield SentencePart(text)
+        if placeholder is not None:
+            value = values[placeholder]
+            yield SentencePart(value, code=True) if value else SentencePart("nothing")
+
+
+def _describe_circumstances(change: Change) -> Iterator[SentencePart]:
+    if change.detail:
+        yield SentencePart(": ")
+        yield SentencePart(change.detail, code=True)
+    if change.adjustment:
+        yield SentencePart(f"; {ADJUSTMENTS[change.adjustment].trigger}")
+    for word, version in (("to", change.graduated_to), ("from", change.graduated_from)):
+        if version:
+            yield SentencePart(f"; graduated {word} ")
+            yield SentencePart(version, code=True)
+    yield from _describe_announcement(change)
+    if change.unreleased:
+        yield SentencePart("; not in ")
+        yield SentencePart(change.unreleased, code=True)
+    if change.used_by > 1 and not change.operations:
+        yield SentencePart(f"; used by {change.used_by} kinds")
+
+
+def _describe_announcement(change: Change) -> Iterator[SentencePart]:
+    if change.deprecated:
+        yield SentencePart("; deprecated")
+    if change.deprecated_since:
+        yield from (SentencePart(" since "), SentencePart(change.deprecated_since, code=True))
+    if change.sunset:
+        yield from (SentencePart("; its sunset date is "), SentencePart(change.sunset, code=True))
+    if change.unstable:
+        yield SentencePart("; unstable by tag")
+
+
+def _describe_embedded_type(entry: ReportEntry) -> Iterator[SentencePart]:
+    yield SentencePart(f"{_EFFECT_LABELS[entry.change.effect]}The embedded Kubernetes type ")
+    yield SentencePart(entry.change.embedded.rpartition(".")[2], code=True)
+    yield SentencePart(f" has {format_count(len(entry.members), 'change')}")
+    if breaking := sum(change.effect == "breaking" for change in entry.members):
+        yield SentencePart(f", {breaking} breaking")
+    yield SentencePart(", as after an update of the Kubernetes libraries")
+
+
+def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
+    """Name the first few other places with the same change."""
+    others = list(entry.also)
+    if entry.change.rule == ENUM_GROWTH:
+        places = {identify_place(change): change for change in others}
+        others = [change for place, change in places.items() if place != identify_place(entry.change)]
+    names = []
+    for change in others:
+        is_near = change.page == entry.change.page and len(change.operations) <= 1
+        names.append(format_placeholders(change)["label"] if is_near else format_location(change))
+    yield from _list_names("; the same in ", names, MAX_LISTED_LOCATIONS)
+
+
+def _list_names(lead: str, names: Sequence[str], limit: int | None) -> Iterator[SentencePart]:
+    listed = names[:limit]
+    for number, name in enumerate(listed):
+        yield SentencePart(", " if number else lead)
+        yield SentencePart(name, code=True)
+    if rest := len(names) - len(listed):
+        yield SentencePart(f" and {rest} more")
+
+
+def extract_changed_sentences(change: Change) -> tuple[str, str]:
+    """Return the old and new sentences that differ, or two empty strings if the change is not to a text."""
+    if change.embedded or change.rule not in {"description-changed", "deprecation-warning-changed"}:
+        return "", ""
+    old, new = _SENTENCE.split(change.base), _SENTENCE.split(change.revision)
+    start, end = count_common_ends(old, new)
+    return " ".join(old[start : len(old) - end]), " ".join(new[start : len(new) - end])
