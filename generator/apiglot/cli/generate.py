@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 _MISMATCHES_NAMED = 5
 _PAGES_NAMED = 8
 _LAST_SPLIT = "apiglot.last_split"
+"""The key in Click's `meta` for the later of --by and --single-file, which both say how to split an export."""
 
 
 class _Generate(click.Command):
@@ -104,31 +105,43 @@ def generate(
     if single_file:
         by = _combine_with_single_file(by)
     _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
+
     project = run.project_or_sources(sources, locales, "", layout, source_locale, settings_file=settings_file)
     chosen = project.config.select_locales(locales)
-    output = Output(format=form, folder=folder, by=by or "kind") if form and folder else None
-    _require_own_folders(output, chosen)
+    # An export on the command line takes the place of both the site's pages and the `outputs` setting.
+    output = None
+    if form and folder:
+        output = Output(format=form, folder=folder, by=by or "kind")
+        _require_own_folders(output, chosen)
     outputs = (output,) if output else project.config.outputs
     if replace_harvested and not outputs:
         raise click.UsageError(f"--replace-harvested needs --format and --output, or `outputs` in {FILE_NAME}")
-    plans = project.generate(locales=chosen, output=output, replace_harvested=replace_harvested, dry_run=check).items()
+
+    plans = project.generate(locales=chosen, output=output, replace_harvested=replace_harvested, dry_run=check)
     if check:
-        _check_plans(run, project, dict(plans), output)
+        _check_plans(run, project, plans, output)
         return
-    for place, plan in plans:
-        name = relative_path(place) if sources else place
+
+    # Without a project, paths are shown relative to the working directory.
+    names = {path: relative_path(path) if sources else path for path in plans}
+    for path, plan in plans.items():
         if not run.quiet:
-            print_plan(plan, name, limit=20)
-        if output or place != project.config.paths.docs:
-            report_hand_edited(run, project.root / place, name, plan)
+            print_plan(plan, names[path], limit=20)
+        if _is_export(path, project, output):
+            report_hand_edited(run, project.root / path, names[path], plan)
     if not plans:
         missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
     _print_model_warnings(project)
     print_generation_notices(run, project, Path() if sources else project.root, outputs, with_site=not output)
     print_layout_hints(run, project, recommend_layout(project), layout)
-    for place, plan in plans:
-        run.info(summarize_plan(plan, relative_path(place) if sources else place))
+    for path, plan in plans.items():
+        run.info(summarize_plan(plan, names[path]))
+
+
+def _is_export(folder: str, project: Project, output: Output | None) -> bool:
+    """Return whether a folder gets an export, and not the site's pages. `output` is from the command line."""
+    return output is not None or folder != project.config.paths.docs
 
 
 def _require_export(sources: tuple[str, ...], form: FormatName | None, folder: str | None) -> None:
@@ -143,15 +156,16 @@ def _check_plans(run: Run, project: Project, plans: dict[str, Plan], output: Out
     from apiglot.files.plan import relative_path
 
     warnings = _count_import_warnings(project) + _print_model_warnings(project)
-    for place, plan in plans.items():
-        name = relative_path(place) if project.reads_sources_directly else place
-        for path in sorted((*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)):
+    for folder, plan in plans.items():
+        name = relative_path(folder) if project.reads_sources_directly else folder
+        written = [file.path for file in (*plan.added, *plan.changed)]
+        for path in sorted((*written, *plan.removed)):
             click.echo(sanitize_line(f"{name}/{path}: out of date; run this command without --check"))
         for path, remedy in plan.edited:
             click.echo(sanitize_line(f"{name}/{path}: {remedy}"))
-        # These warnings describe the folder as it is once the plan is applied.
-        if not plan and (output or place != project.config.paths.docs):
-            warnings += report_hand_edited(run, project.root / place, name, plan)
+        # These warnings describe the folder as it is once the plan is applied, so they need an empty plan here.
+        if not plan and _is_export(folder, project, output):
+            warnings += report_hand_edited(run, project.root / folder, name, plan)
 
     outputs = (output,) if output else project.config.outputs
     if _has_pages(project, outputs, with_site=not output):
@@ -161,7 +175,8 @@ def _check_plans(run: Run, project: Project, plans: dict[str, Plan], output: Out
     fails_strictly = project.config.strict and warnings > 0
     if fails_strictly:
         click.echo(f"The check failed with {format_count(warnings, 'warning')}, because `strict` is set.", err=True)
-    if fails_strictly or any(plan or plan.edited for plan in plans.values()):
+    is_stale = any(plan or plan.edited for plan in plans.values())
+    if fails_strictly or is_stale:
         click.get_current_context().exit(FINDINGS)
     run.info("The generated files are up to date.")
 
@@ -180,17 +195,19 @@ def _count_import_warnings(project: Project) -> int:
     sources = frozenset(source.name for source in project.imported.sources)
     exempt = set(describe_releases(project.imported, project.config.release, sources))
     exempt.update(warn_of_missing_descriptions(project.imported))
-    return sum(line.is_warning and line not in exempt for line in project.status_lines)
+    return len([line for line in project.status_lines if line.is_warning and line not in exempt])
 
 
 def _print_model_warnings(project: Project) -> int:
     """Print the warnings about a project's model, and count those that are not about its Kubernetes release."""
     from apiglot.commands.checking.source_status import list_model_warnings, list_release_warnings
 
-    return _print_warnings(list_model_warnings(project)) - len(list_release_warnings(project))
+    printed = _print_warnings(list_model_warnings(project))
+    return printed - len(list_release_warnings(project))
 
 
 def _print_warnings(warnings: Sequence[str]) -> int:
+    """Print warnings, and return their number."""
     for warning in warnings:
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
     return len(warnings)
@@ -221,14 +238,19 @@ def _warn_of_idle_options(
         warn_of_no_effect("--replace-harvested", "with SOURCE: only a project records harvested pages")
 
 
-def _require_own_folders(output: Output | None, locales: tuple[str, ...]) -> None:
-    if output and "{locale}" not in output.folder and len(locales) > 1:
+def _require_own_folders(output: Output, locales: tuple[str, ...]) -> None:
+    """Refuse an export in which several languages would overwrite each other."""
+    if "{locale}" in output.folder or len(locales) <= 1:
+        return
+    if output.is_file:
+        noun = "file"
         stem, _, suffix = output.folder.rpartition(".")
-        noun, better = (
-            ("file", f"{stem}.{{locale}}.{suffix}") if output.is_file else ("folder", output.folder + "/{locale}")
-        )
-        advice = f"use --output {shlex.quote(better)}, or choose one with --locale"
-        raise click.UsageError(f"each language needs its own {noun}; {advice}")
+        suggestion = f"{stem}.{{locale}}.{suffix}"
+    else:
+        noun = "folder"
+        suggestion = output.folder + "/{locale}"
+    advice = f"use --output {shlex.quote(suggestion)}, or choose one with --locale"
+    raise click.UsageError(f"each language needs its own {noun}; {advice}")
 
 
 def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> int:
@@ -242,8 +264,9 @@ def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> int:
     count = _print_warnings(plan.warnings)
     if read_record(folder, "source") is not None:  # Translated sources have no marker, and are no pages.
         return count
-    for action, path in () if run.quiet else list_replaced(plan):
-        click.echo(sanitize_line(f"{action} the hand-edited {name}/{path}"))
+    if not run.quiet:
+        for action, path in list_replaced(plan):
+            click.echo(sanitize_line(f"{action} the hand-edited {name}/{path}"))
     if remaining := find_reference_pages(folder):
         advice = "delete those of removed kinds; harvest the others and use --replace-harvested"
         warning = f"{name} still has hand-edited reference pages ({format_list(remaining, _PAGES_NAMED)}); {advice}"
@@ -261,7 +284,11 @@ def print_generation_notices(
 
 
 def _has_pages(project: Project, outputs: tuple[Output, ...], *, with_site: bool) -> bool:
-    return {output.format for output in outputs} != {"source"} or (with_site and project.config.site)
+    """Return False if the command writes only translated sources, which the warnings about pages do not concern."""
+    if with_site and project.config.site:
+        return True
+    formats = {output.format for output in outputs}
+    return formats != {"source"}
 
 
 def _print_page_warnings(run: Run, project: Project, root: Path, outputs: tuple[Output, ...]) -> int:
@@ -296,13 +323,16 @@ def _print_hidden(run: Run, project: Project) -> None:
     """List what the settings hide. A type stands for the types inside it, of which a CRD has hundreds."""
     from apiglot.config import FILE_NAME
 
-    shown, settings = project.visible, "the settings" if project.reads_sources_directly else FILE_NAME
-    types = set(shown.hidden)
-    for hidden, nouns in ((shown.hidden, "types and fields"), (shown.hidden_requests, "operations and parameters")):
-        if hidden:
-            run.info(f"hidden by {settings}: {len(hidden)} of the model's {nouns}")
-        for name in hidden:
-            if name.rpartition(".")[0] not in types:
+    visible = project.visible
+    settings = "the settings" if project.reads_sources_directly else FILE_NAME
+    hidden_types = set(visible.hidden)
+    groups = {"types and fields": visible.hidden, "operations and parameters": visible.hidden_requests}
+    for nouns, names in groups.items():
+        if names:
+            run.info(f"hidden by {settings}: {len(names)} of the model's {nouns}")
+        for name in names:
+            parent, _, _ = name.rpartition(".")
+            if parent not in hidden_types:
                 run.info(f"  {name}")
 
 
@@ -310,7 +340,9 @@ def print_layout_hints(run: Run, project: Project, hints: Iterable[str], chosen:
     """Recommend the compact layout, unless the option or the settings have chosen one."""
     from apiglot.commands.publishing.layout_hint import has_chosen_layout
 
-    for hint in () if run.quiet or chosen or has_chosen_layout(project) else hints:
+    if run.quiet or chosen or has_chosen_layout(project):
+        return
+    for hint in hints:
         run.info(f"hint: {hint}")
 
 
