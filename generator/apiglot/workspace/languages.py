@@ -49,8 +49,6 @@ class ProjectLanguages(ProjectMessages):
         self.layout = Layout(
             locales=self.targets, folder=config.paths.locales, title=config.title, source=config.source_locale
         )
-        self.page_labels: tuple[MessageKey, ...] | None = None
-        """The UI strings on the source locale's pages, once those were rendered. No edit of a catalog changes them."""
         self._built_in: dict[str, dict[MessageKey, str]] = {}
         self._shared: dict[str, SharedTranslations] = {}
         self._drafts: dict[str, frozenset[MessageKey]] = {}

@@ -110,7 +110,8 @@ def _render_files(project: ProjectState, before: Mapping[str, Record], api: Api)
 def is_same_json(old: bytes, new: str | bytes) -> bool:
     """Return whether two files are equal, or are JSON that differs only in layout."""
     try:
-        return old == new or json.dumps(json.loads(old)) == json.dumps(json.loads(new))
+        new_bytes = new.encode() if isinstance(new, str) else new
+        return old == new_bytes or json.dumps(json.loads(old)) == json.dumps(json.loads(new))
     except (ValueError, RecursionError):
         return False
 

@@ -44,8 +44,9 @@ def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Fi
     if not project.config.site or (not project.config.commit_pages and project.languages.catalogs.errors):
         return
     converted = CachedResults(project.root, "links", _PageLinks)
+    shared_settings = read_settings(project.root / "mkdocs.yml")
     for locale in project.config.locale_codes:
-        settings = read_settings(project.root / "mkdocs.yml") | read_settings(project.root / f"mkdocs.{locale}.yml")
+        settings = shared_settings | read_settings(project.root / f"mkdocs.{locale}.yml")
         files = _read_pages(project, locale, generated)
         pages = _LocalePages(locale, files, settings, converted)
         for path, links in pages.links.items():

@@ -11,7 +11,6 @@ from msgspec.structs import replace
 from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.checking.handwritten import check_handwritten_files
 from apiglot.commands.importing.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
-from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import iter_unchecked_whole_sources, list_missing_sources, list_tracked_sources
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.stages.release import add_recognized_release
@@ -46,6 +45,8 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     readable_sources = list_tracked_sources(project).keys() - list_missing_sources(project).keys()
     if not readable_sources:
         return
+    from apiglot.commands.importing.planning import ImportRequest, plan_import  # noqa: PLC0415 - only with a source
+
     # Plan an import without writing it. If manual edits stop it, note them and plan again without them.
     edited: dict[str, str] = {}
     try:

@@ -48,7 +48,6 @@ from apiglot.files.plan import Plan, plan_files, read_tree
 from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
 from apiglot.i18n.checks.finding import CheckContext
-from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.unread_copies import check_unread_copies
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.glossary.tbx import export_tbx
@@ -327,6 +326,8 @@ def _add_sentence_drafts(result: Merged, project: ProjectState, locales: Sequenc
 
 
 def _apply_fixes(catalog: Catalog) -> Catalog:
+    from apiglot.i18n.checks.formatting import apply_safe_fixes  # noqa: PLC0415 - for --fix only
+
     def fix(entry: PoEntry) -> PoEntry:
         fixed = apply_safe_fixes(entry, catalog.locale)
         # A fix is not a person's edit, which would end the doubts about a draft.
@@ -371,6 +372,8 @@ def _replace_catalogs(
     changed: dict[str, list[str]] = {}
     for before, after in zip(result.catalogs, catalogs, strict=True):
         for old, new in zip(before.entries, after.entries, strict=True):
+            if new is old:
+                continue
             is_changed = old.state != new.state or is_supplied(old) != is_supplied(new)
             if is_changed and new.has_text:
                 changed.setdefault(after.locale, []).append(new.msgid)

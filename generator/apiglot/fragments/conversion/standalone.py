@@ -7,7 +7,6 @@ from contextlib import suppress
 from pathlib import Path
 
 from markdown import Markdown
-from pymdownx.snippets import SnippetMissingError  # type: ignore[import-untyped]
 
 from apiglot.errors import RenderError
 from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError
@@ -33,6 +32,9 @@ def convert_markdown(source: str, docs: Path | None = None) -> str:
     if not _NEEDS_PREPROCESSING.search(source):
         with suppress(UnsupportedSyntaxError):
             return convert_blocks(_BLANK_LINE.sub("", f"\n{source}\n"))
+    # It loads an HTTP client, which is slow.
+    from pymdownx.snippets import SnippetMissingError  # type: ignore[import-untyped]  # noqa: PLC0415
+
     options = {_SNIPPETS: {"base_path": [str(docs)], "check_paths": True}} if docs else {}
     try:
         return Markdown(extensions=(*EXTENSIONS, *options), extension_configs=options).convert(source)

@@ -41,12 +41,14 @@ def format_model_written(catalogs: Iterable[Catalog], listing: bytes) -> bytes:
     for catalog in catalogs:
         for entry in catalog.entries:
             message_checksum = checksum_text(*entry.key)
-            old_line = old_lines.get(message_checksum)
-            # A model's new draft replaces the line. A person's correction or approval leaves it as it is.
-            if entry.is_published_draft and (old_line is None or is_unedited_machine_draft(entry)):
-                lines.add(f"{_checksum_draft(entry)} {message_checksum}")
-            elif old_line is not None:
-                lines.add(old_line)
+            line = old_lines.get(message_checksum)
+            if entry.is_published_draft:
+                new_line = f"{_checksum_draft(entry)} {message_checksum}"
+                # A model's new draft replaces the line. A person's correction or approval leaves it as it is.
+                if line is None or (line != new_line and is_unedited_machine_draft(entry)):
+                    line = new_line
+            if line is not None:
+                lines.add(line)
     if not lines:
         return b""
     # The blank lines let git merge the removal of neighbouring lines.

@@ -101,8 +101,7 @@ def check_locale_catalogs(
     entries = list(_iter_active_entries(active))
     pairs: list[tuple[str, Pair]] = []
     for catalog, entry in entries:
-        if hits := list(_check_status(entry)):
-            yield from locate_hits(hits, catalog.where, entry, context)
+        yield from locate_hits(_check_status(entry), catalog.where, entry, context)
         if entry.state not in _UNCHECKED_STATES:
             pairs += [(catalog.where, pair) for pair in _split_forms(entry, catalog)]
 
@@ -262,6 +261,9 @@ def _find_exact_forms(locale: str, header: Header) -> dict[int, int]:
 
 def locate_hits(hits: Iterable[Hit], file: str, entry: PoEntry | None, context: CheckContext) -> Iterator[Finding]:
     """Turn the hits that are enabled and not dismissed into findings."""
+    hits = list(hits)
+    if not hits:
+        return
     entry = entry or PoEntry(msgid="")
     for problem in remove_dismissed(hits, entry):
         if context.is_enabled(problem.check):

@@ -82,7 +82,7 @@ def abbreviate_record(notes: str) -> str:
 
 def expand_record(notes: str) -> str:
     """Return a file's comment with the record on a line of its own. This is the reverse of `abbreviate_record`."""
-    tag = _TAG.search(notes)
+    tag = _TAG.search(notes) if "[" in notes else None
     if tag is None:
         return notes
     author = cast("Author", tag["author"])
