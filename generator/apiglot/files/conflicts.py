@@ -51,8 +51,10 @@ class Conflict(NamedTuple):
     @property
     def has_typed_lines(self) -> bool:
         """Whether the work tree has a line that is neither a marker nor from one of the versions."""
-        known = {line for version in (self.base or b"", *self.sides) for line in version.splitlines()}
-        new_lines = set(self.content.splitlines()) - known
+        new_lines = set(self.content.splitlines())
+        for version in (self.base, self.ours, self.theirs):
+            if version:
+                new_lines.difference_update(version.splitlines())
         return any(line.strip() and not _MARKER.fullmatch(line) for line in new_lines)
 
 

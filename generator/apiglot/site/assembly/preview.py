@@ -27,6 +27,7 @@ EVENTS = "/.apiglot/events"
 ROOT_PAGES = ""
 """The key in `Preview.folders` of the folder with the language chooser. The first build adds it last."""
 _MAX_DIGITS = 9
+"""Of the query of `EVENTS`. Python refuses to convert a number with thousands of digits."""
 _LOOPBACK = frozenset({"127.0.0.1", "localhost", "::1"})
 _KEEP_ALIVE = 15.0
 """Seconds between keep-alive messages, by which a closed page is noticed."""

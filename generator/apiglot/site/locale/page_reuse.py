@@ -142,7 +142,7 @@ class PageReuse:
         self._previous = previous
         self._published = published
         self._keys: dict[str, str] = {}
-        """The digest of each page that is of a reusable sort, by `src_uri`."""
+        """The digest of each page that qualifies for reuse, by `src_uri`."""
         self._written_titles: dict[str, str] = {}
         """The titles of the hand-written pages in `_keys`."""
         self._unconverted: set[str] = set()
@@ -287,6 +287,7 @@ class PageReuse:
             title = self._written_titles.get(src_uri)
             is_hand_written = title is not None
             took_fast_route = isinstance(page, FastPage) and page.took_fast_route
+            # An unconverted page qualified in the build that converted it.
             if is_hand_written or took_fast_route or src_uri in self._unconverted:
                 copies = self._extras.list_copies(page, self._indexes.get(src_uri))
                 rendered[src_uri] = _RenderedPage(

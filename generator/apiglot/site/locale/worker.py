@@ -111,8 +111,12 @@ def _can_share_process(project: Path, locale: str, options: MkDocsOptions) -> bo
 def _estimate_seconds(config: MkDocsConfig, previous: PreviousBuild | None) -> float:
     """Estimate the time of a build from the size of the Markdown that it has to convert."""
     unchanged = previous.list_unchanged_texts() if previous else frozenset()
-    stamps = (stamp_file(path) for path in walk(config.docs_dir) if path.endswith(".md") and path not in unchanged)
-    return _START_SECONDS + sum(stamp.size for stamp in stamps if stamp) / _BYTES_PER_SECOND
+    size = 0
+    for path in walk(config.docs_dir):
+        if path.endswith(".md") and path not in unchanged:
+            stamp = stamp_file(path)
+            size += stamp.size if stamp else 0
+    return _START_SECONDS + size / _BYTES_PER_SECOND
 
 
 def _run_mkdocs(config: MkDocsConfig, locale: str, log: BuildLog, report: ProgressCallback | None) -> BuiltLocale:

@@ -78,11 +78,10 @@ class JsonSchemaWriter:
         self._cache: dict[str, JsonSchema] = {}
         """The schema of each type without overrides. Kinds share these, so they must not be changed."""
         self._fields_at_paths: dict[tuple[str, Brief], JsonSchema] = {}
-        self._targets = {
-            name: [target for target in used_types(definition) if target in self._definitions]
-            for name, definition in self._definitions.items()
-        }
+        self._targets: dict[str, list[str]] = {}
         """The types that each type refers to directly."""
+        for name, definition in self._definitions.items():
+            self._targets[name] = [target for target in used_types(definition) if target in self._definitions]
 
     def of(self, resource: Resource, comment: str = "") -> JsonSchema:
         """Return the schema for the manifests of a kind. `comment` is for people who read the file."""
