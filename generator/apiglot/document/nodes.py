@@ -556,8 +556,11 @@ class OperationSection(Record, frozen=True, kw_only=True):
     @property
     def samples(self) -> tuple[Sample, ...]:
         """The samples of the request's body."""
-        entries = (entry for group in self.groups if not group.of_response for entry in group.entries)
-        return tuple(entry for entry in entries if isinstance(entry, Sample))
+        samples: list[Sample] = []
+        for group in self.groups:
+            if not group.of_response:
+                samples += [entry for entry in group.entries if isinstance(entry, Sample)]
+        return tuple(samples)
 
 
 class VersionLink(Record, frozen=True, kw_only=True):

@@ -134,7 +134,8 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
     if any(entry.inputs is not None for entry in sections.values()):
         index["hasRestOperations"] = True
         texts["operations"] = _encode_rest_operations(sections, numbers)
-    if subpages := {number: entry.url for number, entry in sections.items() if entry.url}:
+    subpages = {number: entry.url for number, entry in sections.items() if entry.url}
+    if subpages:
         index["subpages"] = subpages
     return index, texts
 

@@ -69,6 +69,7 @@ class RequestBodyBuilder:
         is_multipart = find_syntax(sample.media_type) == "multipart"
         parts = sample.parts
         if not sample.is_sendable or (is_multipart and not parts):
+            # Name the needed fields instead, and let the reader supply their values.
             parts = self._samples.list_blank_parts(self._operation, body, sample.media_type)
         if not parts or any("\0" in part.name + part.text for part in parts):
             return None
@@ -88,6 +89,7 @@ class RequestBodyBuilder:
         return encode_name(part.name), (value,)
 
     def _build_part(self, part: FormValue) -> FormPart:
+        # curl.py sends a variable with `--form-string`, which cannot set a content type.
         is_variable = part.is_file or (part.is_placeholder and not part.content_type)
         value = self._variables.name("form", part.name) if is_variable else part.text
         return FormPart(name=part.name, value=value, content_type=part.content_type, is_file=part.is_file)

@@ -52,31 +52,36 @@ class OperationTitles:
         """Take the operations that each page describes or links to."""
         self._candidates: dict[str, list[_Title]] = {}
         """The possible titles of each operation, by its method and path. The first is the current one."""
-        rest_pages = [[operation for operation in page if operation.is_rest] for page in pages]
+        rest_pages = []
+        for operations in pages:
+            rest_pages.append([operation for operation in operations if operation.is_rest])
         for page in rest_pages:
             for operation in page:
                 written = _read_summary(operation)
                 self._candidates[operation.request] = [written] if written else list(_derive_titles(operation))
         # The next candidate can repeat too, also on the page of the operation's other tag.
-        while repeated := {request for page in rest_pages for request in self._find_repeated(page)}:
+        while repeated := set(self._iter_repeated(rest_pages)):
             for request in repeated:
                 del self._candidates[request][0]
 
-    def _find_repeated(self, page: Sequence[Operation]) -> list[str]:
-        """Return the requests on a page that share their title, and have another candidate."""
-        texts = {}
-        for operation in page:
-            title = self._candidates[operation.request][0]
-            texts[operation.request] = str(title.phrase).casefold()
-        counts = Counter(texts.values())
-        return [request for request, text in texts.items() if counts[text] > 1 and len(self._candidates[request]) > 1]
+    def _iter_repeated(self, pages: list[list[Operation]]) -> Iterator[str]:
+        """Yield the requests that share their title with another on some page, and have a further candidate."""
+        for page in pages:
+            texts = {}
+            for operation in page:
+                title = self._candidates[operation.request][0]
+                texts[operation.request] = str(title.phrase).casefold()
+            counts = Counter(texts.values())
+            for request, text in texts.items():
+                if counts[text] > 1 and len(self._candidates[request]) > 1:
+                    yield request
 
     def add_title(self, section: OperationSection, operation: Operation) -> OperationSection:
         """Return a section with its title. A summary that a heading cannot show whole precedes the description."""
         if written := _read_summary(operation):
             return replace(section, title=written.phrase, summary=written.summary)
         blocks = parse_description(operation.summary).blocks + section.blocks
-        if operation.request not in self._candidates:
+        if operation.request not in self._candidates:  # A Kubernetes operation keeps its title.
             return replace(section, blocks=blocks)
         title = self._candidates[operation.request][0]
         if blocks == parse_description(title.source).blocks and is_only_title(blocks):

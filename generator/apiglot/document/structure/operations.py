@@ -188,7 +188,8 @@ class OperationSections:
         stored = (self.parameters.by_key[key] for key in operation.parameters)
         parameters = [attach_parameter_contexts(parameter, operation, self._contexts) for parameter in stored]
         for location in _LOCATION_LABELS:
-            if group := [parameter for parameter in parameters if parameter.location == location]:
+            group = [parameter for parameter in parameters if parameter.location == location]
+            if group:
                 yield location, group
 
     def _has_common(self, parameters: Iterable[Parameter]) -> bool:

@@ -170,7 +170,10 @@ class Releases:
         if change.rule in _TYPED:
             base, revision = self._format_type(base), self._format_type(revision)
         values = {"label": change.label, "type": change.type, "base": base, "revision": revision}
-        filled = {name: value or NOTHING for name, value in values.items() if f"{{{name}}}" in sentence}
+        filled = {}
+        for name, value in values.items():
+            if "{" + name + "}" in sentence:
+                filled[name] = value or NOTHING
         return ChangeRow(
             sentence=Phrase(msgid=sentence).filled(**filled),
             level=level,

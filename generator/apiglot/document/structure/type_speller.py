@@ -82,8 +82,11 @@ class TypeSpeller:
 
         With `is_rest`, it has no words from Go or Kubernetes: a map is `map of string`.
         """
-        if (text := self._type_texts.get((type_, is_rest))) is None:
-            text = self._type_texts[type_, is_rest] = self._describe_type(type_, is_rest=is_rest)
+        key = (type_, is_rest)
+        text = self._type_texts.get(key)
+        if text is None:
+            text = self._describe_type(type_, is_rest=is_rest)
+            self._type_texts[key] = text
         return text
 
     def _describe_type(self, type_: Type, *, is_rest: bool) -> TypeText:
@@ -93,6 +96,7 @@ class TypeSpeller:
 
         words = tuple(self._iter_words(type_, is_rest=is_rest))
         brief = words
+        # Only REST types and the inline types of kinds can have a shorter form.
         if self._rest_types or is_inline_in_kind:
             brief = tuple(self._iter_words(type_, is_rest=is_rest, is_brief=True))
         if is_anonymous:
@@ -191,7 +195,7 @@ class TypeSpeller:
         if not isinstance(definition.type, Array) and self._may_have_fields(name):
             return (link,)
         if isinstance(definition.type, Object | AnyType):
-            return (link,)
+            return (link,)  # The name says more than `object` would.
         return self._spell_content(definition, link)
 
     def _spell_inline_type(self, definition: Definition, link: Link) -> _Words:
@@ -302,6 +306,7 @@ class TypeSpeller:
         base = self._base_types.get(name)
         alternative = self._scalar_alternatives.get(name)
         if alternative and alternative.enum:
+            # `"low" | "medium" | "high" | …`
             values = [value.text for value in alternative.enum]
             if len(values) > _MAX_VALUES:
                 values = [*values[:_MAX_VALUES], "…"]
@@ -340,6 +345,7 @@ def _unwrap(type_: Type) -> tuple[tuple[Shape, ...], Type]:
 
 
 def _relink(words: Iterable[Link | TypeWord], link: Link) -> _Words:
+    """Return the same words, all leading to the target of `link`."""
     return tuple(
         replace(word, link=link) if isinstance(word, TypeWord) else replace(link, text=word.text) for word in words
     )

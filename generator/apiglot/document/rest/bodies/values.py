@@ -358,7 +358,8 @@ class ValueComposer:
         """Yield each set of optional fields with the constants that name an alternative, and then without them."""
         tags = find_tags(shape, optional)
         for chosen in self._iter_field_sets(shape, optional, levels, needed=needed):
-            if missing := [tag for tag in tags if tag not in chosen]:
+            missing = [tag for tag in tags if tag not in chosen]
+            if missing:
                 yield missing + chosen
             yield chosen
 
