@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
-from itertools import filterfalse
 from urllib.parse import unquote
 
 from babel import localedata
@@ -48,21 +47,13 @@ def check_code(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         return
     msgid = _normalize_code(pair.entry.msgid, pair)
     msgstr = _normalize_code(pair.entry.msgstr, pair)
-    english_codes = _index_codes(pair.english.codes, pair)
+    source_codes = _index_codes(pair.english.codes, pair)
     translated_codes = _index_codes(pair.translation.codes, pair)
-    missing = _find_unmatched_codes(english_codes, translated_codes, msgstr)
-    added = _find_unmatched_codes(translated_codes, english_codes, msgid)
+    missing = _find_unmatched_codes(source_codes, translated_codes, msgstr)
+    added = _find_unmatched_codes(translated_codes, source_codes, msgid)
 
     if not context.house_style:
-        # Go comments capitalize field names, and start with the name of their own field.
-        fields = context.names.fields
-        added = [code for code in added if not (code in fields and _find_word(code.lower(), msgid.lower()))]
-        if not missing:
-            # "It takes priority" may become "`message_id` takes priority".
-            own_names = {parse_reference(path).field for path in context.paths.get(pair.key, ())}
-            added = [code for code in added if code not in own_names]
-        if not added:
-            missing = [code for code in missing if not (code in fields and msgid.startswith(f"`{code}`"))]
+        missing, added = _excuse_field_names(missing, added, msgid, pair, context)
 
     if len(missing) == len(added) == 1:
         what = f"`{missing[0]}` became `{added[0]}`; copy the code from the English"
@@ -72,7 +63,27 @@ def check_code(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     else:
         yield from _report_difference("code-different", _add_backticks(missing), _add_backticks(added), pair)
     if context.house_style:
-        yield from _check_backticks(english_codes.values(), pair)
+        yield from _check_backticks(source_codes.values(), pair)
+
+
+def _excuse_field_names(
+    missing: list[str], added: list[str], msgid: str, pair: Pair, context: CheckContext
+) -> tuple[list[str], list[str]]:
+    """Return the missing and the added code spans, without the field names that a translator may add or leave out."""
+    fields = context.names.fields
+    # Go comments capitalize field names, so "NodeName" may become `nodeName`.
+    respelled = [code for code in added if code in fields and _find_word(code.lower(), msgid.lower())]
+    added = [code for code in added if code not in respelled]
+    # The next two cases do not apply if one span may have replaced another.
+    if not missing:
+        # "It takes priority" may become "`message_id` takes priority".
+        described_fields = {parse_reference(path).field for path in context.paths.get(pair.key, ())}
+        added = [code for code in added if code not in described_fields]
+    elif not added:
+        # A Go comment starts with the name of its field, which the page already shows.
+        leading = [code for code in missing if code in fields and msgid.startswith(f"`{code}`")]
+        missing = [code for code in missing if code not in leading]
+    return missing, added
 
 
 def _index_codes(codes: Iterable[str], pair: Pair) -> dict[str, str]:
@@ -110,7 +121,7 @@ def _check_backticks(codes: Iterable[str], pair: Pair) -> Iterator[Hit]:
 def _normalize_code(text: str, pair: Pair) -> str:
     """Remove what a translator may change in code: modifiers, outer quotes and the words in angle brackets."""
     if pair.has_placeholders:
-        text = PLACEHOLDER.sub(r"{\2}", text)
+        text = PLACEHOLDER.sub(r"{\g<name>}", text)
     blanked = text
     for placeholder in _find_angle_brackets(text):
         blanked = blanked.replace(placeholder, "<>")
@@ -119,7 +130,7 @@ def _normalize_code(text: str, pair: Pair) -> str:
 
 def _find_angle_brackets(text: str) -> list[str]:
     """Return the texts such as `<name>`, without the URLs in angle brackets."""
-    return [found for found in _ANGLE_BRACKETS.findall(text) if not is_url(found[1:-1])]
+    return [bracketed for bracketed in _ANGLE_BRACKETS.findall(text) if not is_url(bracketed[1:-1])]
 
 
 def _find_word(word: str, text: str) -> re.Match[str] | None:
@@ -158,10 +169,10 @@ def check_markup(pair: Pair, context: CheckContext) -> Iterator[Hit]:
 
 def _check_urls(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     languages = _match_languages(pair.english.urls, context.language)
-    english = {_normalize_url(url, languages): url for url in sorted(pair.english.urls)}
+    source = {_normalize_url(url, languages): url for url in sorted(pair.english.urls)}
     translated = {_normalize_url(url, languages): url for url in sorted(pair.translation.urls)}
-    missing = [url for key, url in english.items() if key not in translated]
-    added = [url for key, url in translated.items() if key not in english]
+    missing = [url for key, url in source.items() if key not in translated]
+    added = [url for key, url in translated.items() if key not in source]
     if missing or added:
         yield from _report_difference("link-different", _show_urls(missing), _show_urls(added), pair)
         return
@@ -174,27 +185,31 @@ def _check_urls(pair: Pair, context: CheckContext) -> Iterator[Hit]:
 
 def _show_urls(urls: list[str]) -> list[str]:
     """Return URLs with their relative targets as they were written."""
-    pages = (Span(kind="link", text="", href=url).page for url in urls)
-    return [unquote("#".join(page)).removesuffix("#") if page else url for url, page in zip(urls, pages, strict=True)]
+    shown = []
+    for url in urls:
+        page = Span(kind="link", text="", href=url).page
+        shown.append(unquote("#".join(page)).removesuffix("#") if page else url)
+    return shown
 
 
 def _check_angle_brackets(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Compare texts such as `<name>`. Without the house style they may be translated, so only their number counts."""
-    english = set(_find_angle_brackets(pair.english.raw))
+    source = set(_find_angle_brackets(pair.english.raw))
     translated = set(_find_angle_brackets(pair.translation.raw))
-    if any(map(_LINE_BREAK.fullmatch, english)):
+    if any(map(_LINE_BREAK.fullmatch, source)):
         # Where a line wraps depends on the language.
-        english, translated = (set(filterfalse(_LINE_BREAK.fullmatch, tags)) for tags in (english, translated))
-    if context.house_style or len(english) != len(translated):
-        yield from _report_difference("tag-different", sorted(english - translated), sorted(translated - english), pair)
+        source = {tag for tag in source if not _LINE_BREAK.fullmatch(tag)}
+        translated = {tag for tag in translated if not _LINE_BREAK.fullmatch(tag)}
+    if context.house_style or len(source) != len(translated):
+        yield from _report_difference("tag-different", sorted(source - translated), sorted(translated - source), pair)
 
 
 def _check_tool_markers(pair: Pair) -> Iterator[Hit]:
-    english = pair.entry.msgid.lower()
-    if _ABOUT_TRANSLATION.search(english):  # A text about translation may well say "machine translation".
+    source = pair.entry.msgid.lower()
+    if _ABOUT_TRANSLATION.search(source):  # A text about translation may well say "machine translation".
         return
     for match in _TOOL_MARKER.finditer(pair.translation.lower):
-        if match[0] not in english:
+        if match[0] not in source:
             start, end = match.span()
             yield hit("tag-left", start, end, marker=pair.translation.prose[start:end])
 
@@ -224,12 +239,12 @@ def _normalize_url(url: str, languages: str) -> str:
 def check_identifiers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report API names outside backticks that only one of the texts has. A translator may correct a misspelled one."""
     names, msgid = context.names, pair.entry.msgid
-    in_english = names.find_in_english(msgid)
+    in_source = names.find_in_english(msgid)
     in_translation = names.find_in_prose(pair.translation)
-    if in_english == in_translation:
+    if in_source == in_translation:
         return
 
-    missing = in_english - in_translation
+    missing = in_source - in_translation
     possible_typos = missing - names.identifiers
     for name in sorted(missing):
         if not must_keep_name(name, msgid, context) or _is_identified(name, pair, context):
@@ -238,8 +253,9 @@ def check_identifiers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         if not was_corrected:
             yield hit("identifier-missing", name=name)
 
-    own_path = " ".join(context.paths.get(pair.key, ())[:1])
-    for name in sorted(in_translation - in_english):
+    own_path = context.path(pair.key)
+    for name in sorted(in_translation - in_source):
+        # By default, a translation may add a word that is no name of the API, or the name of what it describes.
         if not context.house_style and (name not in names.identifiers or name in own_path):
             continue
         if not _is_mentioned(name, msgid) and not _has_similar(name, possible_typos):
@@ -291,5 +307,6 @@ def _is_mentioned(name: str, text: str) -> bool:
     forms = [name, f"{name.removesuffix('y')}ie"]  # With the pattern's ending, "policie" matches "policies".
     if name.endswith("s"):
         forms += singular_candidates(name)
+    # A space or a hyphen may come between any two letters.
     spellings = "|".join("[ -]?".join(map(re.escape, form)) for form in forms)
     return bool(re.search(rf"(?<![A-Za-z])(?:{spellings})(?:e?s)?(?![A-Za-z])", text, re.IGNORECASE))

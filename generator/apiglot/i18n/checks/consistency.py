@@ -18,6 +18,7 @@ _NEGATION = re.compile(
     r"\b(?:not|no|never|cannot|without|unless|neither|nor|none)\b|\w+n['’]t\b|\bnon-?\w+|\b(?:un(?!i)|dis|in(?=valid|active))\w+",
     re.IGNORECASE,
 )
+"""Matches `not`, `isn't`, `non-empty` and `disabled`, but not `unique`."""
 _TOKEN = re.compile(r"\w+")
 _MIN_WORDS = 4
 _MIN_SIMILARITY = 0.5
@@ -25,36 +26,37 @@ _MIN_SIMILARITY = 0.5
 
 def check_consistency(pairs: Iterable[tuple[str, Pair]]) -> Iterator[tuple[str, Pair, Hit]]:
     """Yield (file, pair, hit) for equal texts with different translations, and for the reverse."""
-    by_english: dict[tuple[str, str, bool], tuple[str, Pair]] = {}
+    by_source: dict[tuple[str, str, bool], tuple[str, Pair]] = {}
     by_translation: dict[str, tuple[str, Pair]] = {}
     # Copies of built-in text come last, so that `update --review` causes no finding on a translator's entry.
     for file, pair in sorted(pairs, key=lambda located: is_unedited_copy(located[1].entry)):
         entry = pair.entry
         translated = _normalize(entry.msgstr)
-        first = by_english.setdefault((_normalize_english(entry.msgid), entry.msgctxt, pair.ui), (file, pair))
-        if first[1] is not pair and _normalize(first[1].entry.msgstr) != translated:
-            other = shorten_quote(first[1].entry.msgstr)
-            yield file, pair, hit("translation-inconsistent", other=other, place=_format_location(*first))
-        same = by_translation.setdefault(translated, (file, pair))
-        if same[1] is not pair:
-            yield from _check_shared_translation(file, pair, *same)
+        source_key = (_normalize_msgid(entry.msgid), entry.msgctxt, pair.ui)
+        other_file, same_source = by_source.setdefault(source_key, (file, pair))
+        if same_source is not pair and _normalize(same_source.entry.msgstr) != translated:
+            quote = shorten_quote(same_source.entry.msgstr)
+            place = _format_location(other_file, same_source)
+            yield file, pair, hit("translation-inconsistent", other=quote, place=place)
+
+        other_file, same_translation = by_translation.setdefault(translated, (file, pair))
+        if same_translation is not pair:
+            yield from _check_shared_translation(file, pair, other_file, same_translation)
 
 
 def _check_shared_translation(file: str, pair: Pair, other_file: str, other: Pair) -> Iterator[tuple[str, Pair, Hit]]:
     msgid, other_msgid = pair.entry.msgid, other.entry.msgid
-    if _normalize_english(msgid) == _normalize_english(other_msgid):
+    if _normalize_msgid(msgid) == _normalize_msgid(other_msgid):
         return
-    shown, place = shorten_quote(other_msgid), _format_location(other_file, other)
-    if (
-        bool(_NEGATION.search(msgid)) != bool(_NEGATION.search(other_msgid))
-        and _similarity(msgid, other_msgid) >= _MIN_SIMILARITY
-    ):
-        yield file, pair, hit("translation-ambiguous", other=shown, place=place)
-    elif (
-        min(len(msgid.split()), len(other_msgid.split())) >= _MIN_WORDS
-        and _similarity(msgid, other_msgid) < _MIN_SIMILARITY
-    ):
-        yield file, pair, hit("translation-repeated", other=shown, place=place)
+    quote = shorten_quote(other_msgid)
+    place = _format_location(other_file, other)
+    are_similar = _similarity(msgid, other_msgid) >= _MIN_SIMILARITY
+    only_one_is_negated = bool(_NEGATION.search(msgid)) != bool(_NEGATION.search(other_msgid))
+    are_sentences = min(len(msgid.split()), len(other_msgid.split())) >= _MIN_WORDS
+    if are_similar and only_one_is_negated:
+        yield file, pair, hit("translation-ambiguous", other=quote, place=place)
+    elif are_sentences and not are_similar:
+        yield file, pair, hit("translation-repeated", other=quote, place=place)
 
 
 def _similarity(one: str, other: str) -> float:
@@ -68,7 +70,7 @@ def _normalize(text: str) -> str:
 
 
 @lru_cache(maxsize=65536)
-def _normalize_english(msgid: str) -> str:
+def _normalize_msgid(msgid: str) -> str:
     return _normalize(msgid)
 
 

@@ -99,7 +99,8 @@ def format_excerpt(text: str, start: int, end: int) -> str:
     if end <= start:
         line = " ".join(text.split())
         return line if len(line) <= 3 * _EXCERPT_MARGIN else line[: 3 * _EXCERPT_MARGIN].rstrip() + "…"
-    before, after = text[max(0, start - _EXCERPT_MARGIN) : start], text[end : end + _EXCERPT_MARGIN]
+    before = text[max(0, start - _EXCERPT_MARGIN) : start]
+    after = text[end : end + _EXCERPT_MARGIN]
     left = "…" if start > _EXCERPT_MARGIN else ""
     right = "…" if end + _EXCERPT_MARGIN < len(text) else ""
     return f"{left}{before}⟦{text[start:end]}⟧{after}{right}".replace("\n", " ")

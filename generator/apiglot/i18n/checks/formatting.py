@@ -23,6 +23,7 @@ _RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(
 _YAML_FIELD = re.compile(r'[\w./-]+: (?:[A-Z]\w+|"[^"\s]*"|string|integer|number|boolean|object|array)')
 """Matches `kind: Pod` and `example.com/role: "heater"`."""
 _LONGEST_RUN = 4
+"""This many copied words are a phrase, even without a function word such as "the"."""
 _BRACKETED = re.compile(
     r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|（[^（）]*）|「[^「」]*」|'[^']*'|<[^<>]*>|\[[^\[\]]*\](?!\()"
 )
@@ -79,47 +80,65 @@ def _check_untranslated(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     if context.language == ENGLISH:
         return
     if pair.entry.msgstr.strip() == pair.entry.msgid.strip():
-        english_words = split_english_words(pair.entry.msgid).words
-        # A text such as `a.b['size'] = 1` has nothing to translate.
-        is_formula = "=" in pair.english.prose and FUNCTION_WORDS.isdisjoint(english_words)
-        if is_formula or _is_literal(pair, context):
-            return
-        prose = (
-            _BRACKETED.sub(" ", pair.english.prose)
-            if len(english_words) > _MIN_WORDS or pair.english.tags
-            else pair.english.prose
-        )
-        words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in PRODUCTS]
-        # In the Latin script, a short phrase may be a loan.
-        if len(words) >= (_MIN_WORDS if uses_latin_script(context.locale) else 1):
-            yield hit("english-left", words=" ".join(words[:_LONGEST_RUN]))
+        yield from _check_copy(pair, context)
+    elif not uses_latin_script(context.locale):
+        yield from _check_english_runs(pair)
+
+
+def _check_copy(pair: Pair, context: CheckContext) -> Iterator[Hit]:
+    """Report a translation that equals its English, if that has ordinary words."""
+    prose = pair.english.prose
+    english_words = split_english_words(pair.entry.msgid).words
+    # A text such as `a.b['size'] = 1` has nothing to translate.
+    is_formula = "=" in prose and FUNCTION_WORDS.isdisjoint(english_words)
+    if is_formula or _is_literal(pair, context):
         return
-    if uses_latin_script(context.locale):
-        return
+    # Quotations and tags may stay in English. In a short text such as "(optional)", the brackets hold the message.
+    if len(english_words) > _MIN_WORDS or pair.english.tags:
+        prose = _BRACKETED.sub(" ", prose)
+    words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in PRODUCTS]
+    # In the Latin script, a short phrase may be a loan.
+    min_words = _MIN_WORDS if uses_latin_script(context.locale) else 1
+    if len(words) >= min_words:
+        yield hit("english-left", words=" ".join(words[:_LONGEST_RUN]))
+
+
+def _check_english_runs(pair: Pair) -> Iterator[Hit]:
+    """Report each phrase that a translation has copied from its English, outside brackets and quotes."""
     prose = _BRACKETED.sub(lambda match: MASK * len(match[0]), pair.translation.prose)
-    for match in _RUN.finditer(prose):
-        words = match[0].replace(",", "").split()
-        known = match[0].lower() in pair.entry.msgid.lower()
-        # A comma-separated run is usually a list of values, in which a capitalized word belongs to a name: "Read Only".
-        folded = [words[0].lower(), *words[1:]] if "," in match[0] else map(str.lower, words)
-        common = FUNCTION_WORDS.intersection(folded)
-        is_prose = (common or len(words) >= _LONGEST_RUN) and 2 * match[0].count(",") < len(words)
-        is_name = not common and all(word[0].isupper() for word in words[1:])
-        if known and len(words) >= _MIN_WORDS and is_prose and not is_name:
-            yield hit("english-left", *match.span(), words=match[0])
+    for run in _RUN.finditer(prose):
+        if run[0].lower() in pair.entry.msgid.lower() and _is_english_phrase(run[0]):
+            yield hit("english-left", *run.span(), words=run[0])
+
+
+def _is_english_phrase(run: str) -> bool:
+    """Tell "of the pod" from a list of values, "get, list, watch", and a name, "Amazon Elastic Block Store"."""
+    words = run.replace(",", "").split()
+    is_list = run.count(",") >= len(words) / 2
+    if len(words) < _MIN_WORDS or is_list:
+        return False
+    first, *others = words
+    # With a comma, it may still be a list of values, in which a capitalized word belongs to a name: "Read Only".
+    folded = [first.lower(), *others] if "," in run else [word.lower() for word in words]
+    if FUNCTION_WORDS.intersection(folded):
+        return True
+    is_name = all(word[0].isupper() for word in others)
+    return len(words) >= _LONGEST_RUN and not is_name
 
 
 def _is_literal(pair: Pair, context: CheckContext) -> bool:
     """Return whether a message is a type name, an HTTP reason phrase, a line of YAML, or a value in a list."""
     msgid = pair.entry.msgid
     block = context.path(pair.key).rpartition(":")[2]
-    is_listed_value = msgid.isalpha() and msgid.istitle() and block.isdecimal() and int(block) > 1
+    is_later_block = block.isdecimal() and int(block) > 1
+    is_listed_value = is_later_block and msgid.isalpha() and msgid.istitle()
     is_type = pair.entry.msgctxt == "type" and msgid.isalpha()
     return is_type or is_listed_value or msgid in HTTP_REASONS or bool(_YAML_FIELD.fullmatch(msgid))
 
 
 def _check_spaces(pair: Pair) -> Iterator[Hit]:
     msgid, msgstr = pair.entry.msgid, pair.entry.msgstr
+    # A newline at either end is left to `newline-different`.
     if msgstr.strip() != msgstr.strip("\n") and msgid.strip() == msgid:
         yield hit("space-stray", what="leading or trailing whitespace")
     doubled = _DOUBLED.search(pair.translation.prose)
@@ -144,7 +163,9 @@ def apply_safe_fixes(entry: PoEntry, locale: str) -> PoEntry:
     if entry.plurals:
         forms = (apply_safe_fixes(PoEntry(msgid=entry.msgid_plural, msgstr=form), locale) for form in entry.plurals)
         entry = msgspec.structs.replace(entry, plurals=tuple(form.msgstr for form in forms))
-    while entry.msgstr and not is_whole(entry.key) and not is_example(entry.key):
+    if is_whole(entry.key) or is_example(entry.key):
+        return entry
+    while entry.msgstr:
         msgstr = _fix_whitespace(entry.msgstr, entry.msgid)
         if language_of(locale) == "uk":
             msgstr = fix_spelling(msgstr, entry.msgid)
@@ -163,17 +184,17 @@ def _fix_whitespace(msgstr: str, msgid: str) -> str:
             msgstr = f"\n{msgstr}" if msgid.startswith("\n") else msgstr.lstrip("\n")
         else:
             msgstr = f"{msgstr}\n" if msgid.endswith("\n") else msgstr.rstrip("\n")
-    for pattern, better in ((_INVISIBLE, ""), (_DOUBLED, " ")):
+    for pattern, replacement in ((_INVISIBLE, ""), (_DOUBLED, " ")):
         if not pattern.search(msgid):
-            msgstr = apply_edits(msgstr, ((match, better) for match in pattern.finditer(MaskedText(msgstr).prose)))
+            matches = pattern.finditer(MaskedText(msgstr).prose)
+            msgstr = apply_edits(msgstr, [(match, replacement) for match in matches])
     return msgstr
 
 
 def _add_full_stop(msgstr: str, msgid: str) -> str:
     """Add a full stop if the English has one and the translation ends with a word."""
-    ends_plainly = (
-        msgid.endswith((".", "。")) and not msgid.endswith("..") and not msgid.lower().endswith(_ABBREVIATIONS)
-    )
-    if ends_plainly and _describe_ending(msgstr) == _NO_PUNCTUATION and _LAST.search(MaskedText(msgstr).prose):
+    if not msgid.endswith((".", "。")) or msgid.lower().endswith(("..", *_ABBREVIATIONS)):
+        return msgstr
+    if _describe_ending(msgstr) == _NO_PUNCTUATION and _LAST.search(MaskedText(msgstr).prose):
         return msgstr + ("。" if _CJK.search(msgstr) else ".")
     return msgstr

@@ -49,8 +49,8 @@ def _is_detached(match: re.Match[str], prose: str, raw: str) -> bool:
     if before < 0 or not _BEFORE_PARTICLE.match(prose[before]):
         return False
     # A URL needs the space, or the particle would become part of it.
-    after_address = prose[before] == MASK and raw[before] not in "`}"
-    return not after_address and not (match[1] == "가" and prose[before].isdigit())
+    follows_url = prose[before] == MASK and raw[before] not in "`}"
+    return not follows_url and not (match[1] == "가" and prose[before].isdigit())
 
 
 def _check_agreement(prose: str, raw: str, context: CheckContext) -> Iterator[Hit]:
@@ -58,26 +58,28 @@ def _check_agreement(prose: str, raw: str, context: CheckContext) -> Iterator[Hi
     for match in _HANGUL.finditer(prose):
         word = match[0]
         particle = "으로" if word.endswith("으로") else word[-1]
-        bare = word[: -len(particle)]
-        if bare and not _agrees(bare, particle) and readings.is_noun(bare):
-            yield _report_particle(match, bare, bare, particle)
+        noun = word[: -len(particle)]
+        if noun and not _agrees(noun, particle) and readings.is_noun(noun):
+            yield _report_particle(match, noun, noun, particle)
     if "(" in prose:
         for match in _GLOSSED.finditer(prose):
-            if not _agrees(match[1], match[2]) and readings.is_noun(match[1]):
-                yield _report_particle(match, match[1], match[1], match[2])
+            word, particle = match.groups()
+            if not _agrees(word, particle) and readings.is_noun(word):
+                yield _report_particle(match, word, word, particle)
     for match in _LATIN_PARTICLE.finditer(raw):
-        read = readings.reading(match[1])
-        if read and not _agrees(read, match[3]):
-            yield _report_particle(match, match[1], read, match[3])
+        name, _, particle = match.groups()
+        reading = readings.reading(name)
+        if reading and not _agrees(reading, particle):
+            yield _report_particle(match, name, reading, particle)
 
 
-def _report_particle(match: re.Match[str], word: str, read: str, particle: str) -> Hit:
-    better = grammar.choose_particle(read, grammar.PAIR_BY_PARTICLE[particle])
-    return hit("particle-wrong", *match.span(), word=word, reading=read, better=better)
+def _report_particle(match: re.Match[str], word: str, reading: str, particle: str) -> Hit:
+    better = grammar.choose_particle(reading, grammar.PAIR_BY_PARTICLE[particle])
+    return hit("particle-wrong", *match.span(), word=word, reading=reading, better=better)
 
 
-def _agrees(read: str, particle: str) -> bool:
-    return particle == grammar.choose_particle(read, grammar.PAIR_BY_PARTICLE[particle])
+def _agrees(reading: str, particle: str) -> bool:
+    return particle == grammar.choose_particle(reading, grammar.PAIR_BY_PARTICLE[particle])
 
 
 _NOUNS = frozenset(

@@ -39,13 +39,16 @@ _ABOUT_ITSELF = re.compile(r"translat|sorry|apolog|language|\bI\b|перекла
 
 def check_language(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a translation that is in another language, or that talks about itself."""
-    if other := _name_other_script(pair, context.locale) or _name_other_language(pair, context.language):
+    other = _name_other_script(pair, context.locale) or _name_other_language(pair, context.language)
+    if other:
         yield hit("language-wrong", language=other)
     elif _is_reworded_english(pair, context):
         yield hit("language-wrong", language="English")
 
-    if remark := _find_remark(pair, context.language) or _find_lead_in(pair):
-        yield hit("commentary-added", *remark.span(), words=pair.translation.prose[slice(*remark.span())])
+    remark = _find_remark(pair, context.language) or _find_lead_in(pair)
+    if remark:
+        start, end = remark.span()
+        yield hit("commentary-added", start, end, words=pair.translation.prose[start:end])
 
 
 def _is_reworded_english(pair: Pair, context: CheckContext) -> bool:
@@ -88,22 +91,26 @@ def _script_of(letter: str) -> str:
 
 def _name_other_script(pair: Pair, locale: str) -> str:
     """Name the script of most words, if it is not the locale's. Words copied from the English do not count."""
-    own = _SCRIPTS.get(find_script(locale))
-    if own is None:
+    expected_scripts = _SCRIPTS.get(find_script(locale))
+    if expected_scripts is None:
         return ""
-    english = pair.entry.msgid.lower()
-    words = [word for word in _WORD.findall(pair.translation.lower) if word not in english]
-    letters: Counter[str] = Counter()
+    msgid = pair.entry.msgid.lower()
+    words = [word for word in _WORD.findall(pair.translation.lower) if word not in msgid]
+    letters_by_script: Counter[str] = Counter()
     for word in words:
         # A Korean particle is attached to a Latin name, so the last letter decides.
-        letters[_script_of(word[-1])] += len(word)
+        letters_by_script[_script_of(word[-1])] += len(word)
 
-    own_letters = sum(letters.pop(script, 0) for script in own)
-    if own_letters or sum(word.isascii() for word in words) < _MIN_LATIN_WORDS:
+    expected_letters = 0
+    for script in expected_scripts:
+        expected_letters += letters_by_script.pop(script, 0)
+    if expected_letters or sum(word.isascii() for word in words) < _MIN_LATIN_WORDS:
         # Every language uses Latin names and abbreviations.
-        del letters["LATIN"]
-    script, count = max(letters.items(), key=lambda item: item[1], default=("", 0))
-    if script in _KNOWN_SCRIPTS and count >= _MIN_FOREIGN_LETTERS and count > own_letters:
+        del letters_by_script["LATIN"]
+    if not letters_by_script:
+        return ""
+    [(script, count)] = letters_by_script.most_common(1)
+    if script in _KNOWN_SCRIPTS and count >= _MIN_FOREIGN_LETTERS and count > expected_letters:
         return "Chinese or Japanese" if script in _SCRIPTS["Jpan"] else f"a language in {script.title()} script"
     return ""
 
@@ -114,7 +121,7 @@ def _name_other_language(pair: Pair, language: str) -> str:
     if family is None:
         return ""
     counts = {code: len(set(re.findall(marker, pair.translation.lower))) for code, marker in family.markers.items()}
-    best = max(counts, key=counts.__getitem__)
+    best = max(counts, key=lambda code: counts[code])
     if counts[best] >= family.minimum and counts[best] > 2 * counts[language]:
         return Locale(best).english_name or best
     return ""

@@ -1,7 +1,7 @@
 """Detect truncated and padded translations by comparing their length with the rest of the catalog.
 
 This is outlier detection with the median absolute deviation, on the logarithm of the ratio of lengths. If a locale's
-translations are usually 40% as long as their English, one of 100% is reported. With too few samples, a fixed factor
+translations are usually 40% as long as their source, one of 100% is reported. With too few samples, a fixed factor
 applies.
 """
 
@@ -11,6 +11,7 @@ import math
 import re
 from collections.abc import Iterable, Iterator
 from statistics import median
+from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import Hit, hit
 from apiglot.i18n.checks.pair import Pair
@@ -31,9 +32,12 @@ _KIND_GLOSS = re.compile(r"(?<=[가-힣])\([A-Z][a-z][A-Za-z]*\)")
 _POLITE_ENDING = re.compile("(?:です|(?:してい|されてい|され|し|い)?ます|してください)(?=。)")
 """Each Japanese sentence has one, so a text grows when it is split."""
 _BANDS = (250, 120, 60)
-"""The minimum English length of each band. Long texts vary less than short ones, so each band has its own limits."""
+"""The minimum source length of each band. Long texts vary less than short ones, so each band has its own limits."""
 _MIN_SAMPLES = 30
-_DEFAULT_FACTOR, _MIN_FACTOR = 1.9, 1.3
+_DEFAULT_FACTOR = 1.9
+"""How many times longer or shorter than usual a translation may be, in a band with too few samples."""
+_MIN_FACTOR = 1.3
+"""The factor that is accepted however uniform the samples are."""
 _MAX_DEVIATIONS = 6
 """Median absolute deviations, which is about four standard deviations."""
 
@@ -53,8 +57,15 @@ def measure_dropped_subject(pair: Pair) -> int:
     return subject.end() if subject and subject[1].lower() not in pair.entry.msgstr.lower() else 0
 
 
+class _Range(NamedTuple):
+    """The accepted values of `_log_ratio`: the center, plus or minus the spread."""
+
+    center: float
+    spread: float
+
+
 class LengthLimits:
-    """The usual ratio of translated to English length in one locale, and the accepted spread around it."""
+    """The usual ratio of translated to source length in one locale, and the accepted spread around it."""
 
     def __init__(self, pairs: Iterable[Pair] = ()) -> None:
         """Learn from translations. Medians keep the faulty ones from widening the limits."""
@@ -62,19 +73,20 @@ class LengthLimits:
         for pair in pairs:
             if band := _find_band(pair):
                 samples.setdefault(band, []).append(_log_ratio(pair))
-        self._limits: dict[int, tuple[float, float]] = {}
+        self._limits: dict[int, _Range] = {}
         for band, ratios in samples.items():
             if len(ratios) >= _MIN_SAMPLES:
                 center = median(ratios)
                 spread = _MAX_DEVIATIONS * median(abs(ratio - center) for ratio in ratios)
-                self._limits[band] = center, max(spread, math.log(_MIN_FACTOR))
+                self._limits[band] = _Range(center, max(spread, math.log(_MIN_FACTOR)))
         pooled = [ratio for ratios in samples.values() for ratio in ratios]
-        self._default = median(pooled) if len(pooled) >= _MIN_SAMPLES else 0.0, math.log(_DEFAULT_FACTOR)
+        overall_center = median(pooled) if len(pooled) >= _MIN_SAMPLES else 0.0
+        self._default = _Range(overall_center, math.log(_DEFAULT_FACTOR))
 
     @property
     def ratio(self) -> float:
-        """The usual length of a translation, relative to its English."""
-        return math.exp(self._default[0])
+        """The usual length of a translation, relative to its source."""
+        return math.exp(self._default.center)
 
     def check(self, pair: Pair) -> Iterator[Hit]:
         """Report a translation that is outside the limits."""
@@ -86,15 +98,18 @@ class LengthLimits:
 
 
 def _find_band(pair: Pair) -> int:
-    """Return the band of a pair's English length, or 0 if the text is too short to check."""
+    """Return the band of a pair's source length, or 0 if the text is too short to check."""
     length = weighted_length(pair.english.prose)
     return next((band for band in _BANDS if length >= band), 0)
 
 
 def _log_ratio(pair: Pair) -> float:
-    """Return the logarithm of the translated length divided by the English length."""
+    """Return the logarithm of the translated length divided by the source length."""
+    source, translation = pair.english, pair.translation
+    source_length = weighted_length(source.prose) - measure_dropped_subject(pair)
+    source_length = max(source_length, source.length / 2)  # A dropped opening excuses at most half of the text.
+    translated_length = weighted_length(translation.prose)
     # Code that has backticks in only one of the texts must count on both sides.
-    ours, theirs = pair.english.codes, pair.translation.codes
-    found = weighted_length(pair.translation.prose) + sum(map(len, theirs - ours))
-    expected = max(weighted_length(pair.english.prose) - measure_dropped_subject(pair), pair.english.length / 2)
-    return math.log(max(found, 1) / (expected + sum(map(len, ours - theirs))))
+    source_length += sum(map(len, source.codes - translation.codes))
+    translated_length += sum(map(len, translation.codes - source.codes))
+    return math.log(max(translated_length, 1) / source_length)

@@ -14,8 +14,11 @@ from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
 
 _OPENING = re.compile(
+    # An optional label, which may follow the name: `Optional: `, `teaPot is Optional: `.
     r"(?:(?P<first>(?P<first_name>\w+) is )??(?:Optional|Required|Deprecated|DEPRECATED)[.:] )?"
+    # The name: `TeaPot`, `The "teaPot" field`.
     r"(?P<opening>(?:(?:An?|The) )?(?P<quote>[`'\"]?)(?P<name>[\w$-]+|\{kind\})(?P=quote)(?: field)?"
+    # A linking verb, or any other continuation but one such as `Name of the pod`.
     r"(?:(?P<link> (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) (?!not\b))"
     r"|(?: -|[:,])? (?!(?:of|for|to|in|that|which|and|or)\b)))"
 )
@@ -55,7 +58,7 @@ def _is_own_name(opening: re.Match[str], pair: Pair, context: CheckContext) -> b
 
     paths = [parse_reference(reference) for reference in context.paths.get(pair.key, ())]
     for path in paths:
-        own_name = path.field or path.owner.rpartition(".")[2].removeprefix("parameters/").partition("-")[0]
+        own_name = path.field or _shorten_owner(path.owner)
         if _fold(own_name) in {_fold(name), _EMBEDDED_FIELDS.get(name)}:
             return True
 
@@ -70,6 +73,12 @@ def _is_own_name(opening: re.Match[str], pair: Pair, context: CheckContext) -> b
     return opens_description and is_go_name
 
 
+def _shorten_owner(owner: str) -> str:
+    """Return `Pod` for `io.k8s.api.core.v1.Pod`, and `limit` for `parameters/limit-2`."""
+    name = owner.rpartition(".")[2].removeprefix("parameters/")
+    return name.partition("-")[0]
+
+
 def _fold(name: str) -> str:
     return re.sub(r"[\W_]", "", name).casefold()
 
@@ -77,11 +86,12 @@ def _fold(name: str) -> str:
 def _keeps_opening(name: str, pair: Pair, context: CheckContext) -> bool:
     """Return whether the translation has the name as often as the English, which may repeat it later."""
     # A placeholder may have a modifier before its closing brace.
-    word = rf"(?<![A-Za-z]){re.escape(name.rstrip('}'))}(?:e?s)?(?![A-Za-z])"
+    word = name.rstrip("}")
     # Compiling a pattern for each name is slow, and most translations lack the name altogether.
-    has_name = name.rstrip("}").casefold() in pair.entry.msgstr.casefold()
-    for flags in (re.NOFLAG, re.IGNORECASE) if has_name else ():
-        pattern = re.compile(word, flags)
-        if len(pattern.findall(pair.entry.msgstr)) >= len(pattern.findall(pair.entry.msgid)):
-            return True
+    if word.casefold() in pair.entry.msgstr.casefold():
+        for flags in (re.NOFLAG, re.IGNORECASE):
+            pattern = re.compile(rf"(?<![A-Za-z]){re.escape(word)}(?:e?s)?(?![A-Za-z])", flags)
+            if len(pattern.findall(pair.entry.msgstr)) >= len(pattern.findall(pair.entry.msgid)):
+                return True
+    # A Korean translation may start with the name of the kind in Hangul.
     return any(kind == name and match.start() == 0 for kind, match in context.kind_names.find(pair.entry.msgstr))

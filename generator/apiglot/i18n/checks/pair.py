@@ -25,6 +25,7 @@ from apiglot.text.translated.reading import read_english, read_translation
 _SPAN_HINT = re.compile(r"[`<\]]|://")
 """A quick test for a text that may have code, a tag or a link."""
 _LOCAL_DIGIT = re.compile(r"(?![0-9])\d|[\u066b\u066c\uff05]|(?<=\d)\uff0e(?=\d)|(?<=[\uff10-\uff19])\uff0c(?=\d)")
+"""A digit outside ASCII, or one of `_LOCAL_SIGNS` where it belongs to a number."""
 _OTHER_DIGIT = re.compile(r"[^\D0-9]")
 """A digit outside ASCII. Looking for one is much faster than trying `_LOCAL_DIGIT`."""
 _LOCAL_SIGNS = {"\u066b": ".", "\u066c": ",", "\uff05": "%", "\uff0e": ".", "\uff0c": ","}
@@ -115,6 +116,7 @@ class Pair:
         """The message in the catalog, even if the checks compare only part of its English."""
         self.is_markdown = is_markdown
         """Whether pages read the message as CommonMark."""
+        # `lru_cache` would store a call with `is_markdown=False` apart from the other callers' plain one.
         self.english = mask_english(entry.msgid, is_markdown=True) if is_markdown else mask_english(entry.msgid)
         self.translation = MaskedText(
             entry.msgstr, read_translation(entry.msgstr, entry.msgid, is_markdown=is_markdown)
@@ -136,7 +138,8 @@ class Pair:
 
 def apply_edits(text: str, edits: Iterable[tuple[re.Match[str], str]]) -> str:
     """Replace non-overlapping matches, which were found in the masked prose, in the original text."""
-    parts, end = [], 0
+    parts = []
+    end = 0
     for match, replacement in sorted(edits, key=lambda edit: edit[0].start()):
         parts += [text[end : match.start()], replacement]
         end = match.end()
@@ -145,7 +148,9 @@ def apply_edits(text: str, edits: Iterable[tuple[re.Match[str], str]]) -> str:
 
 def to_ascii_digits(text: str) -> str:
     """Replace local digits and separators, such as the full-width ones, without changing the length of a text."""
-    if text.isascii() or not (_OTHER_DIGIT.search(text) or any(sign in text for sign in _LOCAL_SIGNS)):
+    if text.isascii():
+        return text
+    if not _OTHER_DIGIT.search(text) and not any(sign in text for sign in _LOCAL_SIGNS):
         return text
     return _LOCAL_DIGIT.sub(lambda match: _LOCAL_SIGNS.get(match[0]) or str(unicodedata.digit(match[0])), text)
 
@@ -160,7 +165,8 @@ def _end_as_linked(literal: LiteralText, urls: Iterable[str]) -> LiteralText:
     """Shorten a URL to the link that pages make of it, which may leave out a word that touches it."""
     if literal.kind != "url" or literal.text.isascii():
         return literal
-    return literal._replace(text=max(filter(literal.text.startswith, urls), key=len, default=literal.text))
+    links = [url for url in urls if literal.text.startswith(url)]
+    return literal._replace(text=max(links, key=len, default=literal.text))
 
 
 def _mask(match: re.Match[str]) -> str:
@@ -177,13 +183,13 @@ _TOKEN = re.compile(r"(?<![A-Za-z0-9_])[A-Za-z_][A-Za-z0-9_]*(?:(?:-+|\.)[A-Za-z
 """A word, or several joined by dots or hyphens: `spec.nodeName`, `per-StorageClass`."""
 _JOINT = re.compile(r"[.-]+")
 _CAMEL = re.compile(r"[a-z0-9]*[a-z][A-Z]|[A-Z]\w*[a-z][A-Z]")
+"""The start of `nodeName` or `PodSpec`."""
 _CAPITALS = re.compile(r"[A-Z0-9_]+s?\Z")
 """An acronym or its plural: `API`, `IPs`."""
 _JOINED = re.compile(r"[a-z]+\.[A-Z][a-z]*\Z")
 """Two sentences without a space between them: `field.The`."""
 _ABBREVIATION = re.compile(r"(?:[A-Za-z]\.)+[A-Za-z]\Z")
 """Matches `e.g` and `i.e`."""
-_NOTHING: frozenset[str] = frozenset()
 
 
 class Names(Record, frozen=True, kw_only=True, dict=True):
@@ -207,20 +213,22 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
         return frozenset(gate for gate in self.gates if not _INNER_CAPITAL.match(gate))
 
     @cached_property
-    def _english(self) -> dict[str, frozenset[str]]:
+    def _identifiers_by_msgid(self) -> dict[str, frozenset[str]]:
         return {}
 
     def find_in_english(self, msgid: str) -> frozenset[str]:
         """Return the identifiers in a msgid. The result is shared by all locales."""
-        found = self._english.get(msgid)
-        if found is None:
-            found = self._english[msgid] = frozenset(self._find_identifiers(" ".join(self._candidates(msgid))))
-        return found
+        identifiers = self._identifiers_by_msgid.get(msgid)
+        if identifiers is None:
+            candidates = " ".join(self._candidates(msgid))
+            identifiers = frozenset(self._find_identifiers(candidates))
+            self._identifiers_by_msgid[msgid] = identifiers
+        return identifiers
 
     def find_in_prose(self, text: MaskedText) -> frozenset[str]:
         """Return the identifiers outside code spans, with plurals reduced to the singular."""
         if not self._plain_gates and not _HINT.search(text.prose):
-            return _NOTHING
+            return _NONE
         return frozenset(self._find_identifiers(text.prose))
 
     def _candidates(self, msgid: str) -> list[str]:
@@ -236,10 +244,12 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
 
     def _split_token(self, token: str) -> Iterator[str]:
         """Yield a known or dotted name whole, and otherwise the parts of the token that are identifiers."""
-        if token in self.identifiers or ("." in token and not _ABBREVIATION.match(token) and not _JOINED.match(token)):
+        is_dotted_name = "." in token and not _ABBREVIATION.match(token) and not _JOINED.match(token)
+        if is_dotted_name or token in self.identifiers:
             yield token
         else:
-            for part in _JOINT.split(token) if "-" in token or "." in token else (token,):
+            parts = _JOINT.split(token) if "-" in token or "." in token else (token,)
+            for part in parts:
                 if self._is_identifier(part):
                     yield self._singular(part)
 
@@ -270,16 +280,17 @@ def collect_api_names(api: Api, gates: Iterable[str] = ()) -> Names:
     """Collect the kinds, fields and feature gates of an API; `gates` adds to those in its descriptions."""
     kinds = {resource.kind for resource in api.resources}
     fields = {parameter.name for parameter in api.parameters}
-    found = set(gates)
+    all_gates = set(gates)
     for definition in api.definitions():
         kinds.add(definition.name.rpartition(".")[2])
         kinds.update(kind.kind for kind in definition.kinds)
-        found.update(_find_gates(definition.description))
+        all_gates.update(_find_gates(definition.description))
         for field in definition.fields:
             fields.add(field.name)
-            found.update(_find_gates(field.description))
-    return Names(kinds=frozenset(kinds), fields=frozenset(fields), gates=frozenset(found))
+            all_gates.update(_find_gates(field.description))
+    return Names(kinds=frozenset(kinds), fields=frozenset(fields), gates=frozenset(all_gates))
 
 
 def _find_gates(description: str) -> list[str]:
+    # The quick test for "gate" or "Gate" spares most descriptions the pattern.
     return _GATE.findall(description) if "ate" in description else []

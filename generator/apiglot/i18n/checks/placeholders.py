@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import Pair
@@ -22,17 +23,23 @@ _COUNT_NAMES = frozenset({"count", "num", "n"})
 _MAX_NAMES = 8
 
 
+class _Placeholder(NamedTuple):
+    name: str
+    span: tuple[int, int]
+
+
 def check_placeholders(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report missing and unknown placeholders, and wrong modifiers."""
     if not pair.has_placeholders:
         return
     msgid, msgstr = pair.entry.msgid, pair.entry.msgstr
     required, used = _find_placeholders(msgid), _find_placeholders(msgstr)
-    for placeholder in sorted(used.keys() - required.keys() - _find_placeholders(pair.entry.msgid_plural).keys()):
-        yield hit("placeholder-unknown", *used[placeholder][1], name=placeholder)
+    allowed = required | _find_placeholders(pair.entry.msgid_plural)
+    for placeholder in sorted(used.keys() - allowed.keys()):
+        yield hit("placeholder-unknown", *used[placeholder].span, name=placeholder)
     for placeholder in sorted(required.keys() - used.keys()):
         # A plural form for a single number may spell it out: "Eine Änderung".
-        if not (pair.implies_count and required[placeholder][0] in _COUNT_NAMES):
+        if not (pair.implies_count and required[placeholder].name in _COUNT_NAMES):
             yield hit("placeholder-missing", name=placeholder)
     if (doubled := _DOUBLED.search(msgstr)) and not _DOUBLED.search(msgid):
         # Only the inner pair of braces would be replaced.
@@ -41,17 +48,25 @@ def check_placeholders(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         yield from _check_modifier(match, context)
 
 
-def _find_placeholders(text: str) -> dict[str, tuple[str, tuple[int, int]]]:
+def _find_placeholders(text: str) -> dict[str, _Placeholder]:
     """Map each placeholder, without its modifier, to its name and position."""
-    braces = {f"{{{match[2]}}}": (match[2], match.span()) for match in PLACEHOLDER.finditer(text)}
-    return braces | {match[0]: (match[1], match.span()) for match in _PERCENT.finditer(text)}
+    placeholders = {}
+    for match in PLACEHOLDER.finditer(text):
+        name = match["name"]
+        placeholders["{" + name + "}"] = _Placeholder(name, match.span())
+    for match in _PERCENT.finditer(text):
+        placeholders[match[0]] = _Placeholder(match[1], match.span())
+    return placeholders
 
 
 def _check_modifier(match: re.Match[str], context: CheckContext) -> Iterator[Hit]:
-    name, sign, modifier = match.group(2, 3, 4)
+    name, sign, modifier = match.group("name", "sign", "modifier")
     modifiers = MODIFIERS.get(context.language, {})
     if sign and modifier not in modifiers.get(sign, ()):
-        known = ", ".join(prefix + each for prefix, group in modifiers.items() for each in sorted(group)) or "none"
+        choices = []
+        for separator, names in modifiers.items():
+            choices += [separator + choice for choice in sorted(names)]
+        known = ", ".join(choices) or "none"
         yield hit("modifier-unknown", *match.span(), name=match[0].strip("`"), locale=context.locale, known=known)
     elif context.language == "ko" and not sign and (particle := _PARTICLE.match(match.string, match.end())):
         better = f"{{{name}|{PAIR_BY_PARTICLE[particle[1]]}}}"

@@ -30,14 +30,18 @@ def check_raw_markup(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
     """Report the first kind of mark that the translation shows more often than the English."""
     if not _HINT.search(pair.entry.msgstr):
         return
-    wanted, shown = show_prose(pair.english.shown), show_prose(pair.translation.shown)
+    shown_source = show_prose(pair.english.shown)
+    shown_translation = show_prose(pair.translation.shown)
 
     for pattern in _MARKS:
-        marks = pattern.findall(shown)
-        # A sign that the English shows as text may be repeated, or come to touch a word.
-        if marks and marks[0][0] not in wanted:
-            start = max(pair.entry.msgstr.find(marks[0]), 0)
-            yield hit("markup-raw", start, start + len(marks[0]), mark=marks[0])
+        match = pattern.search(shown_translation)
+        if match is None:
+            continue
+        mark = match.group()
+        # A character that the source shows as text may be repeated, or come to touch a word.
+        if mark[0] not in shown_source:
+            start = max(pair.entry.msgstr.find(mark), 0)
+            yield hit("markup-raw", start, start + len(mark), mark=mark)
             return
     if has_ambiguous_marks(pair.translation.shown):
         advice = "it is unclear which “*” is literal and which marks emphasis; put the literal one in quotes"

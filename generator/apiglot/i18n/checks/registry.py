@@ -40,12 +40,22 @@ class Check(Record, frozen=True, kw_only=True):
 CATEGORIES = msgspec.yaml.decode(Path(__file__).with_suffix(".yaml").read_bytes(), type=dict[str, dict[str, Check]])
 CHECKS: Mapping[str, Check] = {id_: check for category in CATEGORIES.values() for id_, check in category.items()}
 CONTENT_CHECKS = frozenset(id_ for id_, check in CHECKS.items() if check.content)
-IDS_BY_NAME: Mapping[str, tuple[str, ...]] = {
-    **{name: (id_,) for id_, check in CHECKS.items() for name in (id_, check.name) if name},
-    **{name: merged.ids for name, merged in MERGED_CHECKS.items()},
+
+
+def _index_names() -> dict[str, tuple[str, ...]]:
+    ids: dict[str, tuple[str, ...]] = {}
+    for id_, check in CHECKS.items():
+        ids[id_] = (id_,)
+        if check.name:
+            ids[check.name] = (id_,)
+    for name, merged in MERGED_CHECKS.items():
+        ids[name] = merged.ids
     # A dropped or added sentence is reported in place of the unusual length that it causes.
-    "length-unusual": ("length-unusual", "sentence-missing", "sentence-added"),
-}
+    ids["length-unusual"] = ("length-unusual", "sentence-missing", "sentence-added")
+    return ids
+
+
+IDS_BY_NAME: Mapping[str, tuple[str, ...]] = _index_names()
 """Every name that a user may write, with the checks that it selects."""
 
 _INTRODUCTION = """\

@@ -18,9 +18,8 @@ _MAX_PER_CHECK = 10
 _MAX_FINDINGS = 24
 """The budget of a short report. Every check still shows at least one finding."""
 _MAX_FILES = 6
-_CATEGORY_RANKS = {
-    id_: -1 if title == "Meaning" else rank for rank, (title, ids) in enumerate(CATEGORIES.items()) for id_ in ids
-}
+_CATEGORY_RANKS = {id_: rank for rank, ids in enumerate(CATEGORIES.values()) for id_ in ids}
+_CATEGORY_RANKS |= dict.fromkeys(CATEGORIES["Meaning"], -1)
 _NO_LOCALE = "all locales"
 
 
@@ -35,31 +34,44 @@ def count_by_locale(findings: Iterable[Finding]) -> dict[str, dict[Severity, int
 def format_text(findings: Iterable[Finding], *, verbose: bool = False) -> str:
     """Return the findings grouped by locale and check, or an empty string if there are none."""
     ordered = sorted(findings, key=finding_sort_key)
-    # A short report divides its budget equally among the checks that have errors or warnings.
-    checks = len({(finding.locale, finding.check) for finding in ordered if finding.severity != "notice"})
-    limit = len(ordered) if verbose else max(1, min(_MAX_PER_CHECK, _MAX_FINDINGS // max(1, checks)))
+    limit = _find_limit_per_check(ordered)
     lines: list[str] = []
     is_shortened = False
     for locale, group in groupby(ordered, key=lambda finding: finding.locale):
         of_locale = list(group)
         lines.append(locale or _NO_LOCALE)
-        of_checks = [
-            list(of_check) for _, of_check in groupby(of_locale, key=lambda finding: (finding.severity, finding.check))
-        ]
-        for of_check in sorted(of_checks, key=lambda each: (*_rank(each[0]), -len(each))):
-            is_notice = of_check[0].severity == "notice"
-            if not verbose and of_check[0].term:
+        for of_check in _group_by_check(of_locale):
+            if verbose:
+                lines += _format_findings(of_check, limit=len(of_check))
+            elif of_check[0].term:
                 terms = _group_by_term(of_check)
+                lines.append(_format_heading(of_check))
+                lines += map(_format_advice, terms)
                 is_shortened |= len(terms) < len(of_check)
-                lines += [
-                    _format_heading(of_check),
-                    *(_one_line(f"    {_format_location(each)}: {each.advice}") for each in terms),
-                ]
-                continue
-            is_shortened |= not verbose and (is_notice or len(of_check) > limit)
-            lines += _format_findings(of_check, limit) if verbose or not is_notice else _format_file_counts(of_check)
-        lines += [f"  {_format_counts(count_by_locale(of_locale)[locale])}", ""]
-    return "\n".join([*lines, "`apiglot check --verbose` lists all of them", ""] if is_shortened else lines)
+            elif of_check[0].severity == "notice":
+                lines += _format_file_counts(of_check)
+                is_shortened = True
+            else:
+                lines += _format_findings(of_check, limit)
+                is_shortened |= len(of_check) > limit
+        counts = count_by_locale(of_locale)[locale]
+        lines += [f"  {_format_counts(counts)}", ""]
+    if is_shortened:
+        lines += ["`apiglot check --verbose` lists all of them", ""]
+    return "\n".join(lines)
+
+
+def _find_limit_per_check(findings: list[Finding]) -> int:
+    """Divide the budget of a short report equally among the checks that have errors or warnings."""
+    checks = {(finding.locale, finding.check) for finding in findings if finding.severity != "notice"}
+    share = _MAX_FINDINGS // max(1, len(checks))
+    return max(1, min(share, _MAX_PER_CHECK))
+
+
+def _group_by_check(findings: list[Finding]) -> list[list[Finding]]:
+    """Group sorted findings by severity and check. Of two groups with the same rank, the larger comes first."""
+    groups = [list(group) for _, group in groupby(findings, key=lambda finding: (finding.severity, finding.check))]
+    return sorted(groups, key=lambda group: (_rank(group[0]), -len(group)))
 
 
 def _rank(finding: Finding) -> tuple[int, int]:
@@ -73,26 +85,29 @@ def _group_by_term(findings: list[Finding]) -> list[Finding]:
     for index, finding in enumerate(findings):
         # The index gives a finding without a term a group of its own.
         groups.setdefault((finding.locale, finding.check, finding.term or index), []).append(finding)
-    return [
-        replace(first, advice=f"{first.advice} (also in {format_count(len(rest), 'other message')})") if rest else first
-        for first, *rest in sorted(groups.values(), key=len, reverse=True)
-    ]
+    kept = []
+    for first, *rest in sorted(groups.values(), key=len, reverse=True):
+        remark = f" (also in {format_count(len(rest), 'other message')})" if rest else ""
+        kept.append(replace(first, advice=first.advice + remark))
+    return kept
 
 
 def _format_file_counts(findings: list[Finding]) -> Iterator[str]:
     """Yield the number of findings per catalog, largest first."""
     yield _format_heading(findings)
-    counts = Counter(finding.file.rpartition("/")[2].rpartition(".")[0] for finding in findings)
-    ranked = sorted(counts.items(), key=lambda pair: (-pair[1], pair[0]))
-    parts = [f"{name} {count}" for name, count in ranked[:_MAX_FILES]]
-    rest = len(ranked) - _MAX_FILES
-    yield _one_line(f"    {', '.join([*parts, f'and {rest} more'] if rest > 0 else parts)}")
+    file_names = (finding.file.rpartition("/")[2] for finding in findings)
+    counts = Counter(name.rpartition(".")[0] for name in file_names)
+    ranked = sorted(counts, key=lambda name: (-counts[name], name))
+    parts = [f"{name} {counts[name]}" for name in ranked[:_MAX_FILES]]
+    if len(ranked) > _MAX_FILES:
+        parts.append(f"and {len(ranked) - _MAX_FILES} more")
+    yield _one_line("    " + ", ".join(parts))
 
 
 def _format_findings(findings: list[Finding], limit: int) -> Iterator[str]:
     yield _format_heading(findings)
     for number, finding in enumerate(findings[:limit]):
-        yield _one_line(f"    {_format_location(finding)}: {finding.advice}")
+        yield _format_advice(finding)
         if finding.text:
             yield _one_line(f"        {finding.text}")
         if finding.path:
@@ -102,6 +117,10 @@ def _format_findings(findings: list[Finding], limit: int) -> Iterator[str]:
             yield from (_one_line(f"        {line}") for line in finding.detail)
     if len(findings) > limit:
         yield f"    and {len(findings) - limit} more"
+
+
+def _format_advice(finding: Finding) -> str:
+    return _one_line(f"    {_format_location(finding)}: {finding.advice}")
 
 
 def _format_heading(findings: list[Finding]) -> str:

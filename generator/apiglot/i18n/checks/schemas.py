@@ -25,14 +25,18 @@ class FieldSchema(Record, frozen=True, kw_only=True):
 def collect_schemas(api: Api, messages: Iterable[Message]) -> dict[MessageKey, FieldSchema]:
     """Return the schema of each message whose field has an enum or a default."""
     definitions = {definition.name: definition for definition in api.definitions()}
-    subjects: dict[tuple[str, str], _Subject] = {(f"parameters/{each.key}", ""): each for each in api.parameters}
+    # The keys are the owner and the field of a path.
+    subjects: dict[tuple[str, str], _Subject] = {}
+    for parameter in api.parameters:
+        subjects[f"parameters/{parameter.key}", ""] = parameter
     for name, definition in definitions.items():
         subjects[name, ""] = definition
         subjects.update(((name, field.name), field) for field in definition.fields)
 
     schemas = {}
     for message in messages:
-        described = [subjects[place] for path in message.paths if (place := (path.owner, path.field)) in subjects]
+        places = [(path.owner, path.field) for path in message.paths]
+        described = [subjects[place] for place in places if place in subjects]
         values = _spell(value for subject in described for value in _iter_allowed_values(subject, definitions))
         defaults = _spell(subject.default for subject in described if isinstance(subject.default, Json))
         if values or defaults:
@@ -51,5 +55,10 @@ def _iter_allowed_values(subject: _Subject, definitions: Mapping[str, Definition
 
 def _spell(values: Iterable[Json]) -> frozenset[str]:
     """Return strings without their quotes, and other scalars as JSON."""
-    scalars = (each for each in values if not isinstance(each.value, dict | list))
-    return frozenset(each.value if isinstance(each.value, str) else str(each) for each in scalars) - {""}
+    spellings = set()
+    for json in values:
+        if isinstance(json.value, str):
+            spellings.add(json.value)
+        elif not isinstance(json.value, dict | list):
+            spellings.add(str(json))
+    return frozenset(spellings - {""})

@@ -21,7 +21,7 @@ def remove_dismissed(hits: Iterable[Hit], entry: PoEntry) -> Iterator[Hit]:
     """Drop the hits that an entry dismisses with `# apiglot-ignore: ID` or the flag `ignore-ID`."""
     flags = [flag.removeprefix("ignore-") for flag in entry.flags if flag.startswith("ignore-")]
     dismissed = {id_ for name in flags + _read_comments(entry) for id_ in IDS_BY_NAME.get(name, ())}
-    return (each for each in hits if each.check not in dismissed)
+    return (problem for problem in hits if problem.check not in dismissed)
 
 
 def check_dismissals(entry: PoEntry) -> Iterator[Hit]:
@@ -80,7 +80,9 @@ def _matches(ignore: Ignore, finding: Finding, paths: tuple[str, ...]) -> bool:
         return False
     # The id of a check that was merged into another must not hide more than it used to.
     merged = MERGED_CHECKS.get(ignore.id)
-    if merged and not (finding.file.endswith(merged.file_suffixes) and merged.cause in ("", finding.cause)):
+    if merged and not finding.file.endswith(merged.file_suffixes):
+        return False
+    if merged and merged.cause and merged.cause != finding.cause:
         return False
     current = (finding.file, finding.path, *paths)
     released = (MOVED_PATHS[path] for path in current if path in MOVED_PATHS)

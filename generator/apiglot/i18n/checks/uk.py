@@ -52,22 +52,26 @@ def check_spelling(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
     yield from _check_scripts(prose, pair.english.prose)
     for match in _RUSSIAN.finditer(prose):
         yield hit("letter-russian", *match.span(), word=match[0], letter=match[1])
-    for match in _STRESSED.finditer(prose) if "\u0301" in prose else ():
-        yield hit("stress-marked", *match.span(), word=match[0])
+    if "\N{COMBINING ACUTE ACCENT}" in prose:
+        for match in _STRESSED.finditer(prose):
+            yield hit("stress-marked", *match.span(), word=match[0])
     yield from _check_quotes(prose)
     if pair.has_placeholders and (gendered := _GENDERED.search(pair.entry.msgstr)):
         yield hit("gender-guessed", *gendered.span(2), word=gendered[2], placeholder=gendered[1])
     lower = pair.translation.lower
-    for word in sorted(_RUSSIAN_WORDS.keys() & lower.replace(",", " ").replace(".", " ").split()):
+    words = lower.replace(",", " ").replace(".", " ").split()
+    for word in sorted(_RUSSIAN_WORDS.keys() & words):
         start = lower.index(word)
         yield hit("word-russian", start, start + len(word), word=word, better=_RUSSIAN_WORDS[word])
 
 
 def fix_spelling(msgstr: str, msgid: str) -> str:
     """Fix apostrophes, stress marks and unambiguous look-alike letters."""
-    msgstr = apply_edits(msgstr, ((match, "ʼ") for match in _APOSTROPHE.finditer(_mask_prose(MaskedText(msgstr)))))
+    apostrophes = _APOSTROPHE.finditer(_mask_prose(MaskedText(msgstr)))
+    msgstr = apply_edits(msgstr, [(match, "ʼ") for match in apostrophes])
     msgstr = apply_edits(msgstr, _find_mixed_words(MaskedText(msgstr).prose, msgid))
-    return apply_edits(msgstr, ((match, "") for match in _STRESS.finditer(MaskedText(msgstr).prose)))
+    stress_marks = _STRESS.finditer(MaskedText(msgstr).prose)
+    return apply_edits(msgstr, [(match, "") for match in stress_marks])
 
 
 def _mask_prose(text: MaskedText) -> str:
@@ -81,12 +85,14 @@ def _unify_script(word: str) -> str:
     """Return a word in a single script, or unchanged if the intended script is ambiguous."""
     latin = [letter for letter in word if letter.isascii() and letter.isalpha()]
     cyrillic = [letter for letter in word if _LETTER.match(letter)]
-    if all(letter in _LATIN_ALIKE for letter in latin) and not all(letter in _CYRILLIC_ALIKE for letter in cyrillic):
+    may_be_cyrillic = all(letter in _LATIN_ALIKE for letter in latin)
+    may_be_latin = all(letter in _CYRILLIC_ALIKE for letter in cyrillic)
+    if may_be_cyrillic and not may_be_latin:
         return "".join(_LATIN_ALIKE.get(letter, letter) for letter in word)
     # `Podа`: a Ukrainian ending on a Latin name is not a typo.
-    ending = word.rstrip("".join(_CYRILLIC_ALIKE))
-    is_ending = ending.isascii() and len(cyrillic) == len(word) - len(ending)
-    if all(letter in _CYRILLIC_ALIKE for letter in cyrillic) and not is_ending:
+    stem = word.rstrip("".join(_CYRILLIC_ALIKE))
+    is_inflected_name = stem.isascii() and len(cyrillic) == len(word) - len(stem)
+    if may_be_latin and not is_inflected_name:
         return "".join(_CYRILLIC_ALIKE.get(letter, letter) for letter in word)
     return word
 
@@ -95,19 +101,23 @@ def _find_mixed_words(prose: str, source: str) -> Iterator[tuple[re.Match[str], 
     """Yield each word that mixes look-alike letters, with its correction (itself, if there is no safe one)."""
     for match in _MIXED.finditer(prose):
         word = match[0]
-        better = _unify_script(word)
-        if better != word or set(re.sub(r"[A-Za-z]", "", word)) <= _CYRILLIC_ALIKE.keys():
-            yield match, better
+        corrected = _unify_script(word)
+        looks_latin = all(letter.isascii() or letter in _CYRILLIC_ALIKE for letter in word)
+        if corrected != word or looks_latin:
+            yield match, corrected
     for match in _LONE.finditer(prose):
+        # A letter that stands alone in the source too may be copied from it.
         if not re.search(rf"(?<!\w){match[0]}(?!\w)", source):
             yield match, _LATIN_ALIKE[match[0]]
 
 
 def _check_scripts(prose: str, source: str) -> Iterator[Hit]:
-    for match, better in _find_mixed_words(prose, source):
-        odd = [letter for letter, other in zip(match[0], better, strict=True) if letter != other]
-        odd = odd or [letter for letter in match[0] if _LETTER.match(letter)]
-        letters = ", ".join(f"{each} (U+{ord(each):04X})" for each in dict.fromkeys(odd))
+    for match, corrected in _find_mixed_words(prose, source):
+        wrong_letters = [letter for letter, other in zip(match[0], corrected, strict=True) if letter != other]
+        if not wrong_letters:
+            # There is no safe correction, so name the Cyrillic letters.
+            wrong_letters = [letter for letter in match[0] if _LETTER.match(letter)]
+        letters = ", ".join(f"{letter} (U+{ord(letter):04X})" for letter in dict.fromkeys(wrong_letters))
         yield hit("script-mixed", *match.span(), word=match[0], letters=letters)
 
 

@@ -13,7 +13,8 @@ def check_unread_copies(catalogs: Catalogs) -> Iterator[Finding]:
     for copy in catalogs.copies:
         texts = {key: entry.forms for key, entry in copy.by_key.items() if entry.is_published and not entry.has_english}
         for catalog in catalogs.of(copy.locale):
-            if any(catalog.by_key[key].forms != texts[key] for key in texts.keys() & catalog.by_key.keys()):
+            shared_keys = texts.keys() & catalog.by_key.keys()
+            if any(catalog.by_key[key].forms != texts[key] for key in shared_keys):
                 advice = f"this copy is not read; move its translations to {catalog.where}, or keep it elsewhere"
                 yield create_finding("locale-unread", copy.where, advice)
                 break

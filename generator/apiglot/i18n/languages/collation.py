@@ -21,6 +21,10 @@ _OWN_LETTERS = {
 _WITHOUT_ALPHABET = frozenset({"ja", "zh"})
 """The order of Chinese characters depends on their pronunciation, which their code does not tell."""
 _SEPARATOR, _DIGIT, _OWN_SCRIPT, _LATIN = range(4)
+"""The classes of characters, in their order."""
+
+_Rank = tuple[int, int, int]
+"""A character's class, the position of its plain letter, and its position among the variants of that letter."""
 
 
 def has_alphabet(locale: str) -> bool:
@@ -28,17 +32,20 @@ def has_alphabet(locale: str) -> bool:
     return language_of(locale) not in _WITHOUT_ALPHABET
 
 
-def collation_key(title: str, locale: str) -> list[tuple[int, int, int]]:
+def collation_key(title: str, locale: str) -> list[_Rank]:
     """Return a sort key that ignores case and accents. In another script, Latin names come last."""
     ranks = _rank_letters(language_of(locale))
     key = []
-    for letter in re.sub(r"[\W_]+", " ", unicodedata.normalize("NFC", title).casefold()).strip():
+    folded = unicodedata.normalize("NFC", title).casefold()
+    without_punctuation = re.sub(r"[\W_]+", " ", folded).strip()
+    for letter in without_punctuation:
         if letter in ranks:
             key.append(ranks[letter])
             continue
         # This also splits a Hangul syllable into its letters, whose codes are in alphabetical order.
-        parts = (part for part in unicodedata.normalize("NFD", letter) if not unicodedata.combining(part))
-        key += (ranks.get(part) or (_classify(part), ord(part), 0) for part in parts)
+        for part in unicodedata.normalize("NFD", letter):
+            if not unicodedata.combining(part):
+                key.append(ranks.get(part) or (_classify(part), ord(part), 0))
     return key
 
 
@@ -49,7 +56,7 @@ def _classify(letter: str) -> int:
 
 
 @cache
-def _rank_letters(language: str) -> dict[str, tuple[int, int, int]]:
+def _rank_letters(language: str) -> dict[str, _Rank]:
     ranks = {letter: (_OWN_SCRIPT, position, 0) for position, letter in enumerate(_CYRILLIC)}
     for group in _OWN_LETTERS.get(language, "").split():
         for position, letter in enumerate(group):

@@ -17,6 +17,7 @@ from apiglot.i18n.glossary.terms import Glossary
 from apiglot.text.literals import find_literals
 
 CASES = ("nom", "gen", "dat", "acc", "ins", "loc", "voc")
+_REQUIRED_CASES = frozenset(CASES) - {"voc"}
 FORMS = (*CASES, *(f"{case}_pl" for case in CASES))
 """The modifiers that may follow a colon: `{kind:gen}`, `{kind:gen_pl}`."""
 
@@ -48,7 +49,10 @@ _CAMEL = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|[0-9]+")
 _QUOTES = "`'\"\u201c\u201d\u2018\u2019 "
 # Unicode orders Hangul syllables in runs of 28: one without a final consonant, then one for each. Number 8 is ㄹ
 # (rieul).
-_FIRST_SYLLABLE, _LAST_SYLLABLE, _FINALS, _RIEUL = 0xAC00, 0xD7A3, 28, 8
+_FINALS = 28
+_RIEUL = 8
+_FIRST_SYLLABLE = 0xAC00
+_LAST_SYLLABLE = 0xD7A3
 _DIGITS = {"0": "영", "1": "일", "2": "이", "3": "삼", "4": "사", "5": "오", "6": "육", "7": "칠", "8": "팔", "9": "구"}
 _LETTERS = {"L": "엘", "M": "엠", "N": "엔", "R": "알"}
 """Letters whose names end in a consonant; the others' names end in a vowel."""
@@ -97,7 +101,7 @@ def _final_consonant(reading: str) -> int:
     return (ord(reading[-1]) - _FIRST_SYLLABLE) % _FINALS
 
 
-PLACEHOLDER = re.compile(r"(`?)\{([a-z_][a-z0-9_]*)(?:([:|])([^{}\s]*))?\}(`?)")
+PLACEHOLDER = re.compile(r"(`?)\{(?P<name>[a-z_][a-z0-9_]*)(?:(?P<sign>[:|])(?P<modifier>[^{}\s]*))?\}(`?)")
 """An optional backtick, the name, `:` or `|`, the modifier, an optional backtick."""
 
 MODIFIERS: Mapping[str, Mapping[str, frozenset[str]]] = {
@@ -127,7 +131,7 @@ def _fill_placeholder(
     if name not in values:
         return match[0]
     value = str(values[name])
-    if kind_names and not _is_in_code(match.string, match.start(2)):
+    if kind_names and not _is_in_code(match.string, match.start("name")):
         value = kind_names.in_prose(value)
     if sign and modifier in MODIFIERS.get(language_of(locale), {}).get(sign, ()):
         if sign == ":":
@@ -147,6 +151,6 @@ def find_missing_forms(locale: str, glossary: Glossary, names: tuple[str, ...]) 
         case "ko":
             return tuple(name for name in names if not find_reading(name, glossary))
         case "uk":
-            declined = {term.en: {case for case, _ in term.forms} for term in glossary.terms if term.forms}
-            return tuple(name for name in names if name in declined and not declined[name].issuperset(CASES[:6]))
+            declined = {term.en: dict(term.forms) for term in glossary.terms if term.forms}
+            return tuple(name for name in names if name in declined and not _REQUIRED_CASES.issubset(declined[name]))
     return ()

@@ -82,5 +82,6 @@ def _complete(stated: _Subtags) -> _Subtags:
 
     likely_subtags = get_global("likely_subtags")
     keys = (f"{stated.language}_{stated.script.title()}", f"{stated.language}_{stated.region.upper()}", stated.language)
-    likely = _parse(next((likely_subtags[key] for key in keys if key in likely_subtags), stated.language))
+    matches = [likely_subtags[key] for key in keys if key in likely_subtags]
+    likely = _parse(matches[0] if matches else stated.language)
     return _Subtags(stated.language, script=stated.script or likely.script, region=stated.region or likely.region)

@@ -33,6 +33,7 @@ HTTP_REASONS = frozenset(status.phrase for status in HTTPStatus)
 """Reason phrases such as "Unauthorized" may stay in English."""
 
 _QUOTED = re.compile(r"\([^()]*\)|\"[^\"]*\"|[“„][^“”]*[“”]|«[^«»]*»|(?<!\w)'[^']*'|<[^<>]*>|\[[^\[\]]*\]|\{[^{}]*\}")
+"""Text in any kind of quotes or brackets."""
 _NAME = re.compile(r"(?<=[\w,:] )[A-Z]\w+(?: (?:(?:and|for|of|the|to) )+[A-Z]\w+)*")
 """A capitalized name inside a sentence: the last three words of `zu den Terms of Service`."""
 _WORD = re.compile(r"(?<![\w./=-])[^\W\d_]+(?![\w/=-]|\.\w)")
@@ -59,8 +60,9 @@ _ASSIGNMENT = re.compile(r"[\w./-]+: \S+|[^=]+=.+")
 _SENTENCE_ENDS = (".", ":", "?", "!")
 _MIN_WORDS_IN_LATIN_SCRIPT = 3
 """A shorter phrase, such as "Access token", may be a loan."""
-_MIN_FUNCTION_SHARES = (0.3, 0.1)
-"""The share of function words that shows a text to be English, if one or several of them exist only in English."""
+_MIN_SHARE_WITH_ONE_MARKER = 0.3
+"""The share of function words that shows a text to be English, if just one of them exists only in English."""
+_MIN_SHARE_WITH_SEVERAL_MARKERS = 0.1
 _OTHER_SCRIPT = re.compile(r"(?=[^\W\d_])[^\x00-\u036f\u03bc\u1e00-\u1eff\u2100-\u214f]")
 """A letter that is not Latin. The letters of units, as in 5 μs, do not count."""
 _UNSPACED = re.compile(r"[\u3040-\u30ff\u3400-\u9fff]")
@@ -74,6 +76,7 @@ def is_prose(english: str, locale: str) -> bool:
     """Return whether an English text certainly needs a translation in a locale. A possible name or command does not."""
     text = english.strip()
     words = list_plain_words(text)
+    # The dot of `docker build .` ends no sentence.
     is_sentence = text.endswith(_SENTENCE_ENDS) and not text.endswith(" .")
     if not words or text in HTTP_REASONS:
         return False
@@ -160,11 +163,12 @@ def has_other_script(text: str) -> bool:
 def is_plainly_english(text: str) -> bool:
     """Return whether the function words of a text, outside code, names and quotations, show that it is English."""
     words = list_prose_words(_drop_literals(text))
-    evidence = _ONLY_ENGLISH.intersection(words)
-    if not evidence:
+    markers = _ONLY_ENGLISH.intersection(words)
+    if not markers:
         return False
     function_share = sum(word in FUNCTION_WORDS for word in words) / len(words)
-    return function_share >= _MIN_FUNCTION_SHARES[len(evidence) > 1]
+    min_share = _MIN_SHARE_WITH_ONE_MARKER if len(markers) == 1 else _MIN_SHARE_WITH_SEVERAL_MARKERS
+    return function_share >= min_share
 
 
 def list_unspaced_pairs(text: str) -> list[str]:
@@ -179,5 +183,5 @@ def count_words(text: str) -> int:
     spaced, characters = _UNSPACED.subn(" ", text)
     if not characters:
         return len(text.split())
-    other_words = sum(any(map(str.isalnum, word)) for word in spaced.split())
-    return other_words + (characters + 1) // _CHARACTERS_PER_WORD
+    other_words = [word for word in spaced.split() if any(map(str.isalnum, word))]
+    return len(other_words) + (characters + 1) // _CHARACTERS_PER_WORD

@@ -80,11 +80,11 @@ def _translate_sentence(sentence: str, stock: Mapping[str, str]) -> str:
 
     msgid, values = paraphrase(sentence) or ("", {})
     wording = stock.get(msgid, "")
-    placeholder_names = {match[2] for match in PLACEHOLDER.finditer(wording)}
+    placeholder_names = {match["name"] for match in PLACEHOLDER.finditer(wording)}
     if not wording or placeholder_names != values.keys():
         return ""
     capitalized = wording[0].upper() + wording[1:].rstrip(".")
-    return PLACEHOLDER.sub(lambda match: values[match[2]], capitalized) + "."
+    return PLACEHOLDER.sub(lambda match: values[match["name"]], capitalized) + "."
 
 
 def drop_operation_title(translation: str) -> str:

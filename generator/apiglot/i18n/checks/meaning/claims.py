@@ -25,7 +25,8 @@ def check_claims(pair: Pair, context: CheckContext, alignment: Alignment) -> Ite
     """Report lost and added sentences, and changed negations, values, defaults, signs, units and comparisons."""
     passages = alignment.passages
     # A dropped or added sentence explains an unusual length.
-    yield from list(check_sentences(passages)) or list(_check_required(pair, context)) or alignment.length_hits
+    sentence_hits = list(check_sentences(passages)) or list(_check_required(pair, context))
+    yield from sentence_hits or alignment.length_hits
 
     yield from check_placement(pair, passages, context)
 
@@ -33,8 +34,8 @@ def check_claims(pair: Pair, context: CheckContext, alignment: Alignment) -> Ite
     hits = list(_check_passages(pair, matched, context))
     if hits and any(passage.is_regrouped for passage in passages):
         # A translator who regroups sentences may move a claim to another passage, so the whole text has to agree.
-        confirmed = {each.check for each in _check_passages(pair, [whole_passage(pair)], context)}
-        hits = [each for each in hits if each.check in confirmed]
+        confirmed = {problem.check for problem in _check_passages(pair, [whole_passage(pair)], context)}
+        hits = [problem for problem in hits if problem.check in confirmed]
     yield from hits
 
 

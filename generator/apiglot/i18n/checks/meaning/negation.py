@@ -1,8 +1,15 @@
 """Check that each passage of a translation keeps the negations of its English, and adds none.
 
-"It must not be empty." translated as "Es muss leer sein." is reported. The check counts words, and parses nothing. In a
-translation, a "denial" is a plain negation such as "not", and a "negative" word is one such as "absent". vocabulary.py
-lists both. A passage is a group of aligned sentences.
+"It must not be empty." translated as "Es muss leer sein." is reported. A passage is a group of aligned sentences. The
+check parses nothing. It counts these sorts of words:
+
+    In the English       negation            not, never, doesn't    needs a counterpart
+                         implied negation    unset, invalid         needs a counterpart
+                         prefixed word       unhealthy              may have one
+    In the translation   denial              не, 않                 a plain negation
+                         negative word       відсутній (absent)     any other word that can express one
+
+vocabulary.py lists the words of each language.
 """
 
 from __future__ import annotations
@@ -44,6 +51,7 @@ _IF_NOT_SET = re.compile(r"\b(?:if|when)(?: \w+){0,3} (?:not |un)(?:set|specifie
 _NEGATED_COMPARISON = re.compile(rf"(?:\bnot|\bcannot|\bnever|n['’]t) (?:be )?(?:{COMPARISONS['en'].pattern.pattern})")
 """Matches `not exceed` and `cannot be less than`."""
 _BOUND_BY_NEGATED = {">": "<=", "<": ">="}
+"""The bound that a negated comparison states: "not more than" is "at most"."""
 _NEGATED_VERB = re.compile(
     r"\b(?:cannot|(?:can|do|does|may|must|should|will) not|(?:do|does|wo)n't|never) "
     r"(?:be \w+ed\b|(?!be |exist|have|need)\w+)"
@@ -52,8 +60,8 @@ _NEGATED_VERB = re.compile(
 _NAME = re.compile(r"\b\w*[a-z][A-Z]\w*")
 """A name with an inner capital, such as `nonResourceURLs`, whose prefix negates nothing."""
 _PREFIXED = re.compile(r"\b(?:un(?!der|i[oqtx]|til|less)|non(?!e\b)|in(?=valid|active|co[mn][ps]|suff)|im(?=mut|poss))")
-"""Prefixes that a translation usually keeps."""
-_NEGATIVE = re.compile(
+"""Prefixes that a translation usually keeps: that of `unhealthy`, but not the start of `under` or `unit`."""
+_MAY_BECOME_NEGATION = re.compile(
     r"\b(?:not|no|cannot|never|neither|nor|unless|without|none|nothing|only|otherwise|until|before|rather|instead|less"
     r"|least|most|fewer|than|within|limit\w*|exceed\w*|empty|blank|absent|absence|zero|free|fixed|constant|except\w*|exclu\w+"
     r"|ignor\w+|fail\w*|den(?:y|ie[sd])|reject\w*|refus\w+|forbid\w*|prohibit\w*|prevent\w*|avoid\w*|omit\w*|mis[sm]\w*|lack\w*"
@@ -63,22 +71,31 @@ _NEGATIVE = re.compile(
     r"|else|minimum|maximum|hardly|rarely|few|broken|wrong|opaquely|acyclic|insecure|as-is)\b|n['’]t\b",
     re.IGNORECASE,
 )
-"""Words whose translation may have a negation."""
+"""Words whose translation may have a negation: "only" can become "not other than"."""
 
 
 def check_negations(passages: Sequence[AlignedSentences], context: CheckContext) -> Iterator[Hit]:
     """Report negations that have no counterpart in the other text."""
-    words = WORDS.get(context.language)
+    language = context.language
+    words = WORDS.get(language)
     for english, translation, _ in passages:
         if negations := _find_negations(english, translation):
-            if _has_lost_one(len(negations), english, translation, context.language):
+            if _has_lost_negation(len(negations), english, translation, language):
                 yield hit("negation-missing", translation.start, translation.end, word=negations[0])
-        elif words and (implied := _find_implied(english, translation)):
-            is_negative = re.search(f"{words.denial}|{words.negative}", translation.lower)
-            if not is_negative and not _states_default_instead(english, translation.lower, words):
-                yield hit("negation-missing", translation.start, translation.end, word=implied[0])
-        elif words and (denial := _find_denial(translation, words)) and not _NEGATIVE.search(english.prose):
-            yield hit("negation-added", *translation.locate(denial), word=denial[0])
+        elif words:
+            yield from _check_without_negations(english, translation, words)
+
+
+def _check_without_negations(english: SentenceRange, translation: SentenceRange, words: MeaningWords) -> Iterator[Hit]:
+    """Check the translation of English that has no plain negation. It may lose an implied one, or add a denial."""
+    if implied := _find_implied(english, translation):
+        is_negative = re.search(f"{words.denial}|{words.negative}", translation.lower)
+        if not is_negative and not _states_default_instead(english, translation.lower, words):
+            yield hit("negation-missing", translation.start, translation.end, word=implied[0])
+        return
+    denial = _find_denial(translation, words)
+    if denial and not _MAY_BECOME_NEGATION.search(english.prose):
+        yield hit("negation-added", *translation.locate(denial), word=denial[0])
 
 
 def _find_negations(english: SentenceRange, translation: SentenceRange) -> list[str]:
@@ -87,9 +104,11 @@ def _find_negations(english: SentenceRange, translation: SentenceRange) -> list[
         return []
     # A quoted message, such as "no such key", may stay in English.
     prose = _QUOTED.sub(lambda quoted: " " if quoted[1] in translation.prose else quoted[0], english.prose)
-    found = _NOT.findall(_NEUTRAL.sub(" ", _VALUE.sub(" ", prose).lower()))
+    without_values = _VALUE.sub(" ", prose).lower()
+    without_idioms = _NEUTRAL.sub(" ", without_values)
+    negations = _NOT.findall(without_idioms)
     # After another negation, "neither" only repeats it.
-    return found[:1] + [word for word in found[1:] if word != "neither"]
+    return negations[:1] + [word for word in negations[1:] if word != "neither"]
 
 
 def _find_implied(english: SentenceRange, translation: SentenceRange) -> list[str]:
@@ -97,45 +116,62 @@ def _find_implied(english: SentenceRange, translation: SentenceRange) -> list[st
     return [word for word in _IMPLIED.findall(english.lower) if word not in translation.raw.lower()]
 
 
-def _has_lost_one(count: int, english: SentenceRange, translation: SentenceRange, language: str) -> bool:
-    """Return whether a translation has too few negative words for the `count` negations of the English.
+def _has_lost_negation(negations: int, english: SentenceRange, translation: SentenceRange, language: str) -> bool:
+    """Return whether a translation has too few counterparts for the number of plain negations in the English."""
+    text = _remove_other_counterparts(english, translation)
+    words = WORDS.get(language)
+    if words is None:
+        # Without a full vocabulary, only a translation with nothing negative at all is reported.
+        return language in NEGATIONS and not re.search(NEGATIONS[language], text)
 
-    A negative word counts only if it translates nothing else. In "does not report an unknown error", the word for
-    "unknown" cannot also stand for the "not".
+    implied = len(_find_implied(english, translation))
+    denials = len(re.findall(words.denial, text))
+    bounds = _count_bounds_instead(english, text, language)
+    counterparts = denials + bounds + _count_available_negative_words(english, text, words, implied)
+    if _states_default_instead(english, text, words):
+        counterparts += 1
+    if counterparts < negations + implied:
+        return True
+
+    # "Cannot be updated" needs a plain negation or a prohibition; an adjective with a prefix does not negate a verb.
+    without_values = _VALUE.sub(" ", english.prose).lower()
+    negated_verbs = len(_NEGATED_VERB.findall(without_values))
+    prohibitions = len(re.findall(words.prohibition, text))
+    return denials + bounds + prohibitions < negated_verbs
+
+
+def _remove_other_counterparts(english: SentenceRange, translation: SentenceRange) -> str:
+    """Return a translation in lower case, without the negative words that translate something other than a negation.
+
+    In a translation of "must not be empty", the word for "empty" cannot also stand for the "not".
     """
     # An underscore for emphasis would hide the start of a word.
     text = translation.lower.replace("_", " ")
-    for source, counterpart in NEGATIVE_COUNTERPARTS.items():
-        if source in english.lower:
-            text = re.sub(counterpart, " ", text, count=english.lower.count(source))
-    words = WORDS.get(language)
-    if words is None:
-        return language in NEGATIONS and not re.search(NEGATIONS[language], text)
+    for english_word, counterpart in NEGATIVE_COUNTERPARTS.items():
+        if english_word in english.lower:
+            text = re.sub(counterpart, " ", text, count=english.lower.count(english_word))
+    return text
 
-    if _states_default_instead(english, text, words):
-        count -= 1
-    bounds = _count_bounds_instead(english, text, language)
-    count -= bounds
-    # `plain` and `others` count words of the translation; `implied` and `prefixed` count those of the English.
-    plain = len(re.findall(words.denial, text))
-    others = len(re.findall(words.negative, re.sub(words.denial, " ", text)))
-    implied = len(_find_implied(english, translation))
-    prefixed = len(_PREFIXED.findall(_IMPLIED.sub(" ", _NAME.sub(" ", english.prose).lower())))
-    # A word such as "unhealthy" uses up a negative word, but only one that no implied negation needs.
-    spare = others if others <= implied else max(others - prefixed, implied)
-    if plain + spare < count + implied:
-        return True
-    # "Cannot be updated" needs a plain negation or a prohibition; an adjective with a prefix does not negate a verb.
-    return plain + bounds + len(re.findall(words.prohibition, text)) < len(
-        _NEGATED_VERB.findall(_VALUE.sub(" ", english.prose).lower())
-    )
+
+def _count_available_negative_words(english: SentenceRange, translation: str, words: MeaningWords, implied: int) -> int:
+    """Count the negative words of a translation, apart from those that translate a prefixed word such as "unhealthy".
+
+    A prefixed word need not have a negative counterpart, so the `implied` negations take theirs first.
+    """
+    without_denials = re.sub(words.denial, " ", translation)
+    negative_words = len(re.findall(words.negative, without_denials))
+    if negative_words <= implied:
+        return negative_words
+    without_names = _NAME.sub(" ", english.prose).lower()
+    prefixed_words = len(_PREFIXED.findall(_IMPLIED.sub(" ", without_names)))
+    return max(negative_words - prefixed_words, implied)
 
 
 def _states_default_instead(english: SentenceRange, translation: str, words: MeaningWords) -> bool:
     """Return whether "If not set, UTC is used" may have become "The default is UTC"."""
-    return bool(
-        _IF_NOT_SET.search(english.lower) and "default" not in english.lower and re.search(words.default, translation)
-    )
+    if "default" in english.lower or not _IF_NOT_SET.search(english.lower):
+        return False
+    return bool(re.search(words.default, translation))
 
 
 def _count_bounds_instead(english: SentenceRange, translation: str, language: str) -> int:
@@ -144,13 +180,16 @@ def _count_bounds_instead(english: SentenceRange, translation: str, language: st
     if not negated:
         return 0
     words = COMPARISONS[language]
-    found = {words.relation(match) for match in words.pattern.finditer(translation)}
-    return sum(_BOUND_BY_NEGATED.get(relation) in found and relation not in found for relation in negated)
+    translated = {words.relation(match) for match in words.pattern.finditer(translation)}
+    # A translation that still says "exceed" still needs its "not".
+    reworded = [relation for relation in negated if relation not in translated]
+    return len([relation for relation in reworded if _BOUND_BY_NEGATED.get(relation) in translated])
 
 
 def _find_denial(translation: SentenceRange, words: MeaningWords) -> re.Match[str] | None:
     """Find a plain negation in a translation, outside idioms such as "not only"."""
     if not re.search(words.denial, translation.lower):
         return None
+    # Spaces of the same length keep the position of the match right.
     without_idioms = re.sub(words.idioms, lambda match: " " * len(match[0]), translation.lower)
     return re.search(words.reversal or words.denial, without_idioms)

@@ -88,7 +88,7 @@ def count_number_words(text: str, *, may_be_english: bool) -> Counter[str]:
     if may_be_english:
         numbers.update(str(_ENGLISH_NUMBERS[word]) for word in _ENGLISH_WORD.findall(lower) if word in _ENGLISH_NUMBERS)
     if not text.isascii():
-        numbers.update((match.lastgroup or "")[1:] for match in _INFLECTED_WORD.finditer(lower))
+        numbers.update((match.lastgroup or "").removeprefix("n") for match in _INFLECTED_WORD.finditer(lower))
         numbers.update(map(read_numeral, _HAN_NUMERAL.findall(text)))
     return numbers
 
@@ -110,7 +110,8 @@ def read_numeral(numeral: str) -> str:
         if multiplier is None:
             pending = Decimal(part)
         elif multiplier < _MYRIAD:
-            group, pending = group + (pending or 1) * multiplier, Decimal(0)
+            group += (pending or 1) * multiplier  # 十 alone is 10.
+            pending = Decimal(0)
         else:
             total += (group + pending) * multiplier
             group = pending = Decimal(0)

@@ -37,6 +37,7 @@ _DIGIT = re.compile("[0-9]")
 _NUMBER = re.compile(
     # Digits in a name (IPv4, v1beta1) are not a number, but the second part of 1h30m is.
     r"(?:(?<![A-Za-z0-9_])(?<![0-9]\.)|(?<=[0-9][hms]))"
+    # Groups of three, as in 1 000 000, or digits with dots and commas, as in 1,000.5.
     r"(?P<digits>[0-9]{1,3}(?>(?:[ \u00a0\u202f'][0-9]{3})+)(?![0-9])|[0-9]++(?>(?:[.,][0-9]++)*))"
     # The rest of 5万, 1万5000 and 1억 2천만.
     rf"(?P<myriads> ?{MULTIPLIER}+(?: ?[0-9]{{1,4}}{MULTIPLIER}+)*(?: ?[0-9],?[0-9]{{3}}(?![0-9])|[0-9]{{1,3}})?)?"
@@ -80,6 +81,7 @@ class _Number(NamedTuple):
 
     def equals(self, other: _Number) -> bool:
         """Compare values, and units if both have one: `30s` may be translated as "30 seconds"."""
+        # `10Gi` and `10GiB` have the same unit.
         units = {self.unit.removesuffix("B"), other.unit.removesuffix("B")} - {""}
         return len(units) <= 1 and not self.readings.isdisjoint(other.readings)
 
@@ -102,10 +104,12 @@ def check_numbers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     if not has_digits and source.words.keys() <= _OFTEN_WORDS:
         return
     translation = _read_side(pair.translation, may_be_english=context.language == "en")
+    # A number that the other text spells out is neither missing nor added.
     missing = _find_unmatched(source.prose, translation.text)
     missing = [number for number in missing if number.readings.isdisjoint(translation.spelled - _OFTEN_WORDS)]
     added = _find_unmatched(translation.prose, source.text)
     added = [number for number in added if number.readings.isdisjoint(source.spelled)]
+    dropped = [number for number in missing if number.digits not in _OFTEN_WORDS]
 
     if missing and added:
         what = f"{_join(missing)} became {_join(added)}; use the number that the English has"
@@ -114,7 +118,7 @@ def check_numbers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     elif added and not pair.implies_count:
         what = f"the English has no {_join(added)}; check the number"
         yield hit("number-different", added[0].start, added[0].end, what=what).as_warning()
-    elif dropped := [number for number in missing if number.digits not in _OFTEN_WORDS]:
+    elif dropped:
         yield hit("number-different", what=f"{_join(dropped)} is missing; add it").as_warning()
     elif context.language == "en" or context.language in WORDS:
         yield from _check_number_words(source, translation)
@@ -136,9 +140,9 @@ def _read_source(text: MaskedText) -> _Side:
 
 def _check_number_words(source: _Side, translation: _Side) -> Iterator[Hit]:
     """Report a number in words that gave way to another. One that is only dropped may have counted a list."""
-    wanted, found = _count_numbers(source), _count_numbers(translation)
-    lost = source.words.keys() - _OFTEN_WORDS - found.keys() - translation.spelled
-    gained = (found - wanted).keys() - _OFTEN_WORDS
+    in_source, in_translation = _count_numbers(source), _count_numbers(translation)
+    lost = source.words.keys() - _OFTEN_WORDS - in_translation.keys() - translation.spelled
+    gained = (in_translation - in_source).keys() - _OFTEN_WORDS
     if lost and gained:
         what = f"{min(lost)}, in words, became {min(gained)}; check the number"
         yield hit("number-different", what=what).as_warning()
@@ -206,7 +210,7 @@ def _read_number(match: re.Match[str]) -> _Number:
         readings.add(re.sub(r"\D", "", digits))
     scale = 1000 if unit in {"k", "K"} else find_scale_after(match.string, match.end())
     if scale > 1:
-        readings |= {format_decimal(Decimal(each) * scale) for each in readings if _DECIMAL.fullmatch(each)}
+        readings |= {format_decimal(Decimal(reading) * scale) for reading in readings if _DECIMAL.fullmatch(reading)}
     parts = tuple(digits.split(",")) if "," in digits else ()
     return _Number(digits, unit, *match.span(), frozenset(readings), parts)
 
@@ -231,8 +235,10 @@ def _index_by_reading(text: str) -> dict[str, list[_Number]]:
     commas_split = re.sub(r",(?!000)", ", ", names_split)
     numbers: dict[str, list[_Number]] = {}
     for number in _find_numbers(names_split) + _find_numbers(commas_split):
-        # The commas of a list have been split already.
-        readings = number.readings.union(number.parts if re.search(MULTIPLIER, number.digits) else ())
+        # 443만 can be "only 443". The parts of a list, as in 1,2,3, have been split already.
+        readings = number.readings
+        if re.search(MULTIPLIER, number.digits):
+            readings = readings.union(number.parts)
         for reading in readings:
             numbers.setdefault(reading, []).append(number._replace(readings=readings))
     return numbers

@@ -55,18 +55,22 @@ def check_quantities(passages: Sequence[AlignedSentences], context: CheckContext
 
 
 def _check_units(english: SentenceRange, translation: SentenceRange, language: str) -> Iterator[Hit]:
-    wanted = Counter(_ENGLISH_UNIT.findall(english.lower)) + _count_symbols(english)
-    if not wanted:
+    english_units = Counter(_ENGLISH_UNIT.findall(english.lower)) + _count_symbols(english)
+    if not english_units:
         return
-    found = list(_compile_units(language).finditer(translation.lower))
-    counts = Counter(match.lastgroup or "" for match in found) + _count_symbols(translation)
-    missing, added = wanted - counts, counts - wanted
-    for match in found if missing else ():
+    # The group of each match is named after its unit.
+    matches = list(_compile_units(language).finditer(translation.lower))
+    translated_units = Counter(match.lastgroup or "" for match in matches) + _count_symbols(translation)
+    missing = list(english_units - translated_units)
+    if not missing:
+        return
+    added = translated_units - english_units
+    for match in matches:
         number = _NUMBER_BEFORE.search(translation.lower, 0, match.start())
         # 60 seconds may have become 1 minute, which `number-different` reports.
         is_converted = number and number[1] not in re.findall("[0-9]+", english.raw)
         if match.lastgroup in added and not is_converted:
-            yield hit("unit-different", *translation.locate(match), wanted=next(iter(missing)), found=match[0].strip())
+            yield hit("unit-different", *translation.locate(match), wanted=missing[0], found=match[0].strip())
             return
 
 
@@ -74,11 +78,14 @@ def find_unit_after(text: str, position: int, language: str) -> str:
     """Return the English name of the unit that follows a number in lower-case text, or an empty string."""
     if symbol := _SYMBOL.match(text, position):
         return _SYMBOLS[symbol[0]]
-    start = position + text.startswith((" ", "\u00a0", "-"), position)
+    has_separator = text.startswith((" ", "\u00a0", "-"), position)
+    start = position + 1 if has_separator else position
     if short := _SHORT_UNIT.match(text, start):
         return _SHORT_UNITS[short[0]]
     unit = _compile_units(language).match(text, start)
-    return (unit and unit.lastgroup) or ""
+    if unit is None:
+        return ""
+    return unit.lastgroup or ""
 
 
 def _count_symbols(excerpt: SentenceRange) -> Counter[str]:
@@ -96,24 +103,30 @@ def _compile_units(language: str) -> re.Pattern[str]:
     groups = []
     for unit in _UNITS:
         # These counts select the different plural forms.
-        names = {format_unit(count, unit, "long", locale=locale).lower().strip("125 \u00a0") for count in (1, 2, 5)}
+        quantities = [format_unit(count, unit, "long", locale=locale) for count in (1, 2, 5)]
+        names = {quantity.lower().strip("125 \u00a0") for quantity in quantities}
         if language == "zh":
             # Prose prefers 秒 to 秒钟, and has Traditional forms too.
             names |= {format_unit(1, unit, "short", locale=code).strip("1 ") for code in ("zh", "zh_Hant")}
             names = {name for name in names if not name.isascii()}
-        groups.append(f"(?P<{unit.partition('-')[2]}>{'|'.join(map(_match_inflected, sorted(names, reverse=True)))})")
+        _, _, english_name = unit.partition("-")
+        # In reverse order, "seconds" is tried before "second".
+        alternatives = "|".join(_match_inflected(name) for name in sorted(names, reverse=True))
+        groups.append(f"(?P<{english_name}>{alternatives})")
     return re.compile("|".join(groups))
 
 
 def _match_inflected(name: str) -> str:
     """Return a pattern for the name of a unit with any short ending, by the rules of its script."""
     if name in _ALSO_IN_OTHER_WORDS:
+        # After a number (5分), or as the stated unit (分単位, 单位为分).
         return rf"(?<=[0-9]) ?{name}|(?<![部区自十]){name}(?=[数數）)]|[为為]?[単单單]位)|(?<=[单單]位[为為是]){name}"
     if _HAN_OR_KANA.match(name):
         return f" ?{re.escape(name)}"
     if _HANGUL.match(name):
         # 초 (second) also starts 초과 (excess), so the name has to follow a number or stand alone.
         return rf"(?<=[0-9]) ?{re.escape(name)}|\b{re.escape(name)}(?=(?:에|[을를]|로)?\b)"
+    # The last letter of a long name may be an ending: секунда, секундах.
     stem = name[:-1] if len(name) > _MIN_STEM else name
     return rf"(?<![^\W\d]){re.escape(stem)}\w{{0,3}}\b"
 
@@ -121,6 +134,7 @@ def _match_inflected(name: str) -> str:
 class _Comparison(NamedTuple):
     match: re.Match[str]
     relation: str
+    """`<`, `<=`, `>` or `>=`."""
     negations: int = 0
     """The number of negations in its passage, which may or may not apply to it."""
 
@@ -133,12 +147,12 @@ class _Comparison(NamedTuple):
 
 def _check_comparisons(english: SentenceRange, translation: SentenceRange, language: str) -> Iterator[Hit]:
     """Cancel out the comparisons that agree, and report a contradiction among the rest."""
-    wanted = _find_comparisons(english, COMPARISONS["en"])
-    if not wanted:
+    in_english = _find_comparisons(english, COMPARISONS["en"])
+    if not in_english:
         return
     added = _find_comparisons(translation, COMPARISONS.get(language))
     missing = []
-    for comparison in wanted:
+    for comparison in in_english:
         same = next((other for other in added if other.agrees_with(comparison)), None)
         if same:
             added.remove(same)
@@ -147,21 +161,23 @@ def _check_comparisons(english: SentenceRange, translation: SentenceRange, langu
 
     # Without a number, "more than one" may well become "at least two".
     is_exact = bool(re.search(r"\b[0-9]|\bzero\b", english.lower))
-    for ours in missing:
-        for theirs in added:
+    for original in missing:
+        for translated in added:
             # The first character of a relation is its direction.
-            if is_exact or ours.relation[0] != theirs.relation[0]:
-                span = translation.locate(theirs.match)
-                yield hit("comparison-different", *span, wanted=ours.match[0], found=theirs.match[0])
+            if is_exact or original.relation[0] != translated.relation[0]:
+                span = translation.locate(translated.match)
+                yield hit("comparison-different", *span, wanted=original.match[0], found=translated.match[0])
                 return
 
 
 def _find_comparisons(excerpt: SentenceRange, words: ComparisonWords | None) -> list[_Comparison]:
-    found = [(match, _SIGNS.get(match[0], match[0])) for match in _SIGN.finditer(excerpt.lower)]
+    relations = [(match, _SIGNS.get(match[0], match[0])) for match in _SIGN.finditer(excerpt.lower)]
     if words is None:
-        return [_Comparison(match, relation) for match, relation in found]
-    found += [(match, words.relation(match)) for match in words.pattern.finditer(excerpt.lower)]
-    if not found:
+        return [_Comparison(match, relation) for match, relation in relations]
+    relations += [(match, words.relation(match)) for match in words.pattern.finditer(excerpt.lower)]
+    if not relations:
         return []
-    negations = len(words.negation.findall(words.pattern.sub(" ", excerpt.lower)))
-    return [_Comparison(match, relation, negations) for match, relation in found]
+    # The "no" of "no more than" is part of its comparison.
+    other_words = words.pattern.sub(" ", excerpt.lower)
+    negations = len(words.negation.findall(other_words))
+    return [_Comparison(match, relation, negations) for match, relation in relations]

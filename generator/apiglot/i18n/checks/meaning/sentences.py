@@ -1,4 +1,4 @@
-"""Align the sentences of a translation with the English, and report those that have no counterpart.
+"""Align the sentences of a translation with the source, and report those that have no counterpart.
 
 The other checks compare claims passage by passage, so a word in one sentence cannot excuse a mistake in another.
 The method follows Gale and Church (1993): find the grouping of sentences whose lengths fit best. Names and numbers
@@ -33,10 +33,20 @@ _PAUSE = re.compile(r"[;:；：(（]| [-—–] |(?<=[^.!?]) (?=(?:Defaults?|Not
 """A place where a translator may end a sentence, including a full stop that a Go comment lacks."""
 
 _SHAPES = ((1, 1), (1, 0), (0, 1), (2, 1), (1, 2), (3, 1), (1, 3), (2, 2), (1, 4))
-"""The numbers of English and translated sentences that a passage may have."""
+"""The numbers of source and translated sentences that a passage may have."""
 # Costs act as negative log-likelihoods. test_corruptions.py measures what they find and what they let pass.
-_UNMATCHED_COST, _REGROUP_COST, _REGROUP_AT_PAUSE_COST, _ANCHOR_COST = 4.5, 3.5, 1.5, 2.0
-_BASE_VARIANCE, _SHORT_TEXT_VARIANCE, _SMOOTHING = 0.008, 0.9, 10
+_UNMATCHED_COST = 4.5
+"""For a sentence that was dropped or added."""
+_REGROUP_COST = 3.5
+"""For each sentence end that only one of the texts has."""
+_REGROUP_AT_PAUSE_COST = 1.5
+"""The same, if the other text has a pause, such as a semicolon."""
+_ANCHOR_COST = 2.0
+"""For a name or number that the source has only in another passage."""
+_BASE_VARIANCE = 0.008
+_SHORT_TEXT_VARIANCE = 0.9
+_SMOOTHING = 10
+"""The characters that are added to both lengths, so that a short sentence may differ more."""
 _MAX_LENGTH_COST = 7.0
 """A sentence that is far too long or short is still a counterpart, and is left to `length-unusual`."""
 _MAX_DRIFT = 8
@@ -68,7 +78,7 @@ class SentenceRange(NamedTuple):
 
 
 class AlignedSentences(NamedTuple):
-    """English sentences and their translation. One side is empty if a sentence was dropped or added."""
+    """Source sentences and their translation. One side is empty if a sentence was dropped or added."""
 
     english: SentenceRange
     translation: SentenceRange
@@ -88,6 +98,7 @@ class _Sentence(NamedTuple):
 
 
 _Group = tuple[Sequence[_Sentence], Sequence[_Sentence]]
+"""The source sentences of a passage, and the translated ones."""
 
 
 class Alignment(NamedTuple):
@@ -98,33 +109,38 @@ class Alignment(NamedTuple):
 
 
 def align_pair(pair: Pair, limits: LengthLimits) -> Alignment:
-    """Match the sentences of a translation with those of its English, and judge its length."""
+    """Match the sentences of a translation with those of its source, and judge its length."""
     return Alignment(align_sentences(pair, limits.ratio), tuple(limits.check(pair)))
 
 
 def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[AlignedSentences, ...]:
-    """Split both texts into passages. `ratio` is the usual length of a translation relative to its English."""
-    english, parts = _split_english(pair.english), _split_text(pair.translation.raw)
-    surplus = len(parts) - len(english)
-    if len(english) == len(parts) == 1 or not english or not parts or abs(surplus) > _MAX_SURPLUS:
+    """Split both texts into passages. `ratio` is the usual length of a translation relative to its source."""
+    source = _split_source(pair.english)
+    parts = _split_text(pair.translation.raw)
+    is_trivial = not source or not parts or len(source) == len(parts) == 1
+    if is_trivial or abs(len(parts) - len(source)) > _MAX_SURPLUS:
         return (whole_passage(pair),)
     translated = _measure_sentences(pair.translation, parts)
-    english = (_discount_subject(english[0], pair), *english[1:])
-    groups = _find_cheapest_grouping(english, translated, ratio)
+    source = (_discount_subject(source[0], pair), *source[1:])
+    groups = _find_cheapest_grouping(source, translated, ratio)
     if not _is_length_explained(groups, ratio):
         return (whole_passage(pair),)
-    return tuple(
-        AlignedSentences(_cut(pair.english, ours), _cut(pair.translation, theirs), len(ours) != len(theirs))
-        for ours, theirs in groups
-    )
+    return tuple(_make_passage(pair, group) for group in groups)
+
+
+def _make_passage(pair: Pair, group: _Group) -> AlignedSentences:
+    source, translated = group
+    is_regrouped = len(source) != len(translated)
+    return AlignedSentences(_cut(pair.english, source), _cut(pair.translation, translated), is_regrouped)
 
 
 def whole_passage(pair: Pair) -> AlignedSentences:
     """Return both texts as one passage."""
-    english, translation = (
-        SentenceRange(0, text.raw, text.prose, text.lower) for text in (pair.english, pair.translation)
+    source, translation = pair.english, pair.translation
+    return AlignedSentences(
+        SentenceRange(0, source.raw, source.prose, source.lower),
+        SentenceRange(0, translation.raw, translation.prose, translation.lower),
     )
-    return AlignedSentences(english, translation)
 
 
 def _discount_subject(first: _Sentence, pair: Pair) -> _Sentence:
@@ -134,23 +150,29 @@ def _discount_subject(first: _Sentence, pair: Pair) -> _Sentence:
 
 def _is_length_explained(groups: Sequence[_Group], ratio: float) -> bool:
     """Return whether unmatched sentences show in the total length. If they do not, they were only moved."""
-    if all(english and translated for english, translated in groups):
+    if all(source and translated for source, translated in groups):
         return True
-    gains = [_length(translated) - ratio * _length(english) for english, translated in groups]
-    unmatched = [gain for gain, group in zip(gains, groups, strict=True) if not all(group)]
-    return any(sum(gains) / gain >= _MIN_LENGTH_SHARE for gain in unmatched)
+    # A gain is how much longer a translation is than expected. That of a dropped sentence is negative.
+    gains = []
+    unmatched_gains = []
+    for source, translated in groups:
+        gain = _length(translated) - ratio * _length(source)
+        gains.append(gain)
+        if not source or not translated:
+            unmatched_gains.append(gain)
+    return any(sum(gains) / gain >= _MIN_LENGTH_SHARE for gain in unmatched_gains)
 
 
 def _length(sentences: Sequence[_Sentence]) -> float:
-    return sum(each.length for each in sentences)
+    return sum(sentence.length for sentence in sentences)
 
 
 def check_sentences(passages: Sequence[AlignedSentences]) -> Iterator[Hit]:
     """Report the sentences that only one of the texts has."""
-    for english, translation, _ in passages:
-        if not translation.raw and _is_prose(english):
-            yield hit("sentence-missing", sentence=shorten_quote(english.raw))
-        elif not english.raw and _is_prose(translation):
+    for source, translation, _ in passages:
+        if not translation.raw and _is_prose(source):
+            yield hit("sentence-missing", sentence=shorten_quote(source.raw))
+        elif not source.raw and _is_prose(translation):
             yield hit("sentence-added", translation.start, translation.end)
 
 
@@ -164,7 +186,8 @@ def _split_text(text: str) -> list[str]:
 
 
 def _measure_sentences(text: MaskedText, parts: Sequence[str]) -> tuple[_Sentence, ...]:
-    sentences, end = [], 0
+    sentences = []
+    end = 0
     for sentence in parts:
         start = text.raw.index(sentence, end)
         end = start + len(sentence)
@@ -173,13 +196,14 @@ def _measure_sentences(text: MaskedText, parts: Sequence[str]) -> tuple[_Sentenc
         # Code counts in full, because only one of the texts may have it in backticks.
         length = weighted_length(unlinked.replace("`", ""))
         anchors = frozenset(_ANCHOR.findall(sentence.lower()))
-        pauses, commas = len(_PAUSE.findall(prose)), prose.count(", ")
-        sentences.append(_Sentence(start, end, max(length, 1), anchors, pauses, commas, "。" in prose))
+        pauses = len(_PAUSE.findall(prose))
+        commas = prose.count(", ")
+        sentences.append(_Sentence(start, end, max(length, 1), anchors, pauses, commas, is_unspaced="。" in prose))
     return tuple(sentences)
 
 
 @lru_cache(maxsize=65536)
-def _split_english(text: MaskedText) -> tuple[_Sentence, ...]:
+def _split_source(text: MaskedText) -> tuple[_Sentence, ...]:
     return _measure_sentences(text, _split_text(text.raw))
 
 
@@ -188,65 +212,73 @@ def _cut(text: MaskedText, sentences: Sequence[_Sentence]) -> SentenceRange:
     return SentenceRange(start, text.raw[start:end], text.prose[start:end], text.lower[start:end])
 
 
-def _find_cheapest_grouping(
-    english: Sequence[_Sentence], translated: Sequence[_Sentence], ratio: float
-) -> list[_Group]:
+def _find_cheapest_grouping(source: Sequence[_Sentence], translated: Sequence[_Sentence], ratio: float) -> list[_Group]:
     """Return the alignment with the lowest total `_price`, by dynamic programming, as for an edit distance."""
-    shared = _anchors(english) & _anchors(translated)
+    shared_anchors = _anchors(source) & _anchors(translated)
     # A shortcut: any other alignment of equally many sentences costs at least two regroupings.
-    if len(english) == len(translated):
-        one_to_one: list[_Group] = [((ours,), (theirs,)) for ours, theirs in zip(english, translated, strict=True)]
-        if sum(_price(group, shared, ratio) for group in one_to_one) <= 2 * _REGROUP_AT_PAUSE_COST:
+    if len(source) == len(translated):
+        one_to_one: list[_Group] = [(source[i : i + 1], translated[i : i + 1]) for i in range(len(source))]
+        if sum(_price(group, shared_anchors, ratio) for group in one_to_one) <= 2 * _REGROUP_AT_PAUSE_COST:
             return one_to_one
 
-    surplus = len(translated) - len(english)
-    # (English sentences used, translated sentences used) -> (cost, the position before the last group)
-    best = {(0, 0): (0.0, (0, 0))}
-    for i in range(len(english) + 1):
-        first, last = i + min(surplus, 0) - _MAX_DRIFT, i + max(surplus, 0) + _MAX_DRIFT
-        for j in range(max(first, 0 if i else 1), min(last, len(translated)) + 1):
-            origins = [origin for ours, theirs in _SHAPES if (origin := (i - ours, j - theirs)) in best]
-            best[i, j] = min(
-                (best[a, b][0] + _price((english[a:i], translated[b:j]), shared, ratio), (a, b)) for a, b in origins
-            )
+    surplus = len(translated) - len(source)
+    # The position (i, j) is after i source sentences and j translated ones.
+    lowest_cost = {(0, 0): 0.0}
+    last_group_start: dict[tuple[int, int], tuple[int, int]] = {}
+    for i in range(len(source) + 1):
+        first_j = i + min(surplus, 0) - _MAX_DRIFT
+        last_j = i + max(surplus, 0) + _MAX_DRIFT
+        for j in range(max(first_j, 0), min(last_j, len(translated)) + 1):
+            if i == j == 0:
+                continue
+            options = []
+            for source_count, translated_count in _SHAPES:
+                start = (i - source_count, j - translated_count)
+                if start in lowest_cost:
+                    group = (source[i - source_count : i], translated[j - translated_count : j])
+                    options.append((lowest_cost[start] + _price(group, shared_anchors, ratio), start))
+            lowest_cost[i, j], last_group_start[i, j] = min(options)
 
     # Trace the cheapest path back from the end.
     groups: list[_Group] = []
-    i, j = len(english), len(translated)
+    i, j = len(source), len(translated)
     while i or j:
-        a, b = best[i, j][1]
-        groups.append((english[a:i], translated[b:j]))
-        i, j = a, b
+        start_i, start_j = last_group_start[i, j]
+        groups.append((source[start_i:i], translated[start_j:j]))
+        i, j = start_i, start_j
     return groups[::-1]
 
 
 def _anchors(sentences: Sequence[_Sentence]) -> frozenset[str]:
-    return sentences[0].anchors.union(*(each.anchors for each in sentences[1:])) if sentences else frozenset()
+    if not sentences:
+        return frozenset()
+    return sentences[0].anchors.union(*(sentence.anchors for sentence in sentences[1:]))
 
 
-def _price(group: _Group, shared: frozenset[str], ratio: float) -> float:
-    """Return how unlikely it is that the translated sentences of a group say what its English ones say."""
-    english, translated = group
+def _price(group: _Group, shared_anchors: frozenset[str], ratio: float) -> float:
+    """Return how unlikely it is that the translated sentences of a group say what its source ones say."""
+    source, translated = group
     # English uses a name such as `pod` as an ordinary word too, so only the translation's anchors are evidence.
-    stray_anchors = len((_anchors(translated) & shared) - _anchors(english))
+    stray_anchors = len((_anchors(translated) & shared_anchors) - _anchors(source))
     cost = _ANCHOR_COST * stray_anchors
-    if not english or not translated:
+    if not source or not translated:
         return cost + _UNMATCHED_COST
 
-    expected, found = ratio * _length(english), _length(translated)
+    expected, actual = ratio * _length(source), _length(translated)
     # The log ratio of lengths is taken to be normally distributed, with a larger variance for short texts.
-    deviation = math.log((found + _SMOOTHING) / (expected + _SMOOTHING))
+    deviation = math.log((actual + _SMOOTHING) / (expected + _SMOOTHING))
     variance = _BASE_VARIANCE + _SHORT_TEXT_VARIANCE / (expected + _SMOOTHING)
-    cost += min(deviation**2 / (2 * variance), _MAX_LENGTH_COST * max(len(english), len(translated)))
+    cost += min(deviation**2 / (2 * variance), _MAX_LENGTH_COST * max(len(source), len(translated)))
 
-    spare_pauses = sum(each.pauses for each in english) - sum(each.pauses for each in translated)
-    return cost + _price_breaks(translated, english, spare_pauses) + _price_breaks(english, translated, -spare_pauses)
+    # A pause that only one text has can be where the other one ends a sentence.
+    spare_pauses = sum(sentence.pauses for sentence in source) - sum(sentence.pauses for sentence in translated)
+    return cost + _price_breaks(translated, source, spare_pauses) + _price_breaks(source, translated, -spare_pauses)
 
 
 def _price_breaks(sentences: Sequence[_Sentence], others: Sequence[_Sentence], spare_pauses: int) -> float:
     """Return the cost of ending sentences where the other text has only a pause, a comma or nothing."""
     breaks = len(sentences) - 1
     at_pauses = max(min(breaks, spare_pauses), 0)
-    commas = sum(each.commas for each in others) if sentences[0].is_unspaced else 0
+    commas = sum(sentence.commas for sentence in others) if sentences[0].is_unspaced else 0
     at_commas = min(breaks - at_pauses, commas)
     return _REGROUP_AT_PAUSE_COST * (at_pauses + at_commas) + _REGROUP_COST * (breaks - at_pauses - at_commas)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import permutations
 
 from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.meaning.vocabulary import EMPHASIS, OPPOSITES, WORDS, MeaningWords
@@ -34,11 +35,11 @@ def _check_stages(pair: Pair, words: MeaningWords | None) -> Iterator[Hit]:
     for name in _STAGES:
         # Most languages keep these words in Latin letters, so an added one can be found without a vocabulary.
         stems = words.stages[name] if words else (name,)
-        is_present = any(re.search(rf"(?<![a-zа-яіїє]){stem}(?![a-z])", lower) for stem in stems)
-        is_mentioned = name in pair.entry.msgid.lower()
-        if is_present and not is_mentioned:
+        in_translation = any(re.search(rf"(?<![a-zа-яіїє]){stem}(?![a-z])", lower) for stem in stems)
+        in_msgid = name in pair.entry.msgid.lower()
+        if in_translation and not in_msgid:
             yield hit("stage-different", what=f"the English does not mention {name}; the translation may be outdated")
-        elif words and is_mentioned and not is_present and re.search(rf"\b{name}\b", pair.english.lower):
+        elif words and in_msgid and not in_translation and re.search(rf"\b{name}\b", pair.english.lower):
             yield hit("stage-different", what=f"the English mentions {name}; add it to the translation")
 
 
@@ -54,11 +55,12 @@ def _check_requirement(pair: Pair, words: MeaningWords) -> Iterator[Hit]:
 def _check_opposites(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a word that became its opposite, as "minimum" does "maximum", unless the English has both."""
     english, lower = pair.english.lower, pair.translation.lower
-    for first, second in OPPOSITES.get(context.language, ()):
-        for (word, translation), (other_word, other_translation) in ((first, second), (second, first)):
+    for opposites in OPPOSITES.get(context.language, ()):
+        for (word, pattern), (other_word, other_pattern) in permutations(opposites):
             if word not in english or other_word in english or not re.search(rf"\b{word}\b", english):
                 continue
-            if (opposite := re.search(other_translation, lower)) and not re.search(translation, lower):
+            opposite = re.search(other_pattern, lower)
+            if opposite and not re.search(pattern, lower):
                 yield hit("meaning-reversed", *opposite.span(), word=word, opposite=opposite[0])
 
 
