@@ -68,12 +68,14 @@ def match_built_in(locale: str, messages: Iterable[Message], *, is_kubernetes: b
     has_passages = is_kubernetes and has_built_in(locale)
     matches = {}
     for message in messages:
-        # The msgctxt of a link's title is the host of its URL.
-        is_link_title = message.domain == UI and message.msgctxt
-        name = "|".join(message.key) if is_link_title else message.msgid
-        translation = (titles.get(name) if message.domain == UI else "") or own_wordings.get(name, "")
-        if not translation and has_passages and message.domain != UI:
-            translation = find_translation(message.msgid, open_passages(language_of(locale)).find)
+        if message.domain == UI:
+            # The msgctxt of a link's title is the host of its URL.
+            name = "|".join(message.key) if message.msgctxt else message.msgid
+            translation = titles.get(name) or own_wordings.get(name, "")
+        else:
+            translation = own_wordings.get(message.msgid, "")
+            if not translation and has_passages:
+                translation = find_translation(message.msgid, open_passages(language_of(locale)).find)
         if translation:
             matches[message.key] = translation
     return matches
@@ -100,7 +102,8 @@ def _read_own_wordings(locale: str) -> dict[str, str]:
         catalog = read_po(files[closest].read_bytes(), f"built-in descriptions of {closest}", COMMON, closest)
         for entry in catalog.by_key.values():
             if entry.translated:
-                wordings["|".join(entry.key) if entry.msgctxt else entry.msgid] = entry.msgstr
+                name = "|".join(entry.key) if entry.msgctxt else entry.msgid
+                wordings[name] = entry.msgstr
     if has_built_in(locale):
         wordings |= _read_model_wordings(language_of(locale))
     return wordings

@@ -35,7 +35,8 @@ def load_built_in_labels(locale: str) -> Catalog:
 def find_built_in_label(locale: str, key: MessageKey) -> str:
     """Return Apiglot's own wording of a label in any language, or "" if it has none."""
     if language_of(locale) == ENGLISH:
-        return key[1]
+        _, msgid = key
+        return msgid
     entry = _read_closest(locale).by_key.get(key)
     return entry.msgstr if entry and entry.translated else ""
 

@@ -61,7 +61,7 @@ def split_passage(english: str, translation: str) -> Passage:
 
 def identify_passage(passage: Passage) -> tuple[str, str]:
     """Return the digest and the letter case of a passage's English."""
-    *_, (digest, whole) = _iter_openings(passage)
+    digest, whole = list(_iter_openings(passage))[-1]
     return digest, whole.case
 
 
@@ -72,16 +72,16 @@ def _iter_openings(passage: Passage) -> Iterator[tuple[str, BuiltInMatch]]:
     for key, translated in passage.items():
         sentences.append(translated)
         case += _read_case(key)
-        yield (
-            key.partition(" ")[0],
-            BuiltInMatch(text=" ".join(sentences), is_whole=len(sentences) == len(passage), case=case),
-        )
+        opening_digest = key.partition(" ")[0]
+        is_whole = len(sentences) == len(passage)
+        yield opening_digest, BuiltInMatch(text=" ".join(sentences), is_whole=is_whole, case=case)
 
 
 def _iter_sentences(passage: Passage) -> Iterator[tuple[str, BuiltInMatch]]:
     """Yield each sentence's own digest, which is the last one in its key, with its translation."""
     for key, translated in passage.items():
-        yield key.split()[-2], BuiltInMatch(text=translated, is_whole=len(passage) == 1, case=_read_case(key))
+        *digests, _ = key.split()
+        yield digests[-1], BuiltInMatch(text=translated, is_whole=len(passage) == 1, case=_read_case(key))
 
 
 def _read_case(key: str) -> str:
@@ -93,8 +93,10 @@ class PassageFolder:
     """The passages of one language. A group's file is parsed only when one of its passages is needed."""
 
     def __init__(self, folder: Path) -> None:
+        # The digests that each file has.
         self._opening_digests: list[tuple[Path, set[bytes]]] = []
         self._sentence_digests: list[tuple[Path, set[bytes]]] = []
+        # The content of the files that have been parsed so far.
         self._passages: dict[Path, list[Passage]] = {}
         self._openings: dict[Path, _Matches] = {}
         self._sentences: dict[Path, _Matches] = {}

@@ -46,62 +46,73 @@ Finder = Callable[[str], Sequence[BuiltInMatch] | None]
 """Returns the translations that are stored under a digest."""
 
 
-def digest_text(english: str) -> str:
-    """Return the key of an English text.
+def digest_text(msgid: str) -> str:
+    """Return the key of a source text.
 
     Letter case, white space, final punctuation and backticks around the first word do not count.
     """
-    return hashlib.sha256(_normalize(english).encode(errors="surrogatepass").lower()).hexdigest()[:16]
+    normalized = _normalize(msgid).encode(errors="surrogatepass").lower()
+    return hashlib.sha256(normalized).hexdigest()[:16]
 
 
-def describe_case(english: str) -> str:
+def describe_case(msgid: str) -> str:
     """Return "A" for each capital of a text and "a" for each small letter, which is what its digest leaves out."""
-    return english.encode(errors="surrogatepass").translate(_CASE_OF_LETTER, _NOT_LETTERS).decode()
+    return msgid.encode(errors="surrogatepass").translate(_CASE_OF_LETTER, _NOT_LETTERS).decode()
 
 
-def _normalize(english: str) -> str:
-    text = " ".join(english.split())
+def _apply_case(text: str, case: str) -> str:
+    """Return a text with the letter case that `describe_case` recorded: "a pod" and `AAaa` give "A Pod"."""
+    letter_cases = iter(case)
+
+    def convert(letter: re.Match[str]) -> str:
+        is_capital = next(letter_cases, "") == "A"
+        return letter[0].upper() if is_capital else letter[0].lower()
+
+    return _LETTER.sub(convert, text)
+
+
+def _normalize(msgid: str) -> str:
+    text = " ".join(msgid.split())
     if name := _QUOTED_NAME.match(text):
         text = name[1] + text[name.end() :]
     return _FINAL_STOP.sub("", text) if text.endswith((".", ",", ";", ":")) else text
 
 
-def find_match(english: str, find: Finder) -> BuiltInMatch | None:
-    """Return the stored translation of a text, or None. Names in it get the letter case that they have in `english`.
+def find_match(msgid: str, find: Finder) -> BuiltInMatch | None:
+    """Return the stored translation of a text, or None. Names in it get the letter case that they have in `msgid`.
 
     The same spelling is preferred to another, and a whole passage to the start of a longer one.
     """
-    matches = find(digest_text(english))
+    matches = find(digest_text(msgid))
     if not matches:
         return None
-    case = describe_case(english)
+    case = describe_case(msgid)
     for match in sorted(matches, key=lambda match: (match.case != case, not match.is_whole)):
-        text = match.text if match.case == case else _respell_match(match, english)
+        text = match.text if match.case == case else _respell_match(match, msgid)
         if text is not None:
             return BuiltInMatch(text=text, is_whole=match.is_whole, case=case)
     return None
 
 
-def _respell_match(match: BuiltInMatch, english: str) -> str | None:
+def _respell_match(match: BuiltInMatch, msgid: str) -> str | None:
     """Adapt a translation to another letter case of its English. Return None if that could change a value."""
     # The translated English is not stored, so rebuild it from the new text and the stored letter case.
-    cases = iter(match.case)
-    original = _LETTER.sub(lambda letter: letter[0].upper() if next(cases, "") == "A" else letter[0].lower(), english)
-    original, changed = _normalize(original), _normalize(english)
+    original = _normalize(_apply_case(msgid, match.case))
+    changed = _normalize(msgid)
     if changes_literal(original, changed):
         return None
     return carry_translation(match.text, original, changed)
 
 
-def find_translation(english: str, find: Finder) -> str:
+def find_translation(msgid: str, find: Finder) -> str:
     """Return the translation of a text that consists of known passages; empty if any part of it is unknown.
 
     Args:
-        english: One passage, or several that were joined. The last one may lack its final sentences.
+        msgid: One passage, or several that were joined. The last one may lack its final sentences.
         find: Looks up a digest.
     """
     translated = []
-    rest = english
+    rest = msgid
     while (last := find_match(rest, find)) is None:
         first, rest = _split_first_passage(rest, find)
         if not first:
@@ -110,14 +121,14 @@ def find_translation(english: str, find: Finder) -> str:
     return " ".join((*translated, last.text))
 
 
-def _split_first_passage(english: str, find: Finder) -> tuple[str, str]:
+def _split_first_passage(msgid: str, find: Finder) -> tuple[str, str]:
     """Return the translation of the longest whole passage that starts a text, and the English that follows it."""
-    masked = mask_literals(english, find_literals(english, ("url", "uri")))
-    ends = [found.end() for found in _BREAK.finditer(masked)]
+    masked = mask_literals(msgid, find_literals(msgid, ("url", "uri")))
+    ends = [boundary.end() for boundary in _BREAK.finditer(masked)]
     if len(ends) > _MAX_BREAKS:
-        return "", english
+        return "", msgid
     for end in reversed(ends):
-        match = find_match(english[:end], find)
+        match = find_match(msgid[:end], find)
         if match is not None and match.is_whole:
-            return match.text, english[end:]
-    return "", english
+            return match.text, msgid[end:]
+    return "", msgid

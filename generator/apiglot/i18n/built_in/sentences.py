@@ -1,4 +1,4 @@
-"""Pair the sentences of a translation with those of its English, so that each can be reused by itself."""
+"""Pair the sentences of a translation with those of its source, so that each can be reused by itself."""
 
 from __future__ import annotations
 
@@ -10,18 +10,18 @@ from apiglot.text.literals import find_literals
 _NUMBER_OR_NAME = re.compile(r"\d+|[A-Za-z][a-z]+[A-Z][A-Za-z]*[^\Ws]", re.ASCII)
 """What a translation copies, besides URLs: a number or a CamelCase name."""
 _LENGTH_TOLERANCE = 2.0
-"""How much a sentence's share of the translation may differ from its share of the English."""
+"""How much a sentence's share of the translation may differ from its share of the source."""
 _SHORT_SENTENCE = 20
 """Characters that are added to both lengths, so that a short sentence may differ more."""
 _WIDE_STOPS = ("。", "！", "？")  # noqa: RUF001
 
 
-def pair_sentences(english: str, translation: str) -> list[tuple[str, str]]:
-    """Return each English sentence with its translation; the whole texts if they do not clearly correspond."""
-    sources, targets = split_sentences(english), split_sentences(translation)
-    is_rejoinable = " ".join(sources) == english and translation in {" ".join(targets), join_sentences(targets)}
+def pair_sentences(original: str, translation: str) -> list[tuple[str, str]]:
+    """Return each source sentence with its translation; the whole texts if they do not clearly correspond."""
+    sources, targets = split_sentences(original), split_sentences(translation)
+    is_rejoinable = " ".join(sources) == original and translation in {" ".join(targets), join_sentences(targets)}
     if not is_rejoinable or len(sources) != len(targets) or not _sentences_correspond(sources, targets):
-        return [(english, translation)]
+        return [(original, translation)]
     return list(zip(sources, targets, strict=True))
 
 
@@ -45,9 +45,10 @@ def _sentences_correspond(sources: list[str], targets: list[str]) -> bool:
 
 
 def _has_moved(literal: str, position: int, sources: list[str], targets: list[str]) -> bool:
-    """Return whether another sentence's translation has a literal that its own English lacks.
+    """Return whether another sentence's translation has a literal that its own source lacks.
 
     A translation may leave out a name, such as the field's own, that a later sentence repeats.
     """
-    others = (pair for other, pair in enumerate(zip(sources, targets, strict=True)) if other != position)
+    others = list(zip(sources, targets, strict=True))
+    del others[position]
     return any(literal in target and literal.lower() not in source.lower() for source, target in others)

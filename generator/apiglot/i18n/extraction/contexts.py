@@ -37,6 +37,7 @@ _HEADER = (
     "# To let a place share the translation of the others again, remove its path and run `apiglot update`.\n"
 )
 _REPETITION = re.compile(r"#\d+\Z")
+"""The `#2` of a `Spot.place`."""
 _CONFLICT = re.compile(r"^<{7} ", re.MULTILINE)
 
 Splits = Mapping[str, str]
@@ -45,8 +46,11 @@ Splits = Mapping[str, str]
 
 def find_context(splits: Splits, path: Path) -> str:
     """Return the configured msgctxt of a block. A rule for the block overrides one for the whole description."""
-    reference = str(path) if splits else ""
-    return splits.get(reference) or splits.get(reference.rpartition(":")[0], "")
+    if not splits:
+        return ""
+    block_path = str(path)
+    description_path = block_path.rpartition(":")[0]
+    return splits.get(block_path) or splits.get(description_path, "")
 
 
 class Spot(NamedTuple):
@@ -103,8 +107,8 @@ class Contexts:
             wording = normalize_wording(entry.text)
             self._by_spot.update((Spot(path, wording), entry) for path in entry.paths)
         # A text keeps its context when an address in it changes.
-        self._by_words = {_mask_spot(spot): entry for spot, entry in self._by_spot.items()}
-        self._wordings = {spot.wording for spot in self._by_words}
+        self._by_masked_spot = {_mask_spot(spot): entry for spot, entry in self._by_spot.items()}
+        self._wordings = {spot.wording for spot in self._by_masked_spot}
 
     def __bool__(self) -> bool:
         return bool(self.splits or self._by_spot)
@@ -117,20 +121,27 @@ class Contexts:
     def list_harvested(self, paths: Iterable[Path], msgids: Sequence[str]) -> tuple[str, ...]:
         """Return the harvested msgctxt of each block of a description, from the first of its paths that has one."""
         contexts = [""] * len(msgids)
-        for path in paths if self.has_harvested(msgids) else ():
+        if not self.has_harvested(msgids):
+            return tuple(contexts)
+        for path in paths:
             spots = list_spots(path, msgids)
             masked = list(map(_mask_spot, spots))
             for index, spot in enumerate(spots):
+                entry = self._by_spot.get(spot)
                 # Blocks that differ only in their URLs are equal once masked, so those need an exact match.
-                relinked = self._by_words.get(masked[index]) if masked.count(masked[index]) == 1 else None
-                if not contexts[index] and (entry := self._by_spot.get(spot, relinked)):
+                if entry is None and masked.count(masked[index]) == 1:
+                    entry = self._by_masked_spot.get(masked[index])
+                if entry and not contexts[index]:
                     contexts[index] = entry.context
         return tuple(contexts)
 
     def list_for(self, path: Path, msgids: Sequence[str], use: Path | None = None) -> tuple[str, ...]:
         """Return the msgctxt of each block of a description. `use` is a parameter's path in one operation."""
         harvested = self.list_harvested([use, path] if use else [path], msgids)
-        return tuple(find_context(self.splits, path.at(number)) or each for number, each in enumerate(harvested, 1))
+        contexts = []
+        for number, harvested_context in enumerate(harvested, 1):
+            contexts.append(find_context(self.splits, path.at(number)) or harvested_context)
+        return tuple(contexts)
 
     def reassign(self, changes: Mapping[Spot, tuple[str, str]]) -> Contexts:
         """Return a copy with new contexts. `changes` has each spot's msgctxt and msgid; an empty msgctxt clears it."""
@@ -147,18 +158,20 @@ class Contexts:
 
     def change_paths(self, follow: Callable[[Path], Path | None]) -> Contexts:
         """Return the contexts at new paths, or `self` if none changes. `follow` gives None for a text that is gone."""
-        left: dict[Spot, tuple[str, str]] = {}
-        arrived: dict[Spot, tuple[str, str]] = {}
+        cleared: dict[Spot, tuple[str, str]] = {}
+        assigned: dict[Spot, tuple[str, str]] = {}
         for spot, entry in self._by_spot.items():
             place = _REPETITION.sub("", spot.place)
+            # A reference needs a block number, and the path of a description has none.
             path = parse_reference(f"{place}:1").at(0)
-            if (successor := follow(path)) == path:
+            successor = follow(path)
+            if successor == path:
                 continue
-            left[spot] = ("", entry.text)
+            cleared[spot] = ("", entry.text)
             if successor:
                 moved = format_place(successor) + spot.place.removeprefix(place)
-                arrived[Spot(moved, spot.wording)] = (entry.context, entry.text)
-        return self.reassign(left | arrived) if left else self
+                assigned[Spot(moved, spot.wording)] = (entry.context, entry.text)
+        return self.reassign(cleared | assigned) if cleared else self
 
 
 def parse_harvested_contexts(text: str, where: str) -> tuple[HarvestedContext, ...]:
@@ -179,6 +192,6 @@ def parse_harvested_contexts(text: str, where: str) -> tuple[HarvestedContext, .
 
 
 def format_harvested_contexts(contexts: Contexts, old: str) -> str:
-    """Return the text of that file, with the comments of its old text."""
+    """Return the text of the file of harvested contexts, with the comments of its old text."""
     text = dump_data(msgspec.to_builtins(_File(format=FORMAT, contexts=contexts.harvested)))
     return copy_comments(old, text) if old.strip() else _HEADER + text

@@ -16,11 +16,10 @@ _PAYLOAD = re.compile(r"(?:Response|Streamitem)(?: (?:\d\w\w|Default))? (?P<oper
 
 def repeats_field_name(title: str, name: str) -> bool:
     """Return whether a title is the name of its field, parameter or header: "Station Id" for `station_id`."""
-    return bool(title and name) and title.split() in (
-        name.split(),
-        _capitalize(name),
-        _capitalize(name.replace("-", "_")),
-    )
+    if not title or not name:
+        return False
+    spellings = (name.split(), _capitalize(name), _capitalize(name.replace("-", "_")))
+    return title.split() in spellings
 
 
 def repeats_type_name(title: str, name: str) -> bool:
@@ -28,8 +27,14 @@ def repeats_type_name(title: str, name: str) -> bool:
 
     If two models have one name, their schemas have the module too: `app__v1__Bike`.
     """
-    spelled, name = _NOT_IN_NAME.sub("_", title), _MODE.sub("", name)
-    return str(title) == name or (" " not in title.replace(", ", ",") and f"__{name}".endswith(f"__{spelled}"))
+    name = _MODE.sub("", name)
+    if str(title) == name:
+        return True
+    # The name of a class has a space only between type arguments: `Pair[Bike, Dock]`.
+    if " " in title.replace(", ", ","):
+        return False
+    title_as_name = _NOT_IN_NAME.sub("_", title)
+    return f"__{name}".endswith(f"__{title_as_name}")
 
 
 def repeats_operation_id(title: str, operation_id: str) -> bool:

@@ -55,7 +55,8 @@ def group_title(group: str, folder: str, config: ConfigFile, kinds: Iterable[str
     if given := _find_given_title(group, config):
         return given
     spellings = {kind.lower(): kind for kind in kinds if kind != kind.capitalize()}
-    words = (_name_product(group)[1] or _format_label(folder)).split(" ")
+    _, title = _name_product(group)
+    words = (title or _format_label(folder)).split(" ")
     return " ".join(spellings.get(word.lower(), word) for word in words)
 
 
@@ -73,10 +74,10 @@ def translate_group_title(title: str, group: str, folder: str, translate: Callab
         folder: The folder of its pages.
         translate: Returns the translation of a message, or the message if it has none.
     """
-    product, default = _name_product(group)
+    product, derived_title = _name_product(group)
     message = _format_label(folder)
     # A title that is not the derived one, or that has its own translation, is translated whole.
-    if title.lower() != (default or message).lower() or translate(title) != title:
+    if title.lower() != (derived_title or message).lower() or translate(title) != title:
         return translate(title)
     translation = translate(message)
     if translation == message:
@@ -86,7 +87,8 @@ def translate_group_title(title: str, group: str, folder: str, translate: Callab
 
 
 def _find_given_title(group: str, config: ConfigFile) -> str:
-    return next((each.title for each in config.groups if each.name == group), "") or _WELL_KNOWN.get(group, "")
+    configured = next((settings.title for settings in config.groups if settings.name == group), "")
+    return configured or _WELL_KNOWN.get(group, "")
 
 
 def _name_product(group: str) -> tuple[str, str]:
@@ -99,13 +101,15 @@ def _name_product(group: str) -> tuple[str, str]:
     if provider := _PROVIDER_GROUP.fullmatch(group):
         name = provider["provider"]
         product = name.upper() if name in _ACRONYMS else _format_label(name)
-        words = (product, provider["service"], provider["namespaced"] and "(namespaced)")
+        scope = "(namespaced)" if provider["namespaced"] else ""
+        words = (product, provider["service"], scope)
         return product, " ".join(filter(None, words))
     # The owner of `billing.acme.co.uk` is `acme`, not `co`.
     if labels and labels[-1] in _PUBLIC_LABELS:
         labels.pop()
     if not labels or labels[-1] in _NO_PRODUCTS or top_level in _RESERVED_DOMAINS:
         return "", ""
+    # `networking.istio.io` has the owner `istio` and the topic `networking`. A repeated label counts once.
     owner, *topics = dict.fromkeys(reversed(labels))
     if not topics:
         return "", ""

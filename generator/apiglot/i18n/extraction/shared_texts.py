@@ -33,8 +33,8 @@ def _is_standard_part(use: Described) -> bool:
 
 def label_shared_text(uses: Sequence[Described]) -> str:
     """Return the comment of a shared text: its use outside the groups, or else what all its uses have in common."""
-    if home := _find_home(uses):
-        return home.label
+    if ungrouped := _find_ungrouped_use(uses):
+        return ungrouped.label
     first_lines = {_GROUP_AND_VERSION.sub("", use.label.partition("\n")[0]) for use in uses}
     fields = {use.path.field for use in uses}
     if len(first_lines) == 1:
@@ -45,19 +45,20 @@ def label_shared_text(uses: Sequence[Described]) -> str:
         subject = "a text of operations"
     else:
         subject = "a text of several types"
+    # `min` does not depend on the order of the uses, and gives no hint if one of them has none.
     hints = min(use.label.partition("\n")[2] for use in uses)
     return f"Shared: {subject}\n{hints}".rstrip()
 
 
 def locate_shared_text(uses: Sequence[Described]) -> str:
     """Return the model file that has a shared text outside the groups, or else the folder that holds all its uses."""
-    if home := _find_home(uses):
-        return home.place.file
+    if ungrouped := _find_ungrouped_use(uses):
+        return ungrouped.place.file
     folders = {posixpath.dirname(use.place.file) for use in uses}
     return f"{folders.pop()}/" if len(folders) == 1 else _MODEL_FOLDER
 
 
-def _find_home(uses: Sequence[Described]) -> Described | None:
+def _find_ungrouped_use(uses: Sequence[Described]) -> Described | None:
     """Return the first use that belongs to no API group, such as a shared parameter, if it is in the text's catalog."""
     domain = TextPlace.shared_domain({use.place for use in uses})
     return next((use for use in uses if not use.place.group and use.place.domain == domain), None)

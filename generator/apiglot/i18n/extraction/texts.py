@@ -40,259 +40,59 @@ from apiglot.model.views.boilerplate import trim_field_description, trim_operati
 from apiglot.model.views.syntax import is_commonmark_page, list_rest_sources
 from apiglot.record import Record
 
-
-class Described(NamedTuple):
-    """One occurrence of a description, or of one of its blocks."""
-
-    text: str
-    path: Path
-    place: TextPlace
-    label: str
-    """What it describes, for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean)`."""
-    is_name: bool = False
-    """Whether it is a title that only repeats a name."""
-    identity: tuple[str, ...] = ()
-    """If its path has a number, the names that stay when that changes: a server's URL, or an example's name."""
-
-
-def iter_descriptions(api: Api) -> Iterator[Described]:
-    """Yield every occurrence of a non-empty text, in page order."""
-    return (described for described in iter_api_texts(api) if described.text)
-
-
-def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
-    """Return the full text of each description that `iter_descriptions` yields without its boilerplate."""
-    fields = {
-        Path(owner=owner.name, field=field.name): field.description
-        for owner in api.definitions()
-        for field in owner.fields
-        if trim_field_description(field, owner) != field.description
-    }
-    return fields | {
-        Path(owner=f"operations/{operation.id}"): operation.description
-        for operation in api.operations()
-        if trim_operation_description(operation) != operation.description
-    }
-
-
-def collect_rest_owners(api: Api) -> set[str]:
-    """Return the `owner` of each path whose text the authors of a REST API wrote."""
-    sources = list_rest_sources(api)
-    operations = [operation for operation in api.discovery if operation.is_rest]
-    owners = {f"sources/{name}" for name in sources}
-    owners.update(f"operations/{operation.id}" for operation in operations)
-    owners.update(f"parameters/{key}" for operation in operations for key in operation.parameters)
-    for page in api.common:
-        if is_commonmark_page(page, sources):
-            owners.update(definition.name for definition in page.definitions)
-    return owners
-
-
-def iter_parameter_use(parameter: Parameter, operation: Operation) -> Iterator[tuple[Described, Path]]:
-    """Yield each text of a parameter, with the path that it has in one of the operations that use it."""
-    use = Path(owner=f"operations/{operation.id}", part=f"parameter.{parameter.location}.{parameter.name}")
-    for each in iter_parameter_texts(parameter):
-        if each.text:
-            labelled = each._replace(label=f"{operation.request}, {each.label}")
-            yield labelled, _append_part(use, each.path.part) if each.path.part else use
-
-
-def iter_parameter_uses(api: Api) -> Iterator[tuple[Described, Path]]:
-    """Yield the results of `iter_parameter_use` for all REST operations, whose pages show each use in full."""
-    parameters = {parameter.key: parameter for parameter in api.parameters}
-    for operation in api.discovery:
-        for key in operation.parameters if operation.is_rest else ():
-            yield from iter_parameter_use(parameters[key], operation)
-
-
-def is_tag_title(path: Path) -> bool:
-    """Return whether a path is that of the title of a tag, or of a group of tags."""
-    is_title = path.part.startswith("tag-group.") or (path.part.startswith("tag.") and path.part.endswith(".title"))
-    return is_title and path.owner.startswith("sources/")
-
-
-def iter_api_texts(api: Api) -> Iterator[Described]:
-    """Yield every place for a text, whether or not it has one."""
-    places = TextPlaces(api)
-    for page in api.pages():
-        place = places.of(page)
-        prefix = "/".join(filter(None, ((page.group or "").partition(".")[0], page.version)))
-        for definition in page.definitions:
-            yield from _iter_definition_texts(definition, place, prefix)
-        if isinstance(page, Resource):
-            yield from _iter_resource_texts(page, place, f"{prefix} {page.kind}")
-        yield from _iter_link_texts(page, place, prefix)
-    for parameter in api.parameters:
-        yield from iter_parameter_texts(parameter)
-    for resource in api.resources:
-        place = places.of(resource)
-        for operation in resource.operations:
-            yield from _iter_operation_texts(operation, place)
-    for operation in api.discovery:
-        yield from _iter_operation_texts(operation, places.discovery)
-    for source in api.sources:
-        place = places.sources if source.name else places.discovery
-        urls = {f"server.{number}": (server.url,) for number, server in enumerate(source.servers, 1)}
-        for part, text in (*_iter_source_texts(source), *_iter_tag_titles(source, api.discovery)):
-            label = f"{source.title or source.name or 'API'}, {part or 'overview'}"
-            # The part `server.1.region` belongs to `server.1`, whose URL identifies it.
-            path, url = Path(owner=f"sources/{source.name}", part=part), urls.get(".".join(part.split(".")[:2]), ())
-            yield Described(text, path, place, label, identity=url)
-
-
-def _iter_tag_titles(source: Source, operations: tuple[Operation, ...]) -> Iterator[tuple[str, str]]:
-    """Yield the titles of the pages of REST operations, and the headings above them."""
-    titles = {tag.name: tag.title for tag in source.tags}
-    own = (each for each in operations if each.is_rest and each.source == source.name)
-    for name in dict.fromkeys(tag for operation in own for tag in operation.tags):
-        yield f"tag.{name}.title", titles.get(name) or name
-    yield from ((f"tag-group.{group.name}", group.name) for group in source.tag_groups)
-
-
-def _iter_source_texts(source: Source) -> Iterator[tuple[str, str]]:
-    yield "", source.description
-    yield from ((f"tag.{tag.name}", tag.description) for tag in source.tags)
-    for number, server in enumerate(source.servers, 1):
-        yield f"server.{number}", server.description
-        yield from ((f"server.{number}.{each.name}", each.description) for each in server.variables)
-    for scheme in source.security_schemes:
-        yield f"security.{scheme.name}", scheme.description
-        for flow in scheme.flows:
-            yield from ((f"security.{scheme.name}.{flow.name}.{each.name}", each.description) for each in flow.scopes)
-
-
-def _iter_example_texts(
-    examples: tuple[Example, ...], where: Path, place: TextPlace, label: str
-) -> Iterator[Described]:
-    for number, example in enumerate(examples, 1):
-        path, identity = _append_part(where, f"example.{number}"), (example.media_type, example.name)
-        yield Described(example.description, path, place, f"{label}, example", identity=identity)
-
-
-def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
-    operation_id = where.owner.removeprefix("operations/")
-    schemas: dict[str, Facts] = {"schema": payload.facts} if payload.facts else {}
-    schemas.update((f"schema.{media.name}", media.facts) for media in payload.content if media.facts)
-    if isinstance(payload, Response):
-        schemas.update((f"header.{header.name}", header) for header in payload.headers)
-    if isinstance(payload, Body) or not payload.is_reason:
-        yield Described(payload.description, where, place, label)
-    for name, facts in schemas.items():
-        yield Described(facts.description, _append_part(where, name), place, f"{label}, {name}")
-        header = name.removeprefix("header.") if name.startswith("header.") else ""
-        is_name = repeats_field_name(facts.title, header) or repeats_operation_id(facts.title, operation_id)
-        yield from _iter_schema_texts(facts, _append_part(where, name), place, f"{label}, {name}", is_name=is_name)
-    yield from _iter_example_texts(payload.examples, where, place, label)
-
-
-def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str) -> Iterator[Described]:
-    label = f"{prefix} {definition.short_name}".strip()
-    yield Described(definition.description, Path(owner=definition.name), place, label)
-    is_name = _has_generated_title(definition)
-    yield from _iter_schema_texts(definition, Path(owner=definition.name), place, label, is_name=is_name)
-    for field in definition.documented_fields:
-        where = Path(owner=definition.name, field=field.name)
-        name = f"{label}.{field.name} ({_type_label(field.type)})"
-        yield Described(trim_field_description(field, definition), where, place, name)
-        yield from _iter_schema_texts(field, where, place, name, is_name=repeats_field_name(field.title, field.name))
-
-
-def _has_generated_title(definition: Definition) -> bool:
-    title = str(definition.title)
-    if not title:
-        return False
-    if not definition.heading:
-        return repeats_type_name(title, definition.name) or repeats_type_name(title, definition.short_name)
-    # An inline alternative is named after its title, and not the other way round.
-    last = definition.heading.rpartition(".")[2]
-    return title != last and repeats_field_name(title, last)
-
-
-def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> Iterator[Described]:
-    owner = resource.definitions[0].name
-    warning = Path(owner=owner, part="warning")
-    yield Described(resource.deprecation_warning, warning, place, f"{label}, deprecation warning")
-    for column in resource.printer_columns:
-        where = Path(owner=owner, part=f"column.{column.name}")
-        yield Described(column.description, where, place, f"{label}, column {column.name} of kubectl get")
-
-
-def _iter_link_texts(page: Page, place: TextPlace, prefix: str) -> Iterator[Described]:
-    for number, link in enumerate(page.links, 1):
-        owner = page.definitions[0]
-        label = f"{prefix} {owner.short_name}, title of the link to {link.url}".strip()
-        yield Described(link.text, Path(owner=owner.name, part=f"link.{number}"), place, label, identity=(link.url,))
-
-
-def _iter_schema_texts(
-    facts: Facts, where: Path, place: TextPlace, label: str, *, is_name: bool = False
-) -> Iterator[Described]:
-    """Yield the title, the messages of validation rules and the descriptions of items. `is_name` is for the title."""
-    yield Described(facts.title, _append_part(where, "title"), place, f"{label}, title", is_name)
-    for number, validation in enumerate(facts.validations, 1):
-        part = _append_part(where, f"validation.{number}")
-        yield Described(validation.message, part, place, f"{label}, message of validation rule {number}")
-    yield from _iter_example_texts(facts.examples, where, place, label)
-    for each in facts.values:
-        name = each.value.text.strip('"')
-        part = _append_part(where, f"value.{name}")
-        yield Described(each.title, _append_part(part, "title"), place, f"{label}, title of the value {name}")
-        yield Described(each.description, part, place, f"{label}, value {name}")
-    if facts.items is not None:
-        part = _append_part(where, "items")
-        yield Described(facts.items.description, part, place, f"{label}, each item")
-        yield from _iter_schema_texts(facts.items, part, place, f"{label}, each item")
-
-
-def _append_part(where: Path, part: str) -> Path:
-    return Path(owner=where.owner, field=where.field, part=f"{where.part}.{part}" if where.part else part)
-
-
-def iter_parameter_texts(parameter: Parameter) -> Iterator[Described]:
-    """Yield the texts of a parameter, including the empty ones."""
-    where, place = Path(owner=f"parameters/{parameter.key}"), _PARAMETERS
-    label = f"{parameter.location} parameter {parameter.name} ({_type_label(parameter.type)})"
-    yield Described(parameter.description, where, place, label)
-    is_name = repeats_field_name(parameter.title, parameter.name)
-    yield from _iter_schema_texts(parameter, where, place, label, is_name=is_name)
-
-
-def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[Described]:
-    owner = f"operations/{operation.id}"
-    label = operation.request
-    yield Described(operation.summary, Path(owner=owner, part="summary"), place, f"{label}, heading")
-    yield Described(trim_operation_description(operation), Path(owner=owner), place, label)
-    for number, sample in enumerate(operation.code_samples if operation.is_rest else (), 1):
-        where = Path(owner=owner, part=f"code-sample.{number}")
-        yield Described(sample.label, where, place, f"{label}, tab of a code sample", identity=(sample.language,))
-    if operation.body is not None:
-        yield from _iter_payload_texts(operation.body, Path(owner=owner, part="body"), place, f"{label}, body")
-    for response in operation.responses:
-        where = Path(owner=owner, part=f"response.{response.code}")
-        yield from _iter_payload_texts(response, where, place, f"{label}, response {response.code}")
-
-
-def _type_label(type_: Type) -> str:
-    match type_:
-        case Ref(name):
-            return name.rpartition(".")[2]
-        case Array(items):
-            return f"list of {_type_label(items)}"
-        case Map(values):
-            return f"map of {_type_label(values)}"
-        case Object():
-            return "object"
-        case _:
-            return str(type_)
-
-
 COMMON = "common"
 CORE = "core"
 UI = "ui"
 ARCHIVE = "archive"
-_TAKEN = frozenset({COMMON, CORE, UI, ARCHIVE})
+_RESERVED_DOMAINS = frozenset({COMMON, CORE, UI, ARCHIVE})
 _MODEL = "model"
 _APIMACHINERY = "io.k8s.apimachinery."
+_FOLDERS = frozenset({"operations", "parameters", "sources"})
+"""The starts of the owners that have a slash of their own: `operations/listPods`."""
+_UNSAFE = re.compile(r"[\s/:%\x00-\x1f\x7f\u2066-\u2069]")
+"""The characters to percent-encode in a reference: its separators, white space and control characters."""
+
+
+class Path(Record, frozen=True, kw_only=True, order=True, gc=False):
+    """The location of a text in the API. `str()` gives the POT reference, which gettext tools read as file:line."""
+
+    owner: str
+    """A definition's full name, `parameters/<key>`, `operations/<id>`; for a UI string its template."""
+    field: str = ""
+    """The field's name; empty for the owner's own text."""
+    part: str = ""
+    """`title`, `items`, `validation.1`, `column.Age`, `response.200`, `body`, `warning`; empty for the description."""
+    block: int = 0
+    """The position among the texts of the part, counted from 1; 0 for a UI string."""
+
+    def at(self, block: int) -> Path:
+        """Return the path of one block of this text."""
+        return Path(owner=self.owner, field=self.field, part=self.part, block=block)
+
+    def __str__(self) -> str:
+        if not self.block:
+            return self.owner
+        folder, slash, rest = self.owner.partition("/")
+        owner = f"{folder}/{_quote_segment(rest)}" if slash and folder in _FOLDERS else _quote_segment(self.owner)
+        place = "/".join((owner, _quote_segment(self.field), _quote_segment(self.part))).rstrip("/")
+        return f"{place}:{self.block}"
+
+
+def parse_reference(reference: str) -> Path:
+    """Parse a POT reference; the inverse of `str(path)`."""
+    place, colon, block = reference.rpartition(":")
+    if not colon or not block.isdecimal():
+        return Path(owner=reference)
+    owner, *names = map(unquote, place.split("/"))
+    if owner in _FOLDERS and names:
+        owner = f"{owner}/{names.pop(0)}"
+    field = names[0] if names else ""
+    part = names[1] if len(names) > 1 else ""
+    return Path(owner=owner, field=field, part=part, block=int(block))
+
+
+def _quote_segment(name: str) -> str:
+    return _UNSAFE.sub(lambda match: "".join(f"%{byte:02X}" for byte in match[0].encode()), name)
 
 
 class TextPlace(Record, frozen=True, kw_only=True):
@@ -331,58 +131,275 @@ class TextPlaces:
         """Return the place of the texts on a page."""
         file = f"{_MODEL}/{self._stems.of(page)}.yaml"
         name = page.definitions[0].name
-        shared = isinstance(page, CommonDefinition) and name.startswith(_APIMACHINERY)
-        if page.group is None or shared:
+        is_meta_type = isinstance(page, CommonDefinition) and name.startswith(_APIMACHINERY)
+        if page.group is None or is_meta_type:
             return TextPlace(domain=COMMON, file=file)
         group = self._stems.group(page.group)
         if group == CORE:
-            called = page.kind if isinstance(page, Resource) else name.rpartition(".")[2]
-            return TextPlace(group=group, domain=f"{CORE}-{safe_segment(to_kebab_case(called))}", file=file)
+            title = page.kind if isinstance(page, Resource) else name.rpartition(".")[2]
+            return TextPlace(group=group, domain=f"{CORE}-{safe_segment(to_kebab_case(title))}", file=file)
         # A group such as common.example.com must not write into the common catalog.
-        return TextPlace(group=group, domain=f"{group}~" if group in _TAKEN else group, file=file)
+        return TextPlace(group=group, domain=f"{group}~" if group in _RESERVED_DOMAINS else group, file=file)
 
 
-_FOLDERS = frozenset({"operations", "parameters", "sources"})
-_UNSAFE = re.compile(r"[\s/:%\x00-\x1f\x7f\u2066-\u2069]")
-"""The characters to percent-encode in a reference: its separators, white space and control characters."""
+class Described(NamedTuple):
+    """One occurrence of a description, or of one of its blocks."""
+
+    text: str
+    path: Path
+    place: TextPlace
+    label: str
+    """What it describes, for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean)`."""
+    is_name: bool = False
+    """Whether it is a title that only repeats a name."""
+    identity: tuple[str, ...] = ()
+    """If its path has a number, the names that stay when that changes: a server's URL, or an example's name."""
 
 
-class Path(Record, frozen=True, kw_only=True, order=True, gc=False):
-    """The location of a text in the API. `str()` gives the POT reference, which gettext tools read as file:line."""
-
-    owner: str
-    """A definition's full name, `parameters/<key>`, `operations/<id>`; for a UI string its template."""
-    field: str = ""
-    """The field's name; empty for the owner's own text."""
-    part: str = ""
-    """`title`, `items`, `validation.1`, `column.Age`, `response.200`, `body`, `warning`; empty for the description."""
-    block: int = 0
-    """The position among the texts of the part, counted from 1; 0 for a UI string."""
-
-    def at(self, block: int) -> Path:
-        """Return the path of one block of this text."""
-        return Path(owner=self.owner, field=self.field, part=self.part, block=block)
-
-    def __str__(self) -> str:
-        if not self.block:
-            return self.owner
-        folder, slash, rest = self.owner.partition("/")
-        owner = f"{folder}/{_quote_segment(rest)}" if slash and folder in _FOLDERS else _quote_segment(self.owner)
-        place = "/".join((owner, _quote_segment(self.field), _quote_segment(self.part))).rstrip("/")
-        return f"{place}:{self.block}"
+def iter_descriptions(api: Api) -> Iterator[Described]:
+    """Yield every occurrence of a non-empty text, in page order."""
+    return (described for described in iter_api_texts(api) if described.text)
 
 
-def parse_reference(reference: str) -> Path:
-    """Parse a POT reference; the inverse of `str(path)`."""
-    place, colon, block = reference.rpartition(":")
-    if not colon or not block.isdecimal():
-        return Path(owner=reference)
-    owner, *names = map(unquote, place.split("/"))
-    if owner in _FOLDERS and names:
-        owner = f"{owner}/{names.pop(0)}"
-    field, part, *_ = (*names, "", "")
-    return Path(owner=owner, field=field, part=part, block=int(block))
+def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
+    """Return the full text of each description that `iter_descriptions` yields without its boilerplate."""
+    descriptions = {}
+    for owner in api.definitions():
+        for field in owner.fields:
+            if trim_field_description(field, owner) != field.description:
+                descriptions[Path(owner=owner.name, field=field.name)] = field.description
+    for operation in api.operations():
+        if trim_operation_description(operation) != operation.description:
+            descriptions[Path(owner=f"operations/{operation.id}")] = operation.description
+    return descriptions
 
 
-def _quote_segment(name: str) -> str:
-    return _UNSAFE.sub(lambda match: "".join(f"%{byte:02X}" for byte in match[0].encode()), name)
+def collect_rest_owners(api: Api) -> set[str]:
+    """Return the `owner` of each path whose text the authors of a REST API wrote."""
+    sources = list_rest_sources(api)
+    operations = [operation for operation in api.discovery if operation.is_rest]
+    owners = {f"sources/{name}" for name in sources}
+    owners.update(f"operations/{operation.id}" for operation in operations)
+    owners.update(f"parameters/{key}" for operation in operations for key in operation.parameters)
+    for page in api.common:
+        if is_commonmark_page(page, sources):
+            owners.update(definition.name for definition in page.definitions)
+    return owners
+
+
+def iter_parameter_use(parameter: Parameter, operation: Operation) -> Iterator[tuple[Described, Path]]:
+    """Yield each text of a parameter, with the path that it has in one of the operations that use it."""
+    use = Path(owner=f"operations/{operation.id}", part=f"parameter.{parameter.location}.{parameter.name}")
+    for described in iter_parameter_texts(parameter):
+        if described.text:
+            labelled = described._replace(label=f"{operation.request}, {described.label}")
+            path = _append_part(use, described.path.part) if described.path.part else use
+            yield labelled, path
+
+
+def iter_parameter_uses(api: Api) -> Iterator[tuple[Described, Path]]:
+    """Yield the results of `iter_parameter_use` for all REST operations, whose pages show each use in full."""
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    for operation in api.discovery:
+        if operation.is_rest:
+            for key in operation.parameters:
+                yield from iter_parameter_use(parameters[key], operation)
+
+
+def is_tag_title(path: Path) -> bool:
+    """Return whether a path is that of the title of a tag, or of a group of tags."""
+    is_title = path.part.startswith("tag-group.") or (path.part.startswith("tag.") and path.part.endswith(".title"))
+    return is_title and path.owner.startswith("sources/")
+
+
+def iter_api_texts(api: Api) -> Iterator[Described]:
+    """Yield every place for a text, whether or not it has one."""
+    places = TextPlaces(api)
+    for page in api.pages():
+        place = places.of(page)
+        short_group = (page.group or "").partition(".")[0]
+        prefix = "/".join(filter(None, (short_group, page.version)))  # `storage/v1`, or `v1` in the core group.
+        for definition in page.definitions:
+            yield from _iter_definition_texts(definition, place, prefix)
+        if isinstance(page, Resource):
+            yield from _iter_resource_texts(page, place, f"{prefix} {page.kind}")
+        yield from _iter_link_texts(page, place, prefix)
+    for parameter in api.parameters:
+        yield from iter_parameter_texts(parameter)
+    for resource in api.resources:
+        place = places.of(resource)
+        for operation in resource.operations:
+            yield from _iter_operation_texts(operation, place)
+    for operation in api.discovery:
+        yield from _iter_operation_texts(operation, places.discovery)
+    for source in api.sources:
+        place = places.sources if source.name else places.discovery
+        yield from _iter_source_texts(source, api.discovery, place)
+
+
+def _iter_source_texts(source: Source, operations: tuple[Operation, ...], place: TextPlace) -> Iterator[Described]:
+    """Yield the texts about a whole source document: its overview, tags, servers and security schemes."""
+    source_title = source.title or source.name or "API"
+
+    def describe(text: str, part: str, identity: tuple[str, ...] = ()) -> Described:
+        path = Path(owner=f"sources/{source.name}", part=part)
+        return Described(text, path, place, f"{source_title}, {part or 'overview'}", identity=identity)
+
+    yield describe(source.description, part="")
+    for tag in source.tags:
+        yield describe(tag.description, f"tag.{tag.name}")
+    for number, server in enumerate(source.servers, 1):
+        yield describe(server.description, f"server.{number}", identity=(server.url,))
+        for variable in server.variables:
+            yield describe(variable.description, f"server.{number}.{variable.name}", identity=(server.url,))
+    for scheme in source.security_schemes:
+        yield describe(scheme.description, f"security.{scheme.name}")
+        for flow in scheme.flows:
+            for scope in flow.scopes:
+                yield describe(scope.description, f"security.{scheme.name}.{flow.name}.{scope.name}")
+
+    # The titles of the pages of REST operations, and the headings above them.
+    titles = {tag.name: tag.title for tag in source.tags}
+    for name in _list_used_tags(source, operations):
+        yield describe(titles.get(name) or name, f"tag.{name}.title")
+    for group in source.tag_groups:
+        yield describe(group.name, f"tag-group.{group.name}")
+
+
+def _list_used_tags(source: Source, operations: tuple[Operation, ...]) -> list[str]:
+    tags: list[str] = []
+    for operation in operations:
+        if operation.is_rest and operation.source == source.name:
+            tags += operation.tags
+    return list(dict.fromkeys(tags))
+
+
+def _iter_example_texts(
+    examples: tuple[Example, ...], where: Path, place: TextPlace, label: str
+) -> Iterator[Described]:
+    for number, example in enumerate(examples, 1):
+        path = _append_part(where, f"example.{number}")
+        identity = (example.media_type, example.name)
+        yield Described(example.description, path, place, f"{label}, example", identity=identity)
+
+
+def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
+    operation_id = where.owner.removeprefix("operations/")
+    schemas: dict[str, Facts] = {"schema": payload.facts} if payload.facts else {}
+    schemas.update((f"schema.{media.name}", media.facts) for media in payload.content if media.facts)
+    if isinstance(payload, Response):
+        schemas.update((f"header.{header.name}", header) for header in payload.headers)
+    is_http_reason = isinstance(payload, Response) and payload.is_reason
+    if not is_http_reason:
+        yield Described(payload.description, where, place, label)
+    for name, schema in schemas.items():
+        yield Described(schema.description, _append_part(where, name), place, f"{label}, {name}")
+        header = name.removeprefix("header.") if name.startswith("header.") else ""
+        is_name = repeats_field_name(schema.title, header) or repeats_operation_id(schema.title, operation_id)
+        yield from _iter_schema_texts(schema, _append_part(where, name), place, f"{label}, {name}", is_name=is_name)
+    yield from _iter_example_texts(payload.examples, where, place, label)
+
+
+def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str) -> Iterator[Described]:
+    label = f"{prefix} {definition.short_name}".strip()
+    yield Described(definition.description, Path(owner=definition.name), place, label)
+    is_name = _has_generated_title(definition)
+    yield from _iter_schema_texts(definition, Path(owner=definition.name), place, label, is_name=is_name)
+    for field in definition.documented_fields:
+        where = Path(owner=definition.name, field=field.name)
+        field_label = f"{label}.{field.name} ({_type_label(field.type)})"
+        yield Described(trim_field_description(field, definition), where, place, field_label)
+        yield from _iter_schema_texts(
+            field, where, place, field_label, is_name=repeats_field_name(field.title, field.name)
+        )
+
+
+def _has_generated_title(definition: Definition) -> bool:
+    title = str(definition.title)
+    if not title:
+        return False
+    if not definition.heading:
+        return repeats_type_name(title, definition.name) or repeats_type_name(title, definition.short_name)
+    # An inline alternative is named after its title, and not the other way round.
+    last = definition.heading.rpartition(".")[2]
+    return title != last and repeats_field_name(title, last)
+
+
+def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> Iterator[Described]:
+    owner = resource.definitions[0].name
+    warning = Path(owner=owner, part="warning")
+    yield Described(resource.deprecation_warning, warning, place, f"{label}, deprecation warning")
+    for column in resource.printer_columns:
+        where = Path(owner=owner, part=f"column.{column.name}")
+        yield Described(column.description, where, place, f"{label}, column {column.name} of kubectl get")
+
+
+def _iter_link_texts(page: Page, place: TextPlace, prefix: str) -> Iterator[Described]:
+    for number, link in enumerate(page.links, 1):
+        owner = page.definitions[0]
+        label = f"{prefix} {owner.short_name}, title of the link to {link.url}".strip()
+        yield Described(link.text, Path(owner=owner.name, part=f"link.{number}"), place, label, identity=(link.url,))
+
+
+def _iter_schema_texts(
+    keywords: Facts, where: Path, place: TextPlace, label: str, *, is_name: bool = False
+) -> Iterator[Described]:
+    """Yield the title, the messages of validation rules and the descriptions of items. `is_name` is for the title."""
+    yield Described(keywords.title, _append_part(where, "title"), place, f"{label}, title", is_name)
+    for number, validation in enumerate(keywords.validations, 1):
+        part = _append_part(where, f"validation.{number}")
+        yield Described(validation.message, part, place, f"{label}, message of validation rule {number}")
+    yield from _iter_example_texts(keywords.examples, where, place, label)
+    for enum_value in keywords.values:
+        name = enum_value.value.text.strip('"')
+        part = _append_part(where, f"value.{name}")
+        yield Described(enum_value.title, _append_part(part, "title"), place, f"{label}, title of the value {name}")
+        yield Described(enum_value.description, part, place, f"{label}, value {name}")
+    if keywords.items is not None:
+        part = _append_part(where, "items")
+        yield Described(keywords.items.description, part, place, f"{label}, each item")
+        yield from _iter_schema_texts(keywords.items, part, place, f"{label}, each item")
+
+
+def _append_part(where: Path, part: str) -> Path:
+    return Path(owner=where.owner, field=where.field, part=f"{where.part}.{part}" if where.part else part)
+
+
+def iter_parameter_texts(parameter: Parameter) -> Iterator[Described]:
+    """Yield the texts of a parameter, including the empty ones."""
+    where = Path(owner=f"parameters/{parameter.key}")
+    place = _PARAMETERS
+    label = f"{parameter.location} parameter {parameter.name} ({_type_label(parameter.type)})"
+    yield Described(parameter.description, where, place, label)
+    is_name = repeats_field_name(parameter.title, parameter.name)
+    yield from _iter_schema_texts(parameter, where, place, label, is_name=is_name)
+
+
+def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[Described]:
+    owner = f"operations/{operation.id}"
+    label = operation.request
+    yield Described(operation.summary, Path(owner=owner, part="summary"), place, f"{label}, heading")
+    yield Described(trim_operation_description(operation), Path(owner=owner), place, label)
+    code_samples = operation.code_samples if operation.is_rest else ()
+    for number, sample in enumerate(code_samples, 1):
+        where = Path(owner=owner, part=f"code-sample.{number}")
+        yield Described(sample.label, where, place, f"{label}, tab of a code sample", identity=(sample.language,))
+    if operation.body is not None:
+        yield from _iter_payload_texts(operation.body, Path(owner=owner, part="body"), place, f"{label}, body")
+    for response in operation.responses:
+        where = Path(owner=owner, part=f"response.{response.code}")
+        yield from _iter_payload_texts(response, where, place, f"{label}, response {response.code}")
+
+
+def _type_label(type_: Type) -> str:
+    match type_:
+        case Ref(name):
+            return name.rpartition(".")[2]
+        case Array(items):
+            return f"list of {_type_label(items)}"
+        case Map(values):
+            return f"map of {_type_label(values)}"
+        case Object():
+            return "object"
+        case _:
+            return str(type_)

@@ -31,8 +31,12 @@ class KindNames:
             custom_kinds: The kinds that are not Kubernetes' own. A built-in row does not apply to such a namesake.
         """
         self._spellings: dict[str, tuple[str, ...]] = {}
-        for row in glossary.terms if language_of(locale) in _LANGUAGES else ():
-            if row.pos == "kind" and row.terms and not (row.built_in and row.en in custom_kinds):
+        if language_of(locale) not in _LANGUAGES:
+            return
+        for row in glossary.terms:
+            if row.built_in and row.en in custom_kinds:
+                continue
+            if row.pos == "kind" and row.terms:
                 self._spellings.setdefault(row.en, row.terms)
 
     def __bool__(self) -> bool:
@@ -46,11 +50,14 @@ class KindNames:
 
     def in_prose(self, kind: str) -> str:
         """Return the local name of a kind, or the Latin one if it has none."""
-        return self._spellings.get(kind, (kind,))[0]
+        spellings = self._spellings.get(kind)
+        return spellings[0] if spellings else kind
 
     def find(self, text: str) -> Iterator[tuple[str, re.Match[str]]]:
         """Yield the kind and the match for each local name in a text. The start of a longer name is not a match."""
-        for match in self._pattern.finditer(text) if self._spellings else ():
+        if not self._spellings:
+            return
+        for match in self._pattern.finditer(text):
             yield self._kinds[match[0]], match
 
     @cached_property

@@ -18,6 +18,7 @@ _SAVE_AS = 'save it as "CSV UTF-8"'
 _WORKBOOK_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 """The first bytes of a ZIP file (.xlsx, .ods) and of an .xls file."""
 _MIN_ROW_DELIMITERS = 4
+"""A line inside a quoted cell needs at least this many delimiters to be taken for a row of its own."""
 
 
 def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterator[tuple[int, dict[str, str]]]:
@@ -72,13 +73,16 @@ def _decode(data: bytes, where: str) -> str:
 def _find_header(lines: list[str], required: Sequence[str], where: str) -> tuple[int, str, list[str]]:
     """Return the header's line number, delimiter and columns. An error names a column that the best line lacks."""
     declared = _SEP_LINE.match(lines[0]) if lines else None
-    delimiters = (declared[1].strip('" ') if declared else "") + _DELIMITERS
+    declared_delimiter = declared[1].strip('" ') if declared else ""
+    delimiters = declared_delimiter + _DELIMITERS
     missing = list(required)
     for lineno, line in enumerate(lines, 1):
         for delimiter in delimiters:
-            cells = next(csv.reader([line[: csv.field_size_limit()]], delimiter=delimiter, skipinitialspace=True))
+            readable_part = line[: csv.field_size_limit()]  # A longer cell would raise `csv.Error`.
+            cells = next(csv.reader([readable_part], delimiter=delimiter, skipinitialspace=True))
             columns = [_normalize_name(cell) for cell in cells]
-            missing = min(missing, [name for name in required if name not in columns], key=len)
+            missing_here = [name for name in required if name not in columns]
+            missing = min(missing, missing_here, key=len)
             if not missing:
                 return lineno, delimiter, columns
     message = f"the file lacks the column {missing[0]!r}; add a header row with at least {','.join(required)}"
@@ -108,6 +112,7 @@ def _has_unclosed_quote(lines: list[str], delimiter: str, width: int) -> bool:
         return False
     # A stray quote at the end of a later row closes the cell, and the result is valid CSV.
     # Count the delimiters, except those of prose (`a, b`) and of a list of forms (`;gen=`).
-    row_break = re.compile(rf"{re.escape(delimiter)}(?! |\w+=)")
+    cell_break = re.compile(rf"{re.escape(delimiter)}(?! |\w+=)")
     inner_lines = (line for cell in cells for line in cell.split("\n")[1:])
-    return any(len(row_break.findall(line)) >= max(width - 1, _MIN_ROW_DELIMITERS) for line in inner_lines)
+    delimiters_per_row = max(width - 1, _MIN_ROW_DELIMITERS)
+    return any(len(cell_break.findall(line)) >= delimiters_per_row for line in inner_lines)

@@ -16,17 +16,19 @@ def export_tbx(glossary: Glossary, locale: str, source: SourceLanguage | None = 
     """
     source = source or SourceLanguage()
     root = Element("martif", {"type": "TBX", "xml:lang": "en"})
-    description = SubElement(SubElement(SubElement(root, "martifHeader"), "fileDesc"), "sourceDesc")
+    header = SubElement(root, "martifHeader")
+    description = SubElement(SubElement(header, "fileDesc"), "sourceDesc")
     SubElement(description, "p").text = "Exported by Apiglot from glossary.csv"
     body = SubElement(SubElement(root, "text"), "body")
     notes = {(row.en, translation): row.note for row in glossary.terms for translation in row.terms}
-    for number, ((english, translation), note) in enumerate(notes.items(), 1):
+    for number, ((source_term, translation), note) in enumerate(notes.items(), 1):
         entry = SubElement(body, "termEntry", id=f"term-{number}")
         if note:
             SubElement(entry, "descrip", type="definition").text = note
         # An English glossary translates the project's own terms. Any other can also have those of English texts.
-        written_in = source.locale if source.is_native(locale, "en") else source.of_label(english)
-        for language, text in ((language_tag(written_in), english), (locale, translation)):
-            SubElement(SubElement(SubElement(entry, "langSet", {"xml:lang": language}), "tig"), "term").text = text
+        written_in = source.locale if source.is_native(locale, "en") else source.of_label(source_term)
+        for language, text in ((language_tag(written_in), source_term), (locale, translation)):
+            language_set = SubElement(entry, "langSet", {"xml:lang": language})
+            SubElement(SubElement(language_set, "tig"), "term").text = text
     indent(root)
     return f'<?xml version="1.0" encoding="UTF-8"?>\n{tostring(root, encoding="unicode")}\n'

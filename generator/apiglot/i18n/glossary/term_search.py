@@ -75,6 +75,7 @@ def _compile_english(term: str) -> re.Pattern[str]:
     """Return a pattern for whole words, of which the last can have the ending of a plural or of a verb."""
     *opening, last = re.findall(r"\w+", term) or [term]
     stem, letter = re.escape(last[:-1]), re.escape(last[-1])
+    # An ending includes the last letter, which can double or change: "stopped", "policies", "scaling".
     endings = [f"{letter}(?:s|es|{letter}?ed|{letter}?ing)?"]
     if last.endswith("y"):
         endings.append("ie[sd]")

@@ -22,9 +22,10 @@ COLUMNS = (*REQUIRED_COLUMNS, "pos", "stems", "forbidden", "unless", "note")
 
 WORD_START = r"(?<![^\W\u3040-\u30ff\u3400-\u9fff])"
 """Chinese and Japanese have no spaces, so a word can start after any of their characters."""
-# Nested repetition, backreferences and lookarounds can take exponential time.
+# Nested repetition, backreferences and lookarounds can take exponential time: `(a+)+`, `\1`, `(?=a)`.
 _UNSAFE_PATTERN = re.compile(r"\)\s*[*+{]|[*+}]\s*[*+{]|\\\d|\(\?[^:]")
-_MIN_STEM_LENGTH, _ENDING_LENGTH = 3, 2
+_MIN_STEM_LENGTH = 3
+_ENDING_LENGTH = 2
 
 
 class Term(Record, frozen=True, kw_only=True):
@@ -82,7 +83,7 @@ class Glossary(Record, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def by_name(self) -> dict[str, Term]:
-        """The rows by their case-sensitive English term: `Pod` is not `pod`."""
+        """The rows by their case-sensitive English term: `Pod` is not `pod`. The first row of a term wins."""
         return {term.en: term for term in reversed(self.terms)}
 
 
@@ -107,7 +108,8 @@ def _parse_row(cells: dict[str, str], where: str, lineno: int) -> Term:
         cell = cells.get(column)
         if not cell:
             return ()
-        return tuple(filter(None, map(str.strip, cell.split(";"))))
+        items = map(str.strip, cell.split(";"))
+        return tuple(filter(None, items))
 
     terms = split("term")
     forbidden = split("forbidden")
@@ -138,7 +140,13 @@ def derive_stems(terms: tuple[str, ...]) -> str:
         is_east_asian = unicodedata.east_asian_width(word[-1]) == "W"
         return word if is_east_asian else word[: max(_MIN_STEM_LENGTH, len(word) - _ENDING_LENGTH)]
 
-    return "|".join(r"\w*+\W+".join(map(stem, re.findall(r"\w+", term.partition("(")[0]))) for term in terms)
+    patterns = []
+    for term in terms:
+        without_remark = term.partition("(")[0]
+        stems = [stem(word) for word in re.findall(r"\w+", without_remark)]
+        # Any ending and a space come between two stems.
+        patterns.append(r"\w*+\W+".join(stems))
+    return "|".join(patterns)
 
 
 def _validate_stems(stems: str, where: str, lineno: int) -> None:

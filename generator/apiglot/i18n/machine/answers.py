@@ -44,6 +44,8 @@ _REQUEST_FIELD = re.compile(
     r"""["“„«'](?:api|context|english|glossary|messages|similar|text|translation)["”“»'] ?[:\uff1a]"""
 )
 """A key of the request's JSON, even with localized quotes: `"context":`, `«text»:`."""
+_JSON_OBJECT = re.compile(r'\{\s*"')
+"""The start of `{"text": ...}`."""
 _SHELL = re.compile(r"^\$ | --?[a-z]| [|>] | && |\w=\S")
 """A sign of a command line: `$ ls`, `ls -l`, `cat a | sort`, `size=5`."""
 _PLAIN_WORD = re.compile(r"(?<![\w./-])[A-Z]?[a-z]{2,}(?![\w/-]|\.\w)")
@@ -84,24 +86,32 @@ def parse_answer(text: str, entry: PoEntry) -> Any:
     if blocks and blocks[0].text == text:
         text = blocks[0].content.strip()
     value: Any = text
-    # Plural forms are requested as JSON. An opening quote or bracket suggests JSON unless the source has it too.
-    if entry.msgid_plural or (text.startswith(('"', "{", "[")) and text[0] != entry.msgid[0]) or '"text":' in text:
+    if _may_be_json(text, entry):
         with suppress(msgspec.DecodeError):
             value = msgspec.json.decode(text)
     if isinstance(value, dict):
         value = value.get("translation") or value.get("text")
-    if isinstance(value, str) and re.match(r'\{\s*"', value) and not re.match(r'\{\s*"', entry.msgid):
+    if isinstance(value, str) and _JSON_OBJECT.match(value) and not _JSON_OBJECT.match(entry.msgid):
         raise RejectedError("the reply is malformed JSON")
     return value
 
 
-def say_the_same(english: str, other: str) -> bool:
-    """Return whether two English texts have the same content words, so that one translation may serve both."""
+def _may_be_json(reply: str, entry: PoEntry) -> bool:
+    # Plural forms are requested as JSON.
+    if entry.msgid_plural:
+        return True
+    # An opening quote or bracket suggests JSON unless the source has it too.
+    starts_like_json = reply.startswith(('"', "{", "[")) and reply[0] != entry.msgid[0]
+    return starts_like_json or '"text":' in reply
+
+
+def say_the_same(msgid: str, other: str) -> bool:
+    """Return whether two source texts have the same content words, so that one translation may serve both."""
 
     def collect_stems(text: str) -> set[str]:
         return {word.removesuffix("s") for word in re.findall(r"\w+", text.lower()) if word not in FUNCTION_WORDS}
 
-    return collect_stems(english) == collect_stems(other)
+    return collect_stems(msgid) == collect_stems(other)
 
 
 class AnswerChecker:
@@ -130,12 +140,15 @@ class AnswerChecker:
         # A translator's dismissals were for another text, so they must not excuse this one.
         flags = tuple(flag for flag in answer.flags if not flag.startswith("ignore-"))
         findings = check_translation(replace(answer, notes="", flags=flags), self._context, self._limits)
-        if unusable := [each for each in findings if each.check in _NOT_A_TRANSLATION]:
+        unusable = [finding for finding in findings if finding.check in _NOT_A_TRANSLATION]
+        if unusable:
             raise RejectedError(f"{describe_problems(unusable)} (the reply starts with {forms[0][:_MAX_QUOTED]!r})")
-        if errors := [each for each in findings if each.severity == "error"]:
+        errors = [finding for finding in findings if finding.severity == "error"]
+        if errors:
             raise RejectedError(describe_problems(errors))
 
-        doubts = doubts or [Doubt(each.check, each.advice) for each in findings if each.check in self._doubts]
+        if not doubts:
+            doubts = [Doubt(finding.check, finding.advice) for finding in findings if finding.check in self._doubts]
         return MachineDraft(answer, doubts + self._find_repetition(forms[0], entry))
 
     def _judge_if_copy(self, form: str, entry: PoEntry) -> list[Doubt]:
@@ -180,7 +193,8 @@ class AnswerChecker:
 
 def _list_forms(value: Any, entry: PoEntry) -> list[str]:
     forms = value if isinstance(value, list) else [value]
-    if len(forms) != len(entry.forms) or not all(isinstance(form, str) and form.strip() for form in forms):
+    are_texts = all(isinstance(form, str) and form.strip() for form in forms)
+    if len(forms) != len(entry.forms) or not are_texts:
         wanted = f"a JSON array of {len(entry.forms)} strings" if entry.msgid_plural else "plain text"
         raise RejectedError(f"the reply must be {wanted}")
     forms = [form.strip() for form in forms]
@@ -189,9 +203,9 @@ def _list_forms(value: Any, entry: PoEntry) -> list[str]:
     return forms
 
 
-def _is_copy(form: str, english: str) -> bool:
-    """Return whether a text is its English, apart from case and punctuation."""
-    return re.findall(r"\w+", form.lower()) == re.findall(r"\w+", english.lower())
+def _is_copy(form: str, msgid: str) -> bool:
+    """Return whether a text is its source text, apart from case and punctuation."""
+    return re.findall(r"\w+", form.lower()) == re.findall(r"\w+", msgid.lower())
 
 
 def _judge_copy(english: str) -> list[Doubt]:

@@ -92,7 +92,7 @@ def _fits(batch: Batch) -> bool:
 def match_reply(reply: str, batch: Batch) -> dict[int, Any]:
     """Return the translations in a reply, by position in the batch.
 
-    An item counts only if it has both the id and the English of a message, and no other item has that id. A model that
+    An item counts only if it has both the id and the source of a message, and no other item has that id. A model that
     skips a message and renumbers the rest therefore cannot shift their texts.
     """
     items = list(_iter_items(reply))
@@ -103,15 +103,17 @@ def match_reply(reply: str, batch: Batch) -> dict[int, Any]:
         id_ = str(item.get("id"))
         if id_ not in positions or uses[id_] > 1:
             continue
-        english = str(item.get("english", ""))
-        if english.split() == batch[positions[id_]].entry.msgid.split():
-            translations[positions[id_]] = item.get("translation")
+        position = positions[id_]
+        repeated_source = str(item.get("english", ""))
+        if repeated_source.split() == batch[position].entry.msgid.split():
+            translations[position] = item.get("translation")
     return translations
 
 
 def _iter_items(reply: str) -> Iterator[dict[str, Any]]:
     """Yield each well-formed item, whatever surrounds it: an array, a code fence, a remark or a broken item."""
-    decoder, position = json.JSONDecoder(), 0
+    decoder = json.JSONDecoder()
+    position = 0
     while start := _ITEM_START.search(reply, position):
         try:
             item, position = decoder.raw_decode(reply, start.start())

@@ -97,7 +97,7 @@ class ChatClient:
         self._paused_until = 0.0
         self._pauses: list[float] = []
         """The length of each pause since the last reply."""
-        # Not every compatible server knows the newer name, and one that does not may silently ignore it.
+        # Not every compatible server knows `max_completion_tokens`, and one that does not may silently ignore it.
         self._limit_field = "max_tokens"
         # Without an explicit key, the library would send OPENAI_API_KEY to whichever server was named.
         self._client = openai.AsyncOpenAI(
@@ -144,7 +144,9 @@ class ChatClient:
 
             if failures >= self._endpoint.retries:
                 raise RequestError(problem)
-            await asyncio.sleep(min(2**failures / 2 if delay is None else delay, _MAX_BACKOFF))
+            backoff = 0.5 * 2**failures
+            seconds = backoff if delay is None else delay
+            await asyncio.sleep(min(seconds, _MAX_BACKOFF))
             failures += 1
 
     async def _wait_out_pause(self) -> None:
@@ -155,13 +157,14 @@ class ChatClient:
     def _pause(self, delay: float | None, problem: str) -> None:
         """Hold back every request, for the delay that the server asked for or else for a growing one."""
         now = time.monotonic()
-        # Requests that were already under way report the same limit.
+        # Requests that were already under way report the same limit. A delay must add a second to count as new.
         remaining = max(self._paused_until - now, 0)
         if remaining and (delay or 0) < remaining + 1:
             return
 
         # Exponential backoff. Beside a stated delay it starts small, and serves only as a lower bound.
-        backoff = min(2 ** len(self._pauses) * (1 if delay is None else 0.05), _MAX_BACKOFF)
+        first_backoff = 1 if delay is None else 0.05
+        backoff = min(first_backoff * 2 ** len(self._pauses), _MAX_BACKOFF)
         seconds = max(delay or 0, backoff)
         if sum(self._pauses) + seconds - remaining > _PATIENCE:
             advice = f"the limit lasts more than {_PATIENCE // 60} minutes, so run the command again later"
@@ -182,7 +185,8 @@ class ChatClient:
         return _parse_reply(body, self._endpoint)
 
     async def _post(self, chat: Chat) -> bytes:
-        endpoint, limit_field = self._endpoint, self._limit_field
+        endpoint = self._endpoint
+        limit_field = self._limit_field  # Another request can change the attribute while this one waits.
         fields = {limit_field: endpoint.max_tokens, "temperature": endpoint.temperature}
         body = {name: value for name, value in fields.items() if value is not None} | dict(endpoint.request_options)
         try:

@@ -7,6 +7,7 @@ once with the findings of the checks.
 
 from __future__ import annotations
 
+from collections.abc import Callable, Container, Mapping
 from contextlib import suppress
 from itertools import combinations
 from typing import Any
@@ -40,6 +41,9 @@ from apiglot.i18n.po.entries import (
 
 _KEEP_ENGLISH = "apiglot-ignore: text-untranslated (repeated by a model)"
 
+_Acceptor = Callable[[int, Any], PoEntry | None]
+"""Tries a translation on the message at a position of a batch. Returns None if a check finds a flaw."""
+
 
 class UnusableReplyError(RejectedError):
     """The server or its options spoiled a reply, as when it is cut off at the token limit."""
@@ -64,25 +68,43 @@ async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: A
             return None if answer.doubts else answer.entry
         return None
 
-    answers = {position: entry for position, value in values.items() if (entry := accept(position, value))}
-    for flawed in values.keys() - answers.keys():
-        fitting = {position for position, value in values.items() if accept(flawed, value)}
-        if fitting and fitting.isdisjoint(answers):
-            # Its translation is on another message, so the texts between the two may be shifted as well.
-            return {}
+    flawless = {}
+    for position, value in values.items():
+        if entry := accept(position, value):
+            flawless[position] = entry
+    if _may_be_shifted(values, flawless, accept):
+        return {}
+    suspects = _find_possible_swaps(values, flawless, batch, accept)
+    return {position: entry for position, entry in flawless.items() if position not in suspects}
 
+
+def _may_be_shifted(values: Mapping[int, Any], flawless: Mapping[int, PoEntry], accept: _Acceptor) -> bool:
+    """Return whether the translation of one flawed message is on another flawed one.
+
+    The texts between the two may then be shifted as well, even if they pass the checks.
+    """
+    for flawed in values.keys() - flawless.keys():
+        fitting = {position for position, value in values.items() if accept(flawed, value)}
+        if fitting and fitting.isdisjoint(flawless):
+            return True
+    return False
+
+
+def _find_possible_swaps(
+    values: Mapping[int, Any], flawless: Container[int], batch: Batch, accept: _Acceptor
+) -> set[int]:
+    """Return the positions whose answer may belong to another message of the batch."""
     suspects: set[int] = set()
     for first, second in combinations(values, 2):
+        has_one_flaw = (first in flawless) != (second in flawless)
         if values[first] == values[second]:
             # If two different texts got the same translation, either may be the wrong one.
-            is_suspect = not say_the_same(batch[first].entry.msgid, batch[second].entry.msgid)
-        else:
-            # The checks may notice only one half of a swap.
-            has_one_flaw = (first in answers) != (second in answers)
-            is_suspect = bool(has_one_flaw and accept(first, values[second]) and accept(second, values[first]))
-        if is_suspect:
+            if not say_the_same(batch[first].entry.msgid, batch[second].entry.msgid):
+                suspects |= {first, second}
+        elif has_one_flaw and accept(first, values[second]) and accept(second, values[first]):
+            # Each answer fits the other message. The checks may have noticed only one half of a swap.
             suspects |= {first, second}
-    return {position: entry for position, entry in answers.items() if position not in suspects}
+    return suspects
 
 
 async def request_draft(client: ChatClient, chat: Chat, entry: PoEntry, checker: AnswerChecker) -> PoEntry:
@@ -112,7 +134,8 @@ async def request_draft(client: ChatClient, chat: Chat, entry: PoEntry, checker:
             raise
 
     best = min(answers, key=lambda answer: len(answer.doubts))
-    return best.entry.with_notes(*(DOUBTFUL + " ".join(doubt.advice.split()) for doubt in best.doubts))
+    notes = [DOUBTFUL + " ".join(doubt.advice.split()) for doubt in best.doubts]
+    return best.entry.with_notes(*notes)
 
 
 def _check_reply(reply: Reply, entry: PoEntry, chat: Chat, checker: AnswerChecker) -> MachineDraft:
@@ -128,7 +151,8 @@ def mark_draft(answer: PoEntry, task: Task, model: str) -> PoEntry:
     catalog, original = task
     answer = answer.without_notes(_KEEP_ENGLISH)
     notes = [f"{DRAFT} by {model}."]
-    if clear_english_copies(replace(catalog, entries=(answer,))).entries[0].repeats_english:
+    [as_read_back] = clear_english_copies(replace(catalog, entries=(answer,))).entries
+    if as_read_back.repeats_english:
         # Without the mark, the text would count as untranslated once it is approved, and be sent again.
         notes += [DOUBTFUL + SAME_AS_ENGLISH, _KEEP_ENGLISH]
     previous = original.previous
@@ -141,4 +165,5 @@ def mark_draft(answer: PoEntry, task: Task, model: str) -> PoEntry:
     if previous not in {"", answer.msgid}:
         answer = replace(answer, previous=previous)
         notes.append(REVISED)
-    return record_machine_draft(answer.as_fuzzy().with_notes(*(" ".join(note.split()) for note in notes)))
+    lines = [" ".join(note.split()) for note in notes]
+    return record_machine_draft(answer.as_fuzzy().with_notes(*lines))

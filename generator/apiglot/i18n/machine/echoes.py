@@ -32,28 +32,47 @@ def repeats_request(answer: str, source: str, chat: Chat) -> bool:
     Words that the `source` text has too are no evidence, since a translation keeps names and code. Nor is a
     term or a short title inside a clause, since the target language can have the same words.
     """
-    known = set(_split_words(source))
-    words = _split_words(answer)
-    # The chat is the system prompt, the request as JSON, and then the turns of a retry.
-    values = list(_iter_values(json.loads(chat[1]["content"])))
-    instructions = "\n".join(turn["content"] for turn in (chat[0], *chat[2:]) if turn["role"] != "assistant")
-    clauses = [_split_words(clause) for clause in _CLAUSE_END.split(answer)]
+    source_words = set(_split_words(source))
+    system_prompt, request, *retry_turns = chat
+    values = list(_iter_values(json.loads(request["content"])))
+    instructions = [turn["content"] for turn in (system_prompt, *retry_turns) if turn["role"] != "assistant"]
+    parts = "\n".join(instructions).splitlines() + [value for _, value in values]
+    if _includes_any_part(answer, parts, source_words):
+        return True
+    # A glossary's note, like the style notes, can quote a phrase for translators to use.
+    values_without_notes = [value for key, value in values if key != "note"]
+    return _is_excerpt(answer, values_without_notes, source_words)
 
-    for part in (*instructions.splitlines(), *(value for _, value in values)):
+
+def _includes_any_part(answer: str, parts: list[str], source_words: set[str]) -> bool:
+    """Return whether an answer has all of a line or a value of the request. A short term must be a whole clause."""
+    words = _split_words(answer)
+    clauses = [_split_words(clause) for clause in _CLAUSE_END.split(answer)]
+    for part in parts:
         part_words = _split_words(part)
+        if len(set(part_words) - source_words) < _MIN_NEW_WORDS:
+            continue
         # The source "CarDeck" may become "Car Deck", even if the request has those two words.
-        if len(set(part_words) - known) < _MIN_NEW_WORDS or "".join(part_words) in known:
+        if "".join(part_words) in source_words:
             continue
         is_term = len(part_words) <= _MAX_TERM_WORDS and part.replace(" ", "").isalpha()
-        if part_words in clauses if is_term else _includes(words, part_words):
+        if is_term and part_words in clauses:
             return True
+        if not is_term and _includes(words, part_words):
+            return True
+    return False
 
-    # A label of one or two words can be in both languages by chance. It is not the translation of a sentence.
-    is_telling = len(words) >= _MIN_EXCERPT_WORDS or len(known) - len(words) >= _MIN_EXCERPT_WORDS
-    if not is_telling or known.issuperset(words):
+
+def _is_excerpt(answer: str, values: list[str], source_words: set[str]) -> bool:
+    """Return whether all of an answer is in one of the request's values."""
+    words = _split_words(answer)
+    if source_words.issuperset(words):
         return False
-    # A glossary's note, like the style notes, can quote a phrase for translators to use.
-    return any(_includes(_split_words(value), words) for key, value in values if key != "note")
+    # A label of one or two words can be in both languages by chance, but it cannot be the translation of a sentence.
+    is_much_shorter = len(source_words) - len(words) >= _MIN_EXCERPT_WORDS
+    if len(words) < _MIN_EXCERPT_WORDS and not is_much_shorter:
+        return False
+    return any(_includes(_split_words(value), words) for value in values)
 
 
 def _iter_values(value: Any, key: str = "") -> Iterator[tuple[str, str]]:

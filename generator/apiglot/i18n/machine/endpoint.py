@@ -59,7 +59,8 @@ def choose_endpoint(settings: MachineTranslation, options: Mapping[str, Any]) ->
     if fault := _find_url_fault(endpoint.base_url):
         where = "--base-url" if "base_url" in given else f"{FILE_NAME}: translations.machine.base_url"
         raise ConfigError(fault, where=where)
-    if (endpoint.api_key or os.environ.get(_HEADERS_VARIABLE)) and "base_url" not in given:
+    has_secret = bool(endpoint.api_key or os.environ.get(_HEADERS_VARIABLE))
+    if has_secret and "base_url" not in given:
         secret = "the key" if endpoint.api_key else _HEADERS_VARIABLE
         message = (
             f"{secret} is not sent to {endpoint.base_url}, because only this file names it and a pull request can "
@@ -84,10 +85,12 @@ def _find_url_fault(base_url: str) -> str:
     if not is_valid or not base_url.isprintable():
         return "must be an HTTP URL without credentials, such as http://localhost:8000/v1"
 
-    host, path = url.hostname or "", url.path.rstrip("/")
+    host = url.hostname or ""
+    path = url.path.rstrip("/")
     if "api-version=" in url.query or (host.endswith(_AZURE_HOSTS) and not path.endswith("/openai/v1")):
         return f"is not an OpenAI-compatible URL; {_AZURE_ADVICE}"
-    if path.endswith(":generateContent") or (host == _GEMINI_HOST and (url.query or not path.endswith("/openai"))):
+    is_gemini_compatible = path.endswith("/openai") and not url.query
+    if path.endswith(":generateContent") or (host == _GEMINI_HOST and not is_gemini_compatible):
         return f"is not an OpenAI-compatible URL; {_GEMINI_ADVICE}"
     if "?" in base_url or "#" in base_url:
         return "cannot have a query or a fragment; remove it, and put any key in APIGLOT_API_KEY"

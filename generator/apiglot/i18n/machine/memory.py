@@ -1,4 +1,4 @@
-"""Find the earlier translations whose English resembles a text.
+"""Find the earlier translations whose source text resembles a text.
 
 This is a translation memory with fuzzy matching. An inverted index finds the candidates, and the similarity is the Dice
 coefficient of their words of four letters or more.
@@ -20,14 +20,14 @@ _MIN_SIMILARITY = 0.3
 
 
 class MemoryMatch(NamedTuple):
-    """A translated English text, with its similarity from 0 to 1."""
+    """A translated source text, with its similarity from 0 to 1."""
 
     similarity: float
     english: str
 
 
 class TranslationMemory:
-    """The translations of one locale, by their English."""
+    """The translations of one locale, by their source text."""
 
     def __init__(self) -> None:
         self._translations: dict[str, str] = {}
@@ -35,22 +35,22 @@ class TranslationMemory:
         self._words: dict[str, frozenset[str]] = {}
         self._by_word: dict[str, list[str]] = {}
 
-    def add(self, english: str, translation: str) -> None:
+    def add(self, msgid: str, translation: str) -> None:
         """Remember a translation, unless the text has one already."""
-        if english in self._translations:
+        if msgid in self._translations:
             return
-        self._translations[english] = translation
-        self._sources.setdefault(translation, english)
-        self._words[english] = _extract_words(english)
-        for word in self._words[english]:
-            self._by_word.setdefault(word, []).append(english)
+        self._translations[msgid] = translation
+        self._sources.setdefault(translation, msgid)
+        self._words[msgid] = _extract_words(msgid)
+        for word in self._words[msgid]:
+            self._by_word.setdefault(word, []).append(msgid)
 
-    def get(self, english: str) -> str:
+    def get(self, msgid: str) -> str:
         """Return the translation of a text, or an empty string."""
-        return self._translations.get(english, "")
+        return self._translations.get(msgid, "")
 
     def find_source(self, translation: str) -> str:
-        """Return the English that has this translation, or an empty string."""
+        """Return the source text that has this translation, or an empty string."""
         return self._sources.get(translation, "")
 
     def find_similar(self, text: str) -> list[MemoryMatch]:
@@ -58,10 +58,10 @@ class TranslationMemory:
         words = _extract_words(text)
         shared = Counter(chain.from_iterable(self._by_word.get(word, ()) for word in words))
         matches = []
-        for english, count in shared.items():
-            similarity = 2 * count / (len(words) + len(self._words[english]))
+        for msgid, count in shared.items():
+            similarity = 2 * count / (len(words) + len(self._words[msgid]))
             if similarity >= _MIN_SIMILARITY:
-                matches.append(MemoryMatch(similarity, english))
+                matches.append(MemoryMatch(similarity, msgid))
         return heapq.nlargest(_MATCHES, matches)
 
 

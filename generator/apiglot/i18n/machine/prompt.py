@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import chain, zip_longest
+from itertools import zip_longest
 from typing import Any
 
 from babel import Locale, UnknownLocaleError
@@ -19,7 +19,7 @@ from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.languages.source_language import name_language
 from apiglot.i18n.machine.batches import Task
 from apiglot.i18n.machine.client import Chat
-from apiglot.i18n.machine.memory import TranslationMemory
+from apiglot.i18n.machine.memory import MemoryMatch, TranslationMemory
 from apiglot.i18n.merging.predecessors import index_blocks
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
@@ -100,22 +100,22 @@ class Prompter:
         }
         messages = [self._describe_message(task, texts) for task in tasks]
         if len(tasks) == 1:
-            form = _ONE_MESSAGE
+            reply_format = _ONE_MESSAGE
             request |= messages[0]
         else:
-            form = _BATCH
+            reply_format = _BATCH
             request["messages"] = [{"id": number, **message} for number, message in enumerate(messages, 1)]
 
         content = json.dumps(_drop_empty(request), ensure_ascii=False)
         return [
-            {"role": "system", "content": self._compose_instructions(tasks, form)},
+            {"role": "system", "content": self._compose_instructions(tasks, reply_format)},
             {"role": "user", "content": content},
         ]
 
-    def _compose_instructions(self, tasks: Sequence[Task], form: str) -> str:
+    def _compose_instructions(self, tasks: Sequence[Task], reply_format: str) -> str:
         sources = dict.fromkeys(name_language(self._context.find_source_locale(task.entry)) for task in tasks)
         role = _ROLE.format(source=" and ".join(sources), language=_language_name(self._context.locale))
-        return role + form + ("" if self._context.source.is_english else _SOURCE_KEY) + self._rules
+        return role + reply_format + ("" if self._context.source.is_english else _SOURCE_KEY) + self._rules
 
     def _list_terms(self, texts: Sequence[str]) -> list[dict[str, str]]:
         """Return every row for the terms in some texts, and the phrases that the project forbids everywhere."""
@@ -132,14 +132,17 @@ class Prompter:
 
     def _list_examples(self, texts: Sequence[str]) -> list[dict[str, str]]:
         """Return the closest earlier translation of each text, then the second closest, while there is room."""
-        ranks = zip_longest(*map(self._memory.find_similar, texts))
-        matches = chain.from_iterable(sorted(filter(None, rank), reverse=True) for rank in ranks)
-        examples, words = [], 0
-        for english in dict.fromkeys(match.english for match in matches):
+        matches_by_text = [self._memory.find_similar(text) for text in texts]
+        matches: list[MemoryMatch] = []
+        for same_rank in zip_longest(*matches_by_text):
+            matches += sorted((match for match in same_rank if match), reverse=True)
+        examples = []
+        words = 0
+        for msgid in dict.fromkeys(match.english for match in matches):
             if words >= _EXAMPLE_WORDS:
                 break
-            examples.append({"english": english, "translation": self._memory.get(english)})
-            words += count_words(english)
+            examples.append({"english": msgid, "translation": self._memory.get(msgid)})
+            words += count_words(msgid)
         return examples
 
     def _describe_message(self, task: Task, batch: Sequence[str]) -> dict[str, Any]:
@@ -151,8 +154,8 @@ class Prompter:
             "known": [{"english": sentence.english, "translation": sentence.translation} for sentence in known],
             "before": self._describe_neighbour(entry.key, -1, batch),
             "after": self._describe_neighbour(entry.key, 1, batch),
-            "previous": is_outdated and {"english": entry.previous, "translation": entry.msgstr},
-            "plural_forms": entry.msgid_plural and _example_counts(catalog),
+            "previous": {"english": entry.previous, "translation": entry.msgstr} if is_outdated else None,
+            "plural_forms": _example_counts(catalog) if entry.msgid_plural else None,
             "plural_text": entry.msgid_plural,
             "text": entry.msgid,
         }
@@ -162,10 +165,12 @@ class Prompter:
         """Return the previous (-1) or next (1) block of a message's description, unless the batch has it anyway."""
         place, _, number = self._context.path(key).rpartition(":")
         neighbour = self._blocks[place].get(int(number) + offset) if place in self._blocks else None
-        if neighbour is None or neighbour[1] in batch:
+        if neighbour is None:
             return {}
-        _, english = neighbour
-        return _drop_empty({"english": english, "translation": self._memory.get(english)})
+        _, msgid = neighbour
+        if msgid in batch:
+            return {}
+        return _drop_empty({"english": msgid, "translation": self._memory.get(msgid)})
 
 
 def describe_context(entry: PoEntry) -> str:
@@ -189,10 +194,13 @@ def _drop_empty(fields: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _example_counts(catalog: Catalog) -> list[list[int]]:
+    """Return the first counts that select each plural form: `[[1], [0, 2, 3]]` in German."""
     rule = plural_rule(catalog.locale, catalog.header)
-    return [
-        [count for count in range(200) if rule.select(count) == form][:_EXAMPLE_COUNTS] for form in range(rule.size)
-    ]
+    examples = []
+    for form in range(rule.size):
+        counts = [count for count in range(200) if rule.select(count) == form]
+        examples.append(counts[:_EXAMPLE_COUNTS])
+    return examples
 
 
 def _language_name(locale: str) -> str:

@@ -43,7 +43,7 @@ _SIMILAR_ENGLISH = re.compile(
 """A source text whose right translation may sound like a refusal: `Provide the text of the note.`"""
 
 
-def is_refusal(answer: str, english: str, language: str) -> bool:
-    """Return whether an answer has the words of a refusal, although its English has nothing like them."""
+def is_refusal(answer: str, msgid: str, language: str) -> bool:
+    """Return whether an answer has the words of a refusal, although its source text has nothing like them."""
     pattern = _REFUSALS.get(language)
-    return bool(pattern and re.search(pattern, answer.lower()) and not _SIMILAR_ENGLISH.search(english))
+    return bool(pattern and re.search(pattern, answer.lower()) and not _SIMILAR_ENGLISH.search(msgid))

@@ -44,11 +44,13 @@ def read_message(body: str) -> str:
 def read_delay(headers: Mapping[str, str], body: str) -> float | None:
     """Return the seconds that a server asks to wait, in a header or in the body. The longest statement wins."""
     delays = []
-    if _NUMBER.fullmatch(milliseconds := headers.get("retry-after-ms", "")):
+    milliseconds = headers.get("retry-after-ms", "")
+    if _NUMBER.fullmatch(milliseconds):
         delays.append(float(milliseconds) / 1000)
-    if _NUMBER.fullmatch(after := headers.get("retry-after", "")):
-        delays.append(float(after))
     # In HTTP, `Retry-After` is either a number of seconds or a date.
+    after = headers.get("retry-after", "")
+    if _NUMBER.fullmatch(after):
+        delays.append(float(after))
     elif date := parsedate_tz(after):
         delays.append(mktime_tz(date) - time.time())
 
@@ -81,8 +83,7 @@ def advise_on_fatal_error(status: int, body: str) -> str:
         return "on Azure, --model is the name of your deployment"
     if status == HTTPStatus.NOT_FOUND:
         return "check --model, and --base-url, which usually ends in /v1"
-    if status == HTTPStatus.PAYMENT_REQUIRED or (
-        status == HTTPStatus.TOO_MANY_REQUESTS and _LASTING_QUOTA.search(body)
-    ):
+    is_lasting_limit = status == HTTPStatus.TOO_MANY_REQUESTS and _LASTING_QUOTA.search(body)
+    if is_lasting_limit or status == HTTPStatus.PAYMENT_REQUIRED:
         return "the quota is used up; raise it, or run the command again when it is renewed"
     return ""

@@ -68,6 +68,7 @@ AWAITS_REVIEW = "apiglot-awaits-review"
 """The flag of an archived text that was copied into an outdated entry. Platforms never rewrite the archive."""
 ALTERNATIVE = "Also translated as: "
 _PROPOSED_ALTERNATIVE = re.compile(rf"^{PROPOSED_FROM}.*?, (?:alternative|doubtful):(?: |$)", re.MULTILINE)
+"""The start of `Proposed from pod.md, alternative: Der Name`."""
 
 # The hints that can follow the name of the field in the extracted comment.
 HAS_BUILT_IN = "Has a built-in translation. Fill this in only to override it."
@@ -111,7 +112,7 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
     flags: tuple[str, ...] = ()
     """`#,`: `fuzzy`, `apiglot-format` and the flags of other tools."""
     previous: str = ""
-    """`#| msgid`: the English that a fuzzy msgstr was translated from."""
+    """`#| msgid`: the source text that a fuzzy msgstr was translated from."""
     comment: str = ""
     """`#.`: the extracted comment."""
     notes: str = ""
@@ -162,7 +163,7 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
 
     @property
     def state(self) -> EntryState:
-        """The review state. A fuzzy entry is a draft unless it may translate some other English."""
+        """The review state. A fuzzy entry is a draft unless it may translate another source text."""
         if not self.msgstr or "" in self.plurals:
             return "untranslated"
         if "fuzzy" not in self.flags:

@@ -25,7 +25,8 @@ _SYNONYMS = {
     "jp": "ja",
 }
 """Other codes for a language: old ones, and those of its country."""
-_TWO = 2
+_CODE_LENGTH = 2
+_ENGLISH_PLURAL_FORMS = 2
 
 
 def language_code(locale: str) -> str:
@@ -46,7 +47,7 @@ def names_other_language(value: str, locale: str) -> bool:
     """
     stated, expected = primary_language(value), primary_language(locale)
     # `LL` is gettext's placeholder for a language.
-    return len(stated) == len(expected) == _TWO and stated not in {expected, "ll"}
+    return len(stated) == len(expected) == _CODE_LENGTH and stated not in {expected, "ll"}
 
 
 def read_source_locale(catalog: Catalog) -> str:
@@ -56,16 +57,18 @@ def read_source_locale(catalog: Catalog) -> str:
 
 def make_header(title: str, locale: str = "", source: str = ENGLISH) -> Header:
     """Return the header of a new PO file, or of a POT file if there is no locale. It has no dates."""
-    return (
+    fields = [
         ("Project-Id-Version", " ".join(title.split())),
         ("Language", language_code(locale)),
         ("MIME-Version", "1.0"),
         ("Content-Type", _CONTENT_TYPE),
         ("Content-Transfer-Encoding", "8bit"),
-        *((("Plural-Forms", plural_forms(locale)),) if locale else ()),
-        *(((_SOURCE_FIELD, language_code(source)),) if source != ENGLISH else ()),
-        FORMAT_HEADER,
-    )
+    ]
+    if locale:
+        fields.append(("Plural-Forms", plural_forms(locale)))
+    if source != ENGLISH:
+        fields.append((_SOURCE_FIELD, language_code(source)))
+    return (*fields, FORMAT_HEADER)
 
 
 def merge_header(existing: Catalog, title: str, source: str = ENGLISH) -> Header:
@@ -90,5 +93,5 @@ def header_problems(catalog: Catalog) -> Iterator[tuple[str, str, str]]:
     if catalog.locale and (value := fields.get("Plural-Forms")):
         rule = parse_plural_forms(value)
         # Tools disagree on the exact number of forms (French has 2 or 3), but none gives Ukrainian only two.
-        if rule is None or rule.size <= _TWO < plural_rule(catalog.locale).size:
+        if rule is None or rule.size <= _ENGLISH_PLURAL_FORMS < plural_rule(catalog.locale).size:
             yield "Plural-Forms", value, plural_forms(catalog.locale)

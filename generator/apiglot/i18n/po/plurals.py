@@ -57,7 +57,8 @@ def plural_forms(locale: str) -> str:
 @lru_cache(maxsize=256)
 def parse_plural_forms(value: str) -> PluralRule | None:
     """Parse a Plural-Forms value. Return None if it is malformed or selects a form that it does not declare."""
-    size, expression = re.search(r"nplurals\s*=\s*([1-9])\b", value), re.search(r"\bplural\s*=([^;]+)", value)
+    size = re.search(r"nplurals\s*=\s*([1-9])\b", value)
+    expression = re.search(r"\bplural\s*=([^;]+)", value)
     if not size or not expression:
         return None
     try:

@@ -7,7 +7,7 @@ Translators run no command, so an entry is written as they saved it until its me
 Otherwise every later branch would tidy up the same lines, and a review could not be reverted.
 
 The checksum looks like `#: model/light/lamp-v1.yaml msgid-9c46bdc4`. A "stand-in" is the fuzzy filler that formats up
-to 7 put into some untranslated entries: the English, or three dots. It is read as no translation.
+to 7 put into some untranslated entries: the source, or three dots. It is read as no translation.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ _PLACEHOLDER_FLAGS = ("apiglot-format", "placeholders:")
 
 
 def interpret_entries(stored: Catalog) -> Catalog:
-    """Return a PO file's catalog without checksums and copies of the English."""
+    """Return a PO file's catalog without checksums and copies of the source."""
     return clear_english_copies(stored.mapped(interpret_entry))
 
 
@@ -73,7 +73,7 @@ def interpret_entry(stored: PoEntry) -> PoEntry:
 
     is_misplaced = bool(checksums) and checksums != {format_checksum(entry)}
     had_stand_in = entry.has_note(STAND_IN) or entry.has_note(MERGE_GUARD)
-    # A text that took the place of a stand-in but left its flag may be a branch's translation of the earlier English.
+    # A text that took the place of a stand-in but left its flag may be a branch's translation of the earlier source.
     is_unconfirmed = had_stand_in and entry.fuzzy
     # msgmerge copies a text with its comments to a similar msgid, and replaces the references.
     is_guessed = not checksums and entry.is_published_draft and records_other_english(entry)
@@ -92,13 +92,14 @@ def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
         stored: Its present content as `read_po` returns it, or None for a new file.
     """
     before = stored.by_key if stored else {}
-    # The comments of those formats were review states.
+    # Up to format 7, the comments held review states, so they must be rewritten.
     keeps_comments = stored is not None and not predates_fuzzy_model_text(stored)
 
     def prepare(entry: PoEntry) -> PoEntry:
         old = before.get(entry.key)
         if entry.fuzzy and not (old and old.fuzzy):
-            # One reviewer's save would drop them from the line that another one's approval deletes.
+            # A new draft gets no placeholder flags. One reviewer's editor would drop them from the line of flags,
+            # while another reviewer's approval deletes that line, and git would report a conflict.
             entry = _drop_placeholder_flags(entry, kept=())
         if old:
             entry = _keep_tool_changes(entry, old)
@@ -112,14 +113,12 @@ def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
 
 
 def _keep_tool_changes(entry: PoEntry, stored: PoEntry) -> PoEntry:
-    """Keep a platform's copy of the English, and an editor's removal of flags. The next save would repeat them."""
+    """Keep a platform's copy of the source, and an editor's removal of flags. The next save would repeat them."""
     if not entry.has_text and stored.translated and stored.has_english:
         entry = replace(entry, msgstr=stored.msgstr, plurals=stored.plurals)
-    return (
-        _drop_placeholder_flags(entry, kept=stored.flags)
-        if entry.flags != stored.flags and has_checksum(stored)
-        else entry
-    )
+    if entry.flags != stored.flags and has_checksum(stored):
+        entry = _drop_placeholder_flags(entry, kept=stored.flags)
+    return entry
 
 
 def _drop_placeholder_flags(entry: PoEntry, kept: tuple[str, ...]) -> PoEntry:
@@ -161,7 +160,7 @@ def has_checksum(stored: PoEntry) -> bool:
 
 
 def _is_stand_in(entry: PoEntry) -> bool:
-    # Some tools drop comments.
+    # Some tools drop comments, so a fuzzy copy of the msgid without any comment counts too.
     return entry.fuzzy and (entry.has_note(STAND_IN) or not entry.notes) and entry.has_english
 
 

@@ -11,6 +11,7 @@ This is a three-way merge, with `base` as the common ancestor:
 from __future__ import annotations
 
 from collections import defaultdict
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -40,16 +41,17 @@ def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
     obsolete = {entry.key: entry for entry in (*theirs.entries, *ours.entries) if entry.obsolete}
     for entry in entries:
         obsolete.pop(entry.key, None)
+    our_header = ours.header or theirs.header
     return replace(
         theirs,
-        header=ours.header if theirs.header == base.header and ours.header else theirs.header,
+        header=our_header if theirs.header == base.header else theirs.header,
         notes=ours.notes if theirs.notes == base.notes else theirs.notes,
         entries=(*entries, *obsolete.values()),
     )
 
 
 def _clear_rival_copies(catalog: Catalog, other: Catalog) -> Catalog:
-    """Empty the copies of the English that a platform wrote, where the other side has a translation.
+    """Empty the copies of the source that a platform wrote, where the other side has a translation.
 
     The rest stay, because the project's settings may mark them as intended.
     """
@@ -88,21 +90,27 @@ def merge_entry(base: PoEntry | None, ours: PoEntry, theirs: PoEntry) -> PoEntry
     """
     if describe_work(ours) == describe_work(base):
         return theirs
+    # The extracted comment and the references are generated, so they are taken from one side.
     ours = replace(ours, comment=theirs.comment, references=theirs.references)
     if describe_work(theirs) == describe_work(base):
         return ours
 
     winner, loser = (ours, theirs) if _rank(base, ours) >= _rank(base, theirs) else (theirs, ours)
     remarks = [remark for remark in loser.remarks if base is None or remark not in base.notes]
-    # The loser still has the text of the base, and did not approve it, so there is no work of its own to quote.
-    was_replaced = base is not None and loser.forms == base.forms and not _is_new_approval(base, loser)
-    is_worth_quoting = may_be_persons_text(loser) and not was_replaced and not (loser.fuzzy and loser.has_english)
-    alternatives = loser.forms if is_worth_quoting else ()
+    alternatives = loser.forms if _is_worth_quoting(base, loser) else ()
     base_flags = () if base is None else base.flags
     # A flag such as `ignore-number-different` dismisses a finding. Keep those that either side added.
     new_ignore_flags = [flag for flag in loser.flags if "ignore" in flag and flag not in base_flags]
     winner = replace(winner, flags=tuple(dict.fromkeys((*winner.flags, *new_ignore_flags))))
     return winner.with_remarks(*remarks).with_alternatives(*alternatives)
+
+
+def _is_worth_quoting(base: PoEntry | None, loser: PoEntry) -> bool:
+    """Return whether a person wrote or approved the losing text after the base."""
+    is_source_copy = loser.fuzzy and loser.has_english
+    if is_source_copy or not may_be_persons_text(loser):
+        return False
+    return base is None or loser.forms != base.forms or _is_new_approval(base, loser)
 
 
 def is_disagreement(base: PoEntry | None, ours: PoEntry, theirs: PoEntry) -> bool:
@@ -113,9 +121,10 @@ def is_disagreement(base: PoEntry | None, ours: PoEntry, theirs: PoEntry) -> boo
     """
     if ours.forms == theirs.forms:
         return False
+    if _has_new_wording(base, ours) and _has_new_wording(base, theirs):
+        return True
     for entry, other in ((ours, theirs), (theirs, ours)):
-        is_rival = _has_new_wording(base, other) or (entry.fuzzy and _is_new_approval(base, other))
-        if _has_new_wording(base, entry) and is_rival:
+        if entry.fuzzy and _has_new_wording(base, entry) and _is_new_approval(base, other):
             return True
     return False
 
@@ -125,14 +134,25 @@ def join_duplicate_entries(catalog: Catalog, *, keep_rivals: bool) -> Catalog:
     entries: list[PoEntry] = []
     positions: dict[MessageKey, int] = {}
     for entry in catalog.entries:
-        position = None if entry.obsolete else positions.setdefault(entry.key, len(entries))
-        if position is None or position == len(entries) or (keep_rivals and _are_rivals(entries[position], entry)):
+        position = positions.get(entry.key)
+        if entry.obsolete:
             entries.append(entry)
-            continue
-        first = entries[position]
-        references = first.references if first.has_text else tuple(dict.fromkeys(first.references + entry.references))
-        entries[position] = replace(merge_entry(None, first, entry), comment=first.comment, references=references)
+        elif position is None:
+            positions[entry.key] = len(entries)
+            entries.append(entry)
+        elif keep_rivals and _are_rivals(entries[position], entry):
+            entries.append(entry)
+        else:
+            entries[position] = _join_duplicates(entries[position], entry)
     return replace(catalog, entries=tuple(entries))
+
+
+def _join_duplicates(first: PoEntry, second: PoEntry) -> PoEntry:
+    references = first.references
+    if not first.has_text:
+        # The text comes from the second entry, whose references have the checksum of the msgid that it belongs to.
+        references = tuple(dict.fromkeys(first.references + second.references))
+    return replace(merge_entry(None, first, second), comment=first.comment, references=references)
 
 
 def _are_rivals(first: PoEntry, second: PoEntry) -> bool:
@@ -141,20 +161,29 @@ def _are_rivals(first: PoEntry, second: PoEntry) -> bool:
     return has_other_state or is_disagreement(None, first, second)
 
 
-def _rank(base: PoEntry | None, entry: PoEntry) -> tuple[bool, ...]:
-    """Return a sort key for the versions of an entry. The greater one wins, and earlier items weigh more.
+class _Rank(NamedTuple):
+    """A sort key for the versions of an entry. The greater one wins, and earlier fields weigh more."""
 
-    An unrevised outdated text is not a person's change: it is there only because the English changed.
-    """
-    is_persons_work = entry.is_deleted_draft or (_is_persons_change(base, entry) and not needs_draft(entry))
-    return (
-        _describe_text(entry) != _describe_text(base),
-        entry.translated,
-        _has_new_wording(base, entry),
-        is_persons_work and not entry.has_english,
-        entry.is_published,
-        has_own_text(entry) and not entry.has_english,
-        entry.has_text,
+    changes_text_or_state: bool
+    is_approved: bool
+    has_new_wording: bool
+    is_persons_work: bool
+    is_published: bool
+    has_own_translation: bool
+    has_text: bool
+
+
+def _rank(base: PoEntry | None, entry: PoEntry) -> _Rank:
+    # An unrevised outdated text is no person's change: it is there only because the source text changed.
+    is_edited = _is_persons_change(base, entry) and not needs_draft(entry)
+    return _Rank(
+        changes_text_or_state=_describe_text(entry) != _describe_text(base),
+        is_approved=entry.translated,
+        has_new_wording=_has_new_wording(base, entry),
+        is_persons_work=(is_edited or entry.is_deleted_draft) and not entry.has_english,
+        is_published=entry.is_published,
+        has_own_translation=has_own_text(entry) and not entry.has_english,
+        has_text=entry.has_text,
     )
 
 

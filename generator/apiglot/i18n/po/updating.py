@@ -32,6 +32,9 @@ _WRAPPED = re.compile(rb'^msg\S+ (?:""\n".+(?<!\\n)"$|".+"\n".+")', re.MULTILINE
 _PIECE = re.compile(r"[^ \n]*(?:\n| +\n?)|[^ \n]+")
 """A word with the spaces or the line break after it."""
 
+_Content = tuple[object, ...]
+"""A key that is equal for two entries if they differ only in their layout."""
+
 
 def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     """Return the new content of a PO file. `existing` is None if the file is new.
@@ -48,20 +51,22 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
         return format_po(prepare_entries(catalog, None)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
     catalog = prepare_entries(catalog, old)
-    if existing == format_po(catalog).encode():
+    if existing == format_po(catalog).encode() or _is_current(old, catalog):
         return existing
-    return existing if _is_current(old, catalog) else "\n".join(format_entries(existing, old, catalog)).encode()
+    return "\n".join(format_entries(existing, old, catalog)).encode()
 
 
 def _update_archive(existing: bytes | None, catalog: Catalog) -> bytes:
     """Return an archive with its numbered lines. One that another tool has saved gets them with its next change."""
     if existing:
         old = read_po(existing, catalog.where, catalog.domain, catalog.locale).mapped(_drop_comment)
+        # A file in canonical form has no numbered lines yet, and no other tool's layout to keep.
         if _is_current(old, catalog) and existing != format_po(old).encode():
             return existing
         header, *texts = format_entries(existing, old, catalog.mapped(_drop_comment))
     else:
-        header, *texts = map(format_entry, (header_entry(catalog), *map(_drop_comment, catalog.entries)))
+        header = format_entry(header_entry(catalog))
+        texts = [format_entry(_drop_comment(entry)) for entry in catalog.entries]
     return join_in_slots(header, zip(catalog.entries, texts, strict=True)).encode()
 
 
@@ -85,9 +90,7 @@ def format_entries(existing: bytes, old: Catalog, new: Catalog) -> list[str]:
     return [texts.get(_content(entry)) or format_entry(entry, format_usual) for entry in entries]
 
 
-def _learn_layout(
-    existing: bytes, old: Catalog
-) -> tuple[dict[tuple[object, ...], str], Callable[[str, str], list[str]]]:
+def _learn_layout(existing: bytes, old: Catalog) -> tuple[dict[_Content, str], Callable[[str, str], list[str]]]:
     """Return the text of a file's entries by their content, and a function that wraps a string as the file does."""
     if existing == format_po(old).encode():
         # No other tool has saved the file, so there is nothing to keep.
@@ -111,7 +114,8 @@ def differ_only_in_hints(before: bytes, after: bytes) -> bool:
         flags = tuple(flag for flag in bare.flags if flag not in MANAGED_FLAGS)
         return entry.state, _content(replace(bare, flags=flags, comment="", references=()))
 
-    old, new = (set(map(strip_hints, read_po(data, "", "").entries)) for data in (before, after))
+    old = {strip_hints(entry) for entry in read_po(before, where="", domain="").entries}
+    new = {strip_hints(entry) for entry in read_po(after, where="", domain="").entries}
     return old == new
 
 
@@ -121,16 +125,17 @@ def _needs_new_header(catalog: Catalog) -> bool:
     return lacks_rule or "Content-Type" not in fields or any(header_problems(catalog))
 
 
-def _content(entry: PoEntry) -> tuple[object, ...]:
+def _content(entry: PoEntry) -> _Content:
     """Return an entry's content, ignoring line wrapping and the fuzzy flag of the header."""
     if not entry.msgid:
         entry = entry.as_reviewed()
-    comments = ("".join(text.split()) for text in (entry.comment, "".join(entry.references)))
+    comment = "".join(entry.comment.split())
+    references = "".join("".join(entry.references).split())
     state = (frozenset(entry.flags), entry.previous, entry.notes, entry.obsolete)
-    return (entry.key, entry.msgid_plural, entry.forms, *state, *comments)
+    return (entry.key, entry.msgid_plural, entry.forms, *state, comment, references)
 
 
-def _split_entries(text: str) -> dict[tuple[object, ...], str]:
+def _split_entries(text: str) -> dict[_Content, str]:
     """Map the content of each entry that blank lines set apart to its text."""
     texts = {}
     for paragraph in text.split("\n\n"):
@@ -152,15 +157,18 @@ class Wrapping:
         self._lines: dict[tuple[str, str], list[str]] = {}
         wrapped = unwrapped = 0
         for match in _STRING.finditer(text):
-            value, lines = _parse_string(match[2]), match[0].split("\n")
+            keyword, quoted = match.groups()
+            value = _parse_string(quoted)
+            lines = match[0].split("\n")
             if not value:
                 continue
             # A short string looks the same in both styles, and counts for neither.
-            if lines != format_string(match[1], value):
-                self._lines[match[1], value] = lines
-                wrapped += len(lines) > 1
-            elif lines != _wrap(match[1], value):
-                self._lines[match[1], value] = lines
+            if lines != format_string(keyword, value):
+                self._lines[keyword, value] = lines
+                if len(lines) > 1:
+                    wrapped += 1
+            elif lines != _wrap(keyword, value):
+                self._lines[keyword, value] = lines
                 unwrapped += 1
         self._is_wrapped = wrapped > unwrapped
 
@@ -193,4 +201,7 @@ def _wrap(keyword: str, text: str) -> list[str]:
 
 def _width(text: str) -> int:
     """Return the columns that a text takes. A wide East Asian character takes two."""
-    return len(text) + (0 if text.isascii() else sum(unicodedata.east_asian_width(each) in "WF" for each in text))
+    if text.isascii():
+        return len(text)
+    wide = [character for character in text if unicodedata.east_asian_width(character) in {"W", "F"}]
+    return len(text) + len(wide)

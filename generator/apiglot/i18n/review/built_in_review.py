@@ -18,7 +18,8 @@ def make_copy(entry: PoEntry, msgstr: str, plurals: Sequence[str] = ()) -> PoEnt
     """Return an entry with a copy of a built-in translation as its text. It keeps its number of plural forms."""
     # Tools disagree on the number of forms. The last one is what readers saw for the missing ones.
     last = plurals[-1] if plurals else msgstr
-    plurals = (*plurals, *[last] * len(entry.plurals))[: len(entry.plurals)]
+    padded = tuple(plurals) + (last,) * len(entry.plurals)
+    plurals = padded[: len(entry.plurals)]
     note = f"{BUILT_IN_COPY}{checksum_text(msgstr, *plurals)}, model-written."
     return replace(entry.as_reviewed(), msgstr=msgstr, plurals=plurals).as_fuzzy().with_notes(note)
 

@@ -73,7 +73,10 @@ class Coverage(Record, frozen=True, kw_only=True):
         return self.reviewed == self.messages and not self.unreviewed
 
     def _to_percent(self, words: int) -> int:
-        return max(words * 100 // self.words, min(words, 1)) if self.words else 100
+        if not self.words:
+            return 100
+        percent = words * 100 // self.words
+        return max(percent, 1) if words else 0
 
 
 class CoveragePart(Record, frozen=True, kw_only=True):
@@ -110,19 +113,20 @@ def measure_locales(api: Api, messages: Iterable[Message], locales: Iterable[Tra
 
 def kind_messages(api: Api, messages: Iterable[Message]) -> dict[str, list[Message]]:
     """Map each kind to the messages of its own types and operations, without the shared parameters."""
+    # The inner dictionaries are ordered sets of messages.
     by_owner: dict[str, dict[int, Message]] = {}
     for message in messages:
         for path in message.paths:
             by_owner.setdefault(path.owner, {})[id(message)] = message
-    found: dict[str, list[Message]] = {}
+    by_kind: dict[str, list[Message]] = {}
     for resource in api.resources:
         owners = [definition.name for definition in resource.definitions]
         owners += [f"operations/{operation.id}" for operation in resource.operations]
         unique: dict[int, Message] = {}
         for owner in owners:
             unique.update(by_owner.get(owner, {}))
-        found[str(resource.gvk)] = list(unique.values())
-    return found
+        by_kind[str(resource.gvk)] = list(unique.values())
+    return by_kind
 
 
 def _measure_locale(
@@ -131,7 +135,7 @@ def _measure_locale(
     is_counted = partial(_is_counted, translations)
     shown = list(filter(is_counted, messages))
     left_out = {message.key: message.domain for message in shown if translations.inherits_own_text(message.key)}
-    labels = sum(domain == UI for domain in left_out.values())
+    label_count = sum(domain == UI for domain in left_out.values())
     kinds = {name: list(filter(is_counted, members)) for name, members in kinds.items()}
 
     domains: dict[str, list[Message]] = {}
@@ -149,8 +153,8 @@ def _measure_locale(
         total=measure(shown),
         domains=tuple(CoveragePart(name=name, coverage=measure(domains[name])) for name in sorted(domains)),
         kinds=tuple(CoveragePart(name=name, coverage=measure(members)) for name, members in kinds.items()),
-        built_in_labels=labels,
-        built_in_descriptions=len(left_out) - labels,
+        built_in_labels=label_count,
+        built_in_descriptions=len(left_out) - label_count,
         is_source=translations.locale == translations.source.locale,
     )
 

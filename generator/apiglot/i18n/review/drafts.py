@@ -85,7 +85,7 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         catalogs: The PO files.
         is_selected: Whether to accept a fuzzy entry.
         contexts: The context of the checks, by locale.
-        unverified: Also accept proposals whose English original is unknown.
+        unverified: Also accept proposals whose source text is unknown.
         doubtful: Also accept drafts that are marked as doubtful or have a warning about their content.
         held: The drafts to skip whatever their content.
         still_valid: The outdated translations to publish again, by locale and message. Model-written ones stay so.
@@ -95,9 +95,12 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
     """
     from apiglot.i18n.checks.locale import learn_length_limits  # noqa: PLC0415 - `sync` runs no checks
 
-    catalogs, skipped = tuple(catalogs), []
-    acceptable = {"draft", "unverified"} if unverified else {"draft"}
-    limits = {code: learn_length_limits(each for each in catalogs if each.locale == code) for code in contexts}
+    catalogs = tuple(catalogs)
+    skipped: list[SkippedDraft] = []
+    acceptable_states = {"draft", "unverified"} if unverified else {"draft"}
+    limits = {}
+    for code in contexts:
+        limits[code] = learn_length_limits(catalog for catalog in catalogs if catalog.locale == code)
 
     def accept(catalog: Catalog, entry: PoEntry) -> PoEntry:
         if not entry.fuzzy or catalog.domain == ARCHIVE or not is_selected(catalog, entry):
@@ -105,14 +108,14 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         locale = catalog.locale
         # "Doubtful" can hide "unverified". Find the state beneath it; `_find_objection` handles the doubts.
         state = entry.without_notes(DOUBTFUL).state if entry.state == "doubtful" else entry.state
-        is_kept = (locale, entry.key) in still_valid
-        if state in acceptable or is_kept:
+        is_still_valid = (locale, entry.key) in still_valid
+        if state in acceptable_states or is_still_valid:
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:
             reason, detail = _REASONS[state], ""
         reason = reason or held.get((locale, entry.key), "")
         if not reason:
-            return _publish_again(entry) if is_kept else entry.as_reviewed()
+            return _publish_again(entry) if is_still_valid else entry.as_reviewed()
         context, msgid = entry.key
         skipped.append(
             SkippedDraft(locale=locale, file=catalog.where, msgid=msgid, msgctxt=context, reason=reason, detail=detail)
@@ -137,9 +140,12 @@ def _find_objection(
     from apiglot.i18n.checks.locale import check_translation  # noqa: PLC0415 - `sync` runs no checks
 
     findings = check_translation(entry.as_reviewed(), context, limits)
-    if error := next((each for each in findings if each.severity == "error"), None):
-        return f"failed the check {error.check}; see `apiglot check --only catalogs`", error.advice
+    for finding in findings:
+        if finding.severity == "error":
+            return f"failed the check {finding.check}; see `apiglot check --only catalogs`", finding.advice
 
-    doubts = [f"{each.name}: {each.advice}" for each in findings if each.check in CONTENT_CHECKS]
+    doubts = [f"{finding.name}: {finding.advice}" for finding in findings if finding.check in CONTENT_CHECKS]
     doubts += entry.doubts
-    return (_REASONS["doubtful"], doubts[0]) if doubts and not allow_doubts else ("", "")
+    if doubts and not allow_doubts:
+        return _REASONS["doubtful"], doubts[0]
+    return "", ""

@@ -13,6 +13,7 @@ from apiglot.i18n.translations import PoPosition
 _PLACEHOLDER = re.compile(r"\{(path|line|locale|domain|text)\}")
 # Weblate's editor and search pages. Their `q` is a query language, in which a bare sentence is not a phrase.
 _WEBLATE_QUERY = re.compile(r'(/(?:translate|search|zen|browse)/[^?]+/\?(?:[^#]*&)?q=[^&{]*?)(%22|"|)\{text\}\2')
+"""Captures all but the placeholder and its quotes in `/search/api/uk/?q=source:="{text}"`."""
 _MAX_PHRASE = 200
 _MAX_ENCODED_TEXT = 2000
 """Weblate's usual web servers refuse a request line of over 4 kB, and its sign-in page encodes a URL once more."""
@@ -25,15 +26,16 @@ def translation_url(pattern: str, location: PoPosition, locale: str, msgid: str)
 
     Of a text that is too long for a URL, only the start is sent, and an exact query becomes a search for that start.
     """
-    start = _fit_into_url(msgid) if "{text}" in pattern else msgid
+    excerpt = _fit_into_url(msgid) if "{text}" in pattern else msgid
 
     def quote_phrase(query: re.Match[str]) -> str:
-        prefix, text = query[1], start
+        prefix = query[1]
+        text = excerpt
         if not _EXACT_OPERATOR.search(prefix):
-            text = start[:_MAX_PHRASE]
-        elif start != msgid:
+            text = excerpt[:_MAX_PHRASE]
+        elif excerpt != msgid:
             prefix = _EXACT_OPERATOR.sub("", prefix)
-        phrase = re.sub(r'["\\]', r"\\\g<0>", text).replace("\n", r"\n")
+        phrase = text.replace("\\", r"\\").replace('"', r"\"").replace("\n", r"\n")
         return prefix + quote(f'"{phrase}"', safe="")
 
     values = {
@@ -41,10 +43,15 @@ def translation_url(pattern: str, location: PoPosition, locale: str, msgid: str)
         "line": str(location.lineno),
         "locale": locale,
         "domain": location.where.rpartition("/")[2].removesuffix(".po"),
-        "text": start,
+        "text": excerpt,
     }
+
+    def fill(placeholder: re.Match[str]) -> str:
+        name = placeholder[1]
+        return quote(values[name], safe="/" if name == "path" else "")
+
     pattern = _WEBLATE_QUERY.sub(quote_phrase, pattern)
-    return _PLACEHOLDER.sub(lambda match: quote(values[match[1]], safe="/" if match[1] == "path" else ""), pattern)
+    return _PLACEHOLDER.sub(fill, pattern)
 
 
 def _fit_into_url(text: str) -> str:

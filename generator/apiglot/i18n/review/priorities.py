@@ -46,7 +46,7 @@ class PriorityGroup(Record, frozen=True, kw_only=True):
 
     @property
     def words(self) -> int:
-        """The number of English words."""
+        """The number of source words."""
         return sum(count_words(message.msgid) for message in self.messages)
 
 
@@ -64,23 +64,36 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
     The `link_titles` among them are no more visible than the descriptions that have the links.
     """
     positions = {key: position for position, key in enumerate(labels) if key not in link_titles}
-    # Each kind, and the types of its own fields on its page, such as its spec and status.
-    top = set()
-    for resource in api.resources:
-        kind = resource.definitions[0]
-        top |= {kind.name} | ({definition.name for definition in resource.definitions} & set(used_types(kind)))
+    top_types = _collect_top_types(api)
+
+    def rank(message: Message) -> int:
+        """Order labels by their position, and other texts with the most used first."""
+        return positions.get(message.key, -len(message.paths))
+
     groups: dict[str, list[Pending]] = {name: [] for name in STEP_TITLES}
-    for message in sorted(messages, key=lambda each: positions.get(each.key, -len(each.paths))):
+    for message in sorted(messages, key=rank):
+        if is_outdated(message, translations):
+            step = "outdated"
+        elif message.key in positions:
+            step = "labels"
+        else:
+            step = _choose_step(message, top_types, link_titles)
         location = translations.location(message.msgid, message.msgctxt)
         file = location.where if location else layout.po_path(translations.locale, message.domain)
-        pending = Pending(
-            msgid=message.msgid, msgctxt=message.msgctxt, file=file, line=location.lineno if location else 0
-        )
-        if is_outdated(message, translations):
-            groups["outdated"].append(pending)
-        else:
-            groups["labels" if message.key in positions else _choose_step(message, top, link_titles)].append(pending)
+        line = location.lineno if location else 0
+        groups[step].append(Pending(msgid=message.msgid, msgctxt=message.msgctxt, file=file, line=line))
     return tuple(PriorityGroup(name=name, messages=tuple(members)) for name, members in groups.items() if members)
+
+
+def _collect_top_types(api: Api) -> set[str]:
+    """Return each kind, and the types of its own fields on its page, such as its spec and status."""
+    names = set()
+    for resource in api.resources:
+        kind = resource.definitions[0]
+        on_page = {definition.name for definition in resource.definitions}
+        names.add(kind.name)
+        names.update(on_page.intersection(used_types(kind)))
+    return names
 
 
 def is_outdated(message: Message, translations: Translations) -> bool:

@@ -36,6 +36,8 @@ def format_stats(
     has_pages: bool = True,
 ) -> Iterator[str]:
     """Yield a table for each locale, with the most remaining work first, followed by the order of that work."""
+    steps = steps or {}
+    review_steps = review_steps or {}
     for locale in stats:
         code = locale.locale
         yield from _format_table(locale, verbose=verbose)
@@ -44,7 +46,7 @@ def format_stats(
             yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
         if locale.built_in_descriptions:
             yield f"Built-in standard descriptions (model-written, not counted above): {locale.built_in_descriptions}"
-        verb, remaining = choose_work((steps or {}).get(code, ()), (review_steps or {}).get(code, ()))
+        verb, remaining = choose_work(steps.get(code, ()), review_steps.get(code, ()))
         if remaining:
             yield f"{verb} in this order (`apiglot stats --locale {code} --next 20` lists the messages):"
             rows = []
@@ -68,12 +70,15 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
     sections = {"domain": _rank(locale.domains), "kind": _rank(locale.kinds)}
     shown = {noun: parts if verbose else _keep_most_urgent(parts) for noun, parts in sections.items()}
     rows = [("", "translated", "reviewed", "drafted", "words", "fuzzy"), _format_row(locale.locale, locale.total)]
-    rows += [_format_row(f"  {_GROUP_SUFFIX.sub('', part.name)}", part.coverage) for part in chain(*shown.values())]
+    for part in (*shown["domain"], *shown["kind"]):
+        short_name = _GROUP_SUFFIX.sub("", part.name)
+        rows.append(_format_row(f"  {short_name}", part.coverage))
     if not locale.total.drafts:
         rows = [row[:_DRAFTED_COLUMN] + row[_DRAFTED_COLUMN + 1 :] for row in rows]
 
+    # All rows are aligned together, and then handed out section by section.
     lines = _align(rows)
-    yield from islice(lines, 2)
+    yield from islice(lines, 2)  # The headings and the total.
     for noun, parts in sections.items():
         yield from islice(lines, len(shown[noun]))
         if parts and not shown[noun]:

@@ -14,7 +14,6 @@ import re
 import unicodedata
 from collections.abc import Iterator
 from enum import IntEnum
-from itertools import accumulate
 
 from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.text.inline import MASK, iter_leaf_spans, plain_text, split_sentences
@@ -46,7 +45,8 @@ class TextSearch:
     """One search for copied text."""
 
     def __init__(self, copied: str) -> None:
-        self._words = " ".join(filter(None, map(_fold, _show(copied).split())))
+        words = [_fold(word) for word in _show(copied).split()]
+        self._words = " ".join(word for word in words if word)
         self._letters = self._words.replace(" ", "")
 
     def measure(self, text: str) -> Fit:
@@ -76,7 +76,9 @@ class TextSearch:
                 continue
             gap = _TITLE if _URL_MASK in run else _NAME
             # The parts have lost their spaces, so allow one between any two letters.
-            if re.fullmatch(f" ?{gap} ?".join(" ?".join(part) for part in parts), self._words):
+            part_patterns = [" ?".join(part) for part in parts]
+            pattern = f" ?{gap} ?".join(part_patterns)
+            if re.fullmatch(pattern, self._words):
                 count = max(count, len("".join(parts)))
         return count
 
@@ -94,10 +96,12 @@ def _fold(text: str) -> str:
 
 def _is_distinctive(letters: str) -> bool:
     """Return whether there are enough letters to search for. One of Chinese, Japanese or Korean counts twice."""
-    return sum(1 + (unicodedata.east_asian_width(letter) == "W") for letter in letters) >= _MIN_WIDTH
+    wide = [letter for letter in letters if unicodedata.east_asian_width(letter) == "W"]
+    return len(letters) + len(wide) >= _MIN_WIDTH
 
 
 def _join_runs(sentences: list[str], separator: str = "") -> Iterator[str]:
     """Yield each run of consecutive sentences as one text."""
     for start in range(len(sentences)):
-        yield from accumulate(sentences[start:], lambda run, sentence: run + separator + sentence)
+        for end in range(start + 1, len(sentences) + 1):
+            yield separator.join(sentences[start:end])
