@@ -34,16 +34,23 @@ def join_conditions(rules: tuple[Json, ...]) -> tuple[Json, ...]:
     the keywords that it shared with the first.
     """
     first: dict[str, Any] = {}
-    conditions, others = [], []
+    conditions = []
+    others = []
     for rule in rules:
         match rule.value:
             case part if is_condition(part) and not is_complete(part):
                 first |= part
-            case {"allOf": [condition]} | condition if is_condition(condition):
+            case condition if is_condition(condition):
+                conditions.append(condition)
+            case {"allOf": [condition]} if is_condition(condition):
                 conditions.append(condition)
             case _:
                 others.append(rule)
-    for condition in filter(None, (first, *conditions)):
-        whole = condition if is_complete(condition) else first | condition
-        others.append(Json(extract_condition(whole), keep_order=True))
-    return tuple(others) if first or conditions else rules
+    if first:
+        conditions.insert(0, first)
+    if not conditions:
+        return rules
+    for condition in conditions:
+        complete = condition if is_complete(condition) else first | condition
+        others.append(Json(extract_condition(complete), keep_order=True))
+    return tuple(others)

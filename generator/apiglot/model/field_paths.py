@@ -35,7 +35,8 @@ def parse_field_path(text: str) -> FieldPath | None:
     if match is None:
         return None
     kind = GroupVersionKind(group=match["group"] or "", version=match["version"], kind=match["kind"])
-    return FieldPath(kind=kind, fields=tuple(name.replace("\\.", ".") for name in _DOT.split(match["fields"])[1:]))
+    _, *escaped_names = _DOT.split(match["fields"])
+    return FieldPath(kind=kind, fields=tuple(name.replace("\\.", ".") for name in escaped_names))
 
 
 class PathTarget(Record, frozen=True, kw_only=True):
@@ -52,8 +53,12 @@ class FieldPathResolver:
     """Looks up paths in one model."""
 
     def __init__(self, api: Api) -> None:
-        self._definitions = {each.name: each for each in api.definitions()}
-        self._kinds = {kind: each for page in api.resources for each in page.definitions for kind in each.kinds}
+        self._definitions = {definition.name: definition for definition in api.definitions()}
+        self._kinds: dict[GroupVersionKind, Definition] = {}
+        for page in api.resources:
+            for definition in page.definitions:
+                for kind in definition.kinds:
+                    self._kinds[kind] = definition
         self._kinds |= {page.gvk: page.definitions[0] for page in api.resources}
         ascending = sorted(self._kinds, key=lambda kind: version_priority(kind.version))
         self._preferred = {(kind.group, kind.kind): kind for kind in ascending}
@@ -65,13 +70,16 @@ class FieldPathResolver:
     def resolve(self, path: FieldPath) -> PathTarget | None:
         """Return the place of a path, or None if the model lacks it."""
         root = self._kinds.get(path.kind)
-        place = PathTarget(owner=root, field=None, target=root) if root else None
+        if root is None:
+            return None
+        place = PathTarget(owner=root, field=None, target=root)
         for name in path.fields:
-            owner = place.target if place else None
-            field = next((each for each in owner.fields if each.name == name), None) if owner else None
-            if owner is None or field is None:
+            owner = place.target
+            if owner is None:
                 return None
-            place = PathTarget(
-                owner=owner, field=field, target=self._definitions.get(next(iter_references(field.type), ""))
-            )
+            field = next((field for field in owner.fields if field.name == name), None)
+            if field is None:
+                return None
+            type_name = next(iter_references(field.type), "")
+            place = PathTarget(owner=owner, field=field, target=self._definitions.get(type_name))
         return place

@@ -2,6 +2,7 @@
 
 Suppose that a project has written the kind Lamp by hand, and imports a document with Lamp and Room. Only Room is added.
 If Room uses a type of Lamp, it gets the hand-written one. The imported types that only Lamp used are dropped.
+In names, `own` means hand-written.
 """
 
 from __future__ import annotations
@@ -23,11 +24,13 @@ _Payload = TypeVar("_Payload", Body, Response)
 
 def select_handwritten(api: Api, is_handwritten: Callable[[EntryPath], bool]) -> Api:
     """Return the pages without a source, and the entries of the shared files that `is_handwritten` selects."""
+    operations = [operation for operation in api.discovery if is_handwritten(("operations", operation.request))]
+    parameters = [parameter for parameter in api.parameters if is_handwritten(("parameters", parameter.key))]
     return Api(
         resources=tuple(page for page in api.resources if not page.source),
         common=tuple(page for page in api.common if not page.source),
-        discovery=tuple(each for each in api.discovery if is_handwritten(("operations", each.request))),
-        parameters=tuple(each for each in api.parameters if is_handwritten(("parameters", each.key))),
+        discovery=tuple(operations),
+        parameters=tuple(parameters),
     )
 
 
@@ -62,8 +65,11 @@ def _pair_by_place(page: Resource, own_kind: Definition, own_types: Mapping[str,
                     pairs.append((unpaired.pop(name), own_types[own_name]))
     names = [(definition.name, own.name) for definition, own in pairs]
     # No field leads to the list type.
-    own_lists = {each.kinds: each.name for each in own_types.values() if each.kinds}
-    return names + [(each.name, own_lists[each.kinds]) for each in unpaired.values() if each.kinds in own_lists]
+    own_lists = {own.kinds: own.name for own in own_types.values() if own.kinds}
+    for definition in unpaired.values():
+        if definition.kinds in own_lists:
+            names.append((definition.name, own_lists[definition.kinds]))
+    return names
 
 
 def omit_handwritten(imported: Api, handwritten: Api) -> Api:
@@ -73,7 +79,7 @@ def omit_handwritten(imported: Api, handwritten: Api) -> Api:
     """
     matches = match_types(imported, handwritten)
     own_requests = {operation.request for operation in handwritten.operations()}
-    if not matches and own_requests.isdisjoint(each.request for each in imported.operations()):
+    if not matches and own_requests.isdisjoint(operation.request for operation in imported.operations()):
         return imported
 
     renamed = rename_types(imported, matches)
@@ -83,15 +89,17 @@ def omit_handwritten(imported: Api, handwritten: Api) -> Api:
     for page in _remove_types(renamed.resources, own_names):
         operations = _remove_operations(page.operations, own_requests)
         resources.append(replace(page, operations=operations))
-    rest = replace(
+    remaining = replace(
         renamed,
         resources=tuple(resources),
         common=tuple(_remove_types(renamed.common, own_names)),
         discovery=_remove_operations(renamed.discovery, own_requests),
     )
-    rest = _settle_dependencies(rest, omitted, handwritten)
-    used_keys = {key for operation in rest.operations() for key in operation.parameters}
-    return replace(rest, parameters=tuple(each for each in rest.parameters if each.key in used_keys))
+    remaining = _settle_dependencies(remaining, omitted, handwritten)
+    used_keys = {key for operation in remaining.operations() for key in operation.parameters}
+    return replace(
+        remaining, parameters=tuple(parameter for parameter in remaining.parameters if parameter.key in used_keys)
+    )
 
 
 def rename_types(api: Api, new_names: Mapping[str, str]) -> Api:
@@ -144,30 +152,32 @@ def _remove_operations(operations: Iterable[Operation], requests: Collection[str
     return tuple(operation for operation in operations if operation.request not in requests)
 
 
-def _settle_dependencies(rest: Api, omitted: Collection[Page], handwritten: Api) -> Api:
+def _settle_dependencies(remaining: Api, omitted: Collection[Page], handwritten: Api) -> Api:
     """Add the types of omitted pages that are still needed, and remove the shared types that only omitted kinds use.
 
-    This is mark-and-sweep garbage collection. The roots are the hand-written parts and the `rest` of the import, except
+    This is mark-and-sweep garbage collection. The roots are the hand-written parts and the `remaining` import, except
     for the shared types that an omitted kind uses.
     """
     own_names = _collect_names(handwritten.pages())
-    definitions = {each.name: each for each in rest.definitions()}
+    definitions = {definition.name: definition for definition in remaining.definitions()}
     for page in omitted:
-        definitions |= {each.name: each for each in page.definitions if each.name not in own_names}
+        for definition in page.definitions:
+            if definition.name not in own_names:
+                definitions[definition.name] = definition
 
     omitted_kinds = Api(resources=tuple(page for page in omitted if isinstance(page, Resource)))
-    of_omitted_kinds = _find_reachable(_list_references(omitted_kinds), definitions)
-    independent = tuple(page for page in rest.common if page.definitions[0].name not in of_omitted_kinds)
-    referenced = _list_references(replace(rest, common=independent)) | _list_references(handwritten)
+    used_by_omitted_kinds = _find_reachable(_list_references(omitted_kinds), definitions)
+    independent = tuple(page for page in remaining.common if page.definitions[0].name not in used_by_omitted_kinds)
+    referenced = _list_references(replace(remaining, common=independent)) | _list_references(handwritten)
     needed = _find_reachable(referenced, definitions) | _collect_names(independent)
 
-    common = [page for page in rest.common if not needed.isdisjoint(_collect_names([page]))]
+    common = [page for page in remaining.common if needed & _collect_names([page])]
     referenced |= _list_references(Api(common=tuple(common)))
     for page in omitted:
         # These types are still in use, but have lost their page.
-        stranded = {each.name: each for each in page.definitions if each.name in needed}
+        stranded = {definition.name: definition for definition in page.definitions if definition.name in needed}
         common += _create_pages(page, stranded, referenced)
-    return replace(rest, common=tuple(common))
+    return replace(remaining, common=tuple(common))
 
 
 def _list_references(api: Api) -> set[str]:

@@ -67,28 +67,34 @@ def build_schema(type_: type[Record]) -> str:
 
 def _convert(type_: info.Type, records: dict[str, Any]) -> dict[str, Any]:
     """Return the schema of a type, and add the records that it contains to `records`."""
-    found: dict[str, Any]
+    schema: dict[str, Any]
     match type_:
         case info.StructType(cls=cls):
             _add_record(type_, records)
-            found = {"$ref": f"#/$defs/{cls.__name__}"}
+            schema = {"$ref": f"#/$defs/{cls.__name__}"}
         case info.UnionType(types=options):
             converted = (_convert(option, records) for option in options)
-            found = {"anyOf": sorted(converted, key=lambda each: (each.get("type") == "null", json.dumps(each)))}
+            schema = {"anyOf": sorted(converted, key=_rank_option)}
         case info.LiteralType(values=values):
-            found = {"enum": sorted(values, key=str)}
+            schema = {"enum": sorted(values, key=str)}
         case info.CollectionType(item_type=item):
-            found = {"type": "array", "items": _convert(item, records)}
+            schema = {"type": "array", "items": _convert(item, records)}
         case info.TupleType(item_types=items):
             listed = [_convert(item, records) for item in items]
-            found = {"type": "array", "minItems": len(items), "items": listed, "additionalItems": False}
+            schema = {"type": "array", "minItems": len(items), "items": listed, "additionalItems": False}
         case info.DictType(value_type=value):
-            found = {"type": "object", "additionalProperties": _convert(value, records)}
+            schema = {"type": "object", "additionalProperties": _convert(value, records)}
         case info.CustomType() | info.AnyType():
-            found = _TYPE if getattr(type_, "cls", None) is Type else _ANY
+            schema = _TYPE if getattr(type_, "cls", None) is Type else _ANY
         case _:
-            found = {"type": _SCALARS[type(type_)]}
-    return found | {key: bound for name, key in _BOUNDS.items() if (bound := getattr(type_, name, None)) is not None}
+            schema = {"type": _SCALARS[type(type_)]}
+    bounds = {keyword: getattr(type_, name, None) for name, keyword in _BOUNDS.items()}
+    return schema | {keyword: bound for keyword, bound in bounds.items() if bound is not None}
+
+
+def _rank_option(option: dict[str, Any]) -> tuple[bool, str]:
+    """A sort key that gives the alternatives of a union a fixed order, with null last."""
+    return option.get("type") == "null", json.dumps(option)
 
 
 def _add_record(type_: info.StructType, records: dict[str, Any]) -> None:
@@ -107,13 +113,14 @@ def _add_record(type_: info.StructType, records: dict[str, Any]) -> None:
     }
     hints = _read_docstrings(type_.cls)
     for field in type_.fields:
-        properties[field.encode_name] = found = _convert_field(type_.cls, field, records)
+        schema = _convert_field(type_.cls, field, records)
+        properties[field.encode_name] = schema
         if field.default is not msgspec.NODEFAULT and field.default is not msgspec.UNSET:
-            found["default"] = msgspec.to_builtins(field.default)
+            schema["default"] = msgspec.to_builtins(field.default)
         elif field.default_factory is dict:
-            found["default"] = {}
+            schema["default"] = {}
         if hint := hints.get(field.name):
-            found["description"] = hint
+            schema["description"] = hint
 
 
 def _convert_field(owner: type, field: info.Field, records: dict[str, Any]) -> dict[str, Any]:
@@ -139,11 +146,11 @@ def _convert_field(owner: type, field: info.Field, records: dict[str, Any]) -> d
 
 def _read_docstrings(type_: type) -> Mapping[str, str]:
     """Return the docstring of each attribute of a record, including inherited ones."""
-    found: dict[str, str] = {}
+    docstrings: dict[str, str] = {}
     for base in reversed(type_.__mro__):
         if issubclass(base, Record):
-            found |= _module_hints(base.__module__).get(base.__name__, {})
-    return found
+            docstrings |= _module_hints(base.__module__).get(base.__name__, {})
+    return docstrings
 
 
 @cache

@@ -26,7 +26,10 @@ def find_syntax(media_type: str) -> Syntax:
     name = media_type.partition(";")[0].strip().lower()
     if name.startswith("multipart/"):
         return "multipart"
-    return next((syntax for syntax, endings in _ENDINGS.items() if name.endswith(endings)), "other")
+    for syntax, endings in _ENDINGS.items():
+        if name.endswith(endings):
+            return syntax
+    return "other"
 
 
 def is_form(media_type: str) -> bool:

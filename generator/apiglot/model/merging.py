@@ -57,13 +57,13 @@ def merge_import(
     handwritten = select_handwritten(current, is_handwritten)
     handwritten_keys = {parameter.key for parameter in handwritten.parameters}
     imported = restore_keys(imported, current, handwritten, alternative_keys)
-    own_keys = match_parameters(imported, current, handwritten_keys)
+    replacement_keys = match_parameters(imported, current, handwritten_keys)
     imported = omit_handwritten(imported, handwritten)
     imported = set_since(imported, _collect_since(current))
     kept = _keep_unreplaced(current, imported, replaced_sources, is_handwritten)
 
     reserved = _find_reserved_parameters(kept, imported, current, handwritten)
-    imported = _choose_keys(imported, own_keys, reserved)
+    imported = _choose_keys(imported, replacement_keys, reserved)
     imported = _keep_unchanged_operations(current, imported)
 
     resources = kept.resources + imported.resources
@@ -87,7 +87,7 @@ def merge_import(
         sorts_operations=current.sorts_operations,
     )
     api = record_urls(sort_model(merged), current)
-    return MergedModel(api, imported, replaced_sources, handwritten, frozenset(own_keys.values()))
+    return MergedModel(api, imported, replaced_sources, handwritten, frozenset(replacement_keys.values()))
 
 
 def _keep_unreplaced(
@@ -158,8 +158,8 @@ def _find_reserved_parameters(kept: Api, imported: Api, current: Api, handwritte
     keys = _used_keys(resources, operations) | {parameter.key for parameter in handwritten.parameters}
     # So does a hand-written page that uses a built-in or an imported parameter, unless the key means another one now.
     borrowed = _used_keys(handwritten.resources, handwritten.discovery) - keys
-    same = match_parameters(imported, current, borrowed)
-    keys |= {key for key in borrowed if same.get(key) != key}
+    matches = match_parameters(imported, current, borrowed)
+    keys |= {key for key in borrowed if matches.get(key) != key}
     return {parameter.key: parameter for parameter in kept.parameters if parameter.key in keys}
 
 
@@ -174,17 +174,17 @@ def _used_keys(resources: Iterable[Resource], operations: Iterable[Operation]) -
     return keys
 
 
-def _choose_keys(imported: Api, own_keys: Mapping[str, str], reserved: Mapping[str, Parameter]) -> Api:
+def _choose_keys(imported: Api, replacement_keys: Mapping[str, str], reserved: Mapping[str, Parameter]) -> Api:
     """Return an import that uses the project's own parameters, and numbers its others where they clash: `limit.2`.
 
     Args:
         imported: The model of the imported documents.
-        own_keys: The key of the hand-written parameter for each imported one that has one.
+        replacement_keys: The key of the hand-written parameter for each imported one that has one.
         reserved: The parameters that the import must not change, by key.
     """
-    others = [parameter for parameter in imported.parameters if parameter.key not in own_keys]
+    others = [parameter for parameter in imported.parameters if parameter.key not in replacement_keys]
     taken = {parameter.key for parameter in others}
-    new_keys = dict(own_keys)
+    new_keys = dict(replacement_keys)
     for parameter in others:
         if _clashes(parameter, reserved):
             new_key = _find_free_key(parameter, taken, reserved)
@@ -193,8 +193,8 @@ def _choose_keys(imported: Api, own_keys: Mapping[str, str], reserved: Mapping[s
     if not new_keys:
         return imported
     renamed = replace_keys(imported, lambda _, key: new_keys.get(key, key))
-    handwritten_keys = set(own_keys.values())
-    return replace(renamed, parameters=tuple(each for each in renamed.parameters if each.key not in handwritten_keys))
+    handwritten_keys = set(replacement_keys.values())
+    return replace(renamed, parameters=tuple(new for new in renamed.parameters if new.key not in handwritten_keys))
 
 
 def _clashes(parameter: Parameter, reserved: Mapping[str, Parameter]) -> bool:

@@ -26,7 +26,8 @@ _PATH_PARAMETER = re.compile(r"\{([^{}]+)\}")
 
 def find_operation_faults(operation: Operation, parameters: Mapping[str, Parameter]) -> Iterator[tuple[str, str]]:
     """Yield the key and a message for each mistake. `parameters` has those of the operation, by key."""
-    action, method = operation.action, operation.method
+    action = operation.action
+    method = operation.method
     expected = ACTION_METHODS.get(action)
     if action and expected is None:
         likely = _VERB_ACTIONS.get(action.lower(), action.lower())
@@ -35,9 +36,10 @@ def find_operation_faults(operation: Operation, parameters: Mapping[str, Paramet
         yield "method", f"unknown method {method!r}{suggest_choice(expected or method.upper(), _METHODS)}"
     elif expected and method != expected:
         yield "method", f"the method {method} contradicts the action {action!r}; use {expected}, or change the action"
-    keys: dict[tuple[str, str], str] = {}
+    key_by_slot: dict[tuple[str, str], str] = {}
     for key in operation.parameters:
-        if (other := keys.setdefault(parameters[key].slot, key)) != key:
+        other = key_by_slot.setdefault(parameters[key].slot, key)
+        if other != key:
             yield "parameters", f"{other} and {key} are both the parameter {parameters[key].name}; remove one"
     # The `path` of a webhook is its name.
     if not operation.webhook:
@@ -63,5 +65,7 @@ def _compare_path_parameters(operation: Operation, parameters: Mapping[str, Para
         advice = advice or f"; add one with `name: {name}` and `in: path` to `parameters`"
         yield "path", f"{{{name}}} in the path is not a parameter of this operation{advice}"
     # A misspelled name leaves one parameter unlisted and one unused, and is reported only once.
-    for name in () if unlisted else unused:
+    if unlisted:
+        return
+    for name in unused:
         yield "parameters", f"the path has no {{{name}}}; add it, or remove that path parameter"

@@ -24,8 +24,10 @@ def used_types(definition: Definition) -> tuple[str, ...]:
 
 def find_item_type(definition: Definition) -> str:
     """Return the full name of the type in a definition's `items` list, or "" if it has none."""
-    types = (field.type for field in definition.fields if field.name == "items")
-    return next((each.items.name for each in types if isinstance(each, Array) and isinstance(each.items, Ref)), "")
+    for field in definition.fields:
+        if field.name == "items" and isinstance(field.type, Array) and isinstance(field.type.items, Ref):
+            return field.type.items.name
+    return ""
 
 
 def is_list(definition: Definition, kind: Definition) -> bool:
@@ -35,39 +37,41 @@ def is_list(definition: Definition, kind: Definition) -> bool:
 
 def group_by_branch(definitions: Iterable[Definition]) -> Mapping[str, tuple[str, ...]]:
     """Map each type that the first definition references to the types first reached through it."""
-    own = {definition.name: definition for definition in definitions}
-    if not own:
+    types = {definition.name: definition for definition in definitions}
+    if not types:
         return {}
-    first = next(iter(own))
-    heads = [name for name in used_types(own[first]) if name in own and name != first]
+    first = next(iter(types))
+    heads = [name for name in used_types(types[first]) if name in types and name != first]
     taken = {first, *heads}
-    return {head: claim_reachable([head], own, taken) for head in heads}
+    return {head: claim_reachable([head], types, taken) for head in heads}
 
 
 def sort_for_reading(definitions: Iterable[Definition]) -> tuple[Definition, ...]:
     """Return the definitions of a page in page order. The first one stays first."""
-    own = {definition.name: definition for definition in definitions}
-    if not own:
+    types = {definition.name: definition for definition in definitions}
+    if not types:
         return ()
-    first = next(iter(own.values()))
-    branched = group_by_branch(own.values())
-    names = [first.name, *branched, *(name for reached in branched.values() for name in reached)]
+    first = next(iter(types.values()))
+    branches = group_by_branch(types.values())
+    names = [first.name, *branches]
+    for below in branches.values():
+        names += below
     # No field leads from the first type to these.
-    rest = sorted(own.keys() - set(names), key=lambda name: (own[name].short_name.encode(), name))
-    lists = [name for name in rest if is_list(own[name], first)]
+    unreferenced = sorted(types.keys() - set(names), key=lambda name: (types[name].short_name.encode(), name))
+    lists = [name for name in unreferenced if is_list(types[name], first)]
     taken = {*names, *lists}
-    for name in rest:
+    for name in unreferenced:
         if name not in taken:
             taken.add(name)
-            names += (name, *claim_reachable([name], own, taken))
-    return tuple(own[name] for name in (*names, *lists))
+            names += (name, *claim_reachable([name], types, taken))
+    return tuple(types[name] for name in (*names, *lists))
 
 
-def claim_reachable(starts: Collection[str], own: Mapping[str, Definition], taken: set[str]) -> tuple[str, ...]:
-    """Return the types in `own` that `starts` lead to, breadth first. Skip those in `taken`, and add the rest to it."""
-    found = [*starts]
-    for name in found:
-        following = [inner for inner in used_types(own[name]) if inner in own and inner not in taken]
+def claim_reachable(starts: Collection[str], types: Mapping[str, Definition], taken: set[str]) -> tuple[str, ...]:
+    """Return the `types` that `starts` lead to, breadth first. Skip those in `taken`, and add the rest to it."""
+    reached = [*starts]
+    for name in reached:
+        following = [inner for inner in used_types(types[name]) if inner in types and inner not in taken]
         taken.update(following)
-        found += following
-    return tuple(found[len(starts) :])
+        reached += following
+    return tuple(reached[len(starts) :])

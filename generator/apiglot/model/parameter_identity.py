@@ -18,7 +18,7 @@ _WORDING = frozenset(
     {"key", "title", "description", "example", "examples", "values", "go_type", "badges", "deprecated", "sunset"}
 )
 """The attributes that only document a parameter."""
-_SCHEMA_KEYS = {each.name: each.encode_name for each in fields(Parameter) if each.name not in _WORDING}
+_SCHEMA_KEYS = {field.name: field.encode_name for field in fields(Parameter) if field.name not in _WORDING}
 
 
 def match_parameters(imported: Api, current: Api, candidates: Collection[str]) -> dict[str, str]:
@@ -34,7 +34,8 @@ def match_parameters(imported: Api, current: Api, candidates: Collection[str]) -
     """
     if not candidates:
         return {}
-    new_uses, old_uses = _index_uses(imported), _index_uses(current)
+    new_uses = _index_uses(imported)
+    old_uses = _index_uses(current)
     namesakes: defaultdict[str, list[Parameter]] = defaultdict(list)
     for parameter in current.parameters:
         namesakes[parameter.name].append(parameter)
@@ -43,7 +44,8 @@ def match_parameters(imported: Api, current: Api, candidates: Collection[str]) -
     for parameter in imported.parameters:
         same_keys = []
         for other in namesakes[parameter.name]:
-            is_used_alike = not old_uses[other.key] or not old_uses[other.key].isdisjoint(new_uses[parameter.key])
+            is_unused = not old_uses[other.key]
+            is_used_alike = is_unused or not old_uses[other.key].isdisjoint(new_uses[parameter.key])
             if is_used_alike and not list_schema_differences(other, parameter):
                 same_keys.append(other.key)
         if key := _choose_key(parameter, same_keys, candidates):

@@ -39,21 +39,26 @@ def restore_keys(imported: Api, current: Api, handwritten: Api, alternatives: Ma
     """
     if not current.parameters:
         return imported
-    own_keys = {parameter.key for parameter in handwritten.parameters}
+    handwritten_keys = {parameter.key for parameter in handwritten.parameters}
     stored = _find_stored_parameters(imported, current, handwritten)
-    kept_keys = _settle_splits(imported, stored, own_keys)
+    kept_keys = _settle_splits(imported, stored, handwritten_keys)
 
     # An operation that gains a parameter joins the operations that have it already.
     usual_keys = _find_usual_keys(kept_keys)
-    new_keys = _NewKeys(imported, current, set(kept_keys.values()), own_keys)
+    new_keys = _NewKeys(imported, current, set(kept_keys.values()), handwritten_keys)
     newcomers = [parameter for parameter in imported.parameters if parameter.key not in usual_keys]
     usual_keys |= new_keys.choose(newcomers, alternatives)
-    return replace_keys(imported, lambda operation, key: kept_keys.get((operation.request, key), usual_keys[key]))
+
+    def choose_key(operation: Operation, proposed: str) -> str:
+        return kept_keys.get((operation.request, proposed), usual_keys[proposed])
+
+    return replace_keys(imported, choose_key)
 
 
 def _find_stored_parameters(imported: Api, current: Api, handwritten: Api) -> dict[_Use, Parameter]:
     """Return the parameter that the model has for the same operation, name and location, for each use with one."""
-    old_parameters, new_parameters = _index_by_key(current), _index_by_key(imported)
+    old_parameters = _index_by_key(current)
+    new_parameters = _index_by_key(imported)
     by_request = {operation.request: operation for operation in current.operations()}
     # Their keys are the author's choice, and say nothing about the source's other operations.
     for operation in handwritten.operations():
@@ -74,7 +79,7 @@ def _find_stored_parameters(imported: Api, current: Api, handwritten: Api) -> di
     return stored
 
 
-def _settle_splits(imported: Api, stored: Mapping[_Use, Parameter], own_keys: set[str]) -> dict[_Use, str]:
+def _settle_splits(imported: Api, stored: Mapping[_Use, Parameter], handwritten_keys: set[str]) -> dict[_Use, str]:
     """Return the stored key of each use that keeps it.
 
     The operations that shared a key may have different parameters now. `_choose_heirs` decides which of these keep it.
@@ -88,7 +93,7 @@ def _settle_splits(imported: Api, stored: Mapping[_Use, Parameter], own_keys: se
     for old_key, uses in uses_by_key.items():
         ranking = Counter(key for _, key in uses).most_common()
         successors = [parameters[key] for key, _ in ranking]
-        heirs = _choose_heirs(stored[uses[0]], successors, is_handwritten=old_key in own_keys)
+        heirs = _choose_heirs(stored[uses[0]], successors, is_handwritten=old_key in handwritten_keys)
         for request, key in uses:
             if key in heirs:
                 kept_keys[request, key] = old_key
@@ -103,7 +108,9 @@ def _choose_heirs(old: Parameter, successors: list[Parameter], *, is_handwritten
         return same_schema
 
     def measure_likeness(new: Parameter) -> tuple[bool, bool, bool]:
-        return omit_key(new) == omit_key(old), new.description == old.description, new.key in same_schema
+        is_identical = omit_key(new) == omit_key(old)
+        has_same_description = new.description == old.description
+        return is_identical, has_same_description, new.key in same_schema
 
     heir = omit_key(max(successors, key=measure_likeness))
     # A CRD can borrow a parameter that a document of the same import has under another key.
@@ -122,16 +129,17 @@ def _find_usual_keys(kept_keys: Mapping[_Use, str]) -> dict[str, str]:
 class _NewKeys:
     """Chooses the keys of the parameters that no operation had. `merging.py` matches them with hand-written ones."""
 
-    def __init__(self, imported: Api, current: Api, kept_keys: set[str], own_keys: set[str]) -> None:
+    def __init__(self, imported: Api, current: Api, kept_keys: set[str], handwritten_keys: set[str]) -> None:
         self._rest_keys = find_rest_keys(imported)
         self._taken = {key.lower() for key in kept_keys}
         self._known_names: set[str] = set()
+        """The names of the stored parameters, without the hand-written ones that this import does not use."""
         self._other_keys: dict[Parameter, str] = {}
         """The imported parameters that other sources have, or that lose their operations."""
-        self._other_rest_keys = find_rest_keys(current) - kept_keys - own_keys
-        self._stored_keys = {parameter.key for parameter in current.parameters} - own_keys
+        self._other_rest_keys = find_rest_keys(current) - kept_keys - handwritten_keys
+        self._stored_keys = {parameter.key for parameter in current.parameters} - handwritten_keys
         for parameter in current.parameters:
-            if parameter.key in kept_keys or parameter.key not in own_keys:
+            if parameter.key in kept_keys or parameter.key not in handwritten_keys:
                 self._known_names.add(parameter.name)
             if parameter.key in self._other_rest_keys:
                 self._other_keys.setdefault(omit_key(parameter), parameter.key)

@@ -20,7 +20,7 @@ class ResolvedType:
 
     Attributes:
         type: The type behind all references. It is a `Ref` only if the definition is missing or circular.
-        layers: The facts that apply to the value, starting with those written beside the type.
+        layers: The schema keywords that apply to the value, starting with those written beside the type.
         names: The full names of the definitions among the layers.
         fields: The fields of an object by name, including inherited ones.
         definitions: All definitions of the API, by full name.
@@ -34,19 +34,22 @@ class ResolvedType:
         self.fields: dict[str, Field] = {}
         self._add_layer(type_, facts)
 
-    def _add_layer(self, type_: Type, facts: Facts) -> None:
+    def _add_layer(self, type_: Type, keywords: Facts) -> None:
         """Add a schema and then its parents, depth first. Its own fields override inherited ones."""
         self.type = type_
-        self.layers.append(facts)
-        if isinstance(facts, Definition):
-            self.names.append(facts.name)
-            self.fields = {field.name: field for field in facts.fields} | self.fields
-        parents = [*map(_find_parent_name, facts.other_rules), type_.name if isinstance(type_, Ref) else None]
-        for name in filter(None, parents):
-            if name in self.definitions and name not in self.names:
+        self.layers.append(keywords)
+        if isinstance(keywords, Definition):
+            self.names.append(keywords.name)
+            self.fields = {field.name: field for field in keywords.fields} | self.fields
+        parents = [_find_parent_name(rule) for rule in keywords.other_rules]
+        if isinstance(type_, Ref):
+            parents.append(type_.name)
+        for name in parents:
+            if name and name in self.definitions and name not in self.names:
                 self._add_layer(self.definitions[name].type, self.definitions[name])
-        for name in (name for rule in facts.other_rules for name in self._list_required_fields(rule)):
-            self.fields[name] = replace(self.fields[name], required=True)
+        for rule in keywords.other_rules:
+            for field_name in self._list_required_fields(rule):
+                self.fields[field_name] = replace(self.fields[field_name], required=True)
 
     def has_applied(self, rule: Json) -> bool:
         """Return whether the layers and fields already express a raw JSON Schema rule."""

@@ -31,28 +31,34 @@ class Subtypes:
         parent = self._definitions.get(name)
         if parent is None or isinstance(parent.type, OneOf | Array | Map):
             return ()
-        own = discriminator or parent.discriminator
-        inherited = next((each.discriminator for each in self._list_lineage(name)[1:] if each.discriminator), None)
-        selector = own or inherited
+        declared = discriminator or parent.discriminator
+        _, *ancestors = self._list_lineage(name)
+        inherited = next((ancestor.discriminator for ancestor in ancestors if ancestor.discriminator), None)
+        selector = declared or inherited
         if selector is None:
             return ()
 
         names = [mapped for _, mapped in selector.mapping if mapped in self._definitions]
         if inherited:
             # A subtype cannot stand for its siblings.
-            names = [mapped for mapped in names if any(each is parent for each in self._list_lineage(mapped))]
-        if own:
+            names = [mapped for mapped in names if self._is_or_extends(mapped, parent)]
+        if declared:
             # In OpenAPI, a child that the mapping does not list is selected by its name.
             names += self._children.get(name, ())
-        return () if set(names) == {name} else tuple(dict.fromkeys(names))
+        if set(names) == {name}:
+            return ()  # The parent alone leaves nothing to choose.
+        return tuple(dict.fromkeys(names))
+
+    def _is_or_extends(self, name: str, parent: Definition) -> bool:
+        return any(definition is parent for definition in self._list_lineage(name))
 
     def _list_lineage(self, name: str) -> list[Definition]:
         """Return a type and then its ancestors, the nearest first."""
         names = [name]
         for current in names:
             parents = _list_parents(self._definitions[current])
-            names.extend(each for each in parents if each in self._definitions and each not in names)
-        return [self._definitions[each] for each in names]
+            names.extend(parent for parent in parents if parent in self._definitions and parent not in names)
+        return [self._definitions[member] for member in names]
 
     @cached_property
     def _children(self) -> dict[str, list[str]]:

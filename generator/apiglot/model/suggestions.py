@@ -35,7 +35,7 @@ def suggest_spelling(name: str, names: Iterable[str]) -> str:
     A name with a word more or less means something else: `MicroTime` is not a misspelled `Time`.
     """
     words = _split_words(_EXTENSION_PREFIX.sub("", name))
-    by_spelling = {"".join(_split_words(each)): each for each in sorted(names, reverse=True)}
+    by_spelling = {"".join(_split_words(known)): known for known in sorted(names, reverse=True)}
     close = difflib.get_close_matches("".join(words), by_spelling, n=1, cutoff=_MIN_SIMILARITY)
     if not close:
         return ""
@@ -61,4 +61,6 @@ def _split_words(name: str) -> list[str]:
 
 def suggest_choice(name: str, names: Collection[str]) -> str:
     """Like `suggest_name`, but list all the names if none is similar."""
-    return suggest_name(name, names) or (f"; use one of {', '.join(sorted(names))}" if names else "; remove it")
+    if not names:
+        return "; remove it"
+    return suggest_name(name, names) or f"; use one of {', '.join(sorted(names))}"

@@ -161,15 +161,15 @@ def _parse_at(text: str, start: int, resolve: _Resolve, depth: int = 0) -> tuple
         msg = f"{text[:40]!r}... nests types more than 64 deep"
         raise ValueError(msg)
     if text.startswith("[]", start):
-        items, end = _parse_at(text, start + 2, resolve, depth + 1)
+        items, end = _parse_at(text, start + len("[]"), resolve, depth + 1)
         return Array(items), end
     if text.startswith("map[string]", start):
-        values, end = _parse_at(text, start + 11, resolve, depth + 1)
+        values, end = _parse_at(text, start + len("map[string]"), resolve, depth + 1)
         return Map(values), end
     if text.startswith("oneOf(", start):
-        return _parse_one_of(text, start + 6, resolve, depth)
+        return _parse_one_of(text, start + len("oneOf("), resolve, depth)
     if text.startswith('ref("', start):
-        name, end = json.JSONDecoder().raw_decode(text, start + 4)
+        name, end = json.JSONDecoder().raw_decode(text, start + len("ref("))
         if text[end : end + 1] != ")":
             msg = f"{text!r} is not a type: ref(...) is not closed"
             raise ValueError(msg)
@@ -192,6 +192,7 @@ def _parse_one_of(text: str, start: int, resolve: _Resolve, depth: int) -> tuple
 
 
 def _parse_name(text: str, start: int, resolve: _Resolve) -> tuple[Type, int]:
+    """Parse `string`, `string(date)`, `string("a (b)")`, a word such as `any`, or the name of a definition."""
     end = start
     while end < len(text) and text[end] not in "(), ":
         end += 1
@@ -203,7 +204,8 @@ def _parse_name(text: str, start: int, resolve: _Resolve) -> tuple[Type, int]:
             raise ValueError(msg)
         return Scalar(word, format_), end + 1
     if word in SCALARS and text[end : end + 1] == "(":
-        end = text.find(")", end) + 1 or len(text)
+        closing = text.find(")", end)
+        end = closing + 1 if closing >= 0 else len(text)
     whole = text[start:end]
     match = _FORMATTED.match(whole)
     if match:

@@ -43,7 +43,8 @@ def find_comments(text: str) -> list[Comment]:
     scalars = [((-1, 0), (-1, 0))]
     for token in yaml.scan(text, Loader=Loader):
         if isinstance(token, yaml.ScalarToken):
-            start, end = token.start_mark, token.end_mark
+            start = token.start_mark
+            end = token.end_mark
             # The header of a block scalar can have a comment.
             first = (start.line + 1, 0) if token.style in ("|", ">") else (start.line, start.column)
             scalars.append((first, (end.line, end.column)))
@@ -51,7 +52,8 @@ def find_comments(text: str) -> list[Comment]:
     for number, line in enumerate(_LINE_BREAK.split(text)):
         for match in _HASH.finditer(line):
             column = match.start()
-            _, scalar_end = scalars[bisect_right(scalars, (number, column), key=lambda span: span[0]) - 1]
+            last_started = bisect_right(scalars, (number, column), key=lambda span: span[0]) - 1
+            _, scalar_end = scalars[last_started]
             if (number, column) >= scalar_end:
                 comments.append(Comment(number, line[column:].rstrip(), inline=bool(line[:column].strip())))
                 break
@@ -67,23 +69,25 @@ def copy_comments(old: str, new: str, *, skip: Container[str] = ()) -> str:
     if not comments:
         return new
     # On the line `- name: b`, both an item and its key start. A comment belongs to the item.
-    outermost = {line: path for path, line in reversed(index_entries(old).items())}
-    starts, targets, lines = sorted(outermost), index_entries(new), new.split("\n")
-    above: defaultdict[int, list[str]] = defaultdict(list)
+    old_paths = {line: path for path, line in reversed(index_entries(old).items())}
+    old_starts = sorted(old_paths)
+    new_starts = index_entries(new)
+    lines = new.split("\n")
+    comments_above: defaultdict[int, list[str]] = defaultdict(list)
     for comment in comments:
-        following = bisect_left(starts, comment.line)
-        if following == len(starts):
+        following = bisect_left(old_starts, comment.line)
+        if following == len(old_starts):
             # No entry follows, so the comment stays at the end of the file.
-            above[len(lines) - 1].append(comment.text)
+            comments_above[len(lines) - 1].append(comment.text)
             continue
-        path = outermost[starts[following]]
-        if comment.inline and path in targets:
-            lines[targets[path]] += f"  {comment.text}"
+        path = old_paths[old_starts[following]]
+        if comment.inline and path in new_starts:
+            lines[new_starts[path]] += f"  {comment.text}"
             continue
-        while path not in targets:
+        while path not in new_starts:
             path = path[:-1]
-        above[targets[path]].append(comment.text)
-    for number, texts in above.items():
+        comments_above[new_starts[path]].append(comment.text)
+    for number, texts in comments_above.items():
         indent = " " * (len(lines[number]) - len(lines[number].lstrip(" ")))
         lines[number] = "".join(f"{indent}{text}\n" for text in texts) + lines[number]
     return "\n".join(lines)

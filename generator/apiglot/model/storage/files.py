@@ -229,14 +229,17 @@ class _ModelLoader:
         handwritten_pages = {stem: page for stem, page in pages.items() if not page.source}
         self._check_type_chains(handwritten_pages)
 
-        resources, common = [], []
+        resources = []
+        common = []
         for stem, page in pages.items():
             if isinstance(page, Resource):
-                pages[stem] = resource = self._register_resource(stem, page)
+                resource = self._register_resource(stem, page)
+                pages[stem] = resource
                 resources.append(resource)
             else:
-                pages[stem] = definition = self._register_common(stem, page)
-                common.append(definition)
+                common_page = self._register_common(stem, page)
+                pages[stem] = common_page
+                common.append(common_page)
 
         own_source, sorts_operations = self._describe_own_api(header, discovery)
         all_parameters = self._set_parameters | self._parameters
@@ -396,7 +399,8 @@ class _ModelLoader:
 
     def _check_type_chains(self, pages: Mapping[str, Page]) -> None:
         """Reject types that are nested more than `MAX_CHAIN` levels deep."""
-        definitions, places = {}, {}
+        definitions = {}
+        places = {}
         for stem, page in pages.items():
             for index, definition in enumerate(page.definitions):
                 definitions[definition.name] = definition

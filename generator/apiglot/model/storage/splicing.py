@@ -38,8 +38,9 @@ def splice_list(text: str, key: str, items: Sequence[_Item], identify: Callable[
     for item in items:
         old_item, chunk = written.pop(identify(item), (None, ""))
         if item != old_item:
-            _, _, dumped = dump_data({key: [item]}).partition("\n")
-            chunk = textwrap.indent(copy_comments(chunk.replace(newline, "\n"), dumped), indent).replace("\n", newline)
+            _, _, dumped = dump_data({key: [item]}).partition("\n")  # Without the line of the key.
+            commented = copy_comments(chunk.replace(newline, "\n"), dumped)
+            chunk = textwrap.indent(commented, indent).replace("\n", newline)
         parts.append(chunk)
     # The comments of removed items move to the end of the list.
     for _, removed in written.values():
@@ -57,17 +58,19 @@ def _locate_items(text: str, lines: Sequence[str], key: str) -> tuple[list[int],
     There are no lines unless each item starts on the line of its dash.
     """
     root: Any = yaml.compose(text, Loader=Loader)
-    entries = root.value
-    position = [name.value for name, _ in entries].index(key)
-    sequence = entries[position][1]
+    key_nodes = [key_node for key_node, _ in root.value]
+    position = [key_node.value for key_node in key_nodes].index(key)
+    _, sequence = root.value[position]
     starts = [item.start_mark.line for item in sequence.value]
     if not starts or not all(lines[start].lstrip().startswith("- ") for start in starts):
         return [], ""
-    end = entries[position + 1][0].start_mark.line if position + 1 < len(entries) else len(lines)
+    later_keys = key_nodes[position + 1 :]
+    end = later_keys[0].start_mark.line if later_keys else len(lines)
     comment_lines = {comment.line for comment in find_comments(text) if not comment.inline}
     bounds = []
     # Move each boundary up, past the comments and blank lines that precede the item.
     for start in (*starts, end):
         above = reversed(range(start))
-        bounds.append(next(line + 1 for line in above if lines[line].strip() and line not in comment_lines))
+        last_data_line = next(line for line in above if lines[line].strip() and line not in comment_lines)
+        bounds.append(last_data_line + 1)
     return bounds, " " * sequence.start_mark.column

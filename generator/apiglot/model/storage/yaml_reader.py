@@ -30,6 +30,12 @@ Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _UNREADABLE = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ud800-\udfff\ufeff\ufffe\uffff]")
 """A character that YAML only allows as an escape sequence."""
 
+_INVISIBLE_SPACE = re.compile("^ *[\t\xa0]|[:-]\xa0")
+"""A tab or no-break space in the indentation, or a no-break space after `key:` or a dash."""
+_CHARACTERS_PER_VALUE = 200
+"""A long string counts as several values; see `Limits.aliases`."""
+_STILL_OPEN = 0
+"""The size of an anchored collection while it is being read."""
 _CONFLICT = re.compile(r"^<{7,} ", re.MULTILINE)
 HAS_CONFLICT = "has a merge conflict; resolve it"
 _TAG = "tag:yaml.org,2002:"
@@ -73,7 +79,8 @@ def parse_scalar_1_2(text: str) -> Any:
     if _CORE_FLOAT.match(text):
         return float(text)
     if special := _CORE_SPECIAL.match(text):
-        return float("nan") if special[1] is None else float(f"{special[1]}inf")
+        sign_of_infinity = special[1]
+        return float("nan") if sign_of_infinity is None else float(f"{sign_of_infinity}inf")
     return text
 
 
@@ -102,8 +109,8 @@ class _Dialect(NamedTuple):
     error: type[ApiglotError]
     scalar: Callable[[str], Any]
     limits: Limits
-    extras: bool
-    """Whether it may have anchors, aliases, merge keys, and tags that JSON has types for."""
+    is_source: bool
+    """Only a source may have anchors, aliases, merge keys and JSON's tags. Only its limits are settings."""
     usage: LimitUsage
 
 
@@ -113,13 +120,13 @@ def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError)
     Raises:
         ApiglotError: Of the class `error`, with the line.
     """
-    rules = _Dialect(error, parse_scalar_1_2, Limits(depth=MAX_DEPTH), extras=False, usage=LimitUsage())
-    result, line = None, 0
-    for value, begin in _parse_documents(text, where, rules):
-        if line:
-            raise error("contains a second document; split the file at the ---", where=f"{where}:{begin}")
-        result, line = value, begin
-    return result
+    dialect = _Dialect(error, parse_scalar_1_2, Limits(depth=MAX_DEPTH), is_source=False, usage=LimitUsage())
+    documents: list[Any] = []
+    for value, line in _parse_documents(text, where, dialect):
+        if documents:
+            raise error("contains a second document; split the file at the ---", where=f"{where}:{line}")
+        documents.append(value)
+    return documents[0] if documents else None
 
 
 def parse_source_yaml(
@@ -131,35 +138,44 @@ def parse_source_yaml(
         SourceError: The text is invalid, has no JSON equivalent, or exceeds a limit.
     """
     scalar = _parse_json_scalar if yaml_1_2 else parse_scalar_1_1
-    return _parse_documents(
-        text, where, _Dialect(SourceError, scalar, limits, extras=True, usage=usage or LimitUsage())
-    )
+    dialect = _Dialect(SourceError, scalar, limits, is_source=True, usage=usage or LimitUsage())
+    return _parse_documents(text, where, dialect)
 
 
 def _parse_json_scalar(text: str) -> Any:
+    """Like `parse_scalar_1_2`, but `.inf` and `.nan` stay strings, because JSON has neither."""
     value = parse_scalar_1_2(text)
     return text if isinstance(value, float) and not math.isfinite(value) else value
 
 
-def _parse_documents(text: str, where: str, rules: _Dialect) -> Iterator[tuple[Any, int]]:
+def _parse_documents(text: str, where: str, dialect: _Dialect) -> Iterator[tuple[Any, int]]:
     """Yield each document with its first line, and reword PyYAML's errors for the author of the file."""
     try:
-        yield from _Reader(text, where, rules).documents()
+        yield from _Reader(text, where, dialect).documents()
     except yaml.MarkedYAMLError as problem:
-        if line := find_conflict_line(text):
-            raise rules.error(HAS_CONFLICT, where=f"{where}:{line}") from None
-        mark = problem.problem_mark or problem.context_mark
-        place = f"{where}:{mark.line + 1}" if mark else where
-        if problem.context_mark and "quoted scalar" in (problem.context or "") and "unexpected" in str(problem.problem):
-            message = "not YAML: the quote on this line is never closed; add the closing quote"
-            raise rules.error(message, where=f"{where}:{problem.context_mark.line + 1}") from None
-        message = f"not YAML: {problem.problem or problem.context}; {_suggest_fix(text, mark.line if mark else 0)}"
-        raise rules.error(message, where=place) from None
+        message, line = _explain_syntax_error(text, problem)
+        raise dialect.error(message, where=f"{where}:{line}" if line else where) from None
     except (yaml.reader.ReaderError, UnicodeError):
-        bad = _UNREADABLE.search(text)
-        position, name = (bad.start(), f"U+{ord(bad[0]):04X}") if bad else (0, "of an unknown kind")
-        place = f"{where}:{text.count(chr(10), 0, position) + 1}"
-        raise rules.error(f"contains a character that YAML forbids, {name}; remove it", where=place) from None
+        character = _UNREADABLE.search(text)
+        name = f"U+{ord(character[0]):04X}" if character else "of an unknown kind"
+        line = text.count("\n", 0, character.start()) + 1 if character else 1
+        message = f"contains a character that YAML forbids, {name}; remove it"
+        raise dialect.error(message, where=f"{where}:{line}") from None
+
+
+def _explain_syntax_error(text: str, error: yaml.MarkedYAMLError) -> tuple[str, int | None]:
+    """Return a message, and the line if it is known, counted from 1."""
+    if conflict_line := find_conflict_line(text):
+        return HAS_CONFLICT, conflict_line
+    # PyYAML says "while scanning a quoted scalar, found unexpected end of stream". The context has the opening quote.
+    is_unclosed_quote = "quoted scalar" in (error.context or "") and "unexpected" in str(error.problem)
+    if is_unclosed_quote and error.context_mark:
+        return "not YAML: the quote on this line is never closed; add the closing quote", error.context_mark.line + 1
+
+    mark = error.problem_mark or error.context_mark
+    advice = _suggest_fix(text, mark.line if mark else 0)
+    line = mark.line + 1 if mark else None
+    return f"not YAML: {error.problem or error.context}; {advice}", line
 
 
 def find_conflict_line(text: str) -> int:
@@ -170,13 +186,14 @@ def find_conflict_line(text: str) -> int:
 
 def _suggest_fix(text: str, line: int) -> str:
     """Name an invisible character or an unquoted type near a syntax error, if there is one."""
-    for nearby in text.split("\n")[max(0, line - 1) : line + 1]:
-        if found := re.search("^ *[\t\xa0]|[:-]\xa0", nearby):
-            name = "tab" if found[0].endswith("\t") else "no-break space (U+00A0)"
+    lines = text.split("\n")
+    for nearby in lines[max(0, line - 1) : line + 1]:
+        if space := _INVISIBLE_SPACE.search(nearby):
+            name = "tab" if space[0].endswith("\t") else "no-break space (U+00A0)"
             return f"replace the {name} with ordinary spaces"
-    for faulty in text.split("\n")[line : line + 1]:
-        if "type: []" in faulty or "type: map[" in faulty:
-            return "put the type in quotes, as in '[]string'"
+    faulty = lines[line] if line < len(lines) else ""
+    if "type: []" in faulty or "type: map[" in faulty:
+        return "put the type in quotes, as in '[]string'"
     return "correct this line or one above it"
 
 
@@ -204,16 +221,16 @@ def escape_pointer(key: object) -> str:
 
 
 class _Reader:
-    """One pass over the parser's events."""
+    """A recursive descent over the parser's events. The size of a value is its node count, with aliases expanded."""
 
-    def __init__(self, text: str, where: str, rules: _Dialect) -> None:
+    def __init__(self, text: str, where: str, dialect: _Dialect) -> None:
         self._events: Iterator[Any] = iter(Loader(text).get_event, None)
         self._where = where
-        self._rules = rules
+        self._dialect = dialect
         self._steps: list[Any] = []
         """Of each mapping and sequence that is open, the key or index that is being read."""
         self._anchors: dict[str, tuple[Any, int]] = {}
-        """Anchor -> its value and size; the size is 0 while it is open."""
+        """The value and the size of each anchor."""
 
     def documents(self) -> Iterator[tuple[Any, int]]:
         """Each document, and the line where it begins."""
@@ -222,7 +239,7 @@ class _Reader:
             if event.__class__ is yaml.DocumentStartEvent:
                 self._anchors = {}
                 value, size = self._read_value(next(self._events))
-                self._rules.usage.nodes = self._check_size(self._rules.usage.nodes + size, event)
+                self._dialect.usage.nodes = self._check_size(self._dialect.usage.nodes + size, event)
                 yield value, line
 
     def _read_value(self, event: Any) -> tuple[Any, int]:
@@ -236,15 +253,14 @@ class _Reader:
         size = 1
         if kind is yaml.ScalarEvent:
             value = self._read_scalar(event)
-            # A long string counts as several values; see `Limits.aliases`.
-            size += len(event.value) // 200
+            size += len(event.value) // _CHARACTERS_PER_VALUE
         else:
-            if len(self._steps) >= self._rules.limits.depth:
-                message = f"nested more than {self._rules.limits.depth} deep; reduce the nesting"
+            if len(self._steps) >= self._dialect.limits.depth:
+                message = f"nested more than {self._dialect.limits.depth} deep; reduce the nesting"
                 raise self._error(message + self._suggest_limit("depth"), event)
             value = {} if kind is yaml.MappingStartEvent else []
             if event.anchor:
-                self._anchors[event.anchor] = (value, 0)
+                self._anchors[event.anchor] = (value, _STILL_OPEN)
             self._steps.append(None)
             size = self._read_pairs(value) if kind is yaml.MappingStartEvent else self._read_items(value)
             self._steps.pop()
@@ -254,9 +270,10 @@ class _Reader:
 
     def _read_scalar(self, event: Any) -> Any:
         # `implicit[0]` is PyYAML's flag for a plain scalar. A tag overrides it: `!!int '1'` is a number.
-        if event.implicit[0] if event.tag is None else event.tag in _PLAIN_TAGS:
+        is_plain = event.implicit[0] if event.tag is None else event.tag in _PLAIN_TAGS
+        if is_plain:
             try:
-                return self._rules.scalar(event.value)
+                return self._dialect.scalar(event.value)
             except ValueError:
                 raise self._error("a number with too many digits; put it in quotes", event) from None
         return event.value
@@ -266,9 +283,9 @@ class _Reader:
         size = 1
         while (event := next(self._events)).__class__ is not yaml.SequenceEndEvent:
             self._steps[-1] = len(items)
-            value, more = self._read_value(event)
+            value, value_size = self._read_value(event)
             items.append(value)
-            size = self._check_size(size + more, event)
+            size = self._check_size(size + value_size, event)
         return size
 
     def _read_pairs(self, pairs: dict[str, Any]) -> int:
@@ -281,64 +298,68 @@ class _Reader:
                 raise self._error(f"the key {key!r} appears twice; remove one", event)
             self._steps[-1] = key
             event = next(self._events)
-            value, more = self._read_value(event)
-            size = self._check_size(size + more, event)
+            value, value_size = self._read_value(event)
+            size = self._check_size(size + value_size, event)
             if key is _MERGE:
                 merged += value if isinstance(value, list) else [value]
-                if not all(isinstance(each, dict) for each in merged):
+                if not all(isinstance(mapping, dict) for mapping in merged):
                     raise self._error("<< must name a mapping or a list of mappings", event)
             else:
                 pairs[key] = value
             self._steps[-1] = None
         # With `<<: [*a, *b]`, the mapping's own keys win, and then those of `a`.
-        for each in merged:
-            for key, value in each.items():
+        for mapping in merged:
+            for key, value in mapping.items():
                 pairs.setdefault(key, value)
         return size
 
     def _read_key(self, event: Any) -> Any:
         if event.__class__ is yaml.AliasEvent:
-            return str(self._resolve_alias(event)[0])
+            value, _ = self._resolve_alias(event)
+            return str(value)
         if event.tag is not None or event.anchor is not None:
             self._check_properties(event)
         if event.__class__ is not yaml.ScalarEvent:
             raise self._error("a key must be text; put it in quotes", event)
-        return _MERGE if self._rules.extras and event.value == "<<" and event.implicit[0] else event.value
+        is_merge_key = self._dialect.is_source and event.value == "<<" and event.implicit[0]
+        return _MERGE if is_merge_key else event.value
 
     def _resolve_alias(self, event: Any) -> tuple[Any, int]:
         """Return the value of an alias and its node count."""
-        if not self._rules.extras:
+        if not self._dialect.is_source:
             raise self._error(f"aliases are not allowed here (*{event.anchor}); replace it with its value", event)
         if event.anchor not in self._anchors:
             raise self._error(f"alias *{event.anchor} has no anchor; define &{event.anchor} before it", event)
         value, size = self._anchors[event.anchor]
-        if not size:
+        if size == _STILL_OPEN:
             raise self._error(f"alias *{event.anchor} refers to itself; replace it with a value", event)
-        self._rules.usage.aliases += size
-        if self._rules.usage.aliases > (limit := self._rules.limits.aliases):
+        self._dialect.usage.aliases += size
+        limit = self._dialect.limits.aliases
+        if self._dialect.usage.aliases > limit:
             message = f"expands to more than {limit:,} values; use fewer aliases{suggest_limit('aliases')}"
             raise self._error(message, event)
         return value, size
 
     def _check_size(self, size: int, event: Any) -> int:
-        if size > self._rules.limits.nodes:
-            message = f"expands to more than {self._rules.limits.nodes:,} values; split the file"
+        if size > self._dialect.limits.nodes:
+            message = f"expands to more than {self._dialect.limits.nodes:,} values; split the file"
             raise self._error(message + self._suggest_limit("nodes"), event)
         return size
 
     def _suggest_limit(self, name: str) -> str:
-        return suggest_limit(name) if self._rules.extras else ""
+        return suggest_limit(name) if self._dialect.is_source else ""
 
     def _check_properties(self, event: Any) -> None:
         """Reject an anchor or tag that the dialect does not allow."""
-        if not self._rules.extras:
-            found = f"&{event.anchor}" if event.anchor is not None else event.tag
-            raise self._error(f"anchors and tags are not allowed here; remove {found}", event)
+        if not self._dialect.is_source:
+            anchor_or_tag = f"&{event.anchor}" if event.anchor is not None else event.tag
+            raise self._error(f"anchors and tags are not allowed here; remove {anchor_or_tag}", event)
         tags = _SCALAR_TAGS if event.__class__ is yaml.ScalarEvent else _CONTAINER_TAGS
         if event.tag is not None and event.tag not in tags:
             raise self._error(f"tag {event.tag!r} is not supported; remove the tag", event)
 
     def _error(self, message: str, event: Any) -> ApiglotError:
-        steps = () if self._rules.extras else (step for step in self._steps if step is not None)
-        pointer = "".join(f"/{escape_pointer(step)}" for step in steps)
-        return self._rules.error(message, where=f"{self._where}:{event.start_mark.line + 1}", pointer=pointer)
+        pointer = ""
+        if not self._dialect.is_source:
+            pointer = "".join(f"/{escape_pointer(step)}" for step in self._steps if step is not None)
+        return self._dialect.error(message, where=f"{self._where}:{event.start_mark.line + 1}", pointer=pointer)

@@ -92,7 +92,8 @@ def convert_data(data: Any, type_: type[_Record], resolve: Callable[[str], str] 
     except msgspec.ValidationError as problem:
         pointer, message = _explain_error(str(problem), type_, data)
     except RecursionError:
-        pointer, message = "", "nested too deeply; reduce the nesting"
+        pointer = ""
+        message = "nested too deeply; reduce the nesting"
     raise ConversionError(message, pointer) from None
 
 

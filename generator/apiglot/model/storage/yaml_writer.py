@@ -38,7 +38,8 @@ _ONLY_OTHER_PARSERS = re.compile(r"[yYnN]|[-+]0o[0-7]+")
 _Dumper: Any = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
 _TEXT = "tag:yaml.org,2002:str"
 _RESOLVER = yaml.resolver.Resolver()
-_END_OF_MAPPING, _END_OF_LIST = yaml.MappingEndEvent(), yaml.SequenceEndEvent()
+_END_OF_MAPPING = yaml.MappingEndEvent()
+_END_OF_LIST = yaml.SequenceEndEvent()
 
 
 class _FlowMapping(dict[str, Any]):
@@ -84,9 +85,10 @@ def needs_quotes(text: str, *, flow: bool = False) -> bool:
     if not flow and _SENTENCE.fullmatch(text):
         return False
     # Try it: write the string without quotes, and see whether it reads back the same.
-    forms = [(f"a: {text}", {"a": text}), *([(f"[{text}]", [text])] if flow else [])]
     try:
-        return any(yaml.safe_load(written) != value for written, value in forms)
+        if yaml.safe_load(f"a: {text}") != {"a": text}:
+            return True
+        return flow and yaml.safe_load(f"[{text}]") != [text]
     except (yaml.YAMLError, ValueError, RecursionError):
         return True
 
@@ -133,14 +135,15 @@ def _add_events(data: Any, events: list[yaml.Event]) -> None:
         events.append(_describe_string(data))
     else:
         node = yaml.representer.SafeRepresenter().represent_data(data)
-        events.append(yaml.ScalarEvent(None, node.tag, (True, False), node.value))
+        events.append(yaml.ScalarEvent(anchor=None, tag=node.tag, implicit=(True, False), value=node.value))
 
 
 @lru_cache(maxsize=16_384)
 def _describe_string(text: str) -> yaml.ScalarEvent:
     """Return the event for a string. PyYAML quotes one that would otherwise have another type, such as `null`."""
     is_plain = _RESOLVER.resolve(yaml.ScalarNode, text, (True, False)) == _TEXT  # type: ignore[no-untyped-call]
-    return yaml.ScalarEvent(None, _TEXT, (is_plain, True), text, style=_choose_style(text))
+    # `implicit` says whether the tag can be left out: of the plain form, and of the quoted form.
+    return yaml.ScalarEvent(anchor=None, tag=_TEXT, implicit=(is_plain, True), value=text, style=_choose_style(text))
 
 
 def _to_plain_data(value: Any, depth: int) -> Any:
@@ -175,8 +178,9 @@ def _record_to_mapping(record: Record, depth: int) -> dict[str, Any]:
 def _is_short(items: list[Any], width: int) -> bool:
     """Return whether a list has only scalars and fits on one line."""
     words = [str(item) for item in items if not isinstance(item, dict | list)]
-    short = len(words) == len(items) and not any("\n" in word for word in words)
-    return short and len(", ".join(words)) <= width
+    has_only_scalars = len(words) == len(items)
+    line = ", ".join(words)
+    return has_only_scalars and "\n" not in line and len(line) <= width
 
 
 def _choose_style(text: str) -> str | None:
@@ -195,7 +199,9 @@ def _choose_style(text: str) -> str | None:
 def _list_attributes(type_: type[Record]) -> tuple[tuple[str, str, Any], ...]:
     """Return the name, key and default of each attribute of a record, in file order."""
     fields = {field.name: field for field in msgspec.structs.fields(type_)}
-    order = sorted(_own_first(type_), key=lambda name: _LAST.index(name) if name in _LAST else -1)
+    names = _own_first(type_)
+    order = [name for name in names if name not in _LAST]
+    order += [name for name in _LAST if name in names]
     return tuple((name, fields[name].encode_name, _default(fields[name])) for name in order)
 
 
