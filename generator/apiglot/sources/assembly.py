@@ -12,6 +12,7 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -88,7 +89,8 @@ class Parts:
                 self._resolve_conflict(definition, document)
 
     def _resolve_conflict(self, definition: Definition, document: ParsedDocument) -> None:
-        known, first = self.definitions[definition.name], self.origins[definition.name].where
+        known = self.definitions[definition.name]
+        first = self.origins[definition.name].where
         is_reordered = set(definition.fields) == set(known.fields)
         if is_reordered and replace(definition, kinds=known.kinds, fields=known.fields) == known:
             # Each document of a server lists its own groups on shared types such as DeleteOptions.
@@ -116,34 +118,47 @@ class Parts:
         self.add_definitions((custom.list_definition,), document)
         self.customs[resource.gvk] = custom
 
-    def add_operation(self, found: ParsedOperation, document: ParsedDocument) -> None:
+    def add_operation(self, parsed: ParsedOperation, document: ParsedDocument) -> None:
         """Add an operation of an OpenAPI document."""
-        key = (found.operation.path, found.operation.method)
-        first = self.operations.setdefault(key, found)
+        key = _identify(parsed.operation)
+        first = self.operations.setdefault(key, parsed)
         origin = self._operation_origins.setdefault(key, document)
-        if first is not found and self._trace:
-            merge_origins(first, found)
-        elif first is not found and (
-            first.parameters != found.parameters or _as_kubernetes(first.operation) != _as_kubernetes(found.operation)
-        ):
+        if first is parsed:
+            return
+        if self._trace:
+            merge_origins(first, parsed)
+        elif not _is_same_operation(first, parsed):
             other_document = "" if origin is document else origin.where
-            message = _describe_conflict(first.operation, found.operation, other_document)
+            message = _describe_conflict(first.operation, parsed.operation, other_document)
             raise SourceConflictError(message, where=document.where, pointer=document.pointer, other=other_document)
+        if parsed.operation.action:
+            return  # An operation of a kind has no servers on its page.
 
         # Pages show only the first document's servers. The others are recorded, so that the diff can compare them.
-        shown, dropped = first.operation.servers, found.operation.servers
-        for url in dropped if not found.operation.action else ():
+        shown = first.operation.servers
+        dropped = parsed.operation.servers
+        for url in dropped:
             if url not in shown:
-                what = f"{found.operation.request} on {url}"
+                what = f"{parsed.operation.request} on {url}"
                 self._notes.add(SECOND_SERVER, what, "already defined for another server", where=document.where)
-        if shown and dropped and set(shown).isdisjoint(dropped) and not found.operation.action:
+        if shown and dropped and set(shown).isdisjoint(dropped):
             self._notes.warn(
                 f"{document.where} repeats operations of {origin.where} for another server, but they are shown only "
                 f"for {shown[0]}; to keep both, give each API its own project"
             )
 
 
+def _identify(operation: Operation) -> tuple[str, str]:
+    return operation.path, operation.method
+
+
+def _is_same_operation(first: ParsedOperation, second: ParsedOperation) -> bool:
+    """Compare two operations, apart from their servers and the other attributes that only REST pages show."""
+    return first.parameters == second.parameters and _as_kubernetes(first.operation) == _as_kubernetes(second.operation)
+
+
 def _index_parts(definition: Definition) -> tuple[Definition, dict[str, Field]]:
+    """Return a definition in a form in which `merge_origins` pairs the fields by name, and not by position."""
     return replace(definition, fields=()), {field.name: field for field in definition.fields}
 
 
@@ -180,60 +195,103 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> tuple[Api,
 
     `held` has the parameters that are already in the project. The operations of CRDs reuse them.
     """
-    parsed = tuple(parts.operations.values())
-    independent = find_independent_sources(parts.sources, (found.operation for found in parsed), parts.definitions)
-    parts.definitions, stated = infer_kinds(parts.definitions, parsed, skipped_sources=independent)
-    # The standard operations of CRDs, except those that an OpenAPI document of the import states itself.
-    derived = [
-        found
-        for custom in parts.customs.values()
-        for found in custom.operations
-        if (found.operation.path, found.operation.method) not in parts.operations
-    ]
-    borrowed = [parameter for found in derived for parameter in found.parameters]
-    api_servers = find_kubernetes_sources(parts.sources.values(), (found.operation for found in stated))
-    classified = (found._replace(operation=classify_operation(found.operation, api_servers)) for found in stated)
-    # Store each distinct parameter once, under a key by which operations refer to it.
-    proposals = propose_keys(classified, {parameter.key for parameter in borrowed})
-    keys = {parameter: proposal[0] for parameter, proposal in proposals.items()}
-    parameters = {key: replace(parameter, key=key) for parameter, key in keys.items()}
-    known = {parameter.key: parameter for parameter in held}
-    for parameter in borrowed:
-        keys[parameter] = parameter.key
-        parameters.setdefault(parameter.key, known.get(parameter.key, parameter))
-    operations = [
-        replace(found.operation, parameters=tuple(map(keys.__getitem__, found.parameters)))
-        for found in (*stated, *derived)
-    ]
+    written = tuple(parts.operations.values())
+    independent = find_independent_sources(parts.sources, (parsed.operation for parsed in written), parts.definitions)
+    parts.definitions, written = infer_kinds(parts.definitions, written, skipped_sources=independent)
+    api_servers = find_kubernetes_sources(parts.sources.values(), (parsed.operation for parsed in written))
+    keyed = _assign_keys(written, _list_derived_operations(parts), api_servers, held)
+
     # Distribute the operations, and then the types, over the pages.
-    pages, others = _assign_operations(operations, parts)
+    pages, without_kind = _assign_operations(keyed.operations, parts)
     owners = assign_pages(parts.definitions, [page.definition for page in pages], parts.roots)
-    others = [classify_operation(each, api_servers) for each in others]
-    kubernetes = api_servers | {parts.origins[name].source for name, each in parts.definitions.items() if each.kinds}
-    kubernetes -= {each.source for each in others if each.is_rest}
-    # An operation that was derived from a CRD has no position in a document.
-    written = (each for each in others if (each.path, each.method) in parts.operations)
-    in_order = sorted(written, key=lambda each: parts.operations[each.path, each.method].position)
+    without_kind = [classify_operation(operation, api_servers) for operation in without_kind]
+
+    in_order = _sort_as_written(without_kind, parts)
     parts.sources = {name: _complete_tags(source, in_order) for name, source in parts.sources.items()}
-    # The pages of kinds explain how to connect to a cluster.
-    sources = (
-        replace(each, servers=(), security_schemes=()) if each.name in kubernetes else each
-        for each in parts.sources.values()
+    titles = [source.title for source in parts.sources.values() if source.title]
+    api = Api(
+        title=titles[0] if titles else "",
+        sources=_build_sources(parts, api_servers, without_kind),
+        resources=tuple(_build_resource(page, owners, parts) for page in pages),
+        common=_build_common_pages(owners, parts),
+        discovery=tuple(map(_drop_unshown_attributes, without_kind)),
+        parameters=keyed.parameters,
     )
-    api = sort_model(
-        Api(
-            title=next((source.title for source in parts.sources.values() if source.title), ""),
-            sources=tuple(sources),
-            resources=tuple(_build_resource(page, owners, parts) for page in pages),
-            common=_build_common_pages(owners, parts),
-            discovery=tuple(
-                each if each.is_rest else replace(_as_kubernetes(each), source=each.source, tag=each.tag)
-                for each in others
-            ),
-            parameters=tuple(parameters.values()),
-        )
-    )
-    return api, {proposal[0]: proposal[1:] for proposal in proposals.values()}
+    return sort_model(api), keyed.alternative_keys
+
+
+def _list_derived_operations(parts: Parts) -> list[ParsedOperation]:
+    """Return the standard operations of CRDs, except those that an OpenAPI document of the import states itself."""
+    derived = []
+    for custom in parts.customs.values():
+        for parsed in custom.operations:
+            if _identify(parsed.operation) not in parts.operations:
+                derived.append(parsed)
+    return derived
+
+
+class _KeyedOperations(NamedTuple):
+    operations: list[Operation]
+    parameters: tuple[Parameter, ...]
+    alternative_keys: dict[str, tuple[str, ...]]
+
+
+def _assign_keys(
+    written: tuple[ParsedOperation, ...],
+    derived: list[ParsedOperation],
+    api_servers: set[str],
+    held: tuple[Parameter, ...],
+) -> _KeyedOperations:
+    """Store each distinct parameter once, under a key by which operations refer to it."""
+    crd_parameters = [parameter for parsed in derived for parameter in parsed.parameters]
+    classified = (parsed._replace(operation=classify_operation(parsed.operation, api_servers)) for parsed in written)
+    proposals = propose_keys(classified, crd_keys={parameter.key for parameter in crd_parameters})
+    keys = {}
+    parameters = {}
+    alternative_keys = {}
+    for parameter, (key, *alternatives) in proposals.items():
+        keys[parameter] = key
+        parameters[key] = replace(parameter, key=key)
+        alternative_keys[key] = tuple(alternatives)
+
+    # A CRD takes each parameter from this import, or else from the project, or else the built-in one.
+    held_by_key = {parameter.key: parameter for parameter in held}
+    for parameter in crd_parameters:
+        keys[parameter] = parameter.key
+        parameters.setdefault(parameter.key, held_by_key.get(parameter.key, parameter))
+
+    operations = []
+    for parsed in (*written, *derived):
+        operation_keys = [keys[parameter] for parameter in parsed.parameters]
+        operations.append(replace(parsed.operation, parameters=tuple(operation_keys)))
+    return _KeyedOperations(operations, tuple(parameters.values()), alternative_keys)
+
+
+def _sort_as_written(operations: list[Operation], parts: Parts) -> list[Operation]:
+    """Return operations in their author's order. Those that were derived from a CRD have none, and are left out."""
+    written = [operation for operation in operations if _identify(operation) in parts.operations]
+    return sorted(written, key=lambda operation: parts.operations[_identify(operation)].position)
+
+
+def _build_sources(parts: Parts, api_servers: set[str], without_kind: list[Operation]) -> tuple[Source, ...]:
+    with_kinds = {parts.origins[name].source for name, definition in parts.definitions.items() if definition.kinds}
+    with_rest = {operation.source for operation in without_kind if operation.is_rest}
+    only_kubernetes = (api_servers | with_kinds) - with_rest
+    sources = []
+    for source in parts.sources.values():
+        if source.name in only_kubernetes:
+            # The pages of kinds explain how to connect to a cluster.
+            sources.append(replace(source, servers=(), security_schemes=()))
+        else:
+            sources.append(source)
+    return tuple(sources)
+
+
+def _drop_unshown_attributes(operation: Operation) -> Operation:
+    """Reduce a Kubernetes operation without a kind. It keeps its source and tag, because no kind's page has them."""
+    if operation.is_rest:
+        return operation
+    return replace(_as_kubernetes(operation), source=operation.source, tag=operation.tag)
 
 
 def _complete_tags(source: Source, operations: Iterable[Operation]) -> Source:
@@ -265,7 +323,7 @@ def _as_kubernetes(operation: Operation) -> Operation:
         unread_parameters=(),
         code_samples=(),
         body=operation.body and replace(operation.body, content=()),
-        responses=tuple(replace(each, content=()) for each in operation.responses),
+        responses=tuple(replace(response, content=()) for response in operation.responses),
     )
 
 
@@ -281,19 +339,19 @@ def _assign_operations(operations: list[Operation], parts: Parts) -> tuple[list[
             continue
         # Two kinds that are one definition (an old group and a new one) share its page, so that it appears only once.
         page = pages.setdefault(names[gvk], _Page(gvk, names[gvk], plural))
-        page.namespaced |= any(split.namespaced for split, _ in uses)
+        page.namespaced |= any(path.namespaced for path, _ in uses)
         page.operations += (operation for _, operation in uses)
     for gvk in sorted(parts.customs):
         pages.setdefault(names[gvk], _Page(gvk, names[gvk], parts.customs[gvk].resource.plural))
-    rest: list[Operation] = []
+    without_kind: list[Operation] = []
     for operation in others:
         parent = _find_parent(operation, pages.values())
         if parent:
             # An action would imply kubectl commands and RBAC rules in the group of the kind.
             parent.operations.append(replace(operation, action=""))
         else:
-            rest.append(operation)
-    return list(pages.values()), rest
+            without_kind.append(operation)
+    return list(pages.values()), without_kind
 
 
 def _find_parent(operation: Operation, pages: Iterable[_Page]) -> _Page | None:
@@ -301,13 +359,11 @@ def _find_parent(operation: Operation, pages: Iterable[_Page]) -> _Page | None:
     path = parse_path(operation.path)
     if not (path and path.subresource and path.group):
         return None
-    groups = {path.group, path.group.partition(".")[2]} - {""}
-    candidates = (page for page in pages if page.plural == path.plural and page.gvk.group in groups)
-    return max(
-        candidates,
-        key=lambda page: (page.gvk.version == path.version, version_priority(page.gvk.version)),
-        default=None,
-    )
+    _, _, parent_group = path.group.partition(".")
+    groups = {path.group, parent_group} - {""}
+    candidates = [page for page in pages if page.plural == path.plural and page.gvk.group in groups]
+    same_version = [page for page in candidates if page.gvk.version == path.version]
+    return max(same_version or candidates, key=lambda page: version_priority(page.gvk.version), default=None)
 
 
 def _index_kinds(definitions: Mapping[str, Definition]) -> dict[GroupVersionKind, str]:
@@ -315,31 +371,32 @@ def _index_kinds(definitions: Mapping[str, Definition]) -> dict[GroupVersionKind
     names: dict[GroupVersionKind, str] = {}
     for name in sorted(definitions):
         for gvk in definitions[name].kinds:
-            if gvk not in names or (definitions[name].short_name == gvk.kind != definitions[names[gvk]].short_name):
+            chosen = names.setdefault(gvk, name)
+            if definitions[name].short_name == gvk.kind and definitions[chosen].short_name != gvk.kind:
                 names[gvk] = name
     return names
 
 
 def _served_kind(uses: Uses, names: Mapping[GroupVersionKind, str]) -> GroupVersionKind | None:
     """Return the kind that the paths of a resource serve, or None if it is not defined."""
-    kinds = Counter(
-        operation.kind
-        for split, operation in uses
-        if not split.subresource and operation.kind in names and operation.action != "connect"
-    )
-    return min(kinds, key=lambda gvk: (-kinds[gvk], gvk)) if kinds else None
+    votes: Counter[GroupVersionKind] = Counter()
+    for path, operation in uses:
+        # A subresource or a connection can have another kind, such as Scale or PodExecOptions.
+        if path.subresource or operation.action == "connect":
+            continue
+        if operation.kind and operation.kind in names:
+            votes[operation.kind] += 1
+    return max(sorted(votes), key=lambda gvk: votes[gvk], default=None)
 
 
 def _build_resource(page: _Page, owners: Ownership, parts: Parts) -> Resource:
     definitions = tuple(parts.definitions[name] for name in owners.pages[page.definition])
-    operations = tuple(
-        _as_kubernetes(each)
-        for each in sorted(page.operations, key=lambda operation: (operation.path, operation.method))
-    )
+    operations = tuple(map(_as_kubernetes, sorted(page.operations, key=_identify)))
     samples = tuple(dict.fromkeys(parts.samples[page.gvk]))
     if custom := parts.customs.get(page.gvk):
         return replace(custom.resource, definitions=definitions, operations=operations, samples=samples)
-    subresources = {split.subresource for each in operations if (split := parse_path(each.path))}
+    paths = [parse_path(operation.path) for operation in operations]
+    subresources = {path.subresource for path in paths if path}
     return Resource(
         group=page.gvk.group,
         version=page.gvk.version,
@@ -362,11 +419,13 @@ def _build_common_pages(owners: Ownership, parts: Parts) -> tuple[CommonDefiniti
     for name in owners.common:
         kinds = parts.definitions[name].kinds
         # A type without exactly one kind of its own takes the group of the kinds in its package.
-        place = _shared_group(name) or (kinds[0] if len(kinds) == 1 else packages.get(name.rpartition(".")[0]))
+        package = name.rpartition(".")[0]
+        gvk = kinds[0] if len(kinds) == 1 else packages.get(package)
+        gvk = _shared_group(name) or gvk
         common.append(
             CommonDefinition(
-                group=place.group if place else None,
-                version=place.version if place else "",
+                group=gvk.group if gvk else None,
+                version=gvk.version if gvk else "",
                 source=parts.origins[name].source,
                 definitions=tuple(parts.definitions[member] for member in owners.pages[name]),
             ),
@@ -376,14 +435,14 @@ def _build_common_pages(owners: Ownership, parts: Parts) -> tuple[CommonDefiniti
 
 def _shared_group(name: str) -> GroupVersionKind | None:
     """Return the group of an apimachinery type such as Status, whichever groups it is sent with."""
-    found = _SHARED.match(name)
-    return GroupVersionKind(group=found["group"], version=found["version"], kind="") if found else None
+    match = _SHARED.match(name)
+    return GroupVersionKind(group=match["group"], version=match["version"], kind="") if match else None
 
 
 def _find_package_groups(definitions: Mapping[str, Definition]) -> dict[str, GroupVersionKind]:
     """Map each package to its group and version, if all of its kinds agree on those."""
-    found: defaultdict[str, set[GroupVersionKind]] = defaultdict(set)
+    groups_by_package: defaultdict[str, set[GroupVersionKind]] = defaultdict(set)
     for name, definition in definitions.items():
         if len(definition.kinds) == 1:
-            found[name.rpartition(".")[0]].add(replace(definition.kinds[0], kind=""))
-    return {package: min(groups) for package, groups in found.items() if len(groups) == 1}
+            groups_by_package[name.rpartition(".")[0]].add(replace(definition.kinds[0], kind=""))
+    return {package: min(groups) for package, groups in groups_by_package.items() if len(groups) == 1}

@@ -82,41 +82,34 @@ def import_documents(
     """
     options = options or ImportOptions()
     notes = Notes()
-    found: list[ParsedDocument] = []
+    parsed_documents: list[ParsedDocument] = []
     files = sorted(documents, key=lambda document: (document.name, document.source))
     for document in files:
         notes.source = document.source
         with _skip_on_error(document, document.name, options, notes):
-            found.extend(parse_documents(document, options.limits, notes, trace=options.trace))
-    if not found:
-        seen = "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
-        raise SourceError(f"nothing to import; expected OpenAPI documents or CRDs{seen}")
+            parsed_documents.extend(parse_documents(document, options.limits, notes, trace=options.trace))
+    if not parsed_documents:
+        raise SourceError(f"nothing to import; expected OpenAPI documents or CRDs{_describe_left_out(notes)}")
     try:
-        parts = _read_documents(found, files, ReadContext(notes=notes, **asdict(options)))
+        parts = _read_documents(parsed_documents, files, ReadContext(notes=notes, **asdict(options)))
     except RecursionError:
-        raise SourceError(
-            "schemas are nested too deeply; move inner ones to named schemas", where=found[0].where
-        ) from None
+        message = "schemas are nested too deeply; move inner ones to named schemas"
+        raise SourceError(message, where=parsed_documents[0].where) from None
     if not parts.definitions and not parts.operations:
-        seen = "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
-        raise SourceError(
-            f"the document has no schemas and no paths; check that it is complete{seen}", where=found[0].where
-        )
+        message = f"the document has no schemas and no paths; check that it is complete{_describe_left_out(notes)}"
+        raise SourceError(message, where=parsed_documents[0].where)
     assembled, alternative_keys = assemble_model(parts, options.parameters)
-    whole = _read_versions_from_names(add_recognized_release(assembled), found)
+    whole = _read_versions_from_names(add_recognized_release(assembled), parsed_documents)
     selectors = tuple(only)
     api = select_pages(whole, selectors)
-    if unselected := _count_unselected(whole, api):
-        omissions = tuple(
-            Omission(reason=each.reason, what=each.what, explanation=each.explanation) for each in unselected
-        )
-        sources = (msgspec.structs.replace(each, left_out=each.left_out + omissions) for each in api.sources)
-        api = msgspec.structs.replace(api, sources=tuple(sources))
-    independent = find_independent_sources(parts.sources, whole.discovery, parts.definitions)
-    first_types = (page.definitions[0] for page in whole.common if page.source not in independent)
-    kinds = filter(is_kind, first_types)
-    without_api = {each.name for each in files} - {each.file.name for each in found} - notes.referenced_files
-    parameters = {each.operation.request: each.parameters for each in parts.operations.values()}
+    unselected = _count_unselected(whole, api)
+    if unselected:
+        api = _record_unselected(api, unselected)
+
+    read_files = {document.file.name for document in parsed_documents} | notes.referenced_files
+    without_api = {file.name for file in files} - read_files
+    parameters = {parsed.operation.request: parsed.parameters for parsed in parts.operations.values()}
+    unmatched = [selector for selector in selectors if not any(map(selector.selects, whole.pages()))]
     return ImportResult(
         positions=Positions(api, parameters, (*parts.traced_files, *files)) if options.trace else None,
         skipped_files=dict.fromkeys(sorted(without_api)) | notes.errors,
@@ -125,11 +118,29 @@ def import_documents(
         alternative_keys=alternative_keys,
         warnings=tuple(notes.warnings),
         warning_summary=tuple(limit_repeats(notes.warnings.items())),
-        documents=len(found),
+        documents=len(parsed_documents),
         left_out=tuple(sorted((*notes.left_out(), *unselected), key=lambda item: (item.reason, item.what))),
-        unplaced=() if whole.resources else tuple(sorted(kind.short_name for kind in kinds)),
-        unmatched=tuple(str(each) for each in selectors if not any(map(each.selects, whole.pages()))),
+        unplaced=_list_unplaced_kinds(whole, parts),
+        unmatched=tuple(map(str, unmatched)),
     )
+
+
+def _describe_left_out(notes: Notes) -> str:
+    return "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
+
+
+def _record_unselected(api: Api, unselected: list[LeftOut]) -> Api:
+    omissions = tuple(Omission(reason=part.reason, what=part.what, explanation=part.explanation) for part in unselected)
+    sources = (msgspec.structs.replace(source, left_out=source.left_out + omissions) for source in api.sources)
+    return msgspec.structs.replace(api, sources=tuple(sources))
+
+
+def _list_unplaced_kinds(api: Api, parts: Parts) -> tuple[str, ...]:
+    if api.resources:
+        return ()
+    independent = find_independent_sources(parts.sources, api.discovery, parts.definitions)
+    first_types = (page.definitions[0] for page in api.common if page.source not in independent)
+    return tuple(sorted(definition.short_name for definition in first_types if is_kind(definition)))
 
 
 def trace_documents(documents: Collection[InputFile], limits: Limits) -> Positions:
@@ -155,17 +166,18 @@ def _skip_on_error(file: InputFile, name: str, options: ImportOptions, notes: No
         notes.add("other-file", name, error.message)
 
 
-def _read_documents(found: list[ParsedDocument], files: Iterable[InputFile], context: ReadContext) -> Parts:
+def _read_documents(documents: list[ParsedDocument], files: Iterable[InputFile], context: ReadContext) -> Parts:
     """Read all documents. CRDs come first, because they contain more than a server publishes of them."""
     parts = Parts(context.notes, trace=context.trace)
-    for document in found:
+    for document in documents:
         context.notes.source = document.source
         if document.format == "olm":
             for gvk, sample in read_samples(document.data, document.where, context.notes):
                 parts.samples[gvk].append(sample)
         elif document.format in ("crd", "xrd"):
             _read_crd(document, parts, context)
-    _read_openapi([each for each in found if each.format.startswith("openapi")], files, parts, context)
+    apis = [document for document in documents if document.format.startswith("openapi")]
+    _read_openapi(apis, files, parts, context)
     parts.definitions = inherit_fields(parts.definitions, context.limits)
     for name, source in parts.sources.items():
         parts.sources[name] = _record_omissions(source, context.notes.list_omissions(name))
@@ -211,7 +223,7 @@ def _read_crd(document: ParsedDocument, parts: Parts, context: ReadContext) -> N
         if document.format == "xrd":
             contents = list(xrd.derive_crds(document.data, document.at, context))
             context.omit_keys(document.data["spec"].keys() - xrd.READ_KEYS, document.at.child("spec"))
-        versions = [each for data in contents for each in read_crd(crd._replace(data=data), context)]
+        versions = [version for data in contents for version in read_crd(crd._replace(data=data), context)]
         parts.sources.setdefault(document.source, Source(name=document.source, format="crd"))
     for version in versions:
         parts.add_custom_resource(version, crd)
@@ -229,7 +241,8 @@ def _read_openapi(apis: list[ParsedDocument], files: Iterable[InputFile], parts:
         schemas = named_schemas(document)
         # The documents of one server repeat shared schemas, which are read once. Tracing needs every position.
         repeated = {name for name in schemas if name in seen and seen[name] == schemas[name]}
-        seen = {} if context.trace else schemas | seen
+        if not context.trace:
+            seen = schemas | seen
         contents = OpenApiReader(document, source, registry, context).read(skip=from_crds | repeated)
         parts.sources[document.source] = contents.source
         for definitions in contents.definitions:

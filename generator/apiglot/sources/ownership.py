@@ -59,36 +59,38 @@ def assign_pages(
     kinds = frozenset(page_kinds)
     lists = _find_lists(definitions, kinds)
     # A kind that no path serves owns its types too.
-    alone = {name for name, each in definitions.items() if is_kind(each)}
-    owners = kinds | (alone - lists.keys() - roots.keys())
-    named = {
-        name: owner for owner in sorted(owners) for name in _find_spec_and_status(definitions[owner], definitions)
-    } | lists
+    all_kinds = {name for name, definition in definitions.items() if is_kind(definition)}
+    owners = kinds | (all_kinds - lists.keys() - roots.keys())
+    fixed_owners = {}
+    for kind in sorted(owners):
+        for name in _find_spec_and_status(definitions[kind], definitions):
+            fixed_owners[name] = kind
+    fixed_owners |= lists
     users = _index_users(definitions)
     pages: defaultdict[str, list[str]] = defaultdict(list)
     for name in definitions:
         outermost = name
         while outermost in roots:
             outermost = roots[outermost]
-        owner = outermost if outermost in owners else named.get(outermost, "")
+        owner = outermost if outermost in owners else fixed_owners.get(outermost, "")
         if not owner and not is_common(outermost):
             owner = _nearest_owner(outermost, users, owners)
         pages[owner or outermost].append(name)
     return Ownership(
-        {owner: _in_order(owner, names, definitions) for owner, names in pages.items()},
-        tuple(sorted(pages.keys() - kinds)),
+        pages={owner: _in_order(owner, names, definitions) for owner, names in pages.items()},
+        common=tuple(sorted(pages.keys() - kinds)),
     )
 
 
 def _find_lists(definitions: Mapping[str, Definition], kinds: frozenset[str]) -> dict[str, str]:
     """Map each List type to the kind that it lists."""
-    found = {}
+    lists = {}
     for name in definitions.keys() - kinds:
-        listed = definitions.get(find_item_type(definitions[name]))
-        metadata = [str(field.type) for field in definitions[name].fields if field.name == "metadata"]
-        if listed and is_kind(listed) and all(each.endswith(".ListMeta") for each in metadata):
-            found[name] = listed.name
-    return found
+        item = definitions.get(find_item_type(definitions[name]))
+        metadata_types = [str(field.type) for field in definitions[name].fields if field.name == "metadata"]
+        if item and is_kind(item) and all(type_.endswith(".ListMeta") for type_ in metadata_types):
+            lists[name] = item.name
+    return lists
 
 
 def _find_spec_and_status(kind: Definition, definitions: Mapping[str, Definition]) -> Iterable[str]:
@@ -112,7 +114,8 @@ def _index_users(definitions: Mapping[str, Definition]) -> Mapping[str, set[str]
 
 def _nearest_owner(name: str, users: Mapping[str, set[str]], owners: frozenset[str]) -> str:
     """Return the closest kind that references a type, or "" if there is a tie or none."""
-    level, seen = {name}, {name}
+    level = {name}
+    seen = {name}
     while level:
         level = {user for inner in level for user in users.get(inner, ())} - seen
         seen |= level

@@ -23,7 +23,8 @@ def label_pages(pages: Sequence[CommonDefinition]) -> Iterator[CommonDefinition]
     labels = {package: _shorten(package, packages) for package in packages}
     uses = Counter(_slugify(page.definitions[0].short_name) for page in pages if page.group is None)
     for page in pages:
-        first, label = page.definitions[0], labels.get(_package_of(page), "")
+        first = page.definitions[0]
+        label = labels.get(_package_of(page), "")
         slug = _slugify(first.short_name)
         if first.name.startswith(INLINE_PREFIX) and first.heading:
             yield replace(page, slug=slug)
@@ -43,9 +44,12 @@ def _package_of(page: CommonDefinition) -> str:
 def _shorten(package: str, packages: set[str]) -> str:
     """Return the shortest unique end of a package name that is more than a version: `config.v1`."""
     segments = package.split(".")
-    ends = (".".join(segments[-length:]) for length in range(1, len(segments)))
-    unique = (end for end in ends if sum(f".{each}".endswith(f".{end}") for each in packages) == 1)
-    return next((end for end in unique if not has_stage(end)), package)
+    for length in range(1, len(segments)):
+        end = ".".join(segments[-length:])
+        matches = [other for other in packages if f".{other}".endswith(f".{end}")]
+        if len(matches) == 1 and not has_stage(end):
+            return end
+    return package
 
 
 def _slugify(name: str) -> str:

@@ -24,24 +24,28 @@ _WORD = re.compile(r"[A-Za-z0-9_]+")  # `Credit` and `notes` in the tag `Credit 
 _Users = Mapping[Parameter, list[Operation]]
 
 
-def propose_keys(found: Iterable[ParsedOperation], crd_keys: Iterable[str]) -> dict[Parameter, tuple[str, ...]]:
+def propose_keys(
+    parsed_operations: Iterable[ParsedOperation], crd_keys: Iterable[str]
+) -> dict[Parameter, tuple[str, ...]]:
     """Return the keys that suit each distinct parameter. The first is unique, and the others are alternatives.
 
     Args:
-        found: The operations of the OpenAPI documents, after `classify_operation`.
+        parsed_operations: The operations of the OpenAPI documents, after `classify_operation`.
         crd_keys: The keys that the CRDs of the import use. They share them with Kubernetes, but not with a REST API.
     """
     users: defaultdict[Parameter, list[Operation]] = defaultdict(list)
     components: dict[Parameter, str] = {}
-    for parsed in sorted(found, key=lambda parsed: parsed.operation.request):
+    for parsed in sorted(parsed_operations, key=lambda parsed: parsed.operation.request):
         for parameter in parsed.parameters:
             users[parameter].append(parsed.operation)
             if parsed.operation.is_rest and parameter in parsed.components:
                 components.setdefault(parameter, parsed.components[parameter])
 
     # The first namesake takes the bare name, so the one with the most operations leads.
-    of_kubernetes, of_rest = {}, {}
-    for parameter, operations in sorted(users.items(), key=lambda item: -len(item[1])):
+    of_kubernetes = {}
+    of_rest = {}
+    for parameter in sorted(users, key=lambda parameter: len(users[parameter]), reverse=True):
+        operations = users[parameter]
         if all(operation.is_rest and not operation.action for operation in operations):
             of_rest[parameter] = operations
         else:
@@ -117,5 +121,5 @@ def _list_traits(operations: list[Operation]) -> tuple[str, ...]:
 
 
 def _common_value(values: Iterable[str]) -> str:
-    found = set(values)
-    return found.pop() if len(found) == 1 else ""
+    distinct = set(values)
+    return distinct.pop() if len(distinct) == 1 else ""

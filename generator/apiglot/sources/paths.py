@@ -47,7 +47,7 @@ class PathParts(NamedTuple):
     @property
     def resource(self) -> tuple[str, str, str]:
         """Group, version and plural, which all paths of a resource share."""
-        return self[:3]
+        return self.group, self.version, self.plural
 
 
 @lru_cache(maxsize=8192)
@@ -69,7 +69,12 @@ def parse_path(path: str) -> PathParts | None:
 
 
 _DISCOVERY_PATH = re.compile(
-    r"/(?:api(?:/v[^/]+)?|apis(?:/[^/{}]+){0,2}|version|logs(?:/.*)?|(?:\.well-known|openid|openapi|healthz|livez|readyz)(?:/.*)?)?/?\Z"
+    r"/(?:"
+    r"api(?:/v[^/]+)?"  # /api, /api/v1
+    r"|apis(?:/[^/{}]+){0,2}"  # /apis, /apis/apps, /apis/apps/v1
+    r"|version"
+    r"|(?:logs|\.well-known|openid|openapi|healthz|livez|readyz)(?:/.*)?"
+    r")?/?\Z"
 )
 """The non-resource endpoints of a Kubernetes API server, such as `/apis/apps/v1/`, `/version` and `/healthz`."""
 _PREFIX = re.compile(r"/(?:apis?/)?(?:v\d[^/]*/)?")
@@ -101,8 +106,8 @@ def group_by_resource(operations: Iterable[Operation]) -> dict[tuple[str, str, s
     """Group operations by the group, version and plural in their paths."""
     resources: defaultdict[tuple[str, str, str], Uses] = defaultdict(list)
     for operation in operations:
-        if split := parse_path(operation.path):
-            resources[split.resource].append((split, operation))
+        if parts := parse_path(operation.path):
+            resources[parts.resource].append((parts, operation))
     return resources
 
 
@@ -116,55 +121,60 @@ def infer_kinds(
     If `POST /apis/example.com/v1/lamps` takes a `v1.Lamp` with `apiVersion`, `kind` and `metadata`, that type becomes
     the kind `example.com/v1 Lamp`, and `GET` on the same path gets the action `list`.
     """
-    candidates = (found.operation for found in operations if found.operation.source not in skipped_sources)
-    kinds: defaultdict[str, set[GroupVersionKind]] = defaultdict(set)
+    candidates = (parsed.operation for parsed in operations if parsed.operation.source not in skipped_sources)
+    with_kinds = dict(definitions)
     served: dict[tuple[str, str, str], GroupVersionKind] = {}
     for resource, uses in group_by_resource(candidates).items():
-        if any(operation.kind for _, operation in uses) or not (name := _find_object_type(uses, definitions)):
+        if any(operation.kind for _, operation in uses):
             continue
-        for each in (name, *_find_list_types(name, uses, definitions)):
-            gvk = GroupVersionKind(group=resource[0], version=resource[1], kind=each.rpartition(".")[2])
-            kinds[each].add(gvk)
-            served.setdefault(resource, gvk)
-    stated = {
-        name: msgspec.structs.replace(definitions[name], kinds=tuple(sorted({*definitions[name].kinds, *found})))
-        for name, found in kinds.items()
-    }
-    return definitions | stated, tuple(
-        found._replace(operation=_with_kind(found.operation, served)) for found in operations
-    )
+        object_type = _find_object_type(uses, definitions)
+        if not object_type:
+            continue
+        group, version, _ = resource
+        for name in (object_type, *_find_list_types(object_type, uses, definitions)):
+            gvk = GroupVersionKind(group=group, version=version, kind=name.rpartition(".")[2])
+            kinds = sorted({*with_kinds[name].kinds, gvk})
+            with_kinds[name] = msgspec.structs.replace(with_kinds[name], kinds=tuple(kinds))
+            if name == object_type:
+                served[resource] = gvk
+    operations = tuple(parsed._replace(operation=_with_kind(parsed.operation, served)) for parsed in operations)
+    return with_kinds, operations
 
 
 def _find_object_type(uses: Uses, definitions: Mapping[str, Definition]) -> str:
     """Return the Kubernetes object type that the paths of a resource take or return, or ""."""
-    own = [(split, operation) for split, operation in uses if not split.subresource]
-    sent = [operation.body.type for _, operation in own if operation.body and operation.method in {"POST", "PUT"}]
-    # Other servers have paths such as /api/v1/workflows, too: there an answer alone proves nothing.
-    given = []
-    for split, operation in own:
-        reads_one_object = split.named and operation.method == "GET"
-        if split.group and reads_one_object:
-            given += [response.type for response in operation.responses]
-    names = (type_.name for type_ in (*sent, *given) if isinstance(type_, Ref))
-    return next((name for name in names if name in definitions and is_object(definitions[name])), "")
+    sent = []
+    returned = []
+    for parts, operation in uses:
+        if parts.subresource:
+            continue
+        if operation.body and operation.method in {"POST", "PUT"}:
+            sent.append(operation.body.type)
+        # Other servers have paths such as /api/v1/workflows too, so without a group a response alone proves nothing.
+        if parts.group and parts.named and operation.method == "GET":
+            returned += [response.type for response in operation.responses]
+    for type_ in (*sent, *returned):
+        if isinstance(type_, Ref) and type_.name in definitions and is_object(definitions[type_.name]):
+            return type_.name
+    return ""
 
 
 def _find_list_types(name: str, uses: Uses, definitions: Mapping[str, Definition]) -> Iterator[str]:
     """Yield the List types that the paths of a resource return."""
     for _, operation in uses:
-        for given in operation.used_types():
-            if given in definitions and find_item_type(definitions[given]) == name:
-                yield given
+        for used in operation.used_types():
+            if used in definitions and find_item_type(definitions[used]) == name:
+                yield used
 
 
 def _with_kind(operation: Operation, served: Mapping[tuple[str, str, str], GroupVersionKind]) -> Operation:
-    split = parse_path(operation.path)
-    kind = served.get(split.resource) if split else None
-    if split is None or kind is None:
+    parts = parse_path(operation.path)
+    kind = served.get(parts.resource) if parts else None
+    if parts is None or kind is None:
         return operation
     action = _ACTIONS.get(operation.method, "")
-    if split.watch:
-        action = "watch" if split.named else "watchlist"
-    elif not split.named:
+    if parts.watch:
+        action = "watch" if parts.named else "watchlist"
+    elif not parts.named:
         action = _OF_ALL.get(operation.method, action)
     return msgspec.structs.replace(operation, kind=kind, action=operation.action or action)

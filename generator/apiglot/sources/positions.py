@@ -30,21 +30,25 @@ class Positions:
 
     def __init__(self, api: Api, parameters: Mapping[str, tuple[Parameter, ...]], files: Iterable[InputFile]) -> None:
         self.api = api
-        self.types: dict[str, Definition] = {each.name: each for each in api.definitions()}
-        self.operations = {each.request: each for each in api.operations()}
+        self.types: dict[str, Definition] = {definition.name: definition for definition in api.definitions()}
+        self.operations = {operation.request: operation for operation in api.operations()}
         self.parameters = parameters
-        self.files = {each.origin.file: each for each in files}
+        self.files = {file.origin.file: file for file in files}
         self._trees: dict[Path, list[yaml.Node]] = {}
 
     def find_line(self, origin: Origin) -> int:
         """Return the line of a value's key, counted from 1, or 0 if the file's lines cannot be read."""
         if origin.file not in self._trees:
             self._trees[origin.file] = _compose(self.files[origin.file])
-        line, members = 0, self._trees[origin.file]
+        line = 0
+        members = self._trees[origin.file]
         for step in origin.pointer:
-            if (member := _find_member(members, step)) is None:
+            member = _find_member(members, step)
+            if member is None:
                 break
-            line, members = member[0].start_mark.line + 1, member[1].value
+            key_node, value_node = member
+            line = key_node.start_mark.line + 1
+            members = value_node.value
         return line
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from itertools import groupby
 from pathlib import PurePath
 
 from apiglot.errors import SourceError
@@ -28,7 +27,7 @@ class LeftOut(Record, frozen=True, kw_only=True):
     """How often it occurs."""
 
 
-_NAMED = 8
+_MAX_NAMES = 8
 _HARMLESS = frozenset(
     {
         "bad-sample",
@@ -48,19 +47,21 @@ _HARMLESS = frozenset(
 
 def left_out_lines(left_out: Iterable[LeftOut]) -> Iterator[str]:
     """Yield one line per explanation: `Role (12 times), Service (13 in all): not an API description, first in a`."""
-    for (_, explanation), group in groupby(
-        sorted(left_out, key=lambda item: (item.reason, item.explanation, -item.count, item.what)),
-        key=lambda item: (item.reason, item.explanation),
-    ):
-        items = tuple(group)
+    groups: defaultdict[tuple[str, str], list[LeftOut]] = defaultdict(list)
+    for item in left_out:
+        groups[item.reason, item.explanation].append(item)
+    for (reason, explanation), items in sorted(groups.items()):
+        items.sort(key=lambda item: (-item.count, item.what))
         names = [f"{item.what} ({item.count} times)" if item.count > 1 else item.what for item in items]
-        total = sum(item.count for item in items)
-        all_ = f" ({total} in all)" if len(items) > 1 else ""
-        places = sorted(filter(None, (item.where for item in items)))
-        place = f", {'first ' if total > 1 else ''}in {places[0]}" if places else ""
         # An unsupported key can stand for a whole operation, so none is hidden.
-        most = len(names) if items[0].reason == "operation-keyword" else _NAMED
-        yield f"{format_list(names, most)}{all_}: {explanation}{place}"
+        line = format_list(names, len(names) if reason == "operation-keyword" else _MAX_NAMES)
+        total = sum(item.count for item in items)
+        if len(items) > 1:
+            line += f" ({total} in all)"
+        line += f": {explanation}"
+        if places := [item.where for item in items if item.where]:
+            line += f", first in {min(places)}" if total > 1 else f", in {min(places)}"
+        yield line
 
 
 class Notes:
@@ -68,6 +69,7 @@ class Notes:
 
     def __init__(self) -> None:
         self._places: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
+        """The occurrences of each omission, by its `reason`, `what` and `explanation`."""
         self._by_source: defaultdict[str, set[tuple[str, str, str]]] = defaultdict(set)
         self.warnings: dict[str, str] = {}
         """Each message with its kind, if it can repeat."""
@@ -90,8 +92,9 @@ class Notes:
     def retract_files(self, names: set[str]) -> None:
         """Forget that files were skipped, because a document references them."""
         self.referenced_files |= names
-        for key in [key for key in self._places if key[0] == "other-object" and key[1] in names]:
-            del self._places[key]
+        for reason, what, explanation in list(self._places):
+            if reason == "other-object" and what in names:
+                del self._places[reason, what, explanation]
 
     def list_omissions(self, source: str) -> tuple[Omission, ...]:
         """Return the omissions that the model records for a source. They have no paths, which vary by checkout."""

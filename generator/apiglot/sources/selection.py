@@ -50,7 +50,8 @@ def parse_selector(text: str) -> Selector:
     if len(rest) > 2 or "" in rest:  # noqa: PLR2004 - version and kind
         msg = f"{text!r} is not GROUP[/VERSION[/KIND]], such as storage.k8s.io/v1/CSIDriver"
         raise ValueError(msg)
-    version, kind = [*rest, "", ""][:2]
+    version = rest[0] if rest else ""
+    kind = rest[1] if len(rest) > 1 else ""
     return Selector(group="" if group == "core" else group, version=version, kind=kind)
 
 
@@ -59,16 +60,19 @@ def select_pages(api: Api, only: Iterable[Selector]) -> Api:
     selectors = tuple(only)
     if not selectors:
         return api
-    heads = {definition.name: common for common in api.common for definition in common.definitions}
-    waiting = [page for page in api.pages() if any(each.selects(page) for each in selectors)]
+    common_by_type = {definition.name: common for common in api.common for definition in common.definitions}
+    waiting = [page for page in api.pages() if any(selector.selects(page) for selector in selectors)]
     resources = tuple(page for page in waiting if isinstance(page, Resource))
     kept: set[str] = set()
     while waiting:
         page = waiting.pop()
         if page.definitions[0].name not in kept:
             kept.add(page.definitions[0].name)
-            waiting += (heads[name] for name in _referenced_types(page) if name in heads)
-    keys = {key for resource in resources for operation in resource.operations for key in operation.parameters}
+            waiting += (common_by_type[name] for name in _referenced_types(page) if name in common_by_type)
+    keys: set[str] = set()
+    for resource in resources:
+        for operation in resource.operations:
+            keys.update(operation.parameters)
     return msgspec.structs.replace(
         api,
         resources=resources,
@@ -114,5 +118,6 @@ def _referenced_types(page: Page) -> Iterator[str]:
     """Yield the types that the fields and operations of a page reference."""
     for definition in page.definitions:
         yield from used_types(definition)
-    for operation in page.operations if isinstance(page, Resource) else ():
-        yield from operation.used_types()
+    if isinstance(page, Resource):
+        for operation in page.operations:
+            yield from operation.used_types()

@@ -22,7 +22,8 @@ from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.documents import ParsedDocument
 from apiglot.sources.reading.position import Position
-from apiglot.sources.schemas.conversion import SchemaPath, SchemaReader, as_object_meta
+from apiglot.sources.schemas.attributes import SchemaPath
+from apiglot.sources.schemas.conversion import SchemaReader, as_object_meta
 
 _SPEC_KEYS = frozenset({"group", "names", "scope", "versions", "conversion", "preserveUnknownFields"})
 _NAMES_KEYS = frozenset({"plural", "singular", "kind", "listKind", "shortNames", "categories"})
@@ -55,13 +56,13 @@ def read_crd(document: ParsedDocument, options: ReadContext) -> tuple[CustomReso
 class _Reader:
     def __init__(self, document: ParsedDocument, options: ReadContext) -> None:
         self._document = document
-        self._options = options
+        self._context = options
         self._schemas = SchemaReader(options)
 
     def custom_resources(self) -> tuple[CustomResource, ...]:
-        spec = self._mapping(self._document.data, "spec", "")
+        spec = self._require_mapping(self._document.data, "spec", "")
         self._note_unknown_keys(spec, _SPEC_KEYS, "/spec")
-        names = self._mapping(spec, "names", "/spec")
+        names = self._require_mapping(spec, "names", "/spec")
         self._note_unknown_keys(names, _NAMES_KEYS, "/spec/names")
         versions = spec.get("versions")
         if not isinstance(versions, list) or not versions:
@@ -74,11 +75,13 @@ class _Reader:
             pointer = f"/spec/versions/{index}"
             if not isinstance(version, dict):
                 raise self._error("a version must be a mapping", pointer)
-            name = self._text(version, "name", pointer)
+            name = self._require_text(version, "name", pointer)
             if version.get("served") is False:
                 unserved.append(name)
-                what = f"{self._text(spec, 'group', '/spec')}/{name} {self._text(names, 'kind', '/spec/names')}"
-                self._options.notes.add("unserved-version", what, "not served", where=self._document.where)
+                group = self._require_text(spec, "group", "/spec")
+                kind = self._require_text(names, "kind", "/spec/names")
+                what = f"{group}/{name} {kind}"
+                self._context.notes.add("unserved-version", what, "not served", where=self._document.where)
             else:
                 served.append((version, pointer))
         base = self._read_names(spec, names, tuple(unserved))
@@ -90,15 +93,15 @@ class _Reader:
         if scope not in ("Namespaced", "Cluster"):
             raise self._error("scope must be Namespaced or Cluster", "/spec/scope")
         return Resource(
-            group=self._text(spec, "group", "/spec"),
+            group=self._require_text(spec, "group", "/spec"),
             version="",
-            kind=self._text(names, "kind", "/spec/names"),
-            plural=self._text(names, "plural", "/spec/names"),
+            kind=self._require_text(names, "kind", "/spec/names"),
+            plural=self._require_text(names, "plural", "/spec/names"),
             scope=scope,
             source=self._document.source,
             conversion="Webhook" if self._has_conversion_webhook(spec) else "",
-            short_names=self._texts(names, "shortNames", "/spec/names"),
-            categories=self._texts(names, "categories", "/spec/names"),
+            short_names=self._read_texts(names, "shortNames", "/spec/names"),
+            categories=self._read_texts(names, "categories", "/spec/names"),
             unserved_versions=unserved,
             definitions=(),
         )
@@ -123,7 +126,8 @@ class _Reader:
             deprecation_warning=self._description(version, "deprecationWarning", pointer),
             printer_columns=self._printer_columns(version, pointer),
             selectable_fields=tuple(
-                self._text(field, "jsonPath", pointer) for field in self._list(version, "selectableFields", pointer)
+                self._require_text(field, "jsonPath", pointer)
+                for field in self._read_mappings(version, "selectableFields", pointer)
             ),
             status_subresource="status" in subresources,
             scale_subresource=self._scale(subresources, f"{pointer}/subresources"),
@@ -143,24 +147,24 @@ class _Reader:
         if not isinstance(schema.get("properties") or {}, dict):
             raise self._error("must be a mapping", f"{pointer}/schema/openAPIV3Schema/properties")
         pointer = f"{self._document.pointer}{pointer}/schema/openAPIV3Schema"
-        if self._options.strict:
-            check_structural(schema, self._document.where, pointer, self._options.limits)
+        if self._context.strict:
+            check_structural(schema, self._document.where, pointer, self._context.limits)
         for path in find_untyped_fields({"type": "object"} | schema, gvk.kind):
-            self._options.notes.add("no-type", path, "the CRD declares no type for it", where=self._document.where)
+            self._context.notes.add("no-type", path, "the CRD declares no type for it", where=self._document.where)
         place = SchemaPath(custom_resource_name(gvk), gvk.kind, Position(self._document.where, pointer))
         return self._schemas.read_named(_add_object_fields(schema, gvk), place)
 
     def _printer_columns(self, version: dict[str, Any], pointer: str) -> tuple[PrinterColumn, ...]:
         return tuple(
             PrinterColumn(
-                name=self._text(column, "name", pointer),
-                type=self._text(column, "type", pointer),
-                json_path=self._text(column, "jsonPath", pointer),
+                name=self._require_text(column, "name", pointer),
+                type=self._require_text(column, "type", pointer),
+                json_path=self._require_text(column, "jsonPath", pointer),
                 description=self._description(column, "description", pointer),
                 format=str(column.get("format") or ""),
                 priority=self._priority(column, pointer),
             )
-            for column in self._list(version, "additionalPrinterColumns", pointer)
+            for column in self._read_mappings(version, "additionalPrinterColumns", pointer)
         )
 
     def _priority(self, column: dict[str, Any], pointer: str) -> int:
@@ -179,8 +183,8 @@ class _Reader:
         if not isinstance(scale, dict):
             raise self._error("must be a mapping", f"{pointer}/scale")
         return ScaleSubresource(
-            spec_replicas_path=self._text(scale, "specReplicasPath", f"{pointer}/scale"),
-            status_replicas_path=self._text(scale, "statusReplicasPath", f"{pointer}/scale"),
+            spec_replicas_path=self._require_text(scale, "specReplicasPath", f"{pointer}/scale"),
+            status_replicas_path=self._require_text(scale, "statusReplicasPath", f"{pointer}/scale"),
             label_selector_path=str(scale.get("labelSelectorPath") or ""),
         )
 
@@ -189,33 +193,33 @@ class _Reader:
 
     def _note_unknown_keys(self, value: dict[str, Any], known: frozenset[str], pointer: str) -> None:
         for key in sorted(value.keys() - known):
-            self._options.notes.add(
+            self._context.notes.add(
                 "crd-key", key, "not a key of apiextensions.k8s.io/v1", where=self._document.where, pointer=pointer
             )
 
-    def _mapping(self, value: dict[str, Any], key: str, pointer: str) -> dict[str, Any]:
-        found = value.get(key)
-        if not isinstance(found, dict):
+    def _require_mapping(self, parent: dict[str, Any], key: str, pointer: str) -> dict[str, Any]:
+        value = parent.get(key)
+        if not isinstance(value, dict):
             raise self._error(f"{key} is missing or invalid; an apiextensions.k8s.io/v1 CRD requires it", pointer)
-        return found
+        return value
 
-    def _list(self, value: dict[str, Any], key: str, pointer: str) -> list[dict[str, Any]]:
-        found = value.get(key) or []
-        if not isinstance(found, list) or not all(isinstance(item, dict) for item in found):
+    def _read_mappings(self, parent: dict[str, Any], key: str, pointer: str) -> list[dict[str, Any]]:
+        value = parent.get(key) or []
+        if not isinstance(value, list) or not all(isinstance(item, dict) for item in value):
             raise self._error("must be a list of mappings", f"{pointer}/{key}")
-        return found
+        return value
 
-    def _text(self, value: dict[str, Any], key: str, pointer: str) -> str:
-        found = value.get(key)
-        if not isinstance(found, str) or not found:
+    def _require_text(self, parent: dict[str, Any], key: str, pointer: str) -> str:
+        value = parent.get(key)
+        if not isinstance(value, str) or not value:
             raise self._error(f"{key} is missing or invalid; an apiextensions.k8s.io/v1 CRD requires it", pointer)
-        return found
+        return value
 
-    def _texts(self, value: dict[str, Any], key: str, pointer: str) -> tuple[str, ...]:
-        found = value.get(key) or []
-        if not isinstance(found, list) or not all(isinstance(item, str) for item in found):
+    def _read_texts(self, parent: dict[str, Any], key: str, pointer: str) -> tuple[str, ...]:
+        value = parent.get(key) or []
+        if not isinstance(value, list) or not all(isinstance(item, str) for item in value):
             raise self._error("must be a list of strings", f"{pointer}/{key}")
-        return tuple(found)
+        return tuple(value)
 
 
 def _add_object_fields(schema: dict[str, Any], gvk: GroupVersionKind) -> dict[str, Any]:
@@ -246,23 +250,22 @@ def find_untyped_fields(schema: dict[str, Any], kind: str) -> Iterator[str]:
             yield path
 
 
-def _walk_schemas(schema: Any, kind: str, pointer: str) -> Iterator[tuple[Any, str, str, int]]:
+def _walk_schemas(root: Any, kind: str, root_pointer: str) -> Iterator[tuple[Any, str, str, int]]:
     """Yield a schema and each subschema, with its field path, pointer and depth."""
-    waiting: list[tuple[Any, str, str, int]] = [(schema, kind, pointer, 0)]
+    waiting = [(root, kind, root_pointer, 0)]
     while waiting:
-        value, path, at, depth = waiting.pop()
-        yield value, path, at, depth
-        properties = value.get("properties") or {} if isinstance(value, dict) else None
-        if isinstance(properties, dict):
-            waiting += [
-                (inner, f"{path}.{name}", f"{at}/properties/{escape_pointer(name)}", depth + 1)
-                for name, inner in properties.items()
-            ]
-            waiting += [
-                (value[key], path, f"{at}/{key}", depth + 1)
-                for key in ("items", "additionalProperties")
-                if isinstance(value.get(key), dict)
-            ]
+        schema, path, pointer, depth = waiting.pop()
+        yield schema, path, pointer, depth
+        if not isinstance(schema, dict):
+            continue
+        properties = schema.get("properties") or {}
+        if not isinstance(properties, dict):
+            continue
+        for name, field in properties.items():
+            waiting.append((field, f"{path}.{name}", f"{pointer}/properties/{escape_pointer(name)}", depth + 1))
+        for key in ("items", "additionalProperties"):
+            if isinstance(schema.get(key), dict):
+                waiting.append((schema[key], path, f"{pointer}/{key}", depth + 1))
 
 
 _NO_TYPE = "not structural: no type; add one, or set x-kubernetes-preserve-unknown-fields: true"
@@ -288,8 +291,8 @@ def _check(schema: Any, where: str, pointer: str) -> None:
         raise SourceError("not structural: a schema must be a mapping", where=where, pointer=pointer)
     if "$ref" in schema:
         raise UnresolvedRefError(str(schema["$ref"]), where=where, pointer=pointer)
-    free = schema.get("x-kubernetes-preserve-unknown-fields") or schema.get("x-kubernetes-int-or-string")
-    if "type" not in schema and not free:
+    needs_no_type = schema.get("x-kubernetes-preserve-unknown-fields") or schema.get("x-kubernetes-int-or-string")
+    if "type" not in schema and not needs_no_type:
         raise SourceError(_NO_TYPE, where=where, pointer=pointer)
     if schema.get("properties") and isinstance(schema.get("additionalProperties"), dict):
         message = "not structural: properties and additionalProperties are mutually exclusive; remove one"

@@ -25,7 +25,9 @@ def read_samples(manifest: Any, where: str, notes: Notes) -> Iterator[tuple[Grou
         samples = json.loads(find_alm_examples(manifest))
     except ValueError:
         samples = None
-    for sample in samples if isinstance(samples, list) else [samples]:
+    if not isinstance(samples, list):
+        samples = [samples]
+    for sample in samples:
         match sample:
             case {"apiVersion": str(api_version), "kind": str(kind)}:
                 group, _, version = api_version.rpartition("/")

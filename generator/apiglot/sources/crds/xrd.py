@@ -16,7 +16,7 @@ from typing import Any
 from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.position import Position
 
-_VERSIONS = {"apiextensions.crossplane.io/v1": "LegacyCluster", "apiextensions.crossplane.io/v2": "Namespaced"}
+_DEFAULT_SCOPES = {"apiextensions.crossplane.io/v1": "LegacyCluster", "apiextensions.crossplane.io/v2": "Namespaced"}
 """The default scope in each version of the XRD API."""
 READ_KEYS = frozenset(
     {
@@ -47,7 +47,7 @@ def is_xrd(data: Any) -> bool:
     """Return whether a document is an XRD of a supported version."""
     match data:
         case {"kind": "CompositeResourceDefinition", "apiVersion": str(version)}:
-            return version in _VERSIONS
+            return version in _DEFAULT_SCOPES
     return False
 
 
@@ -57,14 +57,15 @@ def derive_crds(xrd: dict[str, Any], at: Position, context: ReadContext) -> Iter
     Raises:
         SourceError: The XRD is malformed.
     """
-    spec, here = at.read_mapping(xrd, "spec"), at.child("spec")
+    spec = at.read_mapping(xrd, "spec")
+    here = at.child("spec")
     for key in ("group", "names", "versions"):
         if not spec.get(key):
             raise here.error(f"the XRD has no {key}; add it")
     for version, position in here.read_items(spec, "versions"):
         schema = position.child("schema").read_mapping(position.read_mapping(version, "schema"), "openAPIV3Schema")
         _note_discarded(schema, position.child("schema").child("openAPIV3Schema"), context)
-    scope = spec.get("scope") or _VERSIONS[xrd["apiVersion"]]
+    scope = spec.get("scope") or _DEFAULT_SCOPES[xrd["apiVersion"]]
     yield _derive_crd(spec, here, scope, claim=False)
     if spec.get("claimNames"):
         if scope != "LegacyCluster":
@@ -74,26 +75,28 @@ def derive_crds(xrd: dict[str, Any], at: Position, context: ReadContext) -> Iter
 
 def _derive_crd(spec: dict[str, Any], at: Position, scope: str, *, claim: bool) -> dict[str, Any]:
     names = at.read_mapping(spec, "claimNames" if claim else "names")
-    if isinstance(categories := names.get("categories") or [], list):
+    categories = names.get("categories") or []
+    if isinstance(categories, list):
         names = names | {"categories": [*categories, "claim" if claim else "composite"]}
     fields = _claim_fields(spec) if claim else _composite_fields(spec, scope)
-    versions = [
-        {key: value for key, value in version.items() if key != "referenceable"}
-        | {
-            "storage": version.get("referenceable") is True,
-            "subresources": here.read_mapping(version, "subresources") | {"status": {}},
-            "schema": {
-                "openAPIV3Schema": _extend_schema(here.read_mapping(version, "schema"), here.child("schema"), fields)
-            },
-            "additionalPrinterColumns": [
-                *(column for column, _ in here.read_items(version, "additionalPrinterColumns")),
-                *_columns(scope, claim=claim),
-            ],
-        }
-        for version, here in at.read_items(spec, "versions")
-    ]
-    derived = {"names": names, "scope": "Cluster" if scope == "LegacyCluster" else scope, "versions": versions}
-    return {"spec": derived | {"group": spec["group"], "conversion": spec.get("conversion")}}
+    versions = []
+    for version, here in at.read_items(spec, "versions"):
+        derived = {key: value for key, value in version.items() if key != "referenceable"}
+        derived["storage"] = version.get("referenceable") is True
+        derived["subresources"] = here.read_mapping(version, "subresources") | {"status": {}}
+        schema = _extend_schema(here.read_mapping(version, "schema"), here.child("schema"), fields)
+        derived["schema"] = {"openAPIV3Schema": schema}
+        columns = [column for column, _ in here.read_items(version, "additionalPrinterColumns")]
+        derived["additionalPrinterColumns"] = [*columns, *_columns(scope, claim=claim)]
+        versions.append(derived)
+    crd_spec = {
+        "names": names,
+        "scope": "Cluster" if scope == "LegacyCluster" else scope,
+        "versions": versions,
+        "group": spec["group"],
+        "conversion": spec.get("conversion"),
+    }
+    return {"spec": crd_spec}
 
 
 def _note_discarded(schema: _Schema, at: Position, context: ReadContext) -> None:
@@ -105,18 +108,22 @@ def _note_discarded(schema: _Schema, at: Position, context: ReadContext) -> None
     for key in sorted(schema.keys() - {"type", "description", "properties"}):
         if key == "x-kubernetes-validations":
             note(f"{key} at the root", at.child(key), "Crossplane 2.0 does not copy it to the CRD")
-        elif (key, schema[key]) != ("required", ["spec"]):
+        elif (key, schema[key]) != ("required", ["spec"]):  # Every derived CRD requires `spec`.
             note(f"{key} at the root", at.child(key))
-    properties, at = at.read_mapping(schema, "properties"), at.child("properties")
+    properties = at.read_mapping(schema, "properties")
+    at = at.child("properties")
     for name in sorted(properties.keys() - {"apiVersion", "kind", "metadata", *_COPIED}):
         note(f"the field {name}", at.child(name))
     for name, copied in _COPIED.items():
         for key in sorted(at.read_mapping(properties, name).keys() - {"type", *copied}):
             note(f"{key} of {name}", at.child(name).child(key))
-    for name, rules in at.child("metadata").read_mapping(at.read_mapping(properties, "metadata"), "properties").items():
+    metadata = at.read_mapping(properties, "metadata")
+    at = at.child("metadata")
+    for name, rules in at.read_mapping(metadata, "properties").items():
         kept = {"type", "maxLength"} if name == "name" else {"type"}
-        for key in sorted(rules.keys() - kept if isinstance(rules, dict) else ()):
-            note(f"{key} of metadata.{name}", at.child("metadata").child("properties").child(name).child(key))
+        discarded = rules.keys() - kept if isinstance(rules, dict) else set()
+        for key in sorted(discarded):
+            note(f"{key} of metadata.{name}", at.child("properties").child(name).child(key))
 
 
 def _limit_name(properties: _Schema) -> _Schema:
@@ -130,8 +137,10 @@ def _limit_name(properties: _Schema) -> _Schema:
 
 def _extend_schema(holder: _Schema, at: Position, spec_fields: _Schema) -> _Schema:
     """Return the CRD's schema: the copied parts of the author's, plus `spec_fields` and `status.conditions`."""
-    schema, at = at.read_mapping(holder, "openAPIV3Schema"), at.child("openAPIV3Schema")
-    stated, at = at.read_mapping(schema, "properties"), at.child("properties")
+    schema = at.read_mapping(holder, "openAPIV3Schema")
+    at = at.child("openAPIV3Schema")
+    stated = at.read_mapping(schema, "properties")
+    at = at.child("properties")
     properties = {"metadata": _limit_name(stated)}
     condition = _strings("", "type", "status", "reason", "lastTransitionTime")
     condition["properties"] |= {"message": _STRING, "observedGeneration": {"type": "integer", "format": "int64"}}
@@ -142,18 +151,19 @@ def _extend_schema(holder: _Schema, at: Position, spec_fields: _Schema) -> _Sche
         "items": condition,
     }
     for name, added in (("spec", spec_fields), ("status", {"conditions": conditions})):
-        own = {key: value for key, value in at.read_mapping(stated, name).items() if key in _COPIED[name]}
-        properties[name] = own | {
-            "type": "object",
-            "properties": at.child(name).read_mapping(own, "properties") | added,
-        }
+        author_schema = at.read_mapping(stated, name)
+        copied = {key: value for key, value in author_schema.items() if key in _COPIED[name]}
+        fields = at.child(name).read_mapping(copied, "properties") | added
+        properties[name] = copied | {"type": "object", "properties": fields}
     described = {"description": schema["description"]} if "description" in schema else {}
     return described | {"type": "object", "properties": properties, "required": ["spec"]}
 
 
 def _composite_fields(spec: dict[str, Any], scope: str) -> _Schema:
     composed = _strings("", "apiVersion", "kind")
-    composed["properties"] |= dict.fromkeys(("name",) if scope == "Namespaced" else ("name", "namespace"), _STRING)
+    composed["properties"]["name"] = _STRING
+    if scope != "Namespaced":
+        composed["properties"]["namespace"] = _STRING
     fields = _composition_fields(spec.get("defaultCompositionUpdatePolicy"))
     fields["resourceRefs"] = {"type": "array", "description": "The resources that were composed.", "items": composed}
     if scope != "LegacyCluster":
@@ -209,6 +219,7 @@ def _columns(scope: str, *, claim: bool) -> Iterator[dict[str, str]]:
     if claim:
         paths["CONNECTION-SECRET"] = ".spec.writeConnectionSecretToRef.name"
     else:
-        paths["COMPOSITION"] = f".spec{'' if scope == 'LegacyCluster' else '.crossplane'}.compositionRef.name"
+        settings = ".spec" if scope == "LegacyCluster" else ".spec.crossplane"
+        paths["COMPOSITION"] = f"{settings}.compositionRef.name"
     yield from ({"name": name, "type": "string", "jsonPath": path} for name, path in paths.items())
     yield {"name": "AGE", "type": "date", "jsonPath": ".metadata.creationTimestamp"}

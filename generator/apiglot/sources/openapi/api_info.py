@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from itertools import chain, count, product
+from itertools import chain, product
 from typing import Any
 
 from msgspec.structs import replace
@@ -44,9 +44,11 @@ class InfoReader:
 
     def __init__(self, document: ParsedDocument, source: Source, resolver: Resolver, context: ReadContext) -> None:
         self.source = source
-        self._data, self._at = document.data, document.at
+        self._data = document.data
+        self._at = document.at
         self._context = context
         self._scheme_names: dict[str, str] = {}
+        """The name in the source of each security scheme of this document."""
         self._internal_tags: set[str] = set()
         self._read_info()
         self._read_schemes(resolver)
@@ -59,49 +61,58 @@ class InfoReader:
 
     def read_servers(self, owner: dict[str, Any], at: Position) -> tuple[Server, ...]:
         """Record and return the servers of a document, path or operation."""
-        servers = [self._read_server(*each) for each in at.read_items(owner, "servers")]
-        host, base = _string(self._data, "host"), _string(self._data, "basePath").rstrip("/")
+        servers = [self._read_server(server, here) for server, here in at.read_items(owner, "servers")]
         # Swagger 2 has one host, but an operation can override `schemes`.
-        if (host or base) and (owner is self._data or "schemes" in owner):
-            # Without `schemes`, Swagger means the scheme by which the document was fetched.
-            prefixes = [f"{scheme}://" for scheme in _strings(owner.get("schemes"))] or ["//"]
-            servers += [Server(url=prefix + host + base) for prefix in (prefixes if host else [""])]
-        for known, server in product(self.source.servers, servers) if self._context.trace else ():
-            if known == server:
-                merge_origins(known, server)
+        if owner is self._data or "schemes" in owner:
+            servers += [Server(url=url) for url in self._list_swagger_urls(_strings(owner.get("schemes")))]
+        if self._context.trace:
+            for known, server in product(self.source.servers, servers):
+                if known == server:
+                    merge_origins(known, server)
         if servers:
             self.source = replace(self.source, servers=tuple(dict.fromkeys((*self.source.servers, *servers))))
         return tuple(servers)
 
+    def _list_swagger_urls(self, schemes: tuple[str, ...]) -> list[str]:
+        host = _string(self._data, "host")
+        base_path = _string(self._data, "basePath").rstrip("/")
+        if not host:
+            return [base_path] if base_path else []
+        if not schemes:
+            # Swagger then means the scheme by which the document was fetched.
+            return [f"//{host}{base_path}"]
+        return [f"{scheme}://{host}{base_path}" for scheme in schemes]
+
     def list_own_defaults(self, server: Server) -> tuple[tuple[str, str], ...]:
         """Return the defaults of a server's variables, unless its URL is enough to find them in the source."""
-        first = next(each for each in self.source.servers if each.url == server.url)
-        own, shared = (tuple((each.name, each.default) for each in of.variables) for of in (server, first))
-        return () if own == shared else own
+        first = next(known for known in self.source.servers if known.url == server.url)
+        defaults = _list_defaults(server)
+        return () if defaults == _list_defaults(first) else defaults
 
     def read_security(self, owner: dict[str, Any], at: Position) -> tuple[tuple[Credential, ...], ...]:
         """Return the security requirements of a document or operation."""
-        return tuple(
-            tuple(
-                Credential(scheme=self._scheme_names.get(name, name), scopes=_strings(scopes))
-                for name, scopes in sorted(requirement.items())
-            )
-            for requirement, _ in at.read_items(owner, "security")
-        )
+        alternatives = []
+        for requirement, _ in at.read_items(owner, "security"):
+            credentials = []
+            for name, scopes in sorted(requirement.items()):
+                credentials.append(Credential(scheme=self._scheme_names.get(name, name), scopes=_strings(scopes)))
+            alternatives.append(tuple(credentials))
+        return tuple(alternatives)
 
     def _read_info(self) -> None:
-        info, at = self._data.get("info"), self._at.child("info")
+        at = self._at.child("info")
+        info = self._data.get("info")
         info = info if isinstance(info, dict) else {}
         self._context.omit_keys(info.keys() - _INFO_KEYS, at)
         tags = self._read_tags()
         text = join_paragraphs(at.read_text(info, "summary"), at.read_text(info), self._at.read_link(self._data))
+        if text and text in self.source.description:
+            text = ""  # An earlier document of the source has the same text.
         self.source = replace(
             self.source,
             title=self.source.title or _string(info, "title"),
             version=self.source.version or _string(info, "version").removeprefix("unversioned"),
-            description=join_paragraphs(
-                self.source.description, "" if text and text in self.source.description else text
-            ),
+            description=join_paragraphs(self.source.description, text),
             tags=tuple(tags.values()),
             tag_groups=self._read_tag_groups(tags),
             license=self.source.license or _list_values(info.get("license"), "name", "identifier", "url"),
@@ -143,7 +154,9 @@ class InfoReader:
         """Return the groups of Redoc's `x-tagGroups`, and those that OpenAPI 3.2 forms with a tag's `parent`."""
         groups = {group.name: group.tags for group in self.source.tag_groups}
         stated = self._data.get("x-tagGroups") or []
-        for group in stated if isinstance(stated, list) else [None]:
+        if not isinstance(stated, list):
+            stated = [None]  # It is reported like one malformed group.
+        for group in stated:
             if isinstance(group, dict) and (name := _string(group, "name")):
                 groups[name] = tuple(dict.fromkeys((*groups.get(name, ()), *_strings(group.get("tags")))))
             else:
@@ -159,11 +172,11 @@ class InfoReader:
         variables = tuple(
             ServerVariable(
                 name=name,
-                default=_string(each, "default"),
-                enum=_strings(each.get("enum")),
-                description=here.read_text(each),
+                default=_string(variable, "default"),
+                enum=_strings(variable.get("enum")),
+                description=here.read_text(variable),
             )
-            for name, each, here in _read_entries(server, "variables", at)
+            for name, variable, here in _read_entries(server, "variables", at)
         )
         return Server(
             url=_string(server, "url") or "/",
@@ -182,14 +195,7 @@ class InfoReader:
             data, at = resolver.follow(stated, position)
             if data is not None:
                 scheme = self._read_scheme(name, data, at)
-                # Another document of the source may use the name for a different scheme.
-                candidates = chain(
-                    [scheme], (replace(scheme, name=copy_origins(f"{name}-{number}", name)) for number in count(2))
-                )
-                self._scheme_names[name] = next(
-                    each.name for each in candidates if schemes.setdefault(each.name, each) == each
-                )
-                merge_origins(schemes[self._scheme_names[name]], scheme)
+                self._scheme_names[name] = _register_scheme(scheme, schemes)
         self.source = replace(self.source, security_schemes=tuple(schemes.values()))
 
     def _read_scheme(self, name: str, data: dict[str, Any], at: Position) -> SecurityScheme:
@@ -220,6 +226,22 @@ class InfoReader:
         )
 
 
+def _list_defaults(server: Server) -> tuple[tuple[str, str], ...]:
+    return tuple((variable.name, variable.default) for variable in server.variables)
+
+
+def _register_scheme(scheme: SecurityScheme, schemes: dict[str, SecurityScheme]) -> str:
+    """Add a scheme, and return its name. That is `token-2` if another document has a different scheme `token`."""
+    candidate = scheme
+    number = 1
+    while candidate.name in schemes and schemes[candidate.name] != candidate:
+        number += 1
+        candidate = replace(scheme, name=copy_origins(f"{scheme.name}-{number}", scheme.name))
+    registered = schemes.setdefault(candidate.name, candidate)
+    merge_origins(registered, scheme)
+    return candidate.name
+
+
 def _read_flow(name: str, data: dict[str, Any], at: Position) -> OAuthFlow:
     scopes = at.read_mapping(data, "scopes")
     return OAuthFlow(
@@ -228,7 +250,7 @@ def _read_flow(name: str, data: dict[str, Any], at: Position) -> OAuthFlow:
         token_url=_string(data, "tokenUrl"),
         refresh_url=_string(data, "refreshUrl"),
         scopes=tuple(
-            NamedText(name=each, description=at.child("scopes").read_text(scopes, each)) for each in sorted(scopes)
+            NamedText(name=scope, description=at.child("scopes").read_text(scopes, scope)) for scope in sorted(scopes)
         ),
     )
 
@@ -241,7 +263,11 @@ def _read_entries(data: dict[str, Any], key: str, at: Position) -> Iterator[tupl
 
 
 def _string(data: dict[str, Any], key: str) -> str:
-    return "" if data.get(key) is None else copy_origins(" ".join(str(data[key]).split()), data[key])
+    """Return a value as one line of text, or "" if it is missing."""
+    value = data.get(key)
+    if value is None:
+        return ""
+    return copy_origins(" ".join(str(value).split()), value)
 
 
 def _strings(values: Any) -> tuple[str, ...]:
@@ -249,7 +275,10 @@ def _strings(values: Any) -> tuple[str, ...]:
 
 
 def _list_values(data: Any, *keys: str) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(_string(data, key) for key in keys if data.get(key))) if isinstance(data, dict) else ()
+    if not isinstance(data, dict):
+        return ()
+    values = [_string(data, key) for key in keys if data.get(key)]
+    return tuple(dict.fromkeys(values))
 
 
 def group_by_root(parents: Mapping[str, str]) -> dict[str, list[str]]:
@@ -265,7 +294,9 @@ def group_by_root(parents: Mapping[str, str]) -> dict[str, list[str]]:
 
     groups: dict[str, list[str]] = {}
     for root, parent in parents.items():
-        waiting = [root] if not parent and root in children else []
+        if parent or root not in children:
+            continue
+        waiting = [root]
         while waiting:
             name = waiting.pop()
             groups.setdefault(root, []).append(name)

@@ -19,7 +19,9 @@ def read_code_samples(
 ) -> tuple[CodeSample, ...]:
     """Return the samples of an operation. A faulty one is only noted, because earlier releases imported such files."""
     samples = []
-    for key in filter(operation.__contains__, CODE_SAMPLE_KEYS):
+    for key in CODE_SAMPLE_KEYS:
+        if key not in operation:
+            continue
         listed = resolver.find_value(operation[key])
         if not isinstance(listed, list):
             context.omit("bad-sample", key, "not a list of code samples", at.child(key))
@@ -41,7 +43,8 @@ def _read_sample(stated: Any, resolver: Resolver) -> CodeSample:
         code = resolver.read_code(code["$ref"])
     if not isinstance(code, str) or not code.strip():
         raise ValueError("a code sample needs its code as `source`")
-    language, label = (" ".join(str(stated.get(key) or "").split()) for key in ("lang", "label"))
+    language = " ".join(str(stated.get("lang") or "").split())
+    label = " ".join(str(stated.get("label") or "").split())
     return CodeSample(
         language=language, label=copy_origins(label, stated.get("label")), code=code.replace("\r\n", "\n").strip("\n")
     )

@@ -29,7 +29,8 @@ def read_example(name: str, data: dict[str, Any], at: Position, media_type: str)
     value = data.get("dataValue", data.get("value", UNSET))
     serialized = "" if data.get("serializedValue") is None else str(data["serializedValue"])
     if media_type and serialized:
-        value, serialized = _choose_body(value, serialized, media_type), ""
+        value = _choose_body(value, serialized, media_type)
+        serialized = ""
     return Example(
         name=name,
         media_type=media_type,

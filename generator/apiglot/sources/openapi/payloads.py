@@ -19,7 +19,8 @@ from apiglot.sources.openapi.examples import EXAMPLE_KEYS, read_example
 from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.position import Position
 from apiglot.sources.reading.references import Resolver, Target
-from apiglot.sources.schemas.conversion import Attributes, SchemaPath, SchemaReader
+from apiglot.sources.schemas.attributes import Attributes, SchemaPath
+from apiglot.sources.schemas.conversion import SchemaReader
 from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_mark
 from apiglot.text.origins import copy_origins, merge_origins
 
@@ -44,7 +45,7 @@ class _Content(NamedTuple):
     """The schema and examples of a body or response, over all its media types."""
 
     type: Type | None
-    facts: Facts | None
+    keywords: Facts | None
     description: str
     examples: tuple[Example, ...]
     media_types: tuple[MediaType, ...]
@@ -57,6 +58,32 @@ class _ItemSchema(NamedTuple):
     whole: Any
 
 
+class _Formats(NamedTuple):
+    """The `content` of a body or response, before its schemas are read."""
+
+    schemas: dict[str, Any]
+    """By media type: a raw schema, an `_ItemSchema`, or None."""
+    distinct_schemas: list[Target]
+    examples: list[Example]
+
+    def list_users(self, schema: Target) -> list[str]:
+        """Return the media types that have a schema."""
+        return [name for name, value in self.schemas.items() if value is not None and value == schema.value]
+
+
+def _create_media_type(name: str, formats: _Formats) -> MediaType:
+    schema = formats.schemas[name]
+    if schema is None and formats.distinct_schemas:
+        # Without a type, it would inherit the schema of the other formats.
+        return MediaType(name=name, type=AnyType())
+    # In plain JSON, the items form an ordinary array instead of a stream.
+    return MediaType(name=name, stream=isinstance(schema, _ItemSchema) and find_syntax(name) != "json")
+
+
+def _to_record(attributes: Attributes) -> Facts | None:
+    return Facts(**attributes) if attributes else None
+
+
 def name_xml_root(media: MediaType, body_type: Type | None) -> MediaType:
     """Give an XML format the root element that OpenAPI implies: the name of the schema that it refers to."""
     type_ = media.type or body_type
@@ -66,15 +93,17 @@ def name_xml_root(media: MediaType, body_type: Type | None) -> MediaType:
 
 
 def _only_limits_stream(schema: dict[str, Any], item_schema: Any) -> bool:
-    """Return whether the `schema` beside an `itemSchema` only adds facts about the whole list, such as `maxItems`."""
+    """Return whether the `schema` beside an `itemSchema` only constrains the whole list, such as `maxItems`."""
     is_list = schema.get("type", "array") == "array" and schema.get("items", item_schema) == item_schema
     return is_list and schema.keys().isdisjoint({"$ref", *_MAY_NEST} - {"items"})
 
 
 def _add_distinct(schemas: list[Target], new: Target) -> None:
-    if same := next((each for each in schemas if each.value == new.value), None):
-        merge_origins(same.value, new.value)
-    elif new.value is not None:
+    for known in schemas:
+        if known.value == new.value:
+            merge_origins(known.value, new.value)
+            return
+    if new.value is not None:
         schemas.append(new)
 
 
@@ -92,20 +121,23 @@ class PayloadReader:
         """Return a parameter without a key, or None if its location is not supported."""
         if data.get("in") == "querystring" and (form := self._find_query_form(data, at)):
             # A form in the query string is the same as one parameter with an exploded object.
-            own = {key: value for key, value in data.items() if key != "content"}
+            parameter_keys = {key: value for key, value in data.items() if key != "content"}
             self._context.omit_keys(form.value.keys() - {"schema", "example", "examples"}, form.at)
-            shared = {key: form.value[key] for key in ("schema", "example", "examples") if key in form.value}
-            data = shared | own | {"in": "query"}
-        location, name = data.get("in"), data["name"]
+            form_keys = {key: form.value[key] for key in ("schema", "example", "examples") if key in form.value}
+            data = form_keys | parameter_keys | {"in": "query"}
+        location = data.get("in")
+        name = data["name"]
         if location not in _LOCATIONS:
             explanation = "only path, query, header and cookie parameters are supported"
             self._context.omit("parameter-location", f"{location} {name}", explanation, at)
             return None
-        type_, facts = self._read_value(data, at, name, f"{owner}.{name}")
-        style, explode = str(data.get("style") or ""), at.is_set(data, "explode") if "explode" in data else None
+        type_, attributes = self._read_value(data, at, name, f"{owner}.{name}")
+        style = str(data.get("style") or "")
+        explode = at.is_set(data, "explode") if "explode" in data else None
         if data.get("type") == "array":  # Swagger 2 joins items with commas by default.
             collection = str(data.get("collectionFormat"))
-            style, explode = _COLLECTION_STYLES.get(collection, ""), collection == "multi"
+            style = _COLLECTION_STYLES.get(collection, "")
+            explode = collection == "multi"
         return Parameter(
             key="",
             name=name,
@@ -116,7 +148,7 @@ class PayloadReader:
             style=min(at.read_mapping(data, "content"), default=style),
             explode=explode,
             allow_reserved=location == "query" and at.is_set(data, "allowReserved"),
-            **facts,
+            **attributes,
         )
 
     def _find_query_form(self, data: dict[str, Any], at: Position) -> Target | None:
@@ -131,15 +163,15 @@ class PayloadReader:
         self._context.omit_keys(
             data.keys() - {"description", "required", "content", "schema", "name", "in", INTERNAL}, at
         )
-        type_, facts, text, examples, media_types = self._read_content(data, at, f"{owner}.body", _REQUEST_KEYS)
+        content = self._read_content(data, at, f"{owner}.body", _REQUEST_KEYS)
         return Body(
-            type=type_ or AnyType(),
+            type=content.type or AnyType(),
             required=at.is_set(data, "required"),
-            description=text,
-            facts=facts,
-            content=media_types,
+            description=content.description,
+            facts=content.keywords,
+            content=content.media_types,
             encoding=tuple(self._read_encodings(data, at)),
-            examples=examples,
+            examples=content.examples,
             internal=read_mark(data.get(INTERNAL)),
         )
 
@@ -158,12 +190,11 @@ class PayloadReader:
 
     def read_form(self, parameters: list[Target], at: Position, owner: str) -> Body:
         """Return the formData parameters of Swagger 2 as one object, as OpenAPI 3 describes a form."""
-        fields = {copy_origins(each.value["name"], each.value): each.value for each in parameters}
+        fields = {copy_origins(parameter.value["name"], parameter.value): parameter.value for parameter in parameters}
         required = [name for name, data in fields.items() if at.is_set(data, "required")]
-        properties = {
-            name: {key: value for key, value in data.items() if key not in _NOT_FORM_SCHEMA}
-            for name, data in fields.items()
-        }
+        properties = {}
+        for name, data in fields.items():
+            properties[name] = {key: value for key, value in data.items() if key not in _NOT_FORM_SCHEMA}
         type_, _ = self._read_schema({"properties": properties, "required": required}, at, f"{owner}.body")
         encodings = []
         for name, data in fields.items():
@@ -177,30 +208,33 @@ class PayloadReader:
     def read_response(self, code: str, stated: Any, position: Position, owner: str) -> Response:
         """Return the response for one status code."""
         data, at = self._resolver.follow(stated, position)
-        data, label = data or {}, f"{owner}.response.{code}"
+        data = data or {}
+        label = f"{owner}.response.{code}"
         self._context.omit_keys(
             data.keys() - {"summary", "description", "schema", "content", "headers", "examples", INTERNAL}, at
         )
-        type_, facts, text, examples, media_types = self._read_content(data, at, label, _RESPONSE_KEYS)
+        content = self._read_content(data, at, label, _RESPONSE_KEYS)
+        examples = content.examples
+        # Swagger 2 has one example for each media type.
         for media, value in sorted(at.read_mapping(data, "examples").items()):
             examples += (Example(media_type=media, value=Json(value, keep_order=True)),)
         headers = []
         for name, header, here in self._follow_entries(data, "headers", at):
-            header_type, own = self._read_value(header, here, f"{label}.headers.{name}")
+            header_type, header_attributes = self._read_value(header, here, f"{label}.headers.{name}")
             headers.append(
                 Field(
                     name=copy_origins(name, header, name),
                     type=header_type,
                     required=here.is_set(header, "required"),
-                    **own,
+                    **header_attributes,
                 )
             )
         return Response(
             code=copy_origins(code, data, code),
-            description=text,
-            type=type_,
-            facts=facts,
-            content=media_types,
+            description=content.description,
+            type=content.type,
+            facts=content.keywords,
+            content=content.media_types,
             headers=tuple(headers),
             internal=read_mark(data.get(INTERNAL)),
             examples=examples,
@@ -209,26 +243,29 @@ class PayloadReader:
     def _follow_entries(self, data: dict[str, Any], key: str, at: Position) -> Iterator[tuple[str, Any, Position]]:
         """Yield the entries of a mapping: examples in the author's order, and any others by name."""
         entries = at.read_mapping(data, key).items()
-        for name, stated in entries if key == "examples" else sorted(entries):
+        ordered = list(entries) if key == "examples" else sorted(entries)
+        for name, stated in ordered:
             value, here = self._resolver.follow({} if stated is None else stated, at.child(key).child(name))
             if value is not None:
                 yield name, value, here
 
     def _read_value(self, data: dict[str, Any], at: Position, *labels: str) -> tuple[Type, Attributes]:
         """Read a parameter or header. Swagger 2 puts the schema's keywords beside the name."""
-        own = {key: value for key, value in data.items() if key not in _NOT_SCHEMA}
-        examples = list(self._read_examples(data, at, ""))
-        holder = data
-        for _, holder, here in self._follow_entries(data, "content", at):
-            examples += self._read_examples(holder, here, "")
-            own |= {"example": holder["example"]} if "example" in holder else {}
+        outer_keywords = {key: value for key, value in data.items() if key not in _NOT_SCHEMA}
+        examples = list(self._read_examples(data, at, media_type=""))
+        holder = data  # The object that has `schema`.
+        for _, content, here in self._follow_entries(data, "content", at):
+            holder = content
+            examples += self._read_examples(content, here, media_type="")
+            if "example" in content:
+                outer_keywords["example"] = content["example"]
         schema = {} if holder.get("schema") is True else at.read_mapping(holder, "schema")
         if "description" in schema:
-            own["description"] = join_paragraphs(at.read_text(own), at.read_text(schema))
-        type_, facts = self._read_schema(schema | own, at, *labels)
+            outer_keywords["description"] = join_paragraphs(at.read_text(outer_keywords), at.read_text(schema))
+        type_, attributes = self._read_schema(schema | outer_keywords, at, *labels)
         if examples:
-            facts["examples"] = tuple(examples)
-        return type_, facts
+            attributes["examples"] = tuple(examples)
+        return type_, attributes
 
     def _read_content(self, data: dict[str, Any], at: Position, label: str, media_keys: frozenset[str]) -> _Content:
         """Read the schemas and examples of a body or response.
@@ -236,51 +273,61 @@ class PayloadReader:
         If JSON and XML share one schema, that is the payload's type. If they differ, each media type gets its own
         (`body`, `body.2`), and the payload's type is the choice between them.
         """
-        schemas = [Target(data["schema"], at.child("schema"))] if "schema" in data else []
-        examples: list[Example] = []
-        stated: dict[str, Any] = {}
+        formats = self._collect_formats(data, at, media_keys)
+        is_response = media_keys is _RESPONSE_KEYS
+        summary = at.read_text(data, "summary") if is_response else ""
+        texts = [summary, at.read_text(data)]
+        media_types = {name: _create_media_type(name, formats) for name in formats.schemas}
+
+        type_: Type | None = None
+        attributes: Attributes = {}
+        if len(formats.distinct_schemas) == 1:
+            type_, attributes = self._read_format(formats.distinct_schemas[0], label)
+        elif formats.distinct_schemas:
+            options: list[Type] = []
+            for number, schema in enumerate(formats.distinct_schemas, 1):
+                option, option_attributes = self._read_format(schema, label if number == 1 else f"{label}.{number}")
+                if option not in options:
+                    options.append(option)
+                texts.append(option_attributes.pop("description", ""))
+                for name in formats.list_users(schema):
+                    media_types[name] = replace(media_types[name], type=option, facts=_to_record(option_attributes))
+            type_ = OneOf(tuple(options)) if len(options) > 1 else options[0]
+        if not any(texts):
+            texts.append(attributes.pop("description", ""))
+        return _Content(
+            type=type_,
+            keywords=_to_record(attributes),
+            description=join_paragraphs(*texts),
+            examples=tuple(formats.examples),
+            media_types=tuple(media_types.values()),
+        )
+
+    def _collect_formats(self, data: dict[str, Any], at: Position, media_keys: frozenset[str]) -> _Formats:
+        formats = _Formats(schemas={}, distinct_schemas=[], examples=[])
+        if "schema" in data:  # Swagger 2
+            formats.distinct_schemas.append(Target(data["schema"], at.child("schema")))
         for media, content, here in self._follow_entries(data, "content", at):
             self._context.omit_keys(content.keys() - media_keys, here)
-            is_stream = content.get("itemSchema") is not None
-            stated[media] = (
-                _ItemSchema(content["itemSchema"], content.get("schema")) if is_stream else content.get("schema")
-            )
             if "example" in content:
-                examples.append(Example(media_type=media, value=Json(content["example"], keep_order=True)))
-            examples += self._read_examples(content, here, media)
-            _add_distinct(schemas, Target(stated[media], here if is_stream else here.child("schema")))
-        types: dict[Type, None] = {}
-        texts = [at.read_text(data, "summary") if media_keys is _RESPONSE_KEYS else "", at.read_text(data)]
-        facts: Attributes = {}
-        media_types = {name: MediaType(name=name) for name in stated}
-        for number, (schema, here) in enumerate(schemas, 1):
-            read = self._read_stream if isinstance(schema, _ItemSchema) else self._read_schema
-            type_, facts = read(schema, here, label if number == 1 else f"{label}.{number}")
-            types[type_] = None
-            if len(schemas) > 1:
-                texts.append(facts.pop("description", ""))
-                for name in (name for name in stated if stated[name] == schema):
-                    media_types[name] = MediaType(name=name, type=type_, facts=Facts(**facts) if facts else None)
-                facts = {}
-        # A media type without a schema would otherwise inherit that of the others.
-        for name in (name for name in stated if schemas and stated[name] is None):
-            media_types[name] = MediaType(name=name, type=AnyType())
-        # In plain JSON, the items form an ordinary array instead of a stream.
-        for name in (name for name in stated if isinstance(stated[name], _ItemSchema) and find_syntax(name) != "json"):
-            media_types[name] = replace(media_types[name], stream=True)
-        if not any(texts):
-            texts.append(facts.pop("description", ""))
-        return _Content(
-            OneOf(tuple(types)) if len(types) > 1 else next(iter(types), None),
-            Facts(**facts) if facts else None,
-            join_paragraphs(*texts),
-            tuple(examples),
-            tuple(media_types.values()),
-        )
+                formats.examples.append(Example(media_type=media, value=Json(content["example"], keep_order=True)))
+            formats.examples.extend(self._read_examples(content, here, media))
+            if content.get("itemSchema") is None:
+                schema = Target(content.get("schema"), here.child("schema"))
+            else:
+                schema = Target(_ItemSchema(content["itemSchema"], content.get("schema")), here)
+            formats.schemas[media] = schema.value
+            _add_distinct(formats.distinct_schemas, schema)
+        return formats
+
+    def _read_format(self, schema: Target, label: str) -> tuple[Type, Attributes]:
+        if isinstance(schema.value, _ItemSchema):
+            return self._read_stream(schema.value, schema.at, label)
+        return self._read_schema(schema.value, schema.at, label)
 
     def _read_examples(self, data: dict[str, Any], at: Position, media_type: str) -> Iterator[Example]:
         examples = data.get("examples") or {}
-        if not isinstance(examples, dict) or not all(isinstance(each, dict) for each in examples.values()):
+        if not isinstance(examples, dict) or not all(isinstance(example, dict) for example in examples.values()):
             self._context.omit("annotation", "examples", "not a mapping of Example objects", at.child("examples"))
             return
         for name, example, here in self._follow_entries(data, "examples", at):
@@ -289,26 +336,30 @@ class PayloadReader:
 
     def _read_stream(self, stated: _ItemSchema, at: Position, label: str) -> tuple[Type, Attributes]:
         """Read a format with an `itemSchema` as a list, which is how OpenAPI 3.2 maps a stream to JSON Schema."""
-        item_type, item_facts = self._read_schema(stated.item, at.child("itemSchema"), label)
-        facts: Attributes = {}
+        item_type, item_attributes = self._read_schema(stated.item, at.child("itemSchema"), label)
+        attributes: Attributes = {}
         whole = stated.whole
         if isinstance(whole, dict) and _only_limits_stream(whole, stated.item):
-            _, facts = self._read_schema(whole | {"type": "array", "items": {}}, at.child("schema"), f"{label}.stream")
+            _, attributes = self._read_schema(
+                whole | {"type": "array", "items": {}}, at.child("schema"), f"{label}.stream"
+            )
         elif whole is not None:
             self._context.omit("operation-keyword", "schema", "`itemSchema` is used instead", at.child("schema"))
-        if item_facts:
-            facts["items"] = Facts(**item_facts)
-        return Array(item_type), facts
+        if item_attributes:
+            attributes["items"] = Facts(**item_attributes)
+        return Array(item_type), attributes
 
     def _read_schema(self, schema: Any, at: Position, *labels: str) -> tuple[Type, Attributes]:
         """Read an inline schema. Its types get the first label that no different schema has."""
         name = INLINE_PREFIX + labels[0]
         if isinstance(schema, dict) and not _MAY_NEST.isdisjoint(schema):
             name = self._resolver.registry.claim_name(schema, *(INLINE_PREFIX + label for label in labels))
-        type_, facts, nested = self._schemas.read_inline(schema, SchemaPath(name, name.removeprefix(INLINE_PREFIX), at))
+        type_, attributes, nested = self._schemas.read_inline(
+            schema, SchemaPath(name, name.removeprefix(INLINE_PREFIX), at)
+        )
         if nested and nested[0].name != name:
             # Alternatives share a page, which needs a type to name it.
             nested = (Definition(name=name, heading=name.removeprefix(INLINE_PREFIX), type=type_), *nested)
         if nested:
             self.inline_types.append(nested)
-        return type_, facts
+        return type_, attributes

@@ -22,7 +22,8 @@ from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.documents import ParsedDocument, named_schemas
 from apiglot.sources.reading.position import Position
 from apiglot.sources.reading.references import Registry, Resolver, Target
-from apiglot.sources.schemas.conversion import SchemaPath, SchemaReader
+from apiglot.sources.schemas.attributes import SchemaPath
+from apiglot.sources.schemas.conversion import SchemaReader
 from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_kinds, read_mark, read_sunset
 from apiglot.sources.schemas.zero_values import ZeroPolicy, is_generated_from_go
 from apiglot.text.origins import copy_origins
@@ -30,7 +31,9 @@ from apiglot.text.origins import copy_origins
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
 _HTTP_TOKEN = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII)
 """The syntax of a method's name (RFC 9110), such as `COPY` or `M-SEARCH`."""
-_FIRST = {"name": 0, "namespace": 1}
+_LEADING_VARIABLES = {"name": 0, "namespace": 1}
+_PATHS, _WEBHOOKS, _CALLBACKS = range(3)
+"""The first number of an operation's position."""
 _DOCUMENT_KEYS = frozenset(
     {
         "swagger", "openapi", "info", "externalDocs", "tags", "servers", "host", "basePath", "schemes", "consumes",
@@ -102,18 +105,22 @@ class OpenApiReader:
         self._document = document
         self._context = context
         self._resolver = Resolver(document, registry, context)
-        zeros = ZeroPolicy.DROP if is_generated_from_go(named_schemas(document)) else ZeroPolicy.DROP_UNUSABLE
-        if zeros is not ZeroPolicy.DROP:  # Generated documents are large and have no such references.
+        is_generated = is_generated_from_go(named_schemas(document))
+        zeros = ZeroPolicy.DROP if is_generated else ZeroPolicy.DROP_UNUSABLE
+        if not is_generated:  # Generated documents are large and have no such references.
             self._resolver.inline_loose_references()
         self._info = InfoReader(document, source, self._resolver, context)
         # Titles in older documents may already be translated, so they stay.
         is_3_1 = not str(document.data.get("openapi", "3.0")).startswith("3.0")
-        is_rest = zeros is not ZeroPolicy.DROP and not any(map(_is_kind, named_schemas(document).values()))
+        is_rest = not is_generated and not any(map(_is_kind, named_schemas(document).values()))
         self._schemas = SchemaReader(context, self._resolver, zeros, drop_name_titles=is_3_1, is_rest=is_rest)
         self._payloads = PayloadReader(self._schemas, self._resolver, context)
         self._body_owners: dict[Position, str] = {}
+        """The first user of each Swagger body, after which its inline types are named."""
         self._inputs: dict[tuple[str, str], _Input | None] = {}
+        """A cache of parameters, by their file and the `repr` of their data."""
         self._input_owners: dict[tuple[str, str], str] = {}
+        """The first user of each of those parameters."""
         self._components: dict[Parameter, str] = {}
         self._callers: list[_Caller] = []
 
@@ -123,48 +130,54 @@ class OpenApiReader:
         Raises:
             SourceError: The document is malformed, or a reference is unresolved in a strict import.
         """
-        at, resolver = self._document.at, self._resolver
-        base = (
-            at.child("definitions")
-            if self._document.format == "openapi-v2"
-            else at.child("components").child("schemas")
-        )
+        at = self._document.at
+        resolver = self._resolver
+        if self._document.format == "openapi-v2":
+            base = at.child("definitions")
+        else:
+            base = at.child("components").child("schemas")
         for name, schema in sorted(named_schemas(self._document).items()):
             target = resolver.declare(name, schema, base.child(name))
             if name not in skip:
                 resolver.pending.append((name, target))
-        operations = tuple(each for key in ("paths", "webhooks", "x-webhooks") for each in self._read_paths(key))
+        operations: list[ParsedOperation] = []
+        for key in ("paths", "webhooks", "x-webhooks"):
+            operations += self._read_paths(key)
         # Callbacks come last, so that they take no type name that an earlier release gave to another operation.
-        operations += tuple(each for caller in self._callers for each in self._read_callbacks(caller))
+        for caller in self._callers:
+            operations += self._read_callbacks(caller)
         definitions = []
         while resolver.pending:
             name, target = resolver.pending.popleft()
-            definitions.append(
-                self._schemas.read_named(target.value, SchemaPath(name, name.rpartition(".")[2], target.at))
-            )
+            path = SchemaPath(name, heading=name.rpartition(".")[2], at=target.at)
+            definitions.append(self._schemas.read_named(target.value, path))
         self._note_unread()
-        return Contents((*definitions, *self._payloads.inline_types), operations, self._info.source)
+        return Contents((*definitions, *self._payloads.inline_types), tuple(operations), self._info.source)
 
     def _note_unread(self) -> None:
-        data, at = self._document.data, self._document.at
+        data = self._document.data
+        at = self._document.at
         self._context.omit_keys(data.keys() - _DOCUMENT_KEYS, at)
         sections = {at.child(key): data.get(key) for key in ("parameters", "responses")}
         for key, entries in at.read_mapping(data, "components").items():
             if key not in ("schemas", "securitySchemes"):
                 sections[at.child("components").child(key)] = entries
         for here, entries in sections.items():
-            for name in entries if isinstance(entries, dict) else ():
+            if not isinstance(entries, dict):
+                continue
+            for name in entries:
                 if here.child(name) not in self._resolver.visited:
                     self._context.omit("unused-component", name, "not used by any operation", here.child(name))
 
     def _read_paths(self, key: str) -> Iterator[ParsedOperation]:
         paths, base = self._resolver.follow(self._document.data.get(key) or {}, self._document.at.child(key))
+        numbers = {path: number for number, path in enumerate(paths or {})}
         # Paths are read in sorted order, so that generated type names do not depend on the order of keys.
-        for path, number, stated in sorted((path, index, paths[path]) for index, path in enumerate(paths or {})):
+        for path in sorted(numbers):
             if key == "paths" and path.startswith("x-"):
                 self._context.omit_keys([path], base)
                 continue
-            data, at = self._resolver.follow(stated, base.child(path))
+            data, at = self._resolver.follow(paths[path], base.child(path))
             data = data or {}
             self._context.omit_keys(data.keys() - _PATH_KEYS, at)
             item = _PathItem(
@@ -177,7 +190,7 @@ class OpenApiReader:
             )
             for method, (operation, here), place in self._iter_methods(data, at):
                 parsed = self._read_operation(operation or {}, here, method, item)
-                parsed = parsed._replace(position=(item.webhook, number, *place))
+                parsed = parsed._replace(position=(_WEBHOOKS if item.webhook else _PATHS, numbers[path], *place))
                 if self._has_callbacks(item) and "callbacks" in (operation or {}):
                     self._callers.append(_Caller(parsed, operation, here))
                 yield parsed
@@ -185,8 +198,9 @@ class OpenApiReader:
     def _iter_methods(self, data: dict[str, Any], at: Position) -> Iterator[tuple[str, Target, tuple[int, int]]]:
         """Yield each method of a path as it is sent, with its operation and a sort key for the author's order."""
         keys = list(data)
-        for key in filter(data.__contains__, METHODS):
-            yield key.upper(), self._resolver.follow(data[key], at.child(key)), (keys.index(key), 0)
+        for key in METHODS:
+            if key in data:
+                yield key.upper(), self._resolver.follow(data[key], at.child(key)), (keys.index(key), 0)
         for index, (method, stated) in enumerate(at.read_mapping(data, "additionalOperations").items()):
             here = at.child("additionalOperations").child(method)
             if method.lower() in METHODS:
@@ -210,9 +224,8 @@ class OpenApiReader:
             # Earlier releases skipped callbacks, so a document with a malformed one must still import.
             reason = "malformed, or has an unresolved reference"
             self._context.omit("annotation", "callbacks", reason, at.child("callbacks"))
-        # The first number of a position puts paths (0) before webhooks (1) and callbacks (2).
         _, *place = parsed.position
-        return [each._replace(position=(2, *place, index)) for index, each in enumerate(callbacks)]
+        return [callback._replace(position=(_CALLBACKS, *place, index)) for index, callback in enumerate(callbacks)]
 
     def _read_callback(self, name: str, stated: Any, at: Position, caller: Operation) -> Iterator[ParsedOperation]:
         callback, at = self._resolver.follow(stated or {}, at)
@@ -244,68 +257,80 @@ class OpenApiReader:
         id_ = str(data.get("operationId") or f"{method.lower()}{item.path}")
         owner = str(data.get("operationId") or item.owner or id_)
         inputs = item.inputs + self._read_inputs(data, at, owner)
-        body, consumes = self._read_body(data, at, owner, [each for each in inputs if isinstance(each, Target)])
-        responses = [
-            self._payloads.read_response(code, response, at.child("responses").child(code), owner)
-            for code, response in sorted(at.read_mapping(data, "responses").items())
-            if not code.startswith("x-")
-        ]
-        produces = self._media_types(data, "produces")
-        tags = [tag for tag in data["tags"] if isinstance(tag, str)] if isinstance(data.get("tags"), list) else []
-        summary, text = at.read_text(data, "summary"), at.read_text(data)
+        body_inputs = [entry for entry in inputs if isinstance(entry, Target)]
+        unread_names = [entry for entry in inputs if isinstance(entry, str)]
+        body, consumes = self._read_body(data, at, owner, body_inputs)
+        responses, produces = self._read_responses(data, at, owner)
+        tags = _read_tags(data)
+        summary = at.read_text(data, "summary")
+        text = at.read_text(data)
+        if summary and text == summary:
+            text = ""
         # The document's servers and credentials are for calls to the API, not for calls that it makes.
-        servers, security = ((), ()) if item.webhook else (item.servers, self._info.default_security)
-        servers = self._info.read_servers(data, at) or servers
+        default_servers = () if item.webhook else item.servers
+        default_security = () if item.webhook else self._info.default_security
+        servers = self._info.read_servers(data, at) or default_servers
+        kinds = at.read(data, "x-kubernetes-group-version-kind", read_kinds)
         operation = Operation(
             id=copy_origins(id_, data),
             action=str(data.get("x-kubernetes-action") or ""),
             method=method,
             path=item.path,
             webhook=item.webhook,
-            kind=next(iter(at.read(data, "x-kubernetes-group-version-kind", read_kinds) or ()), None),
+            kind=kinds[0] if kinds else None,
             summary=summary,
-            description=join_paragraphs(
-                "" if summary and text == summary else text, item.description, at.read_link(data)
-            ),
+            description=join_paragraphs(text, item.description, at.read_link(data)),
             deprecated=at.is_set(data, "deprecated"),
             internal=item.is_internal or read_mark(data.get(INTERNAL)) or self._info.are_internal(tags),
             sunset=read_sunset(data.get("x-sunset")),
             servers=tuple(server.url for server in servers),
             server_defaults=self._info.list_own_defaults(servers[0]) if servers else (),
-            security=self._info.read_security(data, at) if "security" in data else security,
-            unread_parameters=tuple(dict.fromkeys(each for each in inputs if isinstance(each, str))),
-            body=body and _with_content(body, consumes),
-            responses=tuple(_with_content(response, produces) for response in responses),
+            security=self._info.read_security(data, at) if "security" in data else default_security,
+            unread_parameters=tuple(dict.fromkeys(unread_names)),
+            body=_with_content(body, consumes) if body else None,
+            responses=responses,
             consumes=consumes,
-            produces=produces or tuple(sorted({each.name for response in responses for each in response.content})),
+            produces=produces,
             code_samples=read_code_samples(data, at, self._resolver, self._context),
             source=self._document.source,
-            tag=next(iter(tags), ""),
-            other_tags=tuple(filter(None, tuple(dict.fromkeys(tags))[1:])),
+            tag=tags[0] if tags else "",
+            other_tags=tuple(tag for tag in tags[1:] if tag),
         )
         return ParsedOperation(operation, _sort_parameters(inputs, item.path), components=self._components)
 
+    def _read_responses(
+        self, data: dict[str, Any], at: Position, owner: str
+    ) -> tuple[tuple[Response, ...], tuple[str, ...]]:
+        """Return the responses, and the media types of all of them together."""
+        produces = self._media_types(data, "produces")
+        responses = []
+        for code, stated in sorted(at.read_mapping(data, "responses").items()):
+            if not code.startswith("x-"):
+                response = self._payloads.read_response(code, stated, at.child("responses").child(code), owner)
+                responses.append(_with_content(response, produces))
+        if not produces:
+            produces = tuple(sorted({media.name for response in responses for media in response.content}))
+        return tuple(responses), produces
+
     def _read_body(
-        self, data: dict[str, Any], at: Position, id_: str, inputs: list[Target]
+        self, data: dict[str, Any], at: Position, owner: str, inputs: list[Target]
     ) -> tuple[Body | None, tuple[str, ...]]:
         """Return the body and its media types, from `requestBody` or from Swagger's body or form parameters."""
         if "requestBody" in data:
             stated, here = self._resolver.follow(data["requestBody"], at.child("requestBody"))
-            found = self._payloads.read_body(stated or {}, here, id_)
-            return found, tuple(each.name for each in found.content)
+            request_body = self._payloads.read_body(stated or {}, here, owner)
+            return request_body, tuple(media.name for media in request_body.content)
         consumes = self._media_types(data, "consumes")
         # The operation's parameters come after those of its path, and override them.
         for body, here in reversed(inputs):
             if body["in"] == "body":
-                # A shared body is named after the first operation that uses it.
-                return self._payloads.read_body(body, here, self._body_owners.setdefault(here, id_)), consumes
+                return self._payloads.read_body(body, here, self._body_owners.setdefault(here, owner)), consumes
         if not inputs:
             return None, ()
-        has_file = any(each.value.get("type") == "file" for each in inputs)
+        has_file = any(field.value.get("type") == "file" for field in inputs)
         implied = "multipart/form-data" if has_file else "application/x-www-form-urlencoded"
-        return self._payloads.read_form(inputs, at, id_), tuple(each for each in consumes if "form" in each) or (
-            implied,
-        )
+        form_types = tuple(name for name in consumes if "form" in name)
+        return self._payloads.read_form(inputs, at, owner), form_types or (implied,)
 
     def _media_types(self, data: dict[str, Any], key: str) -> tuple[str, ...]:
         value = data.get(key, self._document.data.get(key))
@@ -319,14 +344,15 @@ class OpenApiReader:
             has_own_texts = self._context.trace and stated.keys() != {"$ref"}
             if key not in self._inputs or stated.get("in") == "body" or has_own_texts:
                 self._inputs[key] = self._read_input(stated, here, self._input_owners.setdefault(key, owner))
-            if found := self._inputs[key]:
-                if self._context.trace and isinstance(found, Parameter):
-                    found = replace(found, name=copy_origins(found.name, found.name, stated))
-                inputs.append(found)
+            if entry := self._inputs[key]:
+                if self._context.trace and isinstance(entry, Parameter):
+                    entry = replace(entry, name=copy_origins(entry.name, entry.name, stated))
+                inputs.append(entry)
         return inputs
 
     def _read_input(self, stated: dict[str, Any], at: Position, owner: str) -> _Input | None:
-        data, at = target = self._resolver.follow(stated, at)
+        target = self._resolver.follow(stated, at)
+        data, at = target
         if data is None:
             return None
         if data.get("in") != "body" and not isinstance(data.get("name"), str):
@@ -340,6 +366,14 @@ class OpenApiReader:
             file, _, pointer = str(stated["$ref"]).partition("#")
             self._components.setdefault(parameter, pointer.rpartition("/")[2] or PurePosixPath(file).stem)
         return parameter or name
+
+
+def _read_tags(operation: dict[str, Any]) -> list[str]:
+    """Return the tags of an operation, each once."""
+    tags = operation.get("tags")
+    if not isinstance(tags, list):
+        return []
+    return list(dict.fromkeys(tag for tag in tags if isinstance(tag, str)))
 
 
 def _is_kind(schema: Any) -> bool:
@@ -356,11 +390,19 @@ def _with_content(payload: _Payload, media_types: tuple[str, ...]) -> _Payload:
 def _sort_parameters(inputs: list[_Input], path: str) -> tuple[Parameter, ...]:
     """Put path parameters first (name, namespace, others). An operation's parameter overrides that of its path."""
     by_name: dict[tuple[str, str], Parameter] = {}
-    for each in (each for each in inputs if isinstance(each, Parameter)):
-        key = each.location, each.name
-        overridden = by_name.get(key)
-        by_name[key] = replace(each, name=copy_origins(each.name, each.name, overridden.name)) if overridden else each
-    merged = by_name.values()
-    in_path = [parameter for parameter in merged if parameter.location == "path"]
-    in_path.sort(key=lambda parameter: (_FIRST.get(parameter.name, len(_FIRST)), path.find(f"{{{parameter.name}}}")))
-    return (*in_path, *(parameter for parameter in merged if parameter.location != "path"))
+    for entry in inputs:
+        if not isinstance(entry, Parameter):
+            continue
+        key = entry.location, entry.name
+        if overridden := by_name.get(key):
+            by_name[key] = replace(entry, name=copy_origins(entry.name, entry.name, overridden.name))
+        else:
+            by_name[key] = entry
+
+    def rank_in_path(parameter: Parameter) -> tuple[int, int]:
+        priority = _LEADING_VARIABLES.get(parameter.name, len(_LEADING_VARIABLES))
+        return priority, path.find("{" + parameter.name + "}")
+
+    in_path = [parameter for parameter in by_name.values() if parameter.location == "path"]
+    others = [parameter for parameter in by_name.values() if parameter.location != "path"]
+    return (*sorted(in_path, key=rank_in_path), *others)

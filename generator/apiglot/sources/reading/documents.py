@@ -106,9 +106,8 @@ def named_schemas(document: ParsedDocument) -> dict[str, Any]:
     """
     if document.format == "openapi-v2":
         return document.at.read_mapping(document.data, "definitions")
-    return document.at.child("components").read_mapping(
-        document.at.read_mapping(document.data, "components"), "schemas"
-    )
+    components = document.at.read_mapping(document.data, "components")
+    return document.at.child("components").read_mapping(components, "schemas")
 
 
 def parse_documents(
@@ -124,7 +123,7 @@ def parse_documents(
     values = parse_values(document, limits, usage)
     if trace:
         values = [(trace_value(value, document.origin.child(n)), line) for n, (value, line) in enumerate(values)]
-    found: list[ParsedDocument] = []
+    importable: list[ParsedDocument] = []
     others: list[tuple[str, Any]] = []
     for value, line in values:
         place = f"{where}:{line}" if len(values) > 1 else where
@@ -135,16 +134,24 @@ def parse_documents(
             elif format_ is None:
                 others.append((place, item))
             else:
-                found.append(
+                importable.append(
                     ParsedDocument(format_, item, place, pointer, document.source, document.found, document, usage)
                 )
-    if not found and not document.found:
+    if not importable and not document.found:
         raise _explain_rejection(others, where)
-    for place, item in others or ([] if values else [(where, None)]):
-        kind = item.get("kind") if isinstance(item, dict) else None
-        what, at = (str(kind), place) if kind else (where, "")
-        notes.add("other-object", what, "not an API description", where=at)
-    return tuple(found)
+    if not values:
+        others.append((where, None))  # An empty file.
+    for place, item in others:
+        _note_other_object(item, place, where, notes)
+    return tuple(importable)
+
+
+def _note_other_object(item: Any, place: str, file_name: str, notes: Notes) -> None:
+    """Note a skipped document by its kind, or else by its file."""
+    if isinstance(item, dict) and item.get("kind"):
+        notes.add("other-object", str(item["kind"]), "not an API description", where=place)
+    else:
+        notes.add("other-object", file_name, "not an API description")
 
 
 def _is_patch(crd: dict[str, Any]) -> bool:
@@ -159,8 +166,8 @@ def _explain_rejection(others: list[tuple[str, Any]], where: str) -> SourceError
         return SourceError("the file is empty; expected an OpenAPI document or a CRD", where=where)
     place, first = others[0]
     if isinstance(first, dict) and first.get("kind") == "Status" and "status" in first:
-        said = first.get("message") or first.get("reason") or first["status"]
-        message = f"this is an error response from an API server: {said}; download the document with read access"
+        reason = first.get("message") or first.get("reason") or first["status"]
+        message = f"this is an error response from an API server: {reason}; download the document with read access"
         return SourceError(message, where=place)
     return SourceError(
         f"{_describe_object(first)} is neither an OpenAPI document nor a CustomResourceDefinition or Crossplane XRD; "
@@ -212,11 +219,17 @@ def _parse_text(
     # 3, and false in a CRD. So guess from the text, and parse again where the guess was wrong.
     guess = bool(_OPENAPI_3.search(text)) if yaml_1_2 is None else yaml_1_2
     values = list(parse_source_yaml(text, where, limits, usage, yaml_1_2=guess))
-    wrong = [value is not None and guess != (isinstance(value, dict) and "openapi" in value) for value, _ in values]
-    if yaml_1_2 is None and any(wrong):
+    misread = [value is not None and guess != _is_openapi_3(value) for value, _ in values]
+    if yaml_1_2 is None and any(misread):
         again = parse_source_yaml(text, where, limits, yaml_1_2=not guess)
-        values = [second if retry else first for first, second, retry in zip(values, again, wrong, strict=True)]
+        for index, reread in enumerate(again):
+            if misread[index]:
+                values[index] = reread
     return [(value, line) for value, line in values if value is not None]
+
+
+def _is_openapi_3(value: Any) -> bool:
+    return isinstance(value, dict) and "openapi" in value
 
 
 def _parse_json(text: str, where: str) -> list[tuple[Any, int]]:
@@ -228,8 +241,8 @@ def _parse_json(text: str, where: str) -> list[tuple[Any, int]]:
     except json.JSONDecodeError as error:
         if line := find_conflict_line(text):
             raise SourceError(HAS_CONFLICT, where=f"{where}:{line}") from None
-        cut = error.pos >= len(text.rstrip())
-        problem = "the file ends too early" if cut or "Unterminated" in error.msg else error.msg
+        is_at_end = error.pos >= len(text.rstrip())
+        problem = "the file ends too early" if is_at_end or "Unterminated" in error.msg else error.msg
         raise SourceError(f"not JSON: {problem}; fix or complete the file", where=f"{where}:{error.lineno}") from None
     except UnicodeEncodeError:
         raise SourceError("not JSON: unpaired surrogate escape; write the complete character", where=where) from None
@@ -244,7 +257,9 @@ def _parse_json(text: str, where: str) -> list[tuple[Any, int]]:
 def _iter_json_values(text: str) -> Iterator[tuple[Any, int]]:
     """Yield each value with its first line. `jq` and `kubectl apply` accept several in one file."""
     decoder = json.JSONDecoder(parse_constant=_reject_constant, parse_float=_parse_finite_float)
-    start, end, line = 0, 0, 1
+    start = 0
+    end = 0
+    line = 1
     while following := _NOT_SPACE.search(text, end):
         line += text.count("\n", start, following.start())
         start = following.start()
@@ -267,18 +282,23 @@ def _reject_constant(word: str) -> NoReturn:
 
 def _unwrap_list(value: Any, pointer: str) -> Iterator[tuple[Any, str]]:
     """Yield the items of a Kubernetes List or an array with their pointers, or else the value itself."""
-    items = value.get("items") if isinstance(value, dict) and str(value.get("kind", "")).endswith("List") else value
+    items = value
+    inherited = {}
+    items_pointer = pointer
+    if isinstance(value, dict) and str(value.get("kind", "")).endswith("List"):
+        items = value.get("items")
+        items_pointer = f"{pointer}/items"
+        # An API server leaves the kind and the version out of the items of a typed list.
+        if value["kind"] != "List":
+            inherited["kind"] = str(value["kind"]).removesuffix("List")
+            if "apiVersion" in value:
+                inherited["apiVersion"] = value["apiVersion"]
     if not isinstance(items, list):
         yield value, pointer
         return
-    base = f"{pointer}/items" if items is not value else pointer
-    # An API server leaves the kind and the version out of the items of a typed list.
-    is_typed = items is not value and value["kind"] != "List"
-    inherited = {"kind": str(value["kind"]).removesuffix("List")} if is_typed else {}
-    if is_typed and "apiVersion" in value:
-        inherited["apiVersion"] = value["apiVersion"]
     for index, item in enumerate(items):
-        yield inherited | item if isinstance(item, dict) else item, f"{base}/{index}"
+        completed = inherited | item if isinstance(item, dict) else item
+        yield completed, f"{items_pointer}/{index}"
 
 
 def _detect_format(data: Any, where: str, pointer: str) -> Format | None:
@@ -302,14 +322,20 @@ def _detect_format(data: Any, where: str, pointer: str) -> Format | None:
             )
             raise SourceError(message, where=where, pointer=f"{pointer}/apiVersion")
         return "crd"
-    return "xrd" if is_xrd(data) else "olm" if find_alm_examples(data) else None
+    if is_xrd(data):
+        return "xrd"
+    return "olm" if find_alm_examples(data) else None
 
 
 def _describe_object(data: Any) -> str:
     if not isinstance(data, dict):
         return "a list" if isinstance(data, list) else "a single value"
-    kind, metadata = data.get("kind"), data.get("metadata")
+    kind = data.get("kind")
+    metadata = data.get("metadata")
     name = metadata.get("name") if isinstance(metadata, dict) else None
     if isinstance(kind, str) and kind:
         return f"{kind} {name}" if isinstance(name, str) else kind
-    return "a mapping with the keys " + ", ".join(sorted(map(str, data))[:5]) if data else "an empty mapping"
+    if not data:
+        return "an empty mapping"
+    first_keys = sorted(map(str, data))[:5]
+    return "a mapping with the keys " + ", ".join(first_keys)

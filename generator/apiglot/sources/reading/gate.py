@@ -83,11 +83,14 @@ def open_gate(pattern: Path, source_root: Path | None, where: str) -> Gate:
     if named.as_posix().startswith(_DESCRIPTORS):
         return Gate(descriptor=named)
     if not os.path.lexists(named):
-        named = Path(*takewhile(lambda part: glob.escape(part) == part, pattern.parts)).absolute()
+        literal_parts = takewhile(lambda part: glob.escape(part) == part, pattern.parts)
+        named = Path(*literal_parts).absolute()
     is_redirected = False
-    for link in (step for step in (*reversed(named.parents), named) if step.is_symlink()):
+    for link in (*reversed(named.parents), named):
+        if not link.is_symlink():
+            continue
         folder = _resolve(link.parent)
-        repository = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), None)
+        repository = next((parent for parent in (folder, *folder.parents) if (parent / ".git").exists()), None)
         # Other links above the source, such as /home, belong to the machine and not to a pull request.
         if link == named or repository or _is_in_working_directory(folder):
             Gate(repository or folder, source_root).admit(link, where)
@@ -97,7 +100,8 @@ def open_gate(pattern: Path, source_root: Path | None, where: str) -> Gate:
 
 def _is_in_working_directory(folder: Path) -> bool:
     working = Path.cwd()
-    return working != working.parent and folder.is_relative_to(working)
+    is_file_system_root = working == working.parent
+    return not is_file_system_root and folder.is_relative_to(working)
 
 
 def _resolve(path: Path) -> Path:

@@ -49,44 +49,49 @@ class LooseReferences:
 
     def inline(self, data: Any, at: Position, *, has_names: bool = False) -> None:
         """Rewrite a value and everything in it. With `has_names`, its own keys are names and not keywords."""
-        children = data.items() if isinstance(data, dict) else enumerate(data) if isinstance(data, list) else ()
-        for key, value in list(children):
+        for key, value in list_members(data):
             if not isinstance(value, dict | list):
                 continue
             is_keyword = isinstance(key, str) and not has_names
-            if is_keyword and key in _KEYS and _is_reference(value):
+            if not is_keyword:
+                self.inline(value, at.child(key))
+            elif key in _KEYS and _is_reference(value):
                 self._replace(data, key, at.child(key))
-            elif not (is_keyword and (key in _DATA or (key == "examples" and isinstance(value, list)))):
-                if is_keyword and key in _LISTED_OBJECTS and isinstance(value, list):
-                    value[:] = (self._follow_item(each, value) for each in list(value))
-                self.inline(value, at.child(key), has_names=is_keyword and key in _NAME_MAPS)
+            elif not _is_data(key, value):
+                if key in _LISTED_OBJECTS and isinstance(value, list):
+                    value[:] = [self._follow_item(item, value) for item in value]
+                self.inline(value, at.child(key), has_names=key in _NAME_MAPS)
 
     def _replace(self, holder: dict[str, Any], key: str, at: Position) -> None:
         """Replace the reference at a key. An unresolved one is reported and dropped, but stays in an example."""
-        stated = holder[key]
-        ref, siblings = stated["$ref"], {name: each for name, each in stated.items() if name != "$ref"}
-        if key in _EXAMPLES and (siblings or (ref.startswith("#") and "/examples/" not in ref)):
+        ref = holder[key]["$ref"]
+        siblings = {name: value for name, value in holder[key].items() if name != "$ref"}
+        refers_to_schema = ref.startswith("#") and "/examples/" not in ref
+        if key in _EXAMPLES and (siblings or refers_to_schema):
             return  # The example is itself a schema.
-        found = self._follow(ref, holder)
-        if found is None and key not in _EXAMPLES:
+        target = self._follow(ref, holder)
+        if target is None and key not in _EXAMPLES:
             self._report(ref, at)
-            holder[key] = siblings if key in _NAME_MAPS else None
-            if not holder[key]:
+            if key in _NAME_MAPS and siblings:
+                holder[key] = siblings
+            else:
                 del holder[key]
-        elif found is not None and _fits(key, found):
-            holder[key] = found | siblings if isinstance(found, dict) and siblings else found
+        elif target is not None and _fits(key, target):
+            if isinstance(target, dict) and siblings:
+                target = target | siblings
+            holder[key] = target
 
     def _follow_item(self, item: Any, holder: list[Any]) -> Any:
-        found = self._follow(item["$ref"], holder) if _is_reference(item) else None
-        return found if isinstance(found, dict) else item
+        target = self._follow(item["$ref"], holder) if _is_reference(item) else None
+        return target if isinstance(target, dict) else item
 
     def _follow(self, ref: str, holder: object) -> Any:
         """Return the end of a chain of references, or None if there is none or it contains the reference itself."""
         for _ in range(_MAX_HOPS):
-            found = self._fetch(ref)
-            if not (_is_reference(found) and len(found) == 1):
-                return None if self._contains(found, holder) else found
-            ref = found["$ref"]
+            target = self._fetch(ref)
+            if not (_is_reference(target) and len(target) == 1):
+                return None if self._contains(target, holder) else target
+            ref = target["$ref"]
         return None
 
     def _contains(self, value: Any, holder: object) -> bool:
@@ -94,10 +99,26 @@ class LooseReferences:
         waiting = [value]
         while waiting:
             self._count_copy()
-            if (each := waiting.pop()) is holder:
+            part = waiting.pop()
+            if part is holder:
                 return True
-            waiting += each.values() if isinstance(each, dict) else each if isinstance(each, list) else ()
+            if isinstance(part, dict):
+                waiting += part.values()
+            elif isinstance(part, list):
+                waiting += part
         return False
+
+
+def list_members(value: Any) -> list[tuple[Any, Any]]:
+    """Return the keys and values of a mapping, or the indexes and items of a list. A scalar has none."""
+    if isinstance(value, dict):
+        return list(value.items())
+    return list(enumerate(value)) if isinstance(value, list) else []
+
+
+def _is_data(key: str, value: Any) -> bool:
+    # As a list, `examples` has the values of a schema. As a mapping, it has Example objects.
+    return key in _DATA or (key == "examples" and isinstance(value, list))
 
 
 def _is_reference(value: Any) -> bool:
@@ -107,6 +128,11 @@ def _is_reference(value: Any) -> bool:
 def _fits(key: str, value: Any) -> bool:
     """Return whether a value can be that of a keyword. In a file of named schemas, the key may be a name instead."""
     if isinstance(value, dict) and key in _NAME_MAPS:
-        return key == "examples" or all(isinstance(each, dict | bool) for each in value.values())
-    expected = ((str, _TEXTS), (list, _LISTS), (dict, _OBJECTS), (object, _EXAMPLES))
-    return any(isinstance(value, type_) and key in keys for type_, keys in expected)
+        return key == "examples" or all(isinstance(member, dict | bool) for member in value.values())
+    if key in _TEXTS:
+        return isinstance(value, str)
+    if key in _LISTS:
+        return isinstance(value, list)
+    if key in _OBJECTS:
+        return isinstance(value, dict)
+    return key in _EXAMPLES

@@ -26,9 +26,9 @@ class Position(NamedTuple):
     def shorten(self) -> Position:
         """Cut a pointer that is too long to help a reader."""
         segments = self.pointer.split("/")
-        return (
-            Position(self.where, "/".join((*segments[:_SHOWN_SEGMENTS], "..."))) if segments[_SHOWN_SEGMENTS:] else self
-        )
+        if len(segments) <= _SHOWN_SEGMENTS:
+            return self
+        return Position(self.where, "/".join((*segments[:_SHOWN_SEGMENTS], "...")))
 
     def error(self, message: str) -> SourceError:
         """Return an error at this position."""
@@ -66,7 +66,9 @@ class Position(NamedTuple):
         """Return an optional text, normalized. A missing description has the position where it would be."""
         if key in data:
             return cast("str", self.read(data, key, read_description))
-        return set_origins("", (each.child(key) for each in get_origins(data))) if key == "description" else ""
+        if key != "description":
+            return ""
+        return set_origins("", (origin.child(key) for origin in get_origins(data)))
 
     def read_link(self, data: dict[str, Any]) -> str:
         """Return `externalDocs` as a sentence, or ""."""

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Iterable, Iterator
 from itertools import chain, count
 from pathlib import Path, PurePath
@@ -25,7 +25,7 @@ from apiglot.model.storage.limits import LimitUsage, suggest_limit
 from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.documents import InputFile, ParsedDocument, named_schemas, parse_values
 from apiglot.sources.reading.gate import Gate, OutsideRootError
-from apiglot.sources.reading.loose_references import LooseReferences
+from apiglot.sources.reading.loose_references import LooseReferences, list_members
 from apiglot.sources.reading.position import Position
 from apiglot.text.origins import trace_value
 
@@ -68,7 +68,7 @@ class Registry:
     """The files and type names of one import."""
 
     def __init__(self, documents: Iterable[InputFile], apis: Iterable[ParsedDocument]) -> None:
-        self.documents = {os.path.normpath(each.name): each for each in documents if not each.error}
+        self.documents = {os.path.normpath(file.name): file for file in documents if not file.error}
         self.declared: set[str] = set()
         """The names under `definitions` or `components/schemas` of any document."""
         self.api_files: set[str] = set()
@@ -82,9 +82,14 @@ class Registry:
     def claim_name(self, owner: object, *candidates: str) -> str:
         """Return the first candidate that is free or already belongs to `owner`, or else a numbered one."""
         names = chain(candidates, (f"{candidates[-1]}{number}" for number in count(2)))
-        return next(
-            name for name in names if name not in self.declared and self._owners.setdefault(name, owner) == owner
-        )
+        name = next(name for name in names if self._is_available(name, owner))
+        self._owners.setdefault(name, owner)
+        return name
+
+    def _is_available(self, name: str, owner: object) -> bool:
+        if name in self.declared:
+            return False
+        return name not in self._owners or self._owners[name] == owner
 
 
 class Resolver:
@@ -123,7 +128,8 @@ class Resolver:
 
     def _count_copy(self) -> None:
         self._usage.aliases += 1
-        if self._usage.aliases > (limit := self._context.limits.aliases):
+        limit = self._context.limits.aliases
+        if self._usage.aliases > limit:
             message = f"references copy more than {limit:,} values; refer to whole schemas instead"
             raise self._document.at.error(message + suggest_limit("aliases"))
 
@@ -142,8 +148,9 @@ class Resolver:
                 return Target(None, at)
             if target.at in seen:
                 raise at.error("circular $ref; point it to the definition itself")
-            siblings = {key: each for key, each in value.items() if key != "$ref"}
-            value, at = target.at.require_mapping(target.value) | siblings, target.at
+            siblings = {key: sibling for key, sibling in value.items() if key != "$ref"}
+            value = target.at.require_mapping(target.value) | siblings
+            at = target.at
             seen.add(at)
         return Target(value, at)
 
@@ -171,21 +178,17 @@ class Resolver:
     def name_schema(self, target: Target) -> str:
         """Name a schema after its key or its file, and queue it in `pending`."""
         if target.at not in self._names:
-            file = PurePath(target.at.where)
-            steps = [unescape_segment(step) for step in target.at.pointer.split("/")[1:]]
-            words = [file.parent.name, file.stem, *(step for step in steps if step not in _NOT_IN_NAMES)]
-            # A named schema needs its last word, and a nested one all words of its pointer: `PetOwner` for
-            # `/Pet/properties/owner`. The second candidate adds the word before those.
-            length = 1 if _is_named(target.at) else len(words) - 2
-            candidates = (_join_words(words[-length:]), _join_words(words[-length - 1 :]))
-            self._names[target.at] = name = self.registry.claim_name(target.at, *candidates)
+            name = self.registry.claim_name(target.at, *_propose_names(target.at))
+            self._names[target.at] = name
             self.pending.append((name, target))
         return self._names[target.at]
 
     def inline_scalar(self, schema: dict[str, Any]) -> dict[str, Any]:
         """Replace a reference to an unnamed scalar, such as another type's `id` property, with that schema."""
         ref = schema.get("$ref")
-        target = self._try_find(ref) if isinstance(ref, str) and self._declared_name(ref) is None else None
+        if not isinstance(ref, str) or self._declared_name(ref) is not None:
+            return schema
+        target = self._try_find(ref)
         if not target or _is_named(target.at) or not isinstance(target.value, dict) or _NESTING & target.value.keys():
             return schema
         return target.value | {key: value for key, value in schema.items() if key != "$ref"}
@@ -223,9 +226,13 @@ class Resolver:
 
     def _declared_name(self, ref: str) -> str | None:
         match = _NAMED.match(ref.partition("#")[2])
-        return name if match and (name := unescape_segment(match[1])) in self.registry.declared else None
+        if not match:
+            return None
+        name = unescape_segment(match[1])
+        return name if name in self.registry.declared else None
 
     def _report(self, ref: str, at: Position, error: _UnresolvedError) -> str:
+        """Report an unresolved reference, and return the type name that pages show for it."""
         name = unescape_segment(ref.rpartition("/")[2]) or ref
         self._context.omit_reference(str(ref), str(name), at, str(error))
         # Pages show the part of a name after its last dot, which must not be the file's extension.
@@ -233,7 +240,8 @@ class Resolver:
         return str(name if stem in self.registry.declared else stem)
 
     def _locate_file(self, ref: str) -> str:
-        base, path = ref.file if isinstance(ref, _FileRef) else self._main, ref.partition("#")[0]
+        base = ref.file if isinstance(ref, _FileRef) else self._main
+        path = ref.partition("#")[0]
         return os.path.normpath(PurePath(base).parent / unquote(path)) if path else base
 
     def _try_find(self, ref: str) -> Target | None:
@@ -261,18 +269,7 @@ class Resolver:
     def _index_identifiers(self, file: str) -> dict[str, Target]:
         """Index the schemas of a file by `$id`, `#anchor` and `#/$defs/name`, where those are unambiguous."""
         if file not in self._identifiers:
-            found: dict[str, list[Target]] = {}
-            for value, at in _walk(self._files[file]):
-                for key, prefix in (("$id", ""), ("$anchor", "#")):
-                    if isinstance(value.get(key), str):
-                        found.setdefault(prefix + value[key], []).append(Target(value, at))
-                if "/$defs/" in at.pointer:
-                    found.setdefault(f"#{at.pointer[at.pointer.rindex('/$defs/') :]}", []).append(Target(value, at))
-            self._identifiers[file] = {
-                key: first
-                for key, (first, *others) in found.items()
-                if all(each.value == first.value for each in others)
-            }
+            self._identifiers[file] = _find_identified_schemas(self._files[file])
         return self._identifiers[file]
 
     def _load(self, file: str) -> Target:
@@ -293,14 +290,10 @@ class Resolver:
                 document = replace(document, path=Path(os.path.normpath(path)))
             content = trace_value(content, document.origin.child(0))
             self.registry.traced_files.append(document)
-        self._files[file] = target = Target(content, Position(file))
+        target = Target(content, Position(file))
+        self._files[file] = target
         self.registry.referenced_files.add(document.name)
-        # References in this file are relative to it. The values of a discriminator's mapping can be references too.
-        for value, at in _walk(target):
-            for key in value if at.pointer.endswith("/discriminator/mapping") else ("$ref",):
-                if isinstance(value.get(key), str):
-                    value[key] = _FileRef(value[key])
-                    value[key].file = file
+        _bind_references(target, file)
         self._loose.inline(*target)
         return target
 
@@ -314,7 +307,8 @@ class Resolver:
         values = parse_values(document, self._context.limits, self._usage, yaml_1_2=yaml_1_2)
         if len(values) != 1:
             raise at.error("a referenced file must contain exactly one document")
-        return values[0][0]
+        value, _ = values[0]
+        return value
 
     def _read(self, file: str) -> bytes:
         main = self._document.file
@@ -333,14 +327,61 @@ class Resolver:
         return gate.read(path, self._context.limits.size, file)
 
 
+def _propose_names(at: Position) -> tuple[str, str]:
+    """Return a name for a schema, and a longer one that starts with the preceding word.
+
+    >>> _propose_names(Position("models/pet.yaml"))
+    ('Pet', 'ModelsPet')
+    >>> _propose_names(Position("models/shop.yaml", "/Pet/properties/owner"))
+    ('PetOwner', 'ShopPetOwner')
+    """
+    file = PurePath(at.where)
+    steps = [unescape_segment(step) for step in at.pointer.split("/")[1:]]
+    pointer_words = [step for step in steps if step not in _NOT_IN_NAMES]
+    words = [file.parent.name, file.stem, *pointer_words]
+    length = 1 if _is_named(at) else len(pointer_words)
+    return _join_words(words[-length:]), _join_words(words[-length - 1 :])
+
+
+def _find_identified_schemas(file: Target) -> dict[str, Target]:
+    candidates: defaultdict[str, list[Target]] = defaultdict(list)
+    for schema in _walk(file):
+        if isinstance(schema.value.get("$id"), str):
+            candidates[schema.value["$id"]].append(schema)
+        if isinstance(schema.value.get("$anchor"), str):
+            candidates["#" + schema.value["$anchor"]].append(schema)
+        if "/$defs/" in schema.at.pointer:
+            name = schema.at.pointer.rpartition("/$defs/")[2]
+            candidates[f"#/$defs/{name}"].append(schema)
+
+    unambiguous = {}
+    for identifier, (first, *others) in candidates.items():
+        if all(other.value == first.value for other in others):
+            unambiguous[identifier] = first
+    return unambiguous
+
+
+def _bind_references(content: Target, file: str) -> None:
+    """Turn each reference in a file's content into a `_FileRef`, because it is relative to that file."""
+    for mapping, at in _walk(content):
+        # The values of a discriminator's mapping can be references too.
+        keys = list(mapping) if at.pointer.endswith("/discriminator/mapping") else ["$ref"]
+        for key in keys:
+            if isinstance(mapping.get(key), str):
+                mapping[key] = _FileRef(mapping[key])
+                mapping[key].file = file
+
+
 def _descend(start: Target, pointer: str) -> Target | None:
+    """Follow a JSON Pointer. An anchor, which does not start with a slash, gives None."""
     value, at = start
     anchor, *steps = pointer.split("/")
     for step in map(unescape_segment, steps):
         children = {str(index): item for index, item in enumerate(value)} if isinstance(value, list) else value
         if not isinstance(children, dict) or step not in children:
             return None
-        value, at = children[step], at.child(step)
+        value = children[step]
+        at = at.child(step)
     return None if anchor else Target(value, at)
 
 
@@ -348,11 +389,12 @@ def _walk(start: Target) -> Iterator[Target]:
     """Yield every mapping in a value."""
     waiting = [start]
     while waiting:
-        value, at = target = waiting.pop()
-        if isinstance(value, dict):
+        target = waiting.pop()
+        if isinstance(target.value, dict):
             yield target
-        children = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
-        waiting += (Target(child, at.child(key)) for key, child in children if isinstance(child, dict | list))
+        for key, child in list_members(target.value):
+            if isinstance(child, dict | list):
+                waiting.append(Target(child, target.at.child(key)))
 
 
 def _is_named(at: Position) -> bool:

@@ -1,7 +1,6 @@
 """Convert JSON Schema, with the Kubernetes extensions, to definitions, fields, types and constraints.
 
-An inline object becomes a definition named by its dotted path. A keyword that no record has an attribute for is kept in
-`other_rules` if it restricts the value, and noted as an omission otherwise.
+An inline object becomes a definition named by its dotted path. attributes.py reads the constraints and texts.
 
 For example, `Lamp` with the property `spec: {properties: {watts: {type: integer, maximum: 60}}}` gives two definitions:
 `Lamp`, whose field `spec` refers to `Lamp.spec`, and `Lamp.spec` with the field `watts`.
@@ -16,18 +15,17 @@ from __future__ import annotations
 import re
 from collections.abc import Container
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.model.api import OBJECT_FACTS, Definition, DocumentedValue, Example, Facts, Field, Xml
+from apiglot.model.api import OBJECT_FACTS, Definition, Facts, Field
 from apiglot.model.storage.limits import suggest_limit
 from apiglot.model.types import (
     SCALARS,
     AnyType,
     Array,
     IntOrString,
-    Json,
     Map,
     Object,
     OneOf,
@@ -36,21 +34,17 @@ from apiglot.model.types import (
     Type,
     iter_references,
 )
-from apiglot.model.views.idioms import read_discriminator
 from apiglot.sources.options import ReadContext
-from apiglot.sources.reading.position import Position
-from apiglot.sources.reading.references import Resolver, Target, unescape_segment
+from apiglot.sources.reading.references import Resolver
 from apiglot.sources.schemas import keywords
+from apiglot.sources.schemas.attributes import BUILT_IN_PREFIX, AttributeReader, Attributes, SchemaPath
 from apiglot.sources.schemas.combinations import Combined, flatten_schema
 from apiglot.sources.schemas.dialects import normalize_schema
 from apiglot.sources.schemas.zero_values import ZeroPolicy, is_custom_resource
-from apiglot.text.lines import split_internal_lines
 from apiglot.text.origins import copy_origins
 
 OBJECT_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
 
-Attributes = dict[str, Any]
-"""Keyword arguments for `Facts` or one of its subclasses."""
 
 _ANY = AnyType()
 _OBJECT = Object()
@@ -65,43 +59,7 @@ _APPLIES_TO = {
     "additionalProperties": ("object",),
     "required": ("object",),
 }
-_COMMENT = re.compile(
-    r"\n"  # Several lines.
-    r"|\s\S+\.\Z"  # Several words and a final full stop.
-    r"|\A(?:\S+ ){6}"  # At least seven words.
-    r"|\A\S+ (?:is|are|holds|contains|specifies|defines) "  # `Spec defines the lamp`
-    r"|\A\+[a-z]"  # `+optional`
-)
-"""A `title` that is a sentence. Generators for Protocol Buffers put the first paragraph of a comment there."""
-_BUILT_IN_PREFIX = "meta:"
-"""Starts a `$ref` that `as_object_meta` wrote. A full type name follows, and not a pointer."""
 _MAX_LABEL_LENGTH = 40
-_VALUE_DESCRIPTIONS = ("x-enumDescriptions", "x-enum-descriptions")
-
-
-class SchemaPath(NamedTuple):
-    """The position of a schema, and the name that an inline object gets there."""
-
-    name: str
-    """`io.cert-manager.v1.Issuer.spec`."""
-    heading: str
-    """`Issuer.spec`."""
-    at: Position
-    depth: int = 0
-    is_alternative: bool = False
-    """Whether the schema is a branch of oneOf or anyOf, whose name may have been made from its title."""
-
-    def append(self, name: str) -> SchemaPath:
-        r"""Add a segment to the name. A dot in it becomes `\.`, so that paths stay unique."""
-        segment = name.replace("\\", "\\\\").replace(".", "\\.")
-        return SchemaPath(f"{self.name}.{segment}", f"{self.heading}.{segment}", self.at, self.depth)
-
-    def descend(self, *keys: object) -> SchemaPath:
-        """Move to a subschema without changing the name."""
-        at = self.at
-        for key in keys:
-            at = at.child(key)
-        return SchemaPath(self.name, self.heading, at, self.depth + 1)
 
 
 class SchemaReader:
@@ -130,7 +88,7 @@ class SchemaReader:
         self._document_zeros = zeros
         self._zeros = zeros
         """The policy for the current named schema. It also tells a CRD's schema (KEEP) from a Go type (DROP)."""
-        self._drop_name_titles = drop_name_titles
+        self._keywords = AttributeReader(context, resolver, drop_name_titles=drop_name_titles, is_rest=is_rest)
         self._is_rest = is_rest
         self._nested: list[Definition] = []
         """The inline types of the current schema. Each comes after the types inside it."""
@@ -186,7 +144,7 @@ class SchemaReader:
             self._nested.append(self._read_object(combined, path, attributes))
             return _ref(path.name), attributes
         type_ = self._read_type(combined, path, attributes)
-        if not self._has_pattern_fields(combined.schema):
+        if not self._keywords.has_pattern_fields(combined.schema):
             return type_, attributes
         # Pattern fields need a definition. The inline values of the map may have taken its name already.
         if path.name in iter_references(type_):
@@ -199,18 +157,9 @@ class SchemaReader:
         self._nested.append(definition)
         return _ref(path.name), attributes
 
-    def _has_pattern_fields(self, schema: dict[str, Any]) -> bool:
-        patterns = schema.get("patternProperties")
-        if not self._is_rest or not patterns or not isinstance(patterns, dict):
-            return False
-        if schema.get("type", "object") != "object":
-            return False
-        # The schema `false` forbids the matching names, which only the raw keyword can say.
-        return all(isinstance(subschema, dict) or subschema is True for subschema in patterns.values())
-
     def _read_pattern_fields(self, schema: dict[str, Any], path: SchemaPath) -> tuple[Field, ...]:
         """Read `patternProperties` as fields. An inline object there is named `pattern1`, `pattern2` and so on."""
-        if not self._has_pattern_fields(schema):
+        if not self._keywords.has_pattern_fields(schema):
             return ()
         fields = []
         for number, (pattern, subschema) in enumerate(schema["patternProperties"].items(), 1):
@@ -227,7 +176,7 @@ class SchemaReader:
         if "$ref" in schema:
             extends = combined.bases or combined.options or isinstance(schema.get("properties"), dict)
             # Limits on `metadata.name` must not make a new type of ObjectMeta.
-            return bool(extends) and not str(schema["$ref"]).startswith(_BUILT_IN_PREFIX)
+            return bool(extends) and not str(schema["$ref"]).startswith(BUILT_IN_PREFIX)
         properties = schema.get("properties")
         if not properties or not isinstance(properties, dict) or _is_int_or_string(schema):
             return False
@@ -255,7 +204,7 @@ class SchemaReader:
             ) from None
         for keyword in (*combined.idle, *_find_inapplicable(combined.schema)):
             self._context.omit("idle-keyword", keyword, "has no effect there", path.at)
-        attributes = self._read_attributes(combined.schema, path)
+        attributes = self._keywords.read(combined.schema, path, is_go_type=self._zeros is ZeroPolicy.DROP)
         for problem in keywords.find_type_mismatches(combined.schema):
             self._context.notes.warn(f"{path.at.where}: {path.heading}: {problem}", kind="type-mismatch")
         if combined.required_sets:
@@ -264,7 +213,7 @@ class SchemaReader:
             attributes["any_of"] = True
         shown_as_types = {rule for choice in combined.further_choices for rule in choice.other_rules}
         for rule in combined.other_rules:
-            self._add_rule(attributes, rule.value, path, is_shown_raw=rule not in shown_as_types)
+            self._keywords.add_rule(attributes, rule.value, path, is_shown_raw=rule not in shown_as_types)
         return combined, attributes
 
     def _prepare(self, schema: dict[str, Any]) -> dict[str, Any]:
@@ -272,117 +221,10 @@ class SchemaReader:
             schema = self._resolver.inline_scalar(schema)
         return normalize_schema(schema)
 
-    def _read_attributes(self, schema: dict[str, Any], path: SchemaPath) -> Attributes:
-        attributes: Attributes = {}
-        for key, value in schema.items():
-            if self._is_rest and key == "example":
-                attributes["example"] = Json(value, keep_order=True)
-            elif self._is_rest and key == "xml" and isinstance(value, dict):
-                attributes["xml"] = _read_xml(schema, path.at.child(key))
-            elif key in keywords.FACTS:
-                attribute, convert = keywords.FACTS[key]
-                attributes[attribute] = path.at.read(schema, key, convert)
-            elif key in _VALUE_DESCRIPTIONS and (values := _read_value_descriptions(value, schema.get("enum"))):
-                attributes["values"] = values
-            elif key == "patternProperties" and self._has_pattern_fields(schema):
-                self._add_rule(attributes, {key: value}, path, is_shown_raw=False)
-            elif key not in keywords.STRUCTURE:
-                self._read_other_keyword(key, value, attributes, path)
-        self._finish_description(schema, attributes, path)
-        if attributes.get("unique_items") and schema.get("type") != "array":
-            del attributes["unique_items"]  # Kubernetes sets it on most scalar parameters.
-        if "default" in attributes and attributes["default"].text == "{}" and "$ref" in schema:
-            del attributes["default"]  # The zero value of a Go struct.
-        return attributes
-
-    def _finish_description(self, schema: dict[str, Any], attributes: Attributes, path: SchemaPath) -> None:
-        """Drop a redundant title, move a comment-like one into the description, and add the `externalDocs` link."""
-        if title := attributes.get("title"):
-            is_go_type = self._zeros is ZeroPolicy.DROP
-            if self._drop_name_titles and _repeats_name(title, schema, path):
-                del attributes["title"]
-            elif is_go_type or _COMMENT.search(title):
-                attributes["description"] = keywords.join_paragraphs(
-                    attributes.pop("title"), attributes.get("description")
-                )
-        if "externalDocs" in schema:
-            attributes["description"] = keywords.join_paragraphs(
-                attributes.get("description"), path.at.read_link(schema)
-            )
-        if self._context.drop_internal and attributes.get("description"):
-            kept, dropped = split_internal_lines(attributes["description"].split("\n"))
-            attributes["description"] = "\n".join(kept).strip("\n").rstrip()
-            for _ in dropped:  # The report counts the lines.
-                self._context.notes.add(
-                    "internal-text", "developer notes in descriptions", "texts.drop_internal is set"
-                )
-
-    def _read_other_keyword(self, key: str, value: Any, attributes: Attributes, path: SchemaPath) -> None:
-        match key, value:
-            case "examples", list():
-                attributes["examples"] = tuple(Example(value=Json(item, keep_order=self._is_rest)) for item in value)
-            case "$defs" | "definitions", dict() if self._resolver:
-                for name, schema in sorted(value.items()):
-                    self._resolver.name_schema(Target(schema, path.at.child(key).child(name)))
-            case "discriminator", {"propertyName": str(name), "mapping": _}:
-                mapping = path.at.child(key).read_mapping(value, "mapping")
-                self._context.omit_keys(value.keys() - {"propertyName", "mapping"}, path.at.child(key))
-                names = {choice: self._name_variant(ref, path) for choice, ref in mapping.items()}
-                self._add_discriminator(attributes, {"propertyName": name, "mapping": names}, path)
-            case "discriminator", _:
-                self._add_discriminator(attributes, value, path)
-            case ("$id" | "$anchor" | "$schema", _) | ("writeOnly", False):
-                pass  # These say nothing about the value, so they are no omission.
-            case _ if key in keywords.ANNOTATIONS:
-                self._context.omit("annotation", key, "an annotation that pages do not show", path.at)
-            case _ if keywords.RULES.match(key):
-                self._add_rule(attributes, {key: value}, path)
-            case _:
-                self._context.omit("vendor-extension", key, "a vendor extension", path.at)
-
-    def _add_discriminator(self, attributes: Attributes, value: Any, path: SchemaPath) -> None:
-        """Keep it as a rule in a Kubernetes type, where `unions` serve that purpose, and if it is malformed."""
-        if self._is_rest and (discriminator := read_discriminator(value)):
-            if isinstance(value, dict) and "defaultMapping" in value:
-                self._context.omit_keys(["defaultMapping"], path.at.child("discriminator"))
-            attributes["discriminator"] = discriminator
-        else:
-            self._add_rule(attributes, {"discriminator": value}, path)
-
-    def _name_variant(self, ref: Any, path: SchemaPath) -> str:
-        """Spell an entry of a discriminator mapping the same way whether or not the document is split."""
-        is_file = isinstance(ref, str) and ref.partition("#")[0].endswith((".yaml", ".yml", ".json"))
-        return f"#/components/schemas/{self._resolve(ref, path)}" if is_file else str(ref)
-
-    def _add_rule(
-        self, attributes: Attributes, rule: dict[str, Any], path: SchemaPath, *, is_shown_raw: bool = True
-    ) -> None:
-        """Keep a schema fragment verbatim in `other_rules`, and report if that hides descriptions or references."""
-        fragment = Json(rule)
-        attributes["other_rules"] = tuple(sorted({*attributes.get("other_rules", ()), fragment}, key=str))
-        if is_shown_raw and ('"description": "' in fragment.text or '"$ref": "' in fragment.text):
-            explanation = "shown as JSON Schema, so its descriptions are not translated and its references not followed"
-            first_keyword = min(rule)
-            self._context.omit("raw-schema", first_keyword, explanation, path.at.child(first_keyword))
-
-    def _keep_keywords(
-        self, schema: dict[str, Any], keys: tuple[str, ...], attributes: Attributes, path: SchemaPath
-    ) -> None:
-        """Keep the keywords that the chosen type cannot express as one raw rule."""
-        rule = {}
-        for key in keys:
-            value = schema.get(key)
-            # An empty value restricts nothing, but `false` is the schema that refuses everything.
-            if value or value is False:
-                rule[key] = value
-        if rule:
-            self._add_rule(attributes, rule, path)
-
     def _read_type(self, combined: Combined, path: SchemaPath, attributes: Attributes) -> Type:
         schema = combined.schema
         if combined.options or "$ref" in schema:
-            self._keep_keywords(schema, ("properties", "required", "items", "additionalProperties"), attributes, path)
-            return _ref(self._resolve(schema["$ref"], path)) if "$ref" in schema else self._read_options(combined, path)
+            return self._read_reference_or_choice(combined, path, attributes)
         if _is_int_or_string(schema):
             return _INT_OR_STRING
         declared = schema.get("type")
@@ -392,8 +234,16 @@ class SchemaReader:
             return self._read_map(schema, path, attributes)
         if declared in SCALARS:
             return _scalar(str(declared), str(schema.get("format") or ""))
-        self._keep_keywords(schema, ("type", "format", "items", "required"), attributes, path)
+        self._keywords.keep_as_rule(schema, ("type", "format", "items", "required"), attributes, path)
         return _ANY
+
+    def _read_reference_or_choice(self, combined: Combined, path: SchemaPath, attributes: Attributes) -> Type:
+        schema = combined.schema
+        structure = ("properties", "required", "items", "additionalProperties")
+        self._keywords.keep_as_rule(schema, structure, attributes, path)
+        if "$ref" in schema:
+            return _ref(self._keywords.resolve(schema["$ref"], path))
+        return self._read_options(combined, path)
 
     def _read_options(self, combined: Combined, path: SchemaPath) -> Type:
         """Read the alternatives of oneOf or anyOf. One that is more than a type gets a definition of its own."""
@@ -420,7 +270,7 @@ class SchemaReader:
         if isinstance(items, dict) and "prefixItems" not in schema:
             return Array(self._read_element(items, path.descend("items"), attributes))
         # A tuple has no single item type. Beside `prefixItems`, `items` applies only to the remaining items.
-        self._keep_keywords(schema, ("items",), attributes, path)
+        self._keywords.keep_as_rule(schema, ("items",), attributes, path)
         return Array(_ANY)
 
     def _read_map(self, schema: dict[str, Any], path: SchemaPath, attributes: Attributes) -> Type:
@@ -430,7 +280,7 @@ class SchemaReader:
             return Map(self._read_element(values, path.descend("additionalProperties"), attributes))
         if values is True:
             return Map(_ANY)
-        self._keep_keywords(schema, ("additionalProperties",), attributes, path)
+        self._keywords.keep_as_rule(schema, ("additionalProperties",), attributes, path)
         return _OBJECT
 
     def _read_element(self, schema: dict[str, Any], path: SchemaPath, attributes: Attributes) -> Type:
@@ -466,11 +316,11 @@ class SchemaReader:
         additional = schema.get("additionalProperties")
         is_free_form = additional is True and not fields
         if additional is not None and not is_free_form:
-            self._add_rule(attributes, {"additionalProperties": additional}, path)
+            self._keywords.add_rule(attributes, {"additionalProperties": additional}, path)
 
         bases = []
         if "$ref" in schema:
-            bases = [self._resolve(ref, path) for ref in (schema["$ref"], *combined.bases)]
+            bases = [self._keywords.resolve(ref, path) for ref in (schema["$ref"], *combined.bases)]
         # `type` holds the alternatives, or else the first parent. All other parents go to `bases`.
         type_: Type = _OBJECT
         if combined.options:
@@ -507,19 +357,8 @@ class SchemaReader:
         if not isinstance(required, list) or not all(isinstance(name, str) for name in required):
             raise path.at.child("required").error("required must be a list of names")
         if unlisted := [name for name in required if name not in path.at.read_mapping(schema, "properties")]:
-            self._add_rule(attributes, {"required": unlisted}, path)
+            self._keywords.add_rule(attributes, {"required": unlisted}, path)
         return frozenset(required)
-
-    def _resolve(self, ref: Any, path: SchemaPath) -> str:
-        if not isinstance(ref, str):
-            raise path.at.child("$ref").error("$ref must be a string")
-        if ref.startswith(_BUILT_IN_PREFIX):
-            return ref.removeprefix(_BUILT_IN_PREFIX)
-        if self._resolver:
-            return self._resolver.name_reference(ref, path.at)
-        name = unescape_segment(ref.rpartition("/")[2]) or ref
-        self._context.omit_reference(ref, name, path.at)
-        return name
 
 
 def _pop_object_constraints(attributes: Attributes) -> Attributes:
@@ -539,27 +378,13 @@ def _is_only_a_type(option: Definition) -> bool:
     return replace(option, any_of=False, xml=None) == bare
 
 
-def _read_xml(schema: dict[str, Any], at: Position) -> Xml:
-    """Read the `xml` of a schema. `nodeType` is OpenAPI 3.2's replacement for `attribute` and `wrapped`."""
-    xml = schema["xml"]
-    node_type = xml.get("nodeType")
-    if node_type in ("text", "cdata"):
-        return Xml(name="#text")
-    if node_type == "none" and "properties" in schema:
-        return Xml(name="#document-fragment")
-    names = {key: str(xml.get(key) or "") for key in ("name", "namespace", "prefix")}
-    is_attribute = node_type == "attribute" or at.is_set(xml, "attribute")
-    is_wrapped = (node_type == "element" and schema.get("type") == "array") or at.is_set(xml, "wrapped")
-    return Xml(**names, attribute=is_attribute, wrapped=is_wrapped)
-
-
 def as_object_meta(schema: dict[str, Any]) -> dict[str, Any]:
     """Rewrite the schema of `metadata` as a reference: a CRD writes `type: object` and means ObjectMeta."""
     kept = {key: value for key, value in schema.items() if key not in ("type", "properties", "required")}
     restricted = {key: schema[key] for key in ("properties", "required") if schema.get(key)}
     if restricted:
         kept["allOf"] = [*kept.pop("allOf", []), restricted]
-    return {"$ref": _BUILT_IN_PREFIX + OBJECT_META} | kept
+    return {"$ref": BUILT_IN_PREFIX + OBJECT_META} | kept
 
 
 def _require_schema(schema: Any, path: SchemaPath) -> dict[str, Any]:
@@ -580,31 +405,3 @@ def _find_inapplicable(schema: dict[str, Any]) -> list[str]:
     if not isinstance(declared, str) or "$ref" in schema or _is_int_or_string(schema):
         return []
     return [f"{key} of {declared}" for key, types in _APPLIES_TO.items() if schema.get(key) and declared not in types]
-
-
-def _read_value_descriptions(texts: Any, enum: Any) -> tuple[DocumentedValue, ...]:
-    """Read the meanings of enum values: a mapping by value, or a list in the order of the enum."""
-    if not isinstance(enum, list):
-        return ()
-    if isinstance(texts, dict):
-        texts = [texts.get(value if isinstance(value, str) else Json(value).text) for value in enum]
-    if not isinstance(texts, list) or len(texts) != len(enum):
-        return ()
-    documented = []
-    for value, text in zip(enum, texts, strict=True):
-        if isinstance(text, str) and text.strip():
-            documented.append(DocumentedValue(value=Json(value), description=keywords.read_description(text)))
-    return tuple(documented)
-
-
-def _repeats_name(title: str, schema: dict[str, Any], path: SchemaPath) -> bool:
-    """Return whether pages would show a title twice, as `Unit Price` on the field `unit_price`."""
-    name = path.heading.rpartition(".")[2]
-    if path.is_alternative:
-        # The name of an alternative is its title without spaces and punctuation. Pages show no name for a constant.
-        return title == name and "enum" not in schema
-    return _letters(title) == _letters(name)
-
-
-def _letters(text: str) -> str:
-    return re.sub(r"[\W_]", "", text).lower()
