@@ -174,7 +174,7 @@ def _iter_entry(label: str, entry: Item | EnumValue) -> Iterator[tuple[str, Para
 
 def iter_texts(blocks: tuple[Block, ...]) -> Iterator[str]:
     """Yield every translatable text in reading order."""
-    return (each.text for _, each in iter_translatable(blocks))
+    return (node.text for _, node in iter_translatable(blocks))
 
 
 def with_contexts(blocks: tuple[Block, ...], contexts: Iterable[str]) -> tuple[Block, ...]:

@@ -11,6 +11,7 @@ True
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -82,28 +83,39 @@ def find_stated_default(description: str) -> StatedDefault | None:
     """Return the one default that a description states; None if it states none, several or a conditional one."""
     if "default" not in description.lower():
         return None
-    found: dict[tuple[str, str], StatedDefault] = {}
+    defaults: dict[tuple[str, str], StatedDefault] = {}
     previous = ""
-    for noun, block in iter_translatable(parse_description(description).blocks):
+    for block_kind, sentence in _iter_sentences(description):
+        # A default in a list item or a cell, or after a lead such as "On Windows:", may hold only in that case.
+        follows_condition = not previous.endswith(".") and _CONDITIONAL_LEAD.match(previous)
+        is_unconditional = block_kind == "paragraph" and not follows_condition
+        stated = _parse_statement(sentence) if is_unconditional else None
+        if stated:
+            defaults.setdefault((stated.text, stated.unit), stated)
+        elif _OTHER_DEFAULT.search(sentence) and not block_kind.startswith("value "):
+            return None
+        previous = sentence
+    return next(iter(defaults.values())) if len(defaults) == 1 else None
+
+
+def _iter_sentences(description: str) -> Iterator[tuple[str, str]]:
+    """Yield the kind of a block, such as `paragraph` or `value Retain`, with each of its sentences."""
+    for block_kind, block in iter_translatable(parse_description(description).blocks):
         for sentence in split_sentences(block.text):
             for part in _MISSING_STOP.split(sentence):
-                # A default in a list item or a cell, or after a lead such as "On Windows:", may hold only in that case.
-                is_qualified = noun != "paragraph" or (not previous.endswith(".") and _CONDITIONAL_LEAD.match(previous))
-                previous = part
-                stated = None if is_qualified else _parse_statement(part)
-                if stated:
-                    found.setdefault((stated.text, stated.unit), stated)
-                elif _OTHER_DEFAULT.search(part) and not noun.startswith("value "):
-                    return None
-    return next(iter(found.values())) if len(found) == 1 else None
+                yield block_kind, part
 
 
 def _parse_statement(sentence: str) -> StatedDefault | None:
     if "default" not in sentence.lower():
         return None
-    match = next(filter(None, (pattern.fullmatch(sentence) for pattern in _STATEMENTS)), None)
-    if match is None:
-        return None
+    for pattern in _STATEMENTS:
+        if match := pattern.fullmatch(sentence):
+            return _read_statement(match)
+    return None
+
+
+def _read_statement(match: re.Match[str]) -> StatedDefault | None:
     parts = match.groupdict("")
     if _CONDITIONAL_LEAD.search(parts.get("lead", "")) or _CONDITIONAL_REMARK.search(parts["remark"]):
         return None
@@ -113,4 +125,4 @@ def _parse_statement(sentence: str) -> StatedDefault | None:
     for quote in "`\"'":
         if len(text) > 1 and text[0] == text[-1] == quote:
             text = text[1:-1]
-    return StatedDefault(text, text != parts["value"], parts["unit"].lower())
+    return StatedDefault(text, quoted=text != parts["value"], unit=parts["unit"].lower())

@@ -10,6 +10,7 @@ Tags that carry meaning, such as `<del>`, stay visible.
 from __future__ import annotations
 
 import re
+from typing import NamedTuple
 
 _WRAPPERS = "nobr|span|u|ins|small|big|font|mark|abbr|acronym|cite|dfn|time|center|div|p|bdi|label|details|summary"
 _AS_CODE = "kbd|samp|var"
@@ -36,11 +37,17 @@ _SURROUNDINGS = dict.fromkeys(("div", "p", "summary", *_HEADINGS), ("", " ")) | 
 """What stands in place of the two tags."""
 
 
+class _StartTag(NamedTuple):
+    name: str
+    attributes: str
+    position: int
+    """Its index among the pieces of the result. Its end tag replaces all pieces from there on."""
+
+
 def strip_harmless_tags(text: str, *, keeps_mail_links: bool = False) -> str:
     """Return a text without styling tags, and with formatting tags in the form that `parse_spans` reads."""
     pieces: list[str] = []
-    # A stack of the start tags, each with its index in `pieces`. Its end tag replaces all pieces from there on.
-    opened: list[tuple[re.Match[str], int]] = []
+    opened: list[_StartTag] = []
     end = 0
     for tag in _TAG.finditer(text):
         if not tag["name"]:
@@ -51,12 +58,14 @@ def strip_harmless_tags(text: str, *, keeps_mail_links: bool = False) -> str:
         if name in {"br", "wbr"}:
             pieces[-1] = " " if name == "br" else ""
         elif not tag["slash"]:
-            opened.append((tag, len(pieces) - 1))
-        elif opened and opened[-1][0]["name"].lower() == name:
-            start, position = opened.pop()
+            opened.append(_StartTag(name, tag["attributes"], len(pieces) - 1))
+        elif opened and opened[-1].name == name:
+            _, attributes, position = opened.pop()
+            if keeps_mail_links and name == "a" and "mailto:" in attributes:
+                continue
             content = "".join(pieces[position + 1 : -1])
-            replacement = _rewrite_element(name, start["attributes"], content)
-            if replacement is not None and not (keeps_mail_links and name == "a" and "mailto:" in start["attributes"]):
+            replacement = _rewrite_element(name, attributes, content)
+            if replacement is not None:
                 pieces[position:] = [replacement]
     stripped = "".join((*pieces, text[end:]))
     if box := _BEFORE_SUMMARY.match(text):
@@ -90,10 +99,11 @@ def _rewrite_anchor(attributes: str, content: str) -> str | None:
     target = _HREF.search(attributes)
     if target is None:
         return None if "href" in attributes.lower() else content
-    if target[2].startswith("mailto:"):
-        address = target[2].removeprefix("mailto:")
+    _, url = target.groups()
+    if url.startswith("mailto:"):
+        address = url.removeprefix("mailto:")
         return content if content == address else f"{content} (<code>{address}</code>)"
-    return f'<a href="{target[2]}">{content}</a>' if target[2].startswith(("http://", "https://")) else None
+    return f'<a href="{url}">{content}</a>' if url.startswith(("http://", "https://")) else None
 
 
 def _write_script(content: str, digits: str, sign: str) -> str:

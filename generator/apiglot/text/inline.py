@@ -21,8 +21,23 @@ from typing import Literal
 from apiglot.record import Record
 from apiglot.text import stand_ins
 from apiglot.text.html_tags import strip_harmless_tags
-from apiglot.text.stand_ins import CLOSING, IMAGE, LINE_BREAK, OPENING, URL_END, make_literal, restore_signs
-from apiglot.text.urls import BARE_URL, ENCLOSED_URL, strip_url_punctuation
+from apiglot.text.stand_ins import (
+    CLOSING,
+    CLOSING_STAR,
+    CLOSING_UNDERSCORE,
+    IMAGE,
+    IMAGE_BEFORE_URL,
+    IMAGE_END,
+    IMAGE_START,
+    LINE_BREAK,
+    OPENING,
+    OPENING_STAR,
+    OPENING_UNDERSCORE,
+    URL_END,
+    make_literal,
+    restore_signs,
+)
+from apiglot.text.urls import BARE_URL, ENCLOSED_URL, derive_link_title, strip_url_punctuation
 
 MASK = "\ufffc"
 """Takes the place of characters that a search must skip."""
@@ -32,44 +47,94 @@ _TARGET = r"https?://[^\s()<>\"`\\]+(?:\([^\s()<>\"`\\]*\)[^\s()<>\"`\\]*)*"
 IMAGE_URL = r"https://[A-Za-z0-9][A-Za-z0-9.-]*(?::[0-9]{1,5})?/[!#-;=?-Z_a-z~]*"
 """Its host goes into the Content Security Policy."""
 PAGE_SCHEME = "apiglot:"
+
+# The alternatives of `_MARKUP`. Each is recognized by the name of its last group.
+
+_LABEL = r"[^\[\]]*[^\[\]\s][^\[\]]*"
+"""The text of a link, which is not blank."""
+_CODE_SPAN = r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
+# A line break and an image, as `read_inline` writes them.
+_BREAK = rf"(?P<break>{LINE_BREAK})"
+_IMAGE = rf"{IMAGE_START}(?P<alt>[^{IMAGE}]*){IMAGE_BEFORE_URL}(?P<image>{IMAGE_URL}){IMAGE_END}"
+_LINKS = (
+    # `[text](https://host/x)`, but not `[a](javascript:x)`.
+    rf"\[(?P<label>{_LABEL})\]\((?P<target>{_TARGET}|{PAGE_SCHEME}[^\s()]+)\)",
+    # The result of `mail_link`. One that is only typed is no markup here, because msgids depend on that.
+    rf"\[(?P<recipient>[^\[\]]+)\]\({URL_END}(?P<mail>mailto:[^\s()<>\"`\\]+)\)",
+    # `[text](<https://host/x>)`. With a language, which may be empty, it is the result of `titled_url`.
+    rf"\[(?P<title>{_LABEL})\]\(<(?P<titled_url>{ENCLOSED_URL})>\)(?:\{{lang=(?P<lang>[a-z]*)\}})?",
+    # `https://host/a_(b)`
+    rf"(?<![A-Za-z0-9])(?P<address>{BARE_URL})",
+    # `<https://host/x>`
+    rf"<(?P<autolink>{ENCLOSED_URL})>",
+    # AsciiDoc's `link:https://host/x[text]`.
+    rf"\blink:(?P<asciidoc_url>https?://[^\s\[\]<>\"`\\]+)\[(?P<asciidoc_label>{_LABEL})\]",
+    # Protocol Buffers' `[Role][google.iam.v1.Role]`.
+    r"\[(?P<protobuf_label>[^\[\]\s][^\[\]]*)\]\[(?:[\w-]+\.)+[\w-]+\]",
+)
+# `<b>words</b>`
+_HTML_FORMAT = r"<(?P<tag>(?i:b|strong|i|em|code|tt))>(?P<html_content>[^<>]{0,1000}[^<>\s][^<>]{0,1000})</(?P=tag)>"
+# `<a href="https://host/x">text</a>`
+_HTML_LINK = (
+    rf"<[aA] href=(?P<quote>[\"'])(?P<href>{_TARGET})(?P=quote)(?: (?:target|rel|title|class)=\"[^\"<>]*\")*>"
+    r"(?P<html_label>[^<>]*[^<>\s][^<>]*)</[aA]>"
+)
+
+_UNMARKED = f"[^{OPENING}{CLOSING}]"
+_SETTLED = rf"(?>(?:{_UNMARKED}++|{OPENING_UNDERSCORE}{{1,2}}{_UNMARKED}++{CLOSING_UNDERSCORE}{{1,2}})+)"
+"""The words between two settled marks. A pair of underscores may be among them."""
+_SETTLED_STRONG = (
+    rf"(?:{OPENING_STAR}{{2,3}}|{OPENING_UNDERSCORE}{{2}})"
+    rf"(?P<settled_strong>{_SETTLED})"
+    rf"(?:{CLOSING_STAR}{{2,3}}|{CLOSING_UNDERSCORE}{{2}})"
+)
+_SETTLED_EMPHASIS = rf"[{OPENING}](?P<settled_emphasis>{_SETTLED})[{CLOSING}]"
+
 _OUTSIDE = r"(?<![A-Za-z0-9_*/\\.'\"$%{-])"
 """Before the first mark of emphasis: neither a word nor a path, a quote or a variable."""
-_UNMARKED = f"[^{OPENING}{CLOSING}]"
-_SETTLED = rf"(?>(?:{_UNMARKED}++|{OPENING[1]}{{1,2}}{_UNMARKED}++{CLOSING[1]}{{1,2}})+)"
-"""The words between two settled marks. A pair of underscores may be among them."""
-_MARKUP = re.compile(
-    # The first character of any alternative, to fail quickly elsewhere.
-    rf"(?=[`\[hl<*_{OPENING}{LINE_BREAK}{IMAGE[0]}])(?:"
-    # A line break or an image, as `read_inline` writes them.
-    rf"(?P<break>{LINE_BREAK})|{IMAGE[0]}(?P<alt>[^{IMAGE}]*){IMAGE[1]}(?P<image>{IMAGE_URL}){IMAGE[2]}|"
-    # `` `code` ``, `[text](https://host/x)`, `https://host/a_(b)`; `[a](javascript:x)` is none.
-    r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
-    rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET}|{PAGE_SCHEME}[^\s()]+)\)"
-    # The result of `mail_link`. One that is only typed is no markup here, because msgids depend on that.
-    rf"|\[(?P<recipient>[^\[\]]+)\]\({URL_END}(?P<mail>mailto:[^\s()<>\"`\\]+)\)"
-    # `[text](<https://host/x>)`. With a language, which may be empty, it is the result of `titled_url`.
-    rf"|\[(?P<title>[^\[\]]*[^\[\]\s][^\[\]]*)\]\(<(?P<titled>{ENCLOSED_URL})>\)(?:\{{lang=(?P<lang>[a-z]*)\}})?"
-    rf"|(?<![A-Za-z0-9])(?P<address>{BARE_URL})"
-    # `<https://host/x>`, and AsciiDoc's `link:https://host/x[text]`.
-    rf"|<(?P<automatic>{ENCLOSED_URL})>"
-    r"|\blink:(?P<goal>https?://[^\s\[\]<>\"`\\]+)\[(?P<name>[^\[\]]*[^\[\]\s][^\[\]]*)\]"
-    # Protocol Buffers' `[Role][google.iam.v1.Role]`.
-    r"|\[(?P<type>[^\[\]\s][^\[\]]*)\]\[(?:[\w-]+\.)+[\w-]+\]"
-    # `<b>words</b>`, `<a href="https://host/x">text</a>`.
-    r"|<(?P<tag>(?i:b|strong|i|em|code|tt))>(?P<inner>[^<>]{0,1000}[^<>\s][^<>]{0,1000})</(?P=tag)>"
-    rf"|<[aA] href=(?P<quote>[\"'])(?P<href>{_TARGET})(?P=quote)(?: (?:target|rel|title|class)=\"[^\"<>]*\")*>"
-    r"(?P<text>[^<>]*[^<>\s][^<>]*)</[aA]>"
-    # The bold and emphasis that `read_translation` has found.
-    rf"|(?:{OPENING[0]}{{2,3}}|{OPENING[1]}{{2}})(?P<settled_strong>{_SETTLED})(?:{CLOSING[0]}{{2,3}}|{CLOSING[1]}{{2}})"
-    rf"|[{OPENING}](?P<settled>{_SETTLED})[{CLOSING}]"
-    # `**two words**`, `__Note__`, `*not*`, `_any_`: one letter between signs is a formula, `__init__` a name.
-    rf"|{_OUTSIDE}(?P<stars>\*\*\*?)(?P<strong>(?:[\w\"'\u201c\u2018(\[<]|(?=`))(?:`[^`]*`|[^*`]){{1,1000}}?(?<!\s)|[\u3040-\ud7a3])(?P=stars)(?![A-Za-z0-9*{{/])"
-    rf"|{_OUTSIDE}__(?P<loud>[A-Z][^_`*]{{1,200}}(?<!\s))__(?![\w{{/])"
-    rf"|{_OUTSIDE}\*(?P<emphasis>[^\W\d_](?:`[^`]*`|[\w ,:;'\u2019-]){{0,200}}[\w.!?:])\*(?![A-Za-z0-9*{{/_]|\.\w)"
-    rf"|{_OUTSIDE}_(?P<stressed>[^\W\d_](?:`[^`]*`|(?! _)[\w ,:;'\u2019-]){{0,200}}?(?:[^\W_]|[.!?:]))"
-    r"_(?![\w*{/]|\.\w))",
-    re.DOTALL,
+_LETTER = r"[^\W\d_]"
+_CJK_LETTER = r"[\u3040-\ud7a3]"
+_IN_PHRASE = r"[\w ,:;'\u2019-]"
+_IN_BACKTICKS = "`[^`]*`"
+# `**two words**`. One Latin letter between marks is a formula.
+_STAR_STRONG = (
+    rf"{_OUTSIDE}(?P<stars>\*\*\*?)"
+    r"(?P<star_strong>(?:[\w\"'\u201c\u2018(\[<]|(?=`))"  # It starts with a word, a quote, a bracket or code.
+    rf"(?:{_IN_BACKTICKS}|[^*`]){{1,1000}}?(?<!\s)|{_CJK_LETTER})"
+    r"(?P=stars)(?![A-Za-z0-9*{/])"
 )
+# `__Note__`, but not the name `__init__`.
+_UNDERSCORE_STRONG = rf"{_OUTSIDE}__(?P<underscore_strong>[A-Z][^_`*]{{1,200}}(?<!\s))__(?![\w{{/])"
+# `*not*`, but not `*prod*.yaml`.
+_STAR_EMPHASIS = (
+    rf"{_OUTSIDE}\*"
+    rf"(?P<star_emphasis>{_LETTER}(?:{_IN_BACKTICKS}|{_IN_PHRASE}){{0,200}}[\w.!?:])"
+    r"\*(?![A-Za-z0-9*{/_]|\.\w)"
+)
+# `_any_`, but not `_id_field`.
+_UNDERSCORE_EMPHASIS = (
+    rf"{_OUTSIDE}_"
+    rf"(?P<underscore_emphasis>{_LETTER}(?:{_IN_BACKTICKS}|(?! _){_IN_PHRASE}){{0,200}}?(?:[^\W_]|[.!?:]))"
+    r"_(?![\w*{/]|\.\w)"
+)
+
+_ALTERNATIVES = (
+    *(_BREAK, _IMAGE, _CODE_SPAN, *_LINKS, _HTML_FORMAT, _HTML_LINK),
+    *(_SETTLED_STRONG, _SETTLED_EMPHASIS, _STAR_STRONG, _UNDERSCORE_STRONG, _STAR_EMPHASIS, _UNDERSCORE_EMPHASIS),
+)
+_FIRST_CHARACTER = rf"[`\[hl<*_{OPENING}{LINE_BREAK}{IMAGE_START}]"
+"""The start of any alternative, to fail quickly elsewhere."""
+_MARKUP = re.compile(f"(?={_FIRST_CHARACTER})(?:{'|'.join(_ALTERNATIVES)})", re.DOTALL)
+
+_LINK_GROUPS = {
+    "target": ("label", "target"),
+    "mail": ("recipient", "mail"),
+    "titled_url": ("title", "titled_url"),
+    "autolink": ("autolink", "autolink"),
+    "asciidoc_label": ("asciidoc_label", "asciidoc_url"),
+    "html_label": ("html_label", "href"),
+}
+"""The groups with the text and the URL of a link, by the last group of its alternative."""
 _KINDS: dict[str, Literal["strong", "emphasis", "code"]] = {
     "b": "strong", "strong": "strong", "i": "emphasis", "em": "emphasis", "code": "code", "tt": "code",
 }  # fmt: skip
@@ -82,25 +147,25 @@ _CODE_OR_URL = re.compile(
     re.DOTALL,
 )
 # `matches *foo*`, `e.g. *foo* or *bar*`: patterns for names.
-_PATTERN = re.compile(r"(?:\b(?:globs?|wildcards?|patterns?|match(?:es|ing)?|like)|e\.g\.),?[ :(]+\*\w", re.IGNORECASE)
+_WILDCARD_LEAD = re.compile(
+    r"(?:\b(?:globs?|wildcards?|patterns?|match(?:es|ing)?|like)|e\.g\.),?[ :(]+\*\w", re.IGNORECASE
+)
 # `## Known limits`; `# of nodes` is a number.
 _HEADING = re.compile(r"#{1,6} +(?![a-z])(?=[^\W_])((?:(?!\. ).){1,120}?)(?<![.;,\s])(?: +#+)?")
 # `\*` and its like, which Markdown shows without the backslash; a text with a regular expression has others, too.
 ESCAPED = re.compile(r"\\([*_<>#|`\[\]~])")
 # Evidence of a regular expression: `\d`, `^`, `[a-z]`, `.*`.
-_EXPRESSION = re.compile(r"\\[^*_<>#|`\[\]~]|\\$|[$^]|\[[^\]]*\w-\w|[.)\]][*+?]")
+_REGEX_SYNTAX = re.compile(r"\\[^*_<>#|`\[\]~]|\\$|[$^]|\[[^\]]*\w-\w|[.)\]][*+?]")
 # `More info: `, `Докладніше: `, `see `: these introduce further reading, not a value.
 _FURTHER_READING = re.compile(
     r"\b(?:see|see also|visit|read|див\.|more info(?:rmation)?:) $"
     r"|(?:^|[.!?)] )(?!.*(?:ur[il]|point|address|host|server|default|example|value))[^.:!?]+: $",
     re.IGNORECASE,
 )
+_MAX_LEAD_LENGTH = 40
+"""How many characters before a URL are searched for those words."""
 _MAX_URL_LENGTH = 40
 """A longer URL for further reading is shown as a title."""
-_NAMELESS = frozenset({"", "README.md", "index.html"})
-_ACRONYM = re.compile(r"\b(?:api|crd|dns|tls|rbac|csi|json|http|rfc\d+)\b")
-# A title that is fit to show, such as `runtime class`, unlike `0f3a9c`.
-_WORDS = re.compile(r"(?=.*[A-Za-z]{3})[\w .:()+-]{3,70}")
 _PLACEHOLDER = frozenset("<{$*`" + make_literal("<*`"))
 """Characters that show a URL to be a template: `https://host/<id>` leads nowhere."""
 
@@ -159,19 +224,20 @@ def parse_spans(text: str) -> tuple[Span, ...]:
     if heading := _HEADING.fullmatch(text):
         return (Span(kind="strong", text=heading[1], typed=restore_signs(text)),)
     is_escaped = resolves_escapes(text)
-    found: list[Span] = []
+    spans: list[Span] = []
     end = 0
     for match in _MARKUP.finditer(text):
-        span, stop = _make_markup_span(match, text)
+        span = _make_markup_span(match, text)
         if span is None:
             continue
         if match.start() > end:
-            found.append(_make_text_span(text[end : match.start()], is_escaped=is_escaped))
-        found.append(span)
-        end = stop
+            spans.append(_make_text_span(text[end : match.start()], is_escaped=is_escaped))
+        spans.append(span)
+        # The match of a bare URL can include the punctuation after it.
+        end = match.start() + len(span.href) if match["address"] else match.end()
     if end < len(text):
-        found.append(_make_text_span(text[end:], is_escaped=is_escaped))
-    return tuple(found)
+        spans.append(_make_text_span(text[end:], is_escaped=is_escaped))
+    return tuple(spans)
 
 
 @lru_cache(maxsize=16_384)
@@ -179,10 +245,11 @@ def plain_text(text: str) -> str:
     """Return the visible characters, without markup and link targets."""
     if not _HINTS.search(text):
         return text
-    return "".join(
-        span.text if span.kind in {"text", "code"} or span.text == span.href else plain_text(span.text)
-        for span in parse_spans(text)
-    )
+    parts = []
+    for span in parse_spans(text):
+        is_literal = span.kind in {"text", "code"} or span.text == span.href
+        parts.append(span.text if is_literal else plain_text(span.text))
+    return "".join(parts)
 
 
 def iter_leaf_spans(text: str) -> Iterator[Span]:
@@ -198,7 +265,8 @@ def iter_nested_spans(text: str) -> Iterator[Span]:
     """Yield every span in reading order, each followed by the spans inside it."""
     for span in parse_spans(text):
         yield span
-        if span.kind in {"strong", "emphasis"} or (span.kind == "link" and not span.typed and span.text != span.href):
+        has_label = span.kind == "link" and not span.typed and span.text != span.href
+        if has_label or span.kind in {"strong", "emphasis"}:
             yield from iter_nested_spans(span.text)
 
 
@@ -215,7 +283,7 @@ def show_prose(text: str) -> str:
 
 def resolves_escapes(text: str) -> bool:
     """Return whether a backslash before a sign is an escape, which it is not in a text with a regular expression."""
-    return "\\" in text and not _EXPRESSION.search(text)
+    return "\\" in text and not _REGEX_SYNTAX.search(text)
 
 
 def mask_code_and_urls(text: str) -> str:
@@ -242,8 +310,9 @@ def locate_links(text: str) -> Iterator[tuple[int, Span]]:
     position = 0
     for span in spans:
         if span.kind != "link":
-            found = text.find(span.text, position)
-            position = position if found < 0 else found + len(span.text)
+            start = text.find(span.text, position)
+            if start >= 0:
+                position = start + len(span.text)
             continue
         if not span.is_bare_url and span.text != span.href and text.startswith(f"[{span.text}](", position):
             # Skip the label, which can contain the URL too.
@@ -271,69 +340,53 @@ def _make_text_span(text: str, *, is_escaped: bool) -> Span:
     return Span(kind="text", text=restore_signs(ESCAPED.sub(r"\1", text) if is_escaped else text))
 
 
-def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:  # noqa: C901 - a flat match
-    """Return the span for a match, or None if it is plain text after all, and its end offset."""
-    # The last group that matched tells which alternative of `_MARKUP` it was.
-    last = match.lastgroup or ""
-    found = match[last]
+def _make_markup_span(match: re.Match[str], text: str) -> Span | None:  # noqa: C901 - a flat match
+    """Return the span for a match of `_MARKUP`, or None if it is plain text after all."""
+    last_group = match.lastgroup or ""
+    if last_group in _LINK_GROUPS:
+        text_group, url_group = _LINK_GROUPS[last_group]
+        return Span(kind="link", text=match[text_group], href=match[url_group])
+
+    content = match[last_group]
     typed = restore_signs(match[0])
     span: Span | None = None
-    match last:
-        case "code":
-            span = Span(kind="code", text=restore_signs(found.strip())) if found.strip() else None
+    match last_group:
+        case "code" if content.strip():
+            span = Span(kind="code", text=restore_signs(content.strip()))
         case "break":
             span = Span(kind="text", text=" ", is_break=True)
         case "image":
-            span = Span(kind="link", text=match["alt"] or found, href=found, is_image=True)
+            span = Span(kind="link", text=match["alt"] or content, href=content, is_image=True)
         case "address":
-            return _make_url_span(match, text)
+            span = _make_url_span(match, text)
         case "lang":
-            span = Span(kind="link", text=match["title"], href=match["titled"], typed=match["titled"], lang=found)
-        case "automatic":
-            span = Span(kind="link", text=found, href=found)
-        case "target" | "titled" | "name" | "text" | "mail":
-            href = match["target"] or match["titled"] or match["goal"] or match["href"] or found
-            span = Span(kind="link", text=match["label"] or match["title"] or match["recipient"] or found, href=href)
-        case "type":
-            span = Span(kind="code" if found.replace(".", "_").isidentifier() else "emphasis", text=found, typed=typed)
-        case "inner":
+            url = match["titled_url"]
+            span = Span(kind="link", text=match["title"], href=url, typed=url, lang=content)
+        case "protobuf_label":
+            is_name = content.replace(".", "_").isidentifier()
+            span = Span(kind="code" if is_name else "emphasis", text=content, typed=typed)
+        case "html_content":
             kind = _KINDS[match["tag"].lower()]
-            span = Span(kind=kind, text=(restore_signs(found) if kind == "code" else found).strip(), typed=typed)
-        case "strong" | "loud" | "settled_strong":
-            span = Span(kind="strong", text=found, typed=typed)
-        case _:
-            if last != "emphasis" or not _PATTERN.search(text):
-                span = Span(kind="emphasis", text=found, typed=typed)
-    return span, match.end()
+            content = restore_signs(content) if kind == "code" else content
+            span = Span(kind=kind, text=content.strip(), typed=typed)
+        case "star_strong" | "underscore_strong" | "settled_strong":
+            span = Span(kind="strong", text=content, typed=typed)
+        case "star_emphasis" if _WILDCARD_LEAD.search(text):
+            pass  # The stars are wildcards.
+        case "star_emphasis" | "underscore_emphasis" | "settled_emphasis":
+            span = Span(kind="emphasis", text=content, typed=typed)
+    return span
 
 
-def _make_url_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:
-    """Return the span for a bare URL, or None if it is a template, and its end offset."""
-    if text[match.end() : match.end() + 1] in _PLACEHOLDER:
-        return None, match.end()
-    address = strip_url_punctuation(match["address"])
-    is_further = len(address) > _MAX_URL_LENGTH and _FURTHER_READING.search(
-        text, max(0, match.start() - _MAX_URL_LENGTH), match.start()
-    )
-    shown = derive_link_title(address) if is_further else address
-    return Span(kind="link", text=shown, href=address, typed=address), match.start() + len(address)
-
-
-def derive_link_title(address: str) -> str:
-    """Derive a title such as `API conventions: resources` from a URL; return the URL if it has no English words."""
-    path, _, section = address.partition("://")[2].partition("#")
-    names = [part for part in path.partition("?")[0].split("/")[1:] if part not in _NAMELESS]
-    if not names or not address.isascii():
-        return address
-    # `585-runtime-class`: the number is that of a proposal.
-    last = re.sub(r"^\d{3,}-(?=[a-z])|\.(?:md|html?)$", "", names[-1])
-    # A number needs its folder: `issues 108255`.
-    page = " ".join(names[-2:]) if last.isdigit() and len(names) > 1 else last
-    section = re.sub(r"-\d$", "", section)
-    shown = page if section in {"", page} else f"{page}: {section}"
-    shown = re.sub(r"(?<=\w)[-_]+(?=\w)", " ", shown)
-    shown = _ACRONYM.sub(lambda match: match[0].upper(), shown)
-    return shown if _WORDS.fullmatch(shown) else address
+def _make_url_span(match: re.Match[str], text: str) -> Span | None:
+    """Return the span for a bare URL, or None if it is a template."""
+    next_character = text[match.end() : match.end() + 1]
+    if next_character in _PLACEHOLDER:
+        return None
+    url = strip_url_punctuation(match["address"])
+    lead_start = max(0, match.start() - _MAX_LEAD_LENGTH)
+    has_title = len(url) > _MAX_URL_LENGTH and _FURTHER_READING.search(text, lead_start, match.start())
+    return Span(kind="link", text=derive_link_title(url) if has_title else url, href=url, typed=url)
 
 
 # The end of `done.`, `done."`, `done…`; not within `X.509` or `a.b`.
@@ -400,7 +453,9 @@ def _move_stops_after_brackets(text: str) -> str:
     """Let a sentence end after its closing brackets, not before them. The length of the text stays the same."""
 
     def move_stop(match: re.Match[str]) -> str:
-        return "x" * (len(match[0]) - 1) + ("。" if match["rest"] is None else "x")
+        sentence_continues = match["rest"] is not None
+        masked = "x" * len(match[0])
+        return masked if sentence_continues else masked[:-1] + "。"
 
     return _ENCLOSED_STOP.sub(move_stop, text)
 
@@ -416,7 +471,8 @@ def split_sentences(text: str) -> list[str]:
     if not masked.isascii():
         masked = _move_stops_after_brackets(masked)
     ends = [match.end() for match in _STOP.finditer(masked) if _ends_sentence(masked, match)]
-    return [sentence for start, end in pairwise([0, *ends, len(text)]) if (sentence := text[start:end].strip())]
+    sentences = [text[start:end].strip() for start, end in pairwise([0, *ends, len(text)])]
+    return list(filter(None, sentences))
 
 
 @lru_cache(maxsize=16_384)
@@ -447,4 +503,5 @@ def _ends_sentence(text: str, match: re.Match[str]) -> bool:
     if match[0].startswith(("..", "…")) or word in SELDOM_FINAL:
         return following[:1].isupper()
     # A number at the very start is a list marker: `1. First`.
-    return bool(word) and word not in NEVER_FINAL and not (word.isdigit() and match.start() == len(word))
+    is_list_marker = word.isdigit() and match.start() == len(word)
+    return bool(word) and word not in NEVER_FINAL and not is_list_marker

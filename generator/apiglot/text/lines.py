@@ -7,18 +7,20 @@ the OpenAPI generator joined into one line (` - a - b`) gets one item per line a
 ['One of:', '- All: each stage', '- None: no stage']
 
 The difficulty is to tell a bullet from a dash or a minus. In the functions that do so, a place is the offset of a
-possible bullet with its two spaces, so `place - 1` is the character before it, and its item starts at `place + 3`.
+possible bullet with its two spaces, so `place - 1` is the character before it, and its item follows
+`_BULLET_WIDTH` characters later.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from apiglot.text.inline import split_sentence_for_msgid
 
-MARKER = re.compile(r"( *)([-*+•]|[0-9]{1,2}[.)]|[a-z]\)) +(?=\S)(?![-*•| ]+$)")
+MARKER = re.compile(r"(?P<indent> *)(?P<mark>[-*+•]|[0-9]{1,2}[.)]|[a-z]\)) +(?=\S)(?![-*•| ]+$)")
 """A list marker and its indentation. A line of nothing but markers is a diagram."""
 # An opening fence and the rest of its line: `~~~yaml`. One that is closed in the middle of that line is inline code.
 FENCE = re.compile(r" *(`{3,}|~{3,})(?!.*\1.*\S)(.*)$")
@@ -50,6 +52,7 @@ _INTRODUCED = re.compile(r"\b(?:to|are|is|be|of)$")
 _SUM = re.compile(r"[\w)\]]+\)$|\d+$")
 # `... - b If both are set, a wins`: the text after the last entry.
 _RESUMED = re.compile(r"""(?<=[\w)\]"'`]) (?=(?:If|When|This|The|These|Note|Apart) )""")
+_BULLET_WIDTH = len(" - ")
 _MIN_ITEM_WORDS = 3
 """The minimum length of an item when only a capital letter signals the next one."""
 _WORD_COUNT_WINDOW = 400
@@ -79,11 +82,14 @@ def split_internal_lines(lines: Iterable[str]) -> tuple[list[str], list[str]]:
     """Return the lines meant for readers, and those left out: after `---`, `+marker` and TODO lines."""
     kept: list[str] = []
     dropped: list[str] = []
-    ended = False
+    is_below_rule = False
     for line, fenced in mark_fenced_lines(lines):
-        ended = ended or (line.rstrip() == "---" and not fenced)
-        internal = ended or (not fenced and _INTERNAL.match(line.strip()))
-        (dropped if internal else kept).append(line)
+        if line.rstrip() == "---" and not fenced:
+            is_below_rule = True
+        if is_below_rule or (not fenced and _INTERNAL.match(line.strip())):
+            dropped.append(line)
+        else:
+            kept.append(line)
     return kept, [line for line in dropped if line.strip()]
 
 
@@ -93,20 +99,19 @@ class Markup(NamedTuple):
     text: str
     consumed: tuple[str, ...] = ()
     """The removed tags and link definitions."""
-    given: tuple[str, ...] = ()
+    added_markers: tuple[str, ...] = ()
     """The list markers that replace them."""
 
 
 def convert_markup(text: str) -> Markup:
     """Replace HTML block tags and reference links with the Markdown that the parser reads."""
     consumed: list[str] = []
-    given: list[str] = []
+    added_markers: list[str] = []
     if "]: " in text and _DEFINITION.search(text):
         text = _inline_reference_links(text, consumed)
     if not _TAG_HINT.search(text):
         return Markup(text, tuple(consumed))
-    # For each open list, whether it is an `<ol>`.
-    numbered: list[bool] = []
+    open_lists: list[str] = []
     parts: list[str] = []
     in_item = False
     end = 0
@@ -121,15 +126,17 @@ def convert_markup(text: str) -> Markup:
         closes = match["tag"].startswith("</")
         consumed.append(match["tag"])
         if tag in {"ul", "ol"}:
-            numbered = numbered[:-1] if closes else [*numbered, tag == "ol"]
+            open_lists = open_lists[:-1] if closes else [*open_lists, tag]
         in_item = tag == "li" and not closes
         if in_item:
-            given.append("1." if numbered and numbered[-1] else "-")
-            parts.append(f"\n{'   ' * (len(numbered) - 1)}{given[-1]} ")
+            marker = "1." if open_lists and open_lists[-1] == "ol" else "-"
+            indentation = "   " * (len(open_lists) - 1)
+            added_markers.append(marker)
+            parts.append(f"\n{indentation}{marker} ")
         elif tag != "li":
-            parts.append("\n" if numbered else "\n\n")
+            parts.append("\n" if open_lists else "\n\n")
     parts.append(text[end:])
-    return Markup("".join(parts), tuple(consumed), tuple(given))
+    return Markup("".join(parts), tuple(consumed), tuple(added_markers))
 
 
 def _inline_reference_links(text: str, consumed: list[str]) -> str:
@@ -184,27 +191,33 @@ def mark_fenced_lines(lines: Iterable[str]) -> Iterator[tuple[str, bool]]:
 
 def _split_bullets(line: str, following: str) -> list[str]:
     """Split a line of joined bullets; return no lines if it has none."""
-    marked = MARKER.match(line)
-    if marked and marked[2] not in "-*•":
+    if marker := MARKER.match(line):
+        return _split_bulleted_item(line, marker, following)
+
+    masked = _mask_code_and_parentheses(line)
+    for mark in ("-", "*"):
+        places = _find_possible_bullets(masked, mark)
+        begin = _find_list_start(masked, places, following) if places else None
+        if begin is not None:
+            others = _find_item_starts(masked, places, begin, starts_inside_line=True)
+            lead = line[:begin].rstrip()
+            return _split_at_items(line, [begin, *others], lead, mark, following)
+    return []
+
+
+def _split_bulleted_item(line: str, marker: re.Match[str], following: str) -> list[str]:
+    """Split a line that starts with a marker at the further bullets of that kind."""
+    mark = marker["mark"]
+    if mark not in "-*•":
         return []
     masked = _mask_code_and_parentheses(line)
-    for mark in (marked[2],) if marked else ("-", "*"):
-        places = [match.start() for match in re.finditer(rf" [{mark}] (?=\S)", masked)]
-        if not places:
-            continue
-        # If the line starts with a bullet, that is the place of the first item.
-        begin = marked.end() - 3 if marked else _find_list_start(masked, places, following)
-        if begin is None:
-            continue
-        splits = [
-            begin,
-            *_find_item_starts(masked, [place for place in places if place > begin], begin, loose=not marked),
-        ]
-        if marked and len(splits) == 1:
-            return []
-        lead = "" if marked else line[:begin].rstrip()
-        return _split_at_items(line, splits, (lead, f"{_indentation(line)}{mark} "), following)
-    return []
+    begin = marker.end() - _BULLET_WIDTH
+    others = _find_item_starts(masked, _find_possible_bullets(masked, mark), begin, starts_inside_line=False)
+    return _split_at_items(line, [begin, *others], "", mark, following) if others else []
+
+
+def _find_possible_bullets(masked: str, mark: str) -> list[int]:
+    return [match.start() for match in re.finditer(rf" [{mark}] (?=\S)", masked)]
 
 
 def _mask_code_and_parentheses(line: str) -> str:
@@ -215,73 +228,78 @@ def _mask_code_and_parentheses(line: str) -> str:
 
 def _find_list_start(masked: str, places: list[int], following: str) -> int | None:
     """Return where a joined list starts: after a colon, or after a full stop if more items follow."""
-    after_colon = next((place for place in places if masked[place - 1] == ":"), None)
-    if after_colon is not None:
-        return after_colon
+    for place in places:
+        if masked[place - 1] == ":":
+            return place
     if len(places) > 1 and masked[places[0] + 1] == "*" and _INTRODUCED.search(masked, 0, places[0]):
         return places[0]
     # One dash after a sentence is a bullet only if the list goes on, in this line or in the next.
-    strong = [place for place in places if masked[place - 1] in ".;|"]
+    after_stop = [place for place in places if masked[place - 1] in ".;|"]
     continued = bool(following.strip()) and (following.startswith("  ") or bool(MARKER.match(following)))
-    return strong[0] if len(strong) > 1 or (strong and continued) else None
+    return after_stop[0] if len(after_stop) > 1 or (after_stop and continued) else None
 
 
-def _find_item_starts(masked: str, places: list[int], begin: int, *, loose: bool) -> list[int]:
+def _find_item_starts(masked: str, places: list[int], begin: int, *, starts_inside_line: bool) -> list[int]:
     """Return the offsets of further items, judged by the form of the first.
 
-    `loose` says that the list starts inside the line, so that a bullet needs less evidence.
+    If the list starts inside the line, a bullet needs less evidence.
     """
-    first = masked[begin + 3 :]
+    places = [place for place in places if place > begin]
+    first = masked[begin + _BULLET_WIDTH :]
     # If the first item starts with a term, as in `All: each stage`, only another term starts an item.
     for shape in (_QUOTED, _LABEL):
         if shape.match(first):
-            alike = [place for place in places if shape.match(masked, place + 3)]
+            alike = [place for place in places if shape.match(masked, place + _BULLET_WIDTH)]
             if alike or shape is _LABEL:
                 return alike
-    any_final = any(masked[place - 1] in ".;," for place in places)
+    has_punctuation = any(masked[place - 1] in ".;," for place in places)
     # Items without punctuation, as in `must be unset: - spec.hostPID - spec.hostIPC`.
-    if loose and not any_final:
+    if starts_inside_line and not has_punctuation:
         return [place for place in places if not _is_subtraction(masked, place)]
     # Otherwise an item follows punctuation, or starts with a capital or a digit. A dash after a word or two, as in
     # `- None - Workloads are admitted`, is no bullet.
-    found: list[int] = []
+    bullets = []
+    item_start = begin + _BULLET_WIDTH
     for place in places:
-        start = (found or [begin])[-1] + 3
         # Counting all words up to each candidate would take quadratic time.
-        words = masked[start : min(place, start + _WORD_COUNT_WINDOW)].split()
-        capital = masked[place + 3].isupper() or masked[place + 3].isdigit()
-        if masked[place - 1] in ".;," or (
-            (len(words) >= _MIN_ITEM_WORDS or place > start + _WORD_COUNT_WINDOW) and capital
-        ):
-            found.append(place)
-    return found
+        is_very_long = place > item_start + _WORD_COUNT_WINDOW
+        has_enough_words = is_very_long or len(masked[item_start:place].split()) >= _MIN_ITEM_WORDS
+        initial = masked[place + _BULLET_WIDTH]
+        starts_sentence = initial.isupper() or initial.isdigit()
+        if masked[place - 1] in ".;," or (has_enough_words and starts_sentence):
+            bullets.append(place)
+            item_start = place + _BULLET_WIDTH
+    return bullets
 
 
 def _is_subtraction(masked: str, place: int) -> bool:
     """Return whether a possible bullet is an operator, as in `10 - 1` or `a - b`."""
     before = masked[max(0, place - 40) : place].rsplit(" ", 1)[-1]
-    after = masked[place + 3 : place + 43].split(" ", 1)[0].rstrip(".,;")
+    item_start = place + _BULLET_WIDTH
+    after = masked[item_start : item_start + 40].split(" ", 1)[0].rstrip(".,;")
     return bool(_SUM.search(before) and _SUM.search(after)) or (len(before) == 1 and len(after) == 1)
 
 
-def _split_at_items(line: str, splits: list[int], before: tuple[str, str], following: str) -> list[str]:
+def _split_at_items(line: str, splits: list[int], lead: str, mark: str, following: str) -> list[str]:
     """Return the introduction, the items, and after a blank line any text that follows the list."""
-    lead, mark = before
-    ends = [*splits[1:], len(line)]
-    items = [line[place + 3 : end].strip() for place, end in zip(splits, ends, strict=True)]
+    items = [line[place + _BULLET_WIDTH : end].strip() for place, end in pairwise([*splits, len(line)])]
     rest = ""
     # The next paragraph may have been joined too: `- At most 20. - Same action. When given, set it.`
     if len(items) > 1 and not following.strip() and not _LABEL.match(items[0]) and not _QUOTED.match(items[0]):
         items[-1], rest = _split_last_item(items)
-    lines = (_split_bullets(lead, "") or [lead]) if lead else []
-    lines += [mark + item for item in items]
+    lines = []
+    if lead:
+        lines = _split_bullets(lead, following="") or [lead]
+    lines += [f"{_indentation(line)}{mark} {item}" for item in items]
     return [*lines, "", _indentation(line) + rest] if rest else lines
 
 
 def _split_last_item(items: list[str]) -> tuple[str, str]:
     """Separate the last item from the text after it, if every other item is a single sentence."""
-    if any(split_sentence_for_msgid(item)[1] for item in items[:-1]):
-        return items[-1], ""
+    for other in items[:-1]:
+        _, further_sentences = split_sentence_for_msgid(other)
+        if further_sentences:
+            return items[-1], ""
     item, rest = split_sentence_for_msgid(items[-1])
     if not items[0].endswith(".") and (match := _RESUMED.search(item)):
         return items[-1][: match.start()], items[-1][match.end() :]
@@ -290,28 +308,27 @@ def _split_last_item(items: list[str]) -> tuple[str, str]:
 
 def _split_numbered_items(line: str, following: str) -> list[str]:
     """Split a line of joined numbered items; return no lines if it has none."""
-    marked = MARKER.match(line)
+    marker = MARKER.match(line)
     starts: list[int] = []
-    if marked and not marked[2][0].isdigit():
+    if marker and not marker["mark"][0].isdigit():
         return []
-    if marked:
-        number, end = int(marked[2][:-1]), marked[2][-1]
-        starts.append(len(marked[1]))
+    if marker:
+        number, delimiter = int(marker["mark"][:-1]), marker["mark"][-1]
+        starts.append(len(marker["indent"]))
     else:
         # The `1.` of `Three steps: 1. Add it. 2. Remove it.` Only the next number in turn starts another item.
         begin = re.search(r"(?<=[:.] )1([.)]) +(?=[^\W\d])", line)
         if begin is None:
             return []
-        number, end = 1, begin[1]
+        number, delimiter = 1, begin[1]
         starts.append(begin.start())
-    while found := re.compile(rf"(?<= ){number + 1}\{end} +(?=\D)").search(line, starts[-1]):
-        starts.append(found.start())
+    while next_item := re.compile(rf"(?<= ){number + 1}\{delimiter} +(?=\D)").search(line, starts[-1]):
+        starts.append(next_item.start())
         number += 1
-    if len(starts) == 1 and (marked or not following.strip()):
+    if len(starts) == 1 and (marker or not following.strip()):
         return []
     lead = line[: starts[0]].rstrip()
-    ends = [*starts[1:], len(line)]
-    entries = [_indentation(line) + line[start:stop].strip() for start, stop in zip(starts, ends, strict=True)]
+    entries = [_indentation(line) + line[start:stop].strip() for start, stop in pairwise([*starts, len(line)])]
     rest = ""
     if len(entries) > 1 and not following.strip():
         entries[-1], rest = _split_last_item(entries)

@@ -139,7 +139,12 @@ def is_url(value: str) -> bool:
 
 def _scan(text: str, patterns: dict[Kind, re.Pattern[str]]) -> Iterator[LiteralText]:
     """Yield the matches of several patterns in reading order, without those that start inside an earlier one."""
-    upcoming = {kind: match for kind, pattern in patterns.items() if (match := pattern.search(text))}
+    # The next match of each pattern.
+    upcoming = {}
+    for kind, pattern in patterns.items():
+        if match := pattern.search(text):
+            upcoming[kind] = match
+
     while upcoming:
         kind, first = min(upcoming.items(), key=lambda item: item[1].start())
         is_scheme = kind in {"url", "uri"}
@@ -164,6 +169,7 @@ def _read_url(text: str, scheme: re.Match[str]) -> str:
         return enclosed[0]
     bare = _BARE_URL.match(text, start)
     end = (bare or scheme).end()
-    if (not bare or _CONTINUATION.match(text, end)) and (rest := _REST_OF_URL.match(text, end)):
+    may_continue = not bare or _CONTINUATION.match(text, end)
+    if may_continue and (rest := _REST_OF_URL.match(text, end)):
         end = rest.end()
     return strip_url_punctuation(text[start:end])

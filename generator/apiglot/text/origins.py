@@ -41,9 +41,13 @@ class _Traced(str):
 def trace_value(value: Any, at: Origin) -> Any:
     """Return a copy of parsed data in which each string has its position, and each key that of its value."""
     if isinstance(value, dict):
-        return {set_origins(key, (here := at.child(key),)): trace_value(each, here) for key, each in value.items()}
+        traced = {}
+        for key, item in value.items():
+            origin = at.child(key)
+            traced[set_origins(key, (origin,))] = trace_value(item, origin)
+        return traced
     if isinstance(value, list):
-        return [trace_value(each, at.child(index)) for index, each in enumerate(value)]
+        return [trace_value(item, at.child(index)) for index, item in enumerate(value)]
     return set_origins(value, (at,)) if isinstance(value, str) else value
 
 
@@ -58,7 +62,8 @@ def get_origins(value: object) -> tuple[Origin, ...]:
 
 def set_origins(text: str, origins: Iterable[Origin]) -> str:
     """Return a string with the given positions, or unchanged if there are none."""
-    if not (origins := tuple(origins)):
+    origins = tuple(origins)
+    if not origins:
         return text
     traced = _Traced(text)
     traced.origins = origins
@@ -80,8 +85,9 @@ def merge_origins(kept: Any, duplicate: Any) -> None:
         case _Traced(), _Traced() if kept == duplicate:
             kept.origins = tuple(dict.fromkeys(kept.origins + duplicate.origins))
         case dict(), dict():
+            # Keys have positions too, so each key is merged together with its value.
             members = {key: (key, value) for key, value in duplicate.items()}
-            pairs = ((member, members.get(member[0])) for member in kept.items())
+            pairs = (((key, value), members.get(key)) for key, value in kept.items())
         case Struct(), Struct():
             pairs = zip(astuple(kept), astuple(duplicate), strict=False)
         case [*_], [*_]:

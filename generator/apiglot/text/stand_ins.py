@@ -20,6 +20,9 @@ LINE_BREAK = "\ufde5"
 """A line break inside a text. Most outputs show a space."""
 IMAGE = "\ufde6\ufde7\ufde8"
 """The characters before the description of an image, before its URL, and after that."""
+IMAGE_START, IMAGE_BEFORE_URL, IMAGE_END = tuple(IMAGE)
+OPENING_STAR, OPENING_UNDERSCORE = tuple(OPENING)
+CLOSING_STAR, CLOSING_UNDERSCORE = tuple(CLOSING)
 ANY = "[\ufdd0-\ufde8]"
 """A regular expression for one of these characters."""
 

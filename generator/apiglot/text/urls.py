@@ -1,4 +1,4 @@
-"""Find where a bare URL ends, also if it has letters outside ASCII or touches a word.
+"""Find where a bare URL ends, also if it has letters outside ASCII or touches a word, and derive its title.
 
 >>> [re.match(BARE_URL, text)[0] for text in ("https://a.org/wiki/루멘 참고", "https://a.org/cronを参照")]
 ['https://a.org/wiki/루멘', 'https://a.org/cron']
@@ -52,6 +52,11 @@ _UNCLEAR_END = rf"(?<=[!-~])(?!を)[{UNSPACED}]|(?<=[\u3040-\u9fff])[\u3001\u300
 _WEB_URL = re.compile(r"https?://\w[^\s<>\"`\\{}|\[\]\x00-\x1f]*")
 """Matches `https://example.org/uk/томи#csi`, but no character that could end the markup of a link."""
 
+_NAMELESS = frozenset({"", "README.md", "index.html"})
+_ACRONYM = re.compile(r"\b(?:api|crd|dns|tls|rbac|csi|json|http|rfc\d+)\b")
+# A title that is fit to show, such as `runtime class`, unlike `0f3a9c`.
+_READABLE_TITLE = re.compile(r"(?=.*[A-Za-z]{3})[\w .:()+-]{3,70}")
+
 
 def is_web_url(text: str) -> bool:
     """Return whether a text is one HTTP or HTTPS URL and nothing else."""
@@ -63,29 +68,50 @@ def strip_url_punctuation(address: str) -> str:
     end = len(address)
     unopened = address.count(")") - address.count("(")
     while address[end - 1] in _FINAL or (address[end - 1] == ")" and unopened > 0):
-        unopened -= {")": 1, "(": -1}.get(address[end - 1], 0)
         end -= 1
+        if address[end] == ")":
+            unopened -= 1
+        elif address[end] == "(":
+            unopened += 1
     return address[:end]
 
 
-def end_known_urls(translation: str, english_urls: Collection[str]) -> str:
-    """Mark the end of each URL that the English has too, if the next word would otherwise become part of it.
+def derive_link_title(address: str) -> str:
+    """Derive a title such as `API conventions: resources` from a URL; return the URL if it has no English words."""
+    path, _, section = address.partition("://")[2].partition("#")
+    names = [part for part in path.partition("?")[0].split("/")[1:] if part not in _NAMELESS]
+    if not names or not address.isascii():
+        return address
+    # `585-runtime-class`: the number is that of a proposal.
+    last = re.sub(r"^\d{3,}-(?=[a-z])|\.(?:md|html?)$", "", names[-1])
+    # A number needs its folder: `issues 108255`.
+    page = " ".join(names[-2:]) if last.isdigit() and len(names) > 1 else last
+    section = re.sub(r"-\d$", "", section)
+    title = page if section in {"", page} else f"{page}: {section}"
+    title = re.sub(r"(?<=\w)[-_]+(?=\w)", " ", title)
+    title = _ACRONYM.sub(lambda match: match[0].upper(), title)
+    return title if _READABLE_TITLE.fullmatch(title) else address
 
-    If the English has `https://a.org/docs/`, then `URL_END` goes before the verb in `https://a.org/docs/입니다`.
+
+def end_known_urls(translation: str, source_urls: Collection[str]) -> str:
+    """Mark the end of each URL that the source has too, if the next word would otherwise become part of it.
+
+    If the source has `https://a.org/docs/`, then `URL_END` goes before the verb in `https://a.org/docs/입니다`.
     """
-    known = {_LANGUAGE_FOLDER.sub("", url) for url in english_urls}
+    known = {_LANGUAGE_FOLDER.sub("", url) for url in source_urls}
 
     def mark_end(match: re.Match[str]) -> str:
         url = match[0]
-        if url.isascii() or translation.endswith(("<", "](", '="'), 0, match.start()):
+        is_in_markup = translation.endswith(("<", "](", '="'), 0, match.start())
+        if url.isascii() or is_in_markup:
             return url
-        start = _ASCII_START.findall(url)[0].rstrip("._-")
-        word = url.removeprefix(start)
+        ascii_url = _ASCII_START.findall(url)[0].rstrip("._-")
+        word = url.removeprefix(ascii_url)
         # Chinese and Japanese have no spaces, so one that follows shows where the URL ends.
         is_delimited = re.match(_HAN_OR_KANA, word) and not translation[match.end() : match.end() + 1].strip()
-        if is_delimited or not re.match(_TOUCHING_WORD, word) or _LANGUAGE_FOLDER.sub("", start) not in known:
+        if is_delimited or not re.match(_TOUCHING_WORD, word) or _LANGUAGE_FOLDER.sub("", ascii_url) not in known:
             return url
-        return f"{start}{URL_END}{word}"
+        return f"{ascii_url}{URL_END}{word}"
 
     return _BARE_URL.sub(mark_end, translation)
 

@@ -2,7 +2,8 @@
 
     repairs.py    the few rewrites that come before the library's parser; slips.py finds markup that loses words
     events.py     the events of that parser
-    structure.py  events and HTML tags to blocks; boxes.py holds the open containers
+    structure.py  reads the events and HTML tags
+    builder.py    makes blocks of them; boxes.py holds the open containers, and folded_lists.py joins list items
     tags.py       finds HTML tags, and tells them from placeholders
     inline.py     one text, in any language, to the markup that `parse_spans` reads
 

@@ -1,6 +1,6 @@
 """The containers that are open while a description is parsed, and the blocks that each becomes.
 
-structure.py keeps them on a stack. `<ul><li>One</li></ul>` gives a "list" box with one "item" box in its `parts`, and
+builder.py keeps them on a stack. `<ul><li>One</li></ul>` gives a "list" box with one "item" box in its `parts`, and
 becomes a `ListBlock`. A fold is a `<details>` element.
 """
 
@@ -46,6 +46,10 @@ class Box:
     """The closed items, rows, cells or summary."""
     has_markdown_blocks: bool = False
 
+    def is_markdown(self, kind: Kind) -> bool:
+        """Return whether it is a container of some kind that Markdown opened, and not HTML."""
+        return self.kind == kind and not self.tag
+
     def read_number(self, attribute: str, default: int, limit: int) -> int:
         """Return a numeric attribute."""
         value = self.attributes.get(attribute, "")
@@ -80,27 +84,36 @@ def _convert_list(box: Box, positions: TextRanges) -> list[Block]:
     # A Markdown list has no tag. It has the attribute `start` if it is numbered.
     if box.tag != "ol" and "start" not in box.attributes:
         return [ListBlock(items=tuple(items))]
-    start, letters = box.read_number("start", 1, 999_999_999), box.attributes.get("type") == "a"
+    start = box.read_number("start", default=1, limit=999_999_999)
+    letters = box.attributes.get("type") == "a"
     return [ListBlock(ordered=True, start=start, letters=letters, items=tuple(items))]
 
 
 def _convert_table(box: Box) -> list[Block]:
     rows = [row for row in box.parts if row.parts]
-    stray = [block for row in box.parts for block in row.blocks]
+    outside_cells = _list_blocks_of_parts(box)
     if not rows:
-        return stray
+        return outside_cells
     if not all(_is_simple(cell) for row in rows for cell in row.parts):
         # A cell of Markdown holds one line, so each row becomes an item.
-        items = (Item(text="", blocks=tuple(block for cell in row.parts for block in cell.blocks)) for row in rows)
-        return [*stray, ListBlock(items=tuple(items))]
+        items = (Item(text="", blocks=tuple(_list_blocks_of_parts(row))) for row in rows)
+        return [*outside_cells, ListBlock(items=tuple(items))]
 
     grid = _lay_out_cells(rows)
     # The first row of a `Table` is its header. An HTML table whose first row has data gets an empty one.
-    if all(cell.tag == "td" for cell in rows[0].parts) or {cell.tag for cell in rows[0].parts} == {"th", "td"}:
+    first_row_tags = {cell.tag for cell in rows[0].parts}
+    if first_row_tags in ({"td"}, {"th", "td"}):
         grid.insert(0, {})
     width = max(max(row, default=0) for row in grid) + 1
     empty = Paragraph(text="")
-    return [*stray, Table(rows=tuple(tuple(row.get(column, empty) for column in range(width)) for row in grid))]
+    padded_rows = []
+    for texts in grid:
+        padded_rows.append(tuple(texts.get(column, empty) for column in range(width)))
+    return [*outside_cells, Table(rows=tuple(padded_rows))]
+
+
+def _list_blocks_of_parts(box: Box) -> list[Block]:
+    return [block for part in box.parts for block in part.blocks]
 
 
 def _is_simple(cell: Box) -> bool:
@@ -117,10 +130,11 @@ def _lay_out_cells(rows: list[Box]) -> list[dict[int, Paragraph]]:
         for cell in row.parts:
             while taken_until.get(column, 0) > number:
                 column += 1
-            texts[column] = next((each for each in cell.blocks if isinstance(each, Paragraph)), Paragraph(text=""))
-            width = max(1, cell.read_number("colspan", 1, MAX_COLUMNS - column))
+            paragraphs = [block for block in cell.blocks if isinstance(block, Paragraph)]
+            texts[column] = paragraphs[0] if paragraphs else Paragraph(text="")
+            width = max(1, cell.read_number("colspan", default=1, limit=MAX_COLUMNS - column))
             for spanned in range(column, column + width):
-                taken_until[spanned] = number + cell.read_number("rowspan", 1, len(rows))
+                taken_until[spanned] = number + cell.read_number("rowspan", default=1, limit=len(rows))
             column += width
         grid.append(texts)
     return grid
@@ -128,7 +142,7 @@ def _lay_out_cells(rows: list[Box]) -> list[dict[int, Paragraph]]:
 
 def _convert_fold(box: Box) -> list[Block]:
     """Return a collapsible block, or plain blocks if there is no summary or nothing to collapse."""
-    match [*(block for summary in box.parts for block in summary.blocks)]:
+    match _list_blocks_of_parts(box):
         case [Paragraph() as summary, *others] if others or box.blocks:
             return [Fold(summary=summary, blocks=(*others, *box.blocks))]
         case others:

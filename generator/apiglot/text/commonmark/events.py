@@ -29,12 +29,20 @@ def iter_events(text: str) -> Iterator[tuple[str, Any, int, int]]:
         elif name == "Start":
             name, value = _unwrap(value)
         if name == "CodeBlock":
-            parts = []
-            while "Text" in (inner := next(events)[0]):
-                parts.append(inner["Text"])
-            value = value, "".join(parts)
+            value = value, _take_code(events)
         yield name, value, indexes[span["start"]], indexes[span["end"]]
 
 
+def _take_code(events: Iterator[Any]) -> str:
+    """Consume the events of a code block, including its end, and return its content."""
+    parts = []
+    for event, _ in events:
+        if "Text" not in event:
+            break
+        parts.append(event["Text"])
+    return "".join(parts)
+
+
 def _unwrap(event: Any) -> tuple[str, Any]:
+    """Return the name and the value of an event such as `"Rule"` or `{"Text": "a"}`."""
     return (event, None) if isinstance(event, str) else next(iter(event.items()))

@@ -26,9 +26,16 @@ from apiglot.text.inline import IMAGE_URL, PAGE_SCHEME, iter_nested_spans, mail_
 from apiglot.text.lines import normalize_text
 from apiglot.text.stand_ins import (
     CLOSING,
+    CLOSING_STAR,
+    CLOSING_UNDERSCORE,
     IMAGE,
+    IMAGE_BEFORE_URL,
+    IMAGE_END,
+    IMAGE_START,
     LINE_BREAK,
     OPENING,
+    OPENING_STAR,
+    OPENING_UNDERSCORE,
     URL_END,
     make_closing,
     make_literal,
@@ -57,6 +64,8 @@ _WRAPPERS = frozenset({"abbr", "big", "font", "ins", "mark", "nobr", "picture", 
 _COMPONENT = re.compile(r"</?[A-Z][a-z]+(?:[A-Z][a-z]+)*\b")
 """A tag of MDX, such as `<Note>`."""
 _MAX_NESTING = 20
+_PREFIX = "x "
+"""Goes before the parsed text, to keep a leading `1.` or `-` from starting a block."""
 
 LinkResolver = Callable[[str], str]
 """Maps a relative link target to the result of `page_target`, or to "" if the reference has no such page."""
@@ -78,14 +87,17 @@ def read_inline(text: str, resolve: LinkResolver = lambda _: "", images: Contain
     """
     text = QUOTE.sub("", text)
     heading = _HEADING.fullmatch(text)
-    text = _CODE_OR_BREAK.sub(lambda match: LINE_BREAK if match["break"] else match[0], heading[1] if heading else text)
+    if heading:
+        text = heading[1]
+    text = _CODE_OR_BREAK.sub(lambda match: LINE_BREAK if match["break"] else match[0], text)
     text = re.sub(BARE_URL, _protect_url, protect_quoted_marks(text))
     if "<" in text:
         # Checks compare a mail anchor as text, so that a translation which spells out the address stays valid.
         text = strip_harmless_tags(text, keeps_mail_links=resolve is not keep_target)
-    reader = _Reader(text, resolve, images)
-    markup = re.sub(rf" ?{LINE_BREAK}[ {LINE_BREAK}]*", LINE_BREAK, reader.read(is_strong=bool(heading)))
+    markup = _Reader(text, resolve, images).read(is_strong=bool(heading))
+    markup = re.sub(rf" ?{LINE_BREAK}[ {LINE_BREAK}]*", LINE_BREAK, markup)
     markup = markup.strip(f" {LINE_BREAK}")
+    # `parse_spans` would take a leading `#` for a heading.
     return make_literal("#") + markup[1:] if markup.startswith("#") else markup
 
 
@@ -110,7 +122,9 @@ class _Element:
     kind: str
     target: str = ""
     typed: str = ""
+    """The source of a whole Markdown link, or of an HTML start tag."""
     tag: str = ""
+    """Empty for Markdown."""
     parts: list[str] = field(default_factory=list)
 
 
@@ -118,8 +132,7 @@ class _Reader:
     """Rewrites the events of one text, with a stack of the open elements."""
 
     def __init__(self, text: str, resolve: LinkResolver, images: Container[str] | None) -> None:
-        # The prefix keeps a leading `1.` or `-` from starting a block. `read` removes it.
-        self._source = f"x {text}".encode()
+        self._source = (_PREFIX + text).encode()
         self._closed = list_closed_elements(text)
         self._resolve = resolve
         self._images = images
@@ -128,18 +141,18 @@ class _Reader:
         """Literal text that is not escaped and written yet."""
         self._list_numbers: list[int | None] = []
         """The last number of each open HTML list; None for bullets."""
-        self._done = 0
+        self._read_until = 0
         """The events before this byte have been read as part of a code element."""
 
     def read(self, *, is_strong: bool) -> str:
         events: Any = pyromark.events_with_range(self._source.decode())
         for event, span in events:
-            if span["start"] >= self._done and isinstance(event, dict):
+            if span["start"] >= self._read_until and isinstance(event, dict):
                 self._read_event(event, span["start"], span["end"])
         while len(self._open) > 1:
             self._close()
-        self._write("")
-        markup = "".join(self._open[0].parts).removeprefix("x").strip()
+        self._flush_text()
+        markup = "".join(self._open[0].parts).removeprefix(_PREFIX.strip()).strip()
         return _emphasize(markup, "Strong") if is_strong else markup
 
     def _read_event(self, event: Any, start: int, end: int) -> None:
@@ -147,17 +160,18 @@ class _Reader:
             case {"Text": text}:
                 self._pending.append(normalize_text(text).replace("\n", " "))
             case {"Code": code}:
-                self._write(_write_code(code))
+                self._write(_format_code(code))
             case {"InlineHtml": markup}:
                 self._read_html(markup, end)
             case {"Start": "Strong" | "Emphasis" as kind}:
                 self._start(_Element(kind))
             case {"Start": {"Link": link} | {"Image": link} as tag}:
                 typed = self._source[start:end].decode()
-                target = "mailto:" * (link["link_type"] == "Email") + restore_signs(link["dest_url"])
-                self._start(_Element(next(iter(tag)), target, typed))
+                scheme = "mailto:" if link["link_type"] == "Email" else ""
+                target = scheme + restore_signs(link["dest_url"])
+                self._start(_Element("Link" if "Link" in tag else "Image", target, typed))
             case {"End": "Strong" | "Emphasis" | "Link" | "Image" as kind}:
-                self._end(kind, "")
+                self._end(kind, tag="")
 
     def _read_html(self, markup: str, end: int) -> None:
         tag = parse_tag(markup)
@@ -166,7 +180,8 @@ class _Reader:
             self._pending.append(markup)
         elif tag.name == "img" and "src" in tag.attributes:
             image = _Element("Image", restore_signs(tag.attributes["src"]), markup)
-            self._write(self._write_link(image, _write_text(tag.attributes.get("alt", ""), is_label=True)))
+            label = _format_text(tag.attributes.get("alt", ""), is_label=True)
+            self._write(self._format_link(image, label))
         # A placeholder, such as `<name>`.
         elif not tag.is_markup(self._closed) and not self._opens_formatting(tag, end - len(markup), end):
             self._pending.append(markup)
@@ -175,42 +190,48 @@ class _Reader:
         elif tag.name in _KINDS and tag.is_closing:
             self._end(_KINDS[tag.name], tag.name)
         elif tag.name in _KINDS:
-            self._start(_Element(_KINDS[tag.name], restore_signs(tag.attributes.get("href", "")), markup, tag.name))
+            target = restore_signs(tag.attributes.get("href", ""))
+            self._start(_Element(_KINDS[tag.name], target, markup, tag.name))
         elif tag.name in BLOCK_ELEMENTS:
-            self._write(self._write_block_tag(tag))
+            self._write(self._format_block_tag(tag))
         elif tag.name not in _WRAPPERS and not _COMPONENT.match(markup):
             self._pending.append(markup)
 
     def _opens_formatting(self, tag: HtmlTag, start: int, end: int) -> bool:
         """Return whether a text starts with bold or emphasis that a later paragraph closes: `<b>Note`, not `<b> is`."""
-        return (
-            tag.name in _KINDS
-            and start == len("x ")
-            and self._source[end : end + 4].decode(errors="ignore")[:1].isalpha()
-        )
+        if tag.name not in _KINDS or start != len(_PREFIX):
+            return False
+        # A character has up to four bytes.
+        next_character = self._source[end : end + 4].decode(errors="ignore")[:1]
+        return next_character.isalpha()
 
     def _read_code(self, tag: HtmlTag, start: int) -> None:
         closing = re.compile(rf"</{tag.name}\s*>".encode(), re.IGNORECASE).search(self._source, start)
         if closing and not tag.is_closing:
             code = read_code(self._source[start : closing.start()].decode()).strip("`")
             # Only an author who doubles every backslash has escaped them.
-            self._write(_write_code(code if "\\" in code.replace("\\\\", "") else code.replace("\\\\", "\\")))
-            self._done = closing.end()
+            has_single_backslash = "\\" in code.replace("\\\\", "")
+            if not has_single_backslash:
+                code = code.replace("\\\\", "\\")
+            self._write(_format_code(code))
+            self._read_until = closing.end()
 
-    def _write_block_tag(self, tag: HtmlTag) -> str:
+    def _format_block_tag(self, tag: HtmlTag) -> str:
         """Return a line break for a block tag, with a marker for `<li>`. A table cell cannot hold real blocks."""
-        if tag.name in ("ul", "ol"):
-            numbers = self._list_numbers
-            self._list_numbers = numbers[:-1] if tag.is_closing else [*numbers, 0 if tag.name == "ol" else None]
+        if tag.name in ("ul", "ol") and tag.is_closing:
+            self._list_numbers = self._list_numbers[:-1]
+        elif tag.name in ("ul", "ol"):
+            self._list_numbers.append(0 if tag.name == "ol" else None)
         if tag.name != "li" or tag.is_closing:
             return LINE_BREAK
-        if not self._list_numbers or (number := self._list_numbers[-1]) is None:
+        number = self._list_numbers[-1] if self._list_numbers else None
+        if number is None:
             return f"{LINE_BREAK}• "
         self._list_numbers[-1] = number + 1
         return f"{LINE_BREAK}{number + 1}. "
 
     def _start(self, element: _Element) -> None:
-        self._write("")
+        self._flush_text()
         self._open.append(element)
 
     def _end(self, kind: str, tag: str) -> None:
@@ -222,70 +243,85 @@ class _Reader:
                 return
 
     def _close(self) -> None:
-        self._write("")
+        self._flush_text()
         element = self._open.pop()
         content = "".join(element.parts)
         is_link = element.kind in ("Link", "Image")
-        self._write(self._write_link(element, content) if is_link else _emphasize(content, element.kind))
+        self._write(self._format_link(element, content) if is_link else _emphasize(content, element.kind))
 
     def _write(self, markup: str) -> None:
         """Add the pending text, then some markup."""
+        self._flush_text()
+        if not markup:
+            return
         parts = self._open[-1].parts
-        if self._pending:
-            is_label = any(each.kind in ("Link", "Image") for each in self._open[-_MAX_NESTING:])
-            parts.append(_write_text("".join(self._pending), is_label=is_label))
-            self._pending = []
-        if markup:
-            # The backticks of two code spans must not touch.
-            parts.append(URL_END + markup if markup[0] == "`" and parts and parts[-1].endswith("`") else markup)
+        # The backticks of two code spans must not touch, so an invisible character goes between them.
+        if markup.startswith("`") and parts and parts[-1].endswith("`"):
+            markup = URL_END + markup
+        parts.append(markup)
 
-    def _write_link(self, element: _Element, label: str) -> str:
+    def _flush_text(self) -> None:
+        if self._pending:
+            self._open[-1].parts.append(_format_text("".join(self._pending), is_label=self._is_in_link()))
+            self._pending = []
+
+    def _is_in_link(self) -> bool:
+        return any(element.kind in ("Link", "Image") for element in self._open[-_MAX_NESTING:])
+
+    def _shows_image(self, url: str) -> bool:
+        return self._images is None or url in self._images
+
+    def _format_link(self, element: _Element, label: str) -> str:
         """Return a link without its title. An unknown relative target would break on this site, so it is only shown."""
         target = element.target
-        is_nested = any(each.kind in ("Link", "Image") for each in self._open[-_MAX_NESTING:])
         url = quote(target, safe=":/?#@!$&()*+,;=%")
-        if element.kind == "Image" and re.fullmatch(IMAGE_URL, url) and (self._images is None or url in self._images):
+        if element.kind == "Image" and re.fullmatch(IMAGE_URL, url) and self._shows_image(url):
             # Alt text is plain, so drop the marks of code and emphasis, and the URLs of nested images.
-            description = re.sub(f"[`{OPENING}{CLOSING}]|{IMAGE[1]}[^{IMAGE}]*{IMAGE[2]}|{IMAGE[0]}", "", label)
-            return f"{IMAGE[0]}{description}{IMAGE[1]}{url}{IMAGE[2]}"
+            nested_url = f"{IMAGE_BEFORE_URL}[^{IMAGE}]*{IMAGE_END}"
+            description = re.sub(f"[`{OPENING}{CLOSING}]|{nested_url}|{IMAGE_START}", "", label)
+            return f"{IMAGE_START}{description}{IMAGE_BEFORE_URL}{url}{IMAGE_END}"
         # Links cannot nest, and the internal scheme is only for the targets that `resolve` returns.
-        if is_nested or not target or target.startswith(PAGE_SCHEME):
+        if self._is_in_link() or not target or target.startswith(PAGE_SCHEME):
             return label
         if target.startswith(("http://", "https://")):
-            return _write_web_link(label, target, url)
+            return _format_web_link(label, target, url)
         if label.strip() and (page := self._resolve(target)):
             return f"[{label}]({page})"
-        return _write_other_link(element, label)
+        return _format_other_link(element, label)
 
 
-def _write_other_link(element: _Element, label: str) -> str:
+def _format_other_link(element: _Element, label: str) -> str:
     """Return a link to a mail address. Any other target is shown as text."""
     target = element.target
     # A link with another scheme, such as `[a](javascript:x)`, is shown as typed.
-    if not _LOCAL_TARGET.match(target) and not element.typed.startswith(f"<{target}"):
-        return _write_text(element.typed) + (label + _write_text("</a>") if element.tag else "")
+    is_autolink = element.typed.startswith(f"<{target}")
+    if not _LOCAL_TARGET.match(target) and not is_autolink:
+        if element.tag:
+            return _format_text(element.typed) + label + _format_text("</a>")
+        return _format_text(element.typed)
     shown = target.removeprefix("mailto:")
-    if shown and shown != target and label.strip():
+    if target.startswith("mailto:") and shown and label.strip():
         return mail_link(label.removeprefix("mailto:") or label, quote(target, safe=":?@&+,=%"))
-    return label if restore_signs(label) in (shown, target) else f"{label} ({_write_code(shown)})".lstrip()
+    return label if restore_signs(label) in (shown, target) else f"{label} ({_format_code(shown)})".lstrip()
 
 
-def _write_web_link(label: str, target: str, url: str) -> str:
+def _format_web_link(label: str, target: str, url: str) -> str:
     # In a target, `parse_spans` reads only parentheses that are balanced and not nested.
     if not re.fullmatch(r"[^()]*(?:\([^()]*\)[^()]*)*", url):
         url = url.replace("(", "%28").replace(")", "%29")
     if restore_signs(label).strip() not in ("", target):
         return f"[{label}]({url})"
-    return next((f"<{each}>" for each in (target, url) if re.fullmatch(ENCLOSED_URL, each)), _escape_signs(target))
+    for spelling in (target, url):
+        if re.fullmatch(ENCLOSED_URL, spelling):
+            return f"<{spelling}>"
+    return _escape_signs(target)
 
 
-def _write_text(text: str, *, is_label: bool = False) -> str:
+def _format_text(text: str, *, is_label: bool = False) -> str:
     """Make the signs of a text literal, except those of its URLs."""
     if is_label:
         return re.sub(r"[\[\]]", lambda sign: make_literal(sign[0]), _escape_signs(text))
-    text = re.sub(
-        r"https?://\S+", lambda url: url[0].replace(make_literal("_"), "_").replace(make_literal("*"), "*"), text
-    )
+    text = re.sub(r"https?://\S+", _unprotect_url, text)
     parts: list[str] = []
     done = 0
     for match in re.finditer(BARE_URL, text):
@@ -295,11 +331,16 @@ def _write_text(text: str, *, is_label: bool = False) -> str:
     return "".join(parts) + _escape_signs(text[done:])
 
 
+def _unprotect_url(url: re.Match[str]) -> str:
+    """Undo `_protect_url`."""
+    return url[0].replace(make_literal("_"), "_").replace(make_literal("*"), "*")
+
+
 def _escape_signs(text: str) -> str:
     return _SIGN.sub(lambda sign: make_literal(sign[0]), text)
 
 
-def _write_code(code: str) -> str:
+def _format_code(code: str) -> str:
     code = " ".join(restore_signs(code).split("\n"))
     return f"`{code.replace('`', make_literal('`'))}`" if code.strip() else code[:1]
 
@@ -309,16 +350,26 @@ def _emphasize(content: str, kind: str) -> str:
     words = content.strip()
     if not words:
         return content
-    inner, depth = [], 0
-    for piece in re.split(f"({OPENING[0]}+|{OPENING[1]}+|{CLOSING[0]}+|{CLOSING[1]}+)", words):
-        if piece and piece[0] in OPENING + CLOSING:
-            is_opening = piece[0] in OPENING
-            depth += is_opening
-            if depth == 1:
-                inner.append((make_opening if is_opening else make_closing)("_" * min(2, len(piece))))
-            depth -= not is_opening
-        else:
-            inner.append(piece)
     mark = "**" if kind == "Strong" else "*"
     before, _, after = content.partition(words)
-    return f"{before}{make_opening(mark)}{''.join(inner)}{make_closing(mark)}{after}"
+    return f"{before}{make_opening(mark)}{_flatten_emphasis(words)}{make_closing(mark)}{after}"
+
+
+def _flatten_emphasis(text: str) -> str:
+    """Write the outermost bold and emphasis of a text with underscores, and drop the marks inside those."""
+    parts = []
+    depth = 0
+    pieces = re.split(f"({OPENING_STAR}+|{OPENING_UNDERSCORE}+|{CLOSING_STAR}+|{CLOSING_UNDERSCORE}+)", text)
+    for piece in filter(None, pieces):
+        mark = "_" if len(piece) == 1 else "__"
+        if piece[0] in OPENING:
+            if depth == 0:
+                parts.append(make_opening(mark))
+            depth += 1
+        elif piece[0] in CLOSING:
+            depth -= 1
+            if depth == 0:
+                parts.append(make_closing(mark))
+        else:
+            parts.append(piece)
+    return "".join(parts)

@@ -1,6 +1,6 @@
 r"""Rewrite markup that CommonMark would read against its author's intent, and keep each character's source position.
 
-Two more repairs need the parsed text: `structure.py` splits folded lists, and `tags.py` keeps placeholders.
+Two more repairs need the parsed text: `builder.py` splits folded lists, and `tags.py` keeps placeholders.
 
 Each step of `repair` yields edits. Several serve Python docstrings, which frameworks publish as descriptions, and whose
 indented prose would be a code block:
@@ -61,7 +61,8 @@ class Repaired(NamedTuple):
             parts += (self.text[done:start], new)
             offsets += self.offsets[done:start]
             # New characters get the position of the last one that they replace, or of the place of the insertion.
-            offsets += [self.offsets[min(max(start, end - 1), len(self.text) - 1)]] * len(new)
+            origin = min(max(start, end - 1), len(self.text) - 1)
+            offsets += [self.offsets[origin]] * len(new)
             done = end
         if not parts:
             return self
@@ -75,6 +76,10 @@ class Repaired(NamedTuple):
 class _Line(NamedTuple):
     start: int
     text: str
+
+    @property
+    def end(self) -> int:
+        return self.start + len(self.text)
 
     @property
     def indentation(self) -> int:
@@ -144,7 +149,7 @@ def _dedent_docstring(text: str) -> Iterator[Edit]:
     is_announced = first.text.rstrip().endswith(":")
     paragraphs = text[indented[0].start :].split("\n\n")
     candidates = paragraphs[:1] if is_announced else paragraphs
-    has_prose = any(looks_like_prose(each.strip().split("\n"), after=first.text) for each in candidates)
+    has_prose = any(looks_like_prose(paragraph.strip().split("\n"), after=first.text) for paragraph in candidates)
     if has_bare_quotes or (has_prose and not _SECTION.fullmatch(first.text.strip())):
         yield from ((line.start, line.start + margin, "") for line in indented)
 
@@ -153,6 +158,7 @@ def _remove_comments(text: str) -> Iterator[Edit]:
     """Unlike the specification, also remove a comment that starts inside a line and has a blank line."""
     if "<!--" not in text:
         return
+    # First blank out each `<!--` that opens no comment.
     masked = list(text)
     for name, _, start, end in iter_events(text):
         if name in ("Code", "CodeBlock"):
@@ -160,11 +166,12 @@ def _remove_comments(text: str) -> Iterator[Edit]:
         elif name in ("InlineHtml", "HtmlBlock"):
             # A second opening inside a comment is part of it.
             closed, mark, rest = text[start:end].rpartition("-->")
-            masked[start:end] = _COMMENT.sub(lambda each: f"<!--{' ' * len(each[1])}-->", closed + mark) + rest
+            masked[start:end] = _COMMENT.sub(lambda comment: f"<!--{' ' * len(comment[1])}-->", closed + mark) + rest
     for match in re.finditer(r"(?<!\\)<!--(?:-?>|(?:(?!<!--).)*?-->)", "".join(masked), re.DOTALL):
         # An empty line in place of a row would end its table.
         is_row = text.endswith("|\n", 0, match.start()) and text.startswith("\n|", match.end())
-        yield match.start(), match.end() + is_row, ""
+        end = match.end() + 1 if is_row else match.end()
+        yield match.start(), end, ""
 
 
 def _open_docstring_sections(text: str) -> Iterator[Edit]:
@@ -174,32 +181,39 @@ def _open_docstring_sections(text: str) -> Iterator[Edit]:
     for index, heading in enumerate(lines):
         if heading in fenced or not _SECTION.fullmatch(heading.text.rstrip()):
             continue
-        end = next((i for i in range(index + 1, len(lines)) if lines[i].text[:1].strip()), len(lines))
-        body = [line for line in lines[index + 1 : end] if line.text.strip()]
-        if not body or not _starts_prose(body[0].text.strip(), is_apart=body[0] is not lines[index + 1]):
+        section = _take_indented(lines, index + 1)
+        body = [line for line in section if line.text.strip()]
+        if not body or not _starts_prose(body[0].text.strip(), after_blank=not section[0].text.strip()):
             continue
         # Blank lines before and after the section keep it from joining the neighbouring paragraphs.
         if index and lines[index - 1].text.strip():
             yield heading.start, heading.start, "\n"
-        yield from _dedent_section(lines[index + 1 : end], fenced)
+        yield from _dedent_section(section, fenced)
         if body[-1] not in fenced:
-            yield body[-1].start + len(body[-1].text), body[-1].start + len(body[-1].text), "\n"
+            yield body[-1].end, body[-1].end, "\n"
 
 
-def _starts_prose(line: str, *, is_apart: bool) -> bool:
-    """Return whether a section's first line is prose. After an empty line (`is_apart`), it may well be code."""
+def _take_indented(lines: Sequence[_Line], start: int) -> Sequence[_Line]:
+    """Return the indented and blank lines from an index on."""
+    end = start
+    while end < len(lines) and not lines[end].text[:1].strip():
+        end += 1
+    return lines[start:end]
+
+
+def _starts_prose(line: str, *, after_blank: bool) -> bool:
+    """Return whether a section's first line is prose. After an empty line, it may well be code."""
     if line.startswith(("{", "[", "<", "```")):
         return False
-    return not is_apart or bool(_ENTRY.match(line) or MARKER.match(line)) or looks_like_prose([line], after="")
+    return not after_blank or bool(_ENTRY.match(line) or MARKER.match(line)) or looks_like_prose([line], after="")
 
 
 def _dedent_section(lines: Sequence[_Line], fenced: Container[_Line]) -> Iterator[Edit]:
     """Remove a section's indentation, and give its entries bullets. Nested lists and code stay indented."""
     body = [line for line in lines if line.text.strip()]
     margin = min(line.indentation for line in body)
-    entries = {
-        line for line in body if line not in fenced and line.indentation == margin and _ENTRY.match(line.text, margin)
-    }
+    outermost = [line for line in body if line not in fenced and line.indentation == margin]
+    entries = {line for line in outermost if _ENTRY.match(line.text, margin)}
     is_list = len(entries) > 1 and body[0] in entries
     may_be_code = False
     for line in lines:
@@ -208,9 +222,12 @@ def _dedent_section(lines: Sequence[_Line], fenced: Container[_Line]) -> Iterato
             continue
         may_be_code = may_be_code and line.indentation >= margin + _CODE_INDENTATION
         is_nested = may_be_code or line in fenced or MARKER.match(line.text)
-        kept = " " * (line.indentation - margin) if is_nested else ""
-        mark = "- " if is_list and line in entries else "  " * is_list + kept
-        yield line.start, line.start + line.indentation, "\n" * (line is body[0]) + mark
+        prefix = " " * (line.indentation - margin) if is_nested else ""
+        if is_list:
+            prefix = "- " if line in entries else "  " + prefix
+        if line is body[0]:
+            prefix = "\n" + prefix
+        yield line.start, line.start + line.indentation, prefix
 
 
 def _protect_comparisons(text: str) -> Iterator[Edit]:
@@ -227,8 +244,10 @@ def _protect_comparisons(text: str) -> Iterator[Edit]:
 
 def _inline_reference_links(text: str) -> list[Edit]:
     """Rewrite `[it][1]` as `[it](URL)`, because a message is read and translated without the link's definition."""
+    if "]:" not in text:
+        return []
     edits = []
-    for name, link, start, end in iter_events(text) if "]:" in text else ():
+    for name, link, start, end in iter_events(text):
         if name not in ("Link", "Image") or link["link_type"] not in ("Reference", "Collapsed", "Shortcut"):
             continue
         # A bar would end a table cell.
@@ -237,10 +256,13 @@ def _inline_reference_links(text: str) -> list[Edit]:
             target = f"<{re.sub(r'[<>]', '', target)}>"
         if link["link_type"] == "Reference":
             label = re.search(r"\[(?:[^\[\]\\]|\\.)*\]\Z", text[start:end], re.DOTALL)
-            edits.append((start + label.start() - 1 if label else end - 1, end, f"]({target})"))
+            closing_bracket = start + label.start() - 1 if label else end - 1
+            edits.append((closing_bracket, end, f"]({target})"))
+        elif link["link_type"] == "Collapsed":
+            # The parser's range of `[it][]` leaves out the empty brackets.
+            edits.append((end - 1, end + len("[]"), f"]({target})"))
         else:
-            # `[it]` or `[it][]`. The parser's range of the latter leaves out the empty brackets.
-            edits.append((end - 1, end + 2 * (link["link_type"] == "Collapsed"), f"]({target})"))
+            edits.append((end - 1, end, f"]({target})"))
     return sorted(edits)
 
 

@@ -44,17 +44,26 @@ def protect_surplus_bars(text: str) -> Iterator[Edit]:
 
     Those in code and URLs go first, then the last ones. In two columns, `sort | up | down` has the cell `up | down`.
     """
+    if "|" not in text:
+        return
     columns = 0
-    for name, value, start, end in iter_events(text) if "|" in text else ():
+    for name, value, start, end in iter_events(text):
         if name == "Table":
             columns = len(value)
         elif name == "TableRow":
-            row = text[start:end].rstrip("| \n")
-            bars = [bar.start() for bar in _BAR.finditer(row) if bar.start()]
-            if len(bars) >= columns:
-                prose = mask_code_and_urls(row)
-                borders = set([bar for bar in bars if prose[bar] == "|"][: columns - 1])
-                yield from ((start + bar, start + bar + 1, make_literal("|")) for bar in bars if bar not in borders)
+            for bar in _find_surplus_bars(text[start:end], columns):
+                yield start + bar, start + bar + 1, make_literal("|")
+
+
+def _find_surplus_bars(row: str, columns: int) -> list[int]:
+    row = row.rstrip("| \n")
+    inner_bars = [bar.start() for bar in _BAR.finditer(row) if bar.start() > 0]
+    if len(inner_bars) < columns:
+        return []
+    prose = mask_code_and_urls(row)
+    bars_in_prose = [bar for bar in inner_bars if prose[bar] == "|"]
+    cell_borders = set(bars_in_prose[: columns - 1])
+    return [bar for bar in inner_bars if bar not in cell_borders]
 
 
 def close_fences(text: str) -> Iterator[Edit]:
@@ -71,7 +80,7 @@ def close_fences(text: str) -> Iterator[Edit]:
 
 def _close_each_block(lines: list[str], start: int) -> Iterator[Edit]:
     """Yield the edits for what the parser took for one unclosed block, and the author may have meant as several."""
-    starts = list(accumulate((len(line) + 1 for line in lines), initial=start))
+    line_starts = list(accumulate((len(line) + 1 for line in lines), initial=start))
     index = 0
     while index < len(lines):
         fence = FENCE.match(lines[index])
@@ -81,17 +90,19 @@ def _close_each_block(lines: list[str], start: int) -> Iterator[Edit]:
         code = find_fenced_code(lines, index)
         if code is None:
             return
-        index, last = code.end, lines[code.end - 1].rstrip()
-        before_mark = last.rstrip(fence[1][0])
+        index = code.end
+        mark = fence[1]
+        last_line = lines[code.end - 1].rstrip()
+        before_mark = last_line.rstrip(mark)
         indentation = fence[0][: fence.start(1)]
-        if not last.endswith(fence[1]):
+        if not last_line.endswith(mark):
             # No later block is closed either.
             if index < len(lines):
-                yield starts[index], starts[index], f"{indentation}{fence[1]}\n"
+                yield line_starts[index], line_starts[index], f"{indentation}{mark}\n"
             return
         if before_mark.strip():
             # Move the closing fence to a line of its own.
-            position = starts[index - 1] + len(before_mark)
+            position = line_starts[index - 1] + len(before_mark)
             yield position, position, f"\n{indentation}"
 
 
@@ -104,6 +115,8 @@ def move_code_below_fences(text: str) -> Iterator[Edit]:
 
 def _iter_fenced_blocks(text: str) -> Iterator[tuple[int, int]]:
     """Yield the range of each fenced block, from the start of its first line."""
-    for name, value, start, end in iter_events(text) if "```" in text or "~~~" in text else ():
+    if "```" not in text and "~~~" not in text:
+        return
+    for name, value, start, end in iter_events(text):
         if name == "CodeBlock" and value[0] != "Indented":
             yield text.rfind("\n", 0, start) + 1, end

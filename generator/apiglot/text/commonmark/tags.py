@@ -40,8 +40,8 @@ def parse_tag(text: str) -> HtmlTag | None:
     match = TAG.fullmatch(text)
     if match is None:
         return None
-    found = re.findall(_ATTRIBUTE, match["attributes"])
-    attributes = {name.lower(): html.unescape("".join(values)) for name, *values in found}
+    pairs = re.findall(_ATTRIBUTE, match["attributes"])
+    attributes = {name.lower(): html.unescape("".join(values)) for name, *values in pairs}
     return HtmlTag(match["name"].lower(), bool(match["slash"]), attributes)
 
 

@@ -70,13 +70,14 @@ def find_fenced_code(lines: Sequence[str], index: int) -> Code | None:
         return _find_unclosed_fence(lines, index, match)
     # Kubernetes joins lines, so anything but a single word after the fence is the first line of the code.
     language = info if _LANGUAGE.fullmatch(info) else ""
-    closing = lines[close].rstrip()
-    last = closing.rstrip(mark[0])
+    first_code = [] if language else [info]
+    closing_line = lines[close].rstrip()
+    last_code = closing_line.rstrip(mark[0])
     return Code(
         end=close + 1,
-        lines=(*(() if language else (info,)), *lines[index + 1 : close], last),
+        lines=(*first_code, *lines[index + 1 : close], last_code),
         language=language,
-        consumed=(mark, language, closing[len(last) :]),
+        consumed=(mark, language, closing_line.removeprefix(last_code)),
     )
 
 
@@ -85,8 +86,12 @@ def _find_unclosed_fence(lines: Sequence[str], index: int, fence: re.Match[str])
     mark, info = fence[1], fence[2]
     if info and not _LANGUAGE.fullmatch(info):
         return None
-    ends = (i for i in range(index + 1, len(lines)) if not lines[i - 1].strip() and is_prose(take_paragraph(lines, i)))
-    end = next(ends, len(lines))
+    end = index + 1
+    while end < len(lines):
+        follows_blank = not lines[end - 1].strip()
+        if follows_blank and is_prose(take_paragraph(lines, end)):
+            break
+        end += 1
     return Code(end=end, lines=tuple(lines[index + 1 : end]), language=info, consumed=(mark, info))
 
 
@@ -99,7 +104,8 @@ def find_json(lines: Sequence[str], index: int) -> Code | None:
     depth = 1
     for end in range(index + 1, min(index + _MAX_LINES, len(lines))):
         line = lines[end]
-        for bracket in _BRACKET.finditer(_STRING.sub(lambda string: "x" * len(string[0]), line)):
+        without_strings = _STRING.sub(lambda string: "x" * len(string[0]), line)
+        for bracket in _BRACKET.finditer(without_strings):
             depth += 1 if bracket[0] in "{[" else -1
             if depth == 0:
                 return Code(
@@ -116,18 +122,18 @@ def find_diagram(lines: Sequence[str], index: int) -> Code | None:
     following = lines[index + 1] if index + 1 < len(lines) else ""
     if not following.lstrip().startswith("|") or not _BARS.fullmatch(lines[index]):
         return None
-    shown = take_paragraph(lines, index)
-    return Code(end=index + len(shown), lines=tuple(shown))
+    diagram = take_paragraph(lines, index)
+    return Code(end=index + len(diagram), lines=tuple(diagram))
 
 
 def find_indented_code(lines: Sequence[str], index: int, *, after_colon: bool) -> Code | None:
     """Find indented lines. Less indentation is enough after a colon."""
-    least = " " * (_INDENTATION_AFTER_COLON if after_colon else _INDENTATION)
-    if not lines[index].startswith(least):
+    indentation = " " * (_INDENTATION_AFTER_COLON if after_colon else _INDENTATION)
+    if not lines[index].startswith(indentation):
         return None
     end = index
     for i in range(index, len(lines)):
-        if lines[i].startswith(least):
+        if lines[i].startswith(indentation):
             end = i + 1
         elif lines[i].strip():
             break
@@ -139,28 +145,38 @@ def find_yaml(lines: Sequence[str], index: int) -> Code | None:
     first = _KEY.match(lines[index])
     if first is None or _SENTENCE.search(first["value"]):
         return None
-    margin, end, nested = len(first["space"]), index, False
+    margin = len(first["space"])
+    end = index
+    is_yaml = False
     for i in range(index, min(index + _MAX_LINES, len(lines))):
         line = lines[i]
         if not line.strip():
             continue
-        found = _KEY.match(line) or _ENTRY.match(line)
-        if found is None or len(found["space"]) < margin or _SENTENCE.search(found["value"]):
+        entry = _KEY.match(line) or _ENTRY.match(line)
+        if entry is None or len(entry["space"]) < margin or _SENTENCE.search(entry["value"]):
             break
-        # Prose has colons too, as in `status: ready`. Nesting is a key that is indented below one without a value.
-        above = _KEY.match(lines[i - 1]) if i > index else None
-        is_below = above is not None and not above["value"].strip() and len(found["space"]) > len(above["space"])
-        nested = nested or (is_below and _KEY.match(line) is not None) or line.strip().startswith("apiVersion: ")
+        # Prose has colons too, as in `status: ready`, so keys alone prove nothing.
+        if line.strip().startswith("apiVersion: ") or (i > index and _is_nested_key(lines[i - 1], line)):
+            is_yaml = True
         end = i + 1
-    return Code(end=end, lines=tuple(lines[index:end]), language="yaml") if nested else None
+    return Code(end=end, lines=tuple(lines[index:end]), language="yaml") if is_yaml else None
+
+
+def _is_nested_key(previous_line: str, line: str) -> bool:
+    """Return whether a line has a key that is indented below a key without a value."""
+    parent, child = _KEY.match(previous_line), _KEY.match(line)
+    if parent is None or child is None:
+        return False
+    return not parent["value"].strip() and len(child["space"]) > len(parent["space"])
 
 
 def is_prose(lines: Sequence[str]) -> bool:
     """Return whether the lines start like a sentence and consist mostly of words."""
-    found = " ".join(lines).split()
-    if len(found) < _MIN_WORDS or not _BEGINNING.match(found[0]):
+    tokens = " ".join(lines).split()
+    if len(tokens) < _MIN_WORDS or not _BEGINNING.match(tokens[0]):
         return False
-    return sum(map(bool, map(_WORD.fullmatch, found))) >= len(found) * _MIN_WORD_RATIO
+    words = list(filter(_WORD.fullmatch, tokens))
+    return len(words) >= len(tokens) * _MIN_WORD_RATIO
 
 
 def take_paragraph(lines: Sequence[str], index: int) -> Sequence[str]:

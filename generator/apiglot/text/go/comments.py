@@ -34,9 +34,10 @@ def _parse_blocks(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] |
     if not any(mark in markup.text for mark in _COMPLEX):
         return (Paragraph(text=join_lines([markup.text])),), markup.consumed
     consumed: list[str] = []
-    blocks = _mark_open_enums(Parser(list(split_joined_lists(markup.text.split("\n"))), consumed).parse())
+    lines = list(split_joined_lists(markup.text.split("\n")))
+    blocks = _mark_open_enums(Parser(lines, consumed).parse())
     # These markers replaced `<li>` tags, so the parser must have consumed each.
-    for mark in markup.given:
+    for mark in markup.added_markers:
         if mark not in consumed:
             return None
         consumed.remove(mark)

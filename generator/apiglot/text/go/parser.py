@@ -6,14 +6,13 @@ markup, so heuristics also recognize lists and code without any:
 >>> lead, options = Parser(["Valid options are:", "Local - on the node.", "None - off."], []).parse()
 >>> [item.text for item in options.items]
 ['Local - on the node.', 'None - off.']
-
-In a match of `MARKER`, group 1 is the indentation, and group 2 is the bullet or number.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.text.go.code import (
@@ -60,6 +59,8 @@ _SPACE = re.compile(r"[ \n]{2,}|\n")
 
 _MAX_DEPTH = 8
 """Lists are nested no deeper than this; more is text."""
+_NESTED_INDENT = 2
+"""A line that is indented this much more than a marker belongs to its item."""
 _MAX_UNCLOSED = 50
 """Each search for the end of unclosed code scans ahead, so their number is limited."""
 _SIBLING_LOOKAHEAD = 20
@@ -82,12 +83,12 @@ class Parser:
         self.blocks: list[Block] = []
         self.pending: list[str] = []
         """The lines of the paragraph that is being read."""
-        self.blank = True
+        self.follows_blank = True
         """Whether the current line is the first, or follows a blank one."""
         self.in_quoted_code = False
-        self.number = 1
+        self.next_number = 1
         """The number that would continue the last numbered list, even after a paragraph."""
-        self.attempts = _MAX_UNCLOSED
+        self.searches_left = _MAX_UNCLOSED
 
     def parse(self) -> tuple[Block, ...]:
         """Return the blocks of all lines."""
@@ -97,7 +98,7 @@ class Parser:
             if not body:
                 self.end_paragraph()
                 self.index += 1
-                self.blank = True
+                self.follows_blank = True
                 continue
             if not (
                 self.read_table(line)
@@ -109,7 +110,7 @@ class Parser:
                     self.end_paragraph()
                 self.pending.append(body)
                 self.index += 1
-            self.blank = False
+            self.follows_blank = False
         self.end_paragraph()
         return tuple(self.blocks)
 
@@ -135,12 +136,12 @@ class Parser:
             self.pending.append(code.before)
         self.end_paragraph()
         self.consumed += code.consumed
-        # Indented lines need not be code. With fewer than four spaces, lines such as `Local - on the node.` are a list.
-        # Indented sentences are prose.
-        entries = [] if code.consumed or line[0] != " " or line.startswith("    ") else [*map(str.strip, code.lines)]
-        if entries and any(all(map(shape.match, entries)) for shape in (_DEFINED, _MEANING)):
-            self.blocks.append(ListBlock(items=tuple(Item(text=join_lines([entry])) for entry in entries)))
-        elif not code.consumed and line[0] == " " and is_prose(code.lines):
+        is_only_indented = line.startswith(" ") and not code.consumed
+        # With fewer than four spaces, lines such as `Local - on the node.` are a list.
+        if is_only_indented and not line.startswith("    ") and are_definitions(code.lines):
+            items = tuple(Item(text=join_lines([entry.strip()])) for entry in code.lines)
+            self.blocks.append(ListBlock(items=items))
+        elif is_only_indented and is_prose(code.lines):
             self.blocks += Parser(dedent_lines(code.lines), self.consumed, self.depth + 1).parse()
         elif text := join_code_lines(code.lines):
             self.blocks.append(CodeBlock(text=text, language=code.language))
@@ -151,20 +152,22 @@ class Parser:
 
     def find_code(self, line: str, body: str) -> Code | None:
         """Return the code that begins here, if any."""
-        found = None
+        code = None
         if line[0] == " ":
             after_colon = not self.depth and self.preceding_text().endswith(":") and not MARKER.match(line)
-            if after_colon or self.blank:
-                found = find_indented_code(self.lines, self.index, after_colon=after_colon)
+            if after_colon or self.follows_blank:
+                code = find_indented_code(self.lines, self.index, after_colon=after_colon)
         elif body[0] in "|*":
-            found = find_diagram(self.lines, self.index)
+            code = find_diagram(self.lines, self.index)
         # The first line of an entry is its label, however much it looks like a key.
-        if found is None and self.at_sentence_start() and not (self.depth and self.index == 0):
-            found = find_yaml(self.lines, self.index)
-        if found is None and self.attempts and (body[0] in "`~" or body[-1] in "{["):
-            found = find_fenced_code(self.lines, self.index) or find_json(self.lines, self.index)
-            self.attempts -= found is None
-        return found
+        starts_item = self.depth > 0 and self.index == 0
+        if code is None and self.at_sentence_start() and not starts_item:
+            code = find_yaml(self.lines, self.index)
+        if code is None and self.searches_left and (body[0] in "`~" or body[-1] in "{["):
+            code = find_fenced_code(self.lines, self.index) or find_json(self.lines, self.index)
+            if code is None:
+                self.searches_left -= 1
+        return code
 
     def read_list(self, line: str, body: str) -> bool:
         """Read a list or an enum table."""
@@ -212,7 +215,8 @@ class Parser:
             if match := _ENUM.match(line):
                 values.append((match[1], [match[2].strip()]))
             elif values and line.startswith(" ") and line.strip():
-                values[-1][1].append(line.strip())
+                _, meaning = values[-1]
+                meaning.append(line.strip())
             else:
                 break
             index += 1
@@ -229,7 +233,7 @@ class Parser:
         """Read unmarked list items that start with a quoted term: `"A": meaning`."""
         lines = take_paragraph(self.lines, self.index)
         starts = [i for i, line in enumerate(lines) if _TERM.match(line.strip())]
-        if starts[:1] != [0] or len(starts) == 1:
+        if len(starts) <= 1 or starts[0] != 0:
             return False
         if _BARE_TERM.match(body):
             end = next((i for i, line in enumerate(lines) if not _BARE_TERM.match(line.strip())), len(lines))
@@ -242,26 +246,30 @@ class Parser:
 
     def read_meanings(self, body: str) -> bool:
         """Read two or more unmarked list items of the form `A - meaning`."""
-        shape = next((each for each in (_DEFINED, _ALIGNED, _MEANING) if each.match(body)), None)
-        if shape is None or not (self.preceding_text().endswith(":") or self.at_sentence_start()):
+        first_item = _DEFINED.match(body) or _ALIGNED.match(body) or _MEANING.match(body)
+        if first_item is None:
             return False
+        follows_colon = self.preceding_text().endswith(":")
+        if not follows_colon and not self.at_sentence_start():
+            return False
+        shape = first_item.re
         lines = [line.strip() for line in take_paragraph(self.lines, self.index)]
         starts = [i for i, line in enumerate(lines) if shape.match(line)]
         # Without a colon before them, sentences such as `Format: a duration` have to be three in a row.
-        is_announced = shape is not _MEANING or self.preceding_text().endswith(":")
-        if len(starts) == 1 or not (is_announced or starts[:3] == [0, 1, 2]):
+        may_be_prose = shape is _MEANING and not follows_colon and starts[:3] != [0, 1, 2]
+        if len(starts) == 1 or may_be_prose:
             return False
-        asides = [i for i in range(1, len(lines)) if i not in starts and is_next_sentence(lines[i - 1], lines[i])]
+        sentences = [i for i in range(1, len(lines)) if i not in starts and is_next_sentence(lines[i - 1], lines[i])]
         # A sentence after the last item is not part of it, unless other items have several sentences too.
-        end = asides[0] if asides and asides[0] > starts[-1] else len(lines)
+        end = sentences[0] if sentences and sentences[0] > starts[-1] else len(lines)
         return self.add_list(lines, starts, end)
 
     def add_list(self, lines: Sequence[str], starts: Sequence[int], end: int) -> bool:
         """Add a list whose items start at the given lines, and move past it."""
         self.end_paragraph()
-        entries = (lines[start:stop] for start, stop in zip(starts, [*starts[1:], end], strict=True))
-        items = tuple(Item(text=join_lines([line.strip() for line in entry])) for entry in entries)
-        self.blocks.append(ListBlock(items=items))
+        stripped = [line.strip() for line in lines[:end]]
+        items = [Item(text=join_lines(stripped[start:stop])) for start, stop in pairwise([*starts, end])]
+        self.blocks.append(ListBlock(items=tuple(items)))
         self.index += end
         return True
 
@@ -271,7 +279,9 @@ class Parser:
 
     def read_table(self, line: str) -> bool:
         """Read a Markdown table: a header, a delimiter row of the same width, and the body."""
-        ruler = self.lines[self.index + 1] if "|" in line and self.index + 1 < len(self.lines) else ""
+        if "|" not in line or self.index + 1 == len(self.lines):
+            return False
+        ruler = self.lines[self.index + 1]
         if not _RULER.match(ruler) or len(split_cells(line)) != len(split_cells(ruler)):
             return False
         width = len(split_cells(ruler))
@@ -281,16 +291,16 @@ class Parser:
                 break
             rows.append(below)
         self.end_paragraph()
-        shown = tuple(tuple(Paragraph(text=text) for text in split_cells(row)) for row in rows)
-        self.blocks.append(Table(rows=tuple((*row, *[Paragraph(text="")] * (width - len(row))) for row in shown)))
-        self.consumed += [
-            ruler,
-            *(
-                # The bars between the cells, and the backslash of each escaped one.
-                "|" * (row.count("|") - text.count("|")) + "\\" * text.count("|")
-                for row, text in ((row, "".join(split_cells(row))) for row in rows)
-            ),
-        ]
+        self.consumed.append(ruler)
+        table = []
+        for row in rows:
+            cells = split_cells(row)
+            cells += [""] * (width - len(cells))
+            table.append(tuple(Paragraph(text=cell) for cell in cells))
+            # The syntax is the bars between the cells, and the backslash of each escaped one.
+            escaped_bars = "".join(cells).count("|")
+            self.consumed.append("|" * (row.count("|") - escaped_bars) + "\\" * escaped_bars)
+        self.blocks.append(Table(rows=tuple(table)))
         self.index += len(rows) + 1
         return True
 
@@ -298,7 +308,7 @@ class Parser:
         """Return whether a marker starts a list. A number must start or continue a count; `+` needs a second item."""
         if self.depth >= _MAX_DEPTH:
             return False
-        mark = marker[2]
+        mark = marker["mark"]
         if mark == "+" or mark[0].isalpha():
             return mark in {"+", "a)"} and self.has_second_item(marker)
         if not mark[0].isdigit():
@@ -306,20 +316,20 @@ class Parser:
         # In the middle of a sentence, a wrapped line can start with a number by chance.
         if self.pending and self.pending[-1][-1] not in ".:;,)":
             return mark[:-1] == "1" and self.has_second_item(marker)
-        return int(mark[:-1]) in {0, 1, self.number}
+        return int(mark[:-1]) in {0, 1, self.next_number}
 
     def has_second_item(self, marker: re.Match[str]) -> bool:
         """Return whether a second item follows within a few lines."""
         following = map(MARKER.match, self.lines[self.index + 1 : self.index + _SIBLING_LOOKAHEAD])
-        return any(found and is_sibling(marker, found, 2) for found in following)
+        return any(other and is_sibling(marker, other, number=2) for other in following)
 
     def parse_list(self, first: re.Match[str]) -> ListBlock:
         """Parse a list up to the first line that belongs to none of its items."""
-        start = parse_item_number(first[2])
+        start = parse_item_number(first["mark"])
         items: list[Item] = []
         marker: re.Match[str] | None = first
         while marker is not None:
-            self.consumed.append(marker[2])
+            self.consumed.append(marker["mark"])
             blocks = Parser(self.take_item_lines(marker), self.consumed, self.depth + 1).parse()
             if blocks and isinstance(blocks[0], Paragraph):
                 items.append(Item(text=blocks[0].text, blocks=blocks[1:]))
@@ -328,9 +338,9 @@ class Parser:
             marker = self.advance_to_sibling(first, (start or 0) + len(items))
         if start is None:
             return ListBlock(items=tuple(items))
-        letters = first[2][0].isalpha()
+        letters = first["mark"][0].isalpha()
         if not letters:
-            self.number = start + len(items)
+            self.next_number = start + len(items)
         return ListBlock(ordered=True, start=start, letters=letters, items=tuple(items))
 
     def advance_to_sibling(self, first: re.Match[str], number: int) -> re.Match[str] | None:
@@ -352,7 +362,8 @@ class Parser:
     def take_item_lines(self, marker: re.Match[str]) -> list[str]:
         """Consume the lines of an item and return them without marker and indentation."""
         lines = [self.lines[self.index][marker.end() :]]
-        margin, content = len(marker[1]), marker.end()
+        margin = len(marker["indent"])
+        content_column = marker.end()
         self.index += 1
         while self.index < len(self.lines):
             line = self.lines[self.index]
@@ -360,18 +371,20 @@ class Parser:
             if not line.strip():
                 # After a blank line, only indented text still belongs to the item.
                 following = self.find_nonblank_line()
-                if following == len(self.lines) or not self.lines[following].startswith(" " * (margin + 2)):
+                if following == len(self.lines) or not self.lines[following].startswith(
+                    " " * (margin + _NESTED_INDENT)
+                ):
                     break
                 lines += [""] * (following - self.index)
                 self.index = following
                 continue
-            if MARKER.match(line) and indent < margin + 2:
+            if MARKER.match(line) and indent < margin + _NESTED_INDENT:
                 break
-            if indent <= margin and not (lines[-1] and self.is_lazy_continuation(lines[-1], margin, marker[2])):
+            if indent <= margin and not (lines[-1] and self.is_lazy_continuation(lines[-1], margin, marker["mark"])):
                 break
             if len(lines) == 1 and lines[0].isalnum() and line.strip().startswith(f"{lines[0]} "):
                 lines.append("")  # a name, and below it a sentence that begins with the name
-            lines.append(line[min(indent, content) :])
+            lines.append(line[min(indent, content_column) :])
             self.index += 1
         return lines
 
@@ -388,10 +401,16 @@ class Parser:
         for index in range(self.index + 1, min(self.index + _CONTINUATION_LOOKAHEAD, len(self.lines))):
             if not self.lines[index].strip():
                 break
-            found = MARKER.match(self.lines[index])
-            if found and not found[1] and found[2][-1] == mark[-1]:
+            other = MARKER.match(self.lines[index])
+            if other and not other["indent"] and other["mark"][-1] == mark[-1]:
                 return True
         return last.rstrip()[-1] not in ".:;!?)" and len(last.rstrip()) >= _WRAPPED_LENGTH
+
+
+def are_definitions(lines: Sequence[str]) -> bool:
+    """Return whether all lines have the form `A - meaning`, or all the form `A: meaning`."""
+    entries = [line.strip() for line in lines]
+    return all(map(_DEFINED.match, entries)) or all(map(_MEANING.match, entries))
 
 
 def split_quote(line: str) -> tuple[str, str]:
@@ -421,14 +440,16 @@ def is_next_sentence(before: str, line: str) -> bool:
 
 def is_sibling(first: re.Match[str], marker: re.Match[str], number: int) -> bool:
     """Return whether a marker is item `number` of the list that starts with `first`."""
-    if abs(len(first[1]) - len(marker[1])) > 1:
+    if abs(len(first["indent"]) - len(marker["indent"])) > 1:
         return False
-    start, found = parse_item_number(first[2]), parse_item_number(marker[2])
-    if start is None or found is None:
-        return first[2] == marker[2]
-    alike = first[2][-1] == marker[2][-1] and first[2][0].isdigit() == marker[2][0].isdigit()
+    first_mark, mark = first["mark"], marker["mark"]
+    first_number, actual_number = parse_item_number(first_mark), parse_item_number(mark)
+    if first_number is None or actual_number is None:
+        return first_mark == mark
+    # `1.`, `1)` and `a)` are different styles.
+    has_same_style = first_mark[-1] == mark[-1] and first_mark[0].isdigit() == mark[0].isdigit()
     # Markdown lets every item repeat the first number.
-    return alike and found in {number, start}
+    return has_same_style and actual_number in {number, first_number}
 
 
 def parse_item_number(mark: str) -> int | None:

@@ -47,7 +47,7 @@ _NOT_AT_END = (
     r"(?<=[.,;:!? ])(?<!/\.\.)",
     # A hyphen or slash that attaches a Hebrew or Arabic word.
     r"(?<=[-/])(?=[\u05d0-\u05ea\u0621-\u064a\u0671-\u06d3])",
-    *(f"(?<= {each})" for each in _JOINERS),
+    *(f"(?<= {joiner})" for joiner in _JOINERS),
 )
 # Signs between letters keep their order, as in `kubectl get --all`. So does a quantity such as `1.5 GiB`.
 _WORDS = rf"[{_LETTER}](?:.*[{_LETTER}0-9])?"
@@ -102,12 +102,13 @@ def join_by_direction(phrases: Sequence[str], separator: str) -> str:
 
     Otherwise a browser would put the last value of one string beside the words of the next.
     """
-    starts = {direction == "L" for phrase in phrases for direction in _list_directions(phrase)[:1]}
-    if len(starts) <= 1:
+    first_directions = {directions[0] for directions in map(_list_directions, phrases) if directions}
+    is_mixed = "L" in first_directions and len(first_directions) > 1
+    if not is_mixed:
         return separator.join(phrases)
     return _RIGHT_TO_LEFT_MARK + separator.join(_START_ISOLATE + phrase + _END_ISOLATE for phrase in phrases)
 
 
 def _list_directions(text: str) -> list[str]:
     """Return the bidirectional class of each character that has a direction of its own."""
-    return [each for each in map(unicodedata.bidirectional, text) if each == "L" or each in _RIGHT_TO_LEFT]
+    return [kind for kind in map(unicodedata.bidirectional, text) if kind == "L" or kind in _RIGHT_TO_LEFT]

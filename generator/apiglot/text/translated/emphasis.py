@@ -1,6 +1,6 @@
 """Decide which asterisks and underscores of a translation are emphasis, and which are literal.
 
-Markdown's rules cannot: they expect spaces between words, and take two wildcards for a pair of marks. The English can,
+Markdown's rules cannot: they expect spaces between words, and take two wildcards for a pair of marks. The source can,
 because its page shows how many of these signs are literal.
 
 So `*prod*` in a translation of "It matches *prod*." stays a pattern with two wildcards, and `_안내서_를` in one of "The
@@ -34,16 +34,22 @@ _VALUE = re.compile(rf"(?:{_VALUE_CHARACTER}|[./:-](?=[./:-]{{0,3}}{_VALUE_CHARA
 _WORDS = r"(?![\s*_.,/])[^*]{1,1000}?(?<![\s\\])"
 _WIDE = f"[{UNSPACED}\u3001-\u303f\uff01-\uff1f]"
 """A letter or punctuation that needs no space beside it."""
-# What could be emphasis: `*not*`, `Pod**必须是**Lamp`, `_안내서_를`.
-_PAIRED_MARKS = re.compile(
-    # A Latin letter may touch a mark only if the other side shows that this is no formula, such as `2*a*b`.
-    r"(?<![*\\/])(?:(?<![A-Za-z0-9])|(?=\*+[^\x00-\x7f]))"
-    rf"(?P<stars>\*{{1,3}}){_WORDS}(?:(?<![,(\u3001\uff0c\uff08])|(?=\*\*))(?P=stars)(?![*/])"
-    r"(?:(?![A-Za-z0-9])|(?<=[^\x00-\x7f]\*)|(?<=[^A-Za-z0-9]\*\*))"
-    # Underscores may touch a letter only beside an unspaced script, so `a_b_c` has no pair.
-    rf"|(?:(?<![^\W{UNSPACED}])|(?<!_)(?=_+{_WIDE}))(?<![\\/])(?P<lines>__?){_WORDS}(?<!_)(?P=lines)(?![_/])"
-    rf"(?:(?![^\W{UNSPACED}])|(?<={_WIDE}_)|(?<={_WIDE}__))"
+# `*not*`, `Pod**必须是**Lamp`. A Latin letter may touch a mark only if the mark's other side shows that this is no
+# formula, such as `2*a*b`.
+_PAIRED_STARS = (
+    r"(?<![*\\/])(?:(?<![A-Za-z0-9])|(?=\*+[^\x00-\x7f]))"  # before the pair
+    rf"(?P<stars>\*{{1,3}}){_WORDS}"
+    r"(?:(?<![,(\u3001\uff0c\uff08])|(?=\*\*))(?P=stars)"  # a single star after a comma or `(` closes nothing
+    r"(?![*/])(?:(?![A-Za-z0-9])|(?<=[^\x00-\x7f]\*)|(?<=[^A-Za-z0-9]\*\*))"  # after the pair
 )
+_SPACED_LETTER = rf"[^\W{UNSPACED}]"
+# `_안내서_를`. Underscores may touch a letter only beside an unspaced script, so `a_b_c` has no pair.
+_PAIRED_UNDERSCORES = (
+    rf"(?:(?<!{_SPACED_LETTER})|(?<!_)(?=_+{_WIDE}))(?<![\\/])"  # before the pair
+    rf"(?P<underscores>__?){_WORDS}(?<!_)(?P=underscores)"
+    rf"(?![_/])(?:(?!{_SPACED_LETTER})|(?<={_WIDE}_)|(?<={_WIDE}__))"  # after the pair
+)
+_PAIRED_MARKS = re.compile(f"{_PAIRED_STARS}|{_PAIRED_UNDERSCORES}")
 _RUN = re.compile(r"\*+|_+")
 # The wide ranges of these are slow to compile, and few texts need them, so `re` compiles them on first use.
 _TOUCHING_LITERAL = f"{_WIDE}{make_literal('*')}[{UNSPACED}]"
@@ -60,30 +66,30 @@ def protect_quoted_marks(text: str) -> str:
     return "".join(characters)
 
 
-def settle_marks(translation: str, english: str, *, is_markdown: bool = False) -> str:
+def settle_marks(translation: str, source: str, *, is_markdown: bool = False) -> str:
     """Replace the asterisks and underscores of a translation with stand-ins that record what they mean.
 
     Args:
         translation: The msgstr.
-        english: Its English, in the form that `parse_spans` reads.
-        is_markdown: Whether a CommonMark parser reads the result. It gets the marks that the English leaves open.
+        source: The msgid, in the form that `parse_spans` reads.
+        is_markdown: Whether a CommonMark parser reads the result. It gets the marks that the source leaves open.
     """
     if "*" not in translation and "_" not in translation:
         return translation
-    english_prose = show_prose(english)
-    literal_marks = _LOOSE_MARK.findall(english_prose)
+    source_prose = show_prose(source)
+    literal_marks = _LOOSE_MARK.findall(source_prose)
     prose = mask_code_and_urls(translation)
-    # The marks that remain once the translation has as many literal ones as the English.
-    spare = _count_marks(prose) - _count_marks(english_prose)
+    # The marks that remain once the translation has as many literal ones as the source.
+    spare = _count_marks(prose) - _count_marks(source_prose)
 
     characters = list(translation)
-    prose = _mask_values(prose, english_prose)
-    has_emphasis = bool(_list_emphasis(english))
-    # The pairs that `parse_spans` takes for emphasis without the help of the English.
+    prose = _mask_values(prose, source_prose)
+    source_has_emphasis = bool(_list_emphasis(source))
+    # The pairs that `parse_spans` takes for emphasis without the help of the source.
     unambiguous = _list_emphasis(translation)
     for start, end, mark in _find_pairs(prose, 0, len(prose)):
         sign, width = mark[0], len(mark)
-        if has_emphasis:
+        if source_has_emphasis:
             is_emphasis = True
         elif sign in literal_marks:
             # Where words touch marks anyway, two wildcards look just like emphasis.
@@ -99,7 +105,9 @@ def settle_marks(translation: str, english: str, *, is_markdown: bool = False) -
     for match in _LOOSE_MARK.finditer(mask_code_and_urls(translation)):
         position = match.start()
         is_escaped = translation.endswith("\\", 0, position)
-        if not is_escaped and (not is_markdown or match[0] in literal_marks or prose[position] == MASK):
+        is_known_literal = match[0] in literal_marks or prose[position] == MASK
+        is_left_to_parser = is_markdown and not is_known_literal
+        if not is_escaped and not is_left_to_parser:
             characters[position] = make_literal(characters[position])
     return "".join(characters)
 
@@ -131,9 +139,9 @@ def _list_emphasis(text: str) -> list[str]:
     return [span.typed for span in iter_nested_spans(text) if span.kind in {"strong", "emphasis"}]
 
 
-def _mask_values(prose: str, english_prose: str) -> str:
-    """Hide the marks that cannot be emphasis: those in quotes, and those in a value that the English has too."""
-    values = {value for value in _VALUE.findall(english_prose) if value.strip("*_") and _LOOSE_MARK.search(value)}
+def _mask_values(prose: str, source_prose: str) -> str:
+    """Hide the marks that cannot be emphasis: those in quotes, and those in a value that the source has too."""
+    values = {value for value in _VALUE.findall(source_prose) if value.strip("*_") and _LOOSE_MARK.search(value)}
     prose = _QUOTED_MARK.sub(lambda match: MASK * len(match[0]), prose)
     return _VALUE.sub(lambda match: MASK * len(match[0]) if match[0] in values else match[0], prose)
 
@@ -141,7 +149,7 @@ def _mask_values(prose: str, english_prose: str) -> str:
 def _find_pairs(prose: str, start: int, end: int) -> Iterator[tuple[int, int, str]]:
     """Yield the start, the end and the mark of each pair of marks, and of the pairs inside it."""
     for match in _PAIRED_MARKS.finditer(prose[start:end]):
-        mark = match["stars"] or match["lines"]
+        mark = match["stars"] or match["underscores"]
         first, last = start + match.start(), start + match.end()
         yield first, last, mark
         if match["stars"]:

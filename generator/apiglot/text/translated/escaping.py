@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import html
 import re
+from collections.abc import Iterator
 from string import punctuation
 from typing import Any
 
@@ -38,19 +39,22 @@ _TOKEN = re.compile(
     r"|(?P<address>(?i:(?:https?|ftp)://|www\.)[\w.:@-]*\w|(?<![\w.+-])[A-Za-z0-9._+-]+@[\w-]+(?:\.[\w-]+)+)"
     r"(?:/[A-Za-z0-9/_.~*%+-]*)?"
     # The start of unfinished markup, which the text after the translation could complete.
-    r"|(?P<sign>`+|<(?=[A-Za-z/!?]|\Z)|(?<=\])\(|\\\Z)"
+    r"|(?P<unfinished>`+|<(?=[A-Za-z/!?]|\Z)|(?<=\])\(|\\\Z)"
     # Characters that are markup only with a partner: `~struck~`, `![image](a.png)`.
     r"|(?P<paired>~|!(?=\[))"
 )
 _LINE_START = re.compile(
-    r"(?:\d{1,9}(?=[.)](?:\s|\Z))|\[(?:\\.|[^\]\\])*\](?=:)"
-    r"|(?=>|~~~|\[[ xX]\] |(?:#{1,6}|[-+*])(?:\s|\Z)|[-=*_:|\s]+\Z))."
+    r"(?:\d{1,9}(?=[.)](?:\s|\Z))"  # `1.`
+    r"|\[(?:\\.|[^\]\\])*\](?=:)"  # `[1]:`
+    r"|(?=>|~~~|\[[ xX]\] "  # a quotation, a fence or a task
+    r"|(?:#{1,6}|[-+*])(?:\s|\Z)"  # a heading or a bullet
+    r"|[-=*_:|\s]+\Z))."  # a rule, or the line below a heading or a table's header
 )
-"""Ends with the sign that starts a block: a list, a link definition, a quotation, a fence, a heading or a rule."""
+"""Ends with the character that starts a block, which is the one to escape."""
 # A link definition, such as `[1]: /guide`.
 _DEFINITION = re.compile(r"\[[^\]]*\]: *\S+")
 _STRUCK = re.compile(r"~[^\s~](?:.*[^\s~])?~")
-_ACTIVE = re.compile(r"<(?:[A-Za-z/!?]|[^\s<>]*@)|\]\(")
+_TAG_OR_LINK = re.compile(r"<(?:[A-Za-z/!?]|[^\s<>]*@)|\]\(")
 """The start of a tag, or of a link's target."""
 _NESTED_SIGNS = re.compile(r"[<>\[\]`\\]")
 _CODE_SPAN = re.compile(rf"{_ESCAPE}|{_CODE}|`+", re.DOTALL)
@@ -62,7 +66,9 @@ _PAIRS = ((r"\*", r"\*"), (r"(?<![^\W_])_", "_"), ("~", "~"), (r"\[", r"[\]`]"))
 _ESCAPED = re.compile(rf"{_ESCAPE}|{_CODE}|<code>(?P<element>[^<>]*&[^<>]*)</code>|<[A-Za-z][^<>]*>|{_REFERENCE}")
 _PLACEHOLDER = re.compile(r"\\<(?!(?i:script|style)>)\w+>")
 """An escaped tag that would do nothing even in a renderer that missed the backslash."""
+# The start of `![a](b.png)`. The reference `![a][1]` has no URL.
 _IMAGE = re.compile(r"!\[[^\[\]]*\](?:\( *<?(?P<url>(?:[^\s()<>]|\([^\s()]*\))*))?")
+# `(POST /uploads)` or `</br>`.
 _ENCLOSED = re.compile(r"\([^()<>\[\]`\\]*\)|<[^<>]*>")
 # The colon of `[1]: /guide`, with the target as its group.
 _DEFINED_TARGET = re.compile(r"(?<=\]):(?= *<?([^\s>]*))")
@@ -80,7 +86,8 @@ def escape_markup(text: str, source: SourceMarkup, *, starts_line: bool, trusts_
         trusts_code: Whether backticks and backslashes are enough to keep a tag or a link from working.
     """
     escaped = _escape_tokens(text, source, trusts_code=trusts_code)
-    if starts_line and (marker := _LINE_START.match(escaped)) and not _is_source_definition(escaped, source):
+    marker = _LINE_START.match(escaped) if starts_line else None
+    if marker and not _is_source_definition(escaped, source):
         escaped = _escape_at(escaped, marker.end() - 1, source)
     return escaped if source.has_any("em") else _escape_emphasis(escaped, source)
 
@@ -93,10 +100,10 @@ def escape_description(text: str, source: SourceMarkup, *, trusts_code: bool) ->
         is_safe = re.fullmatch(r"[^:&\\]+", colon[1]) or source.allows_link(colon[1])
         return ":" if is_safe else _encode(":", source)
 
-    code = _find_inert_code(text, source, trusts_code=trusts_code)
+    inert_lines = _find_inert_code(text, source, trusts_code=trusts_code)
     lines = text.split("\n")
     for number, line in enumerate(lines):
-        if number not in code:
+        if number not in inert_lines:
             # A final backslash is a line break, which a whole description may have.
             body = line.rstrip("\\")
             escaped = _escape_tokens(body, source, trusts_code=trusts_code, is_markdown=True)
@@ -106,52 +113,80 @@ def escape_description(text: str, source: SourceMarkup, *, trusts_code: bool) ->
 
 def _find_inert_code(text: str, source: SourceMarkup, *, trusts_code: bool) -> set[int]:
     """Return the lines of the code blocks that every renderer shows as code, or that are harmless as prose."""
-    data, lines = text.encode(), set[int]()
+    inert_lines = set()
+    for first_line, block in _iter_code_blocks(text):
+        is_certain_code = trusts_code and _FENCED.fullmatch(block)
+        is_copied = block in source.text
+        for number, line in enumerate(block.split("\n"), first_line):
+            if is_certain_code or is_copied or _is_harmless_as_prose(line):
+                inert_lines.add(number)
+    return inert_lines
+
+
+def _iter_code_blocks(text: str) -> Iterator[tuple[int, str]]:
+    """Yield the index of the first line of each code block, and its whole lines."""
+    data = text.encode()  # The parser counts bytes.
     events: Any = pyromark.events_with_range(text, options=OPTIONS)
     for event, span in events:
         if event == {"End": "CodeBlock"}:
-            start = data.rfind(b"\n", 0, span["start"]) + 1
-            block, first = data[start : span["end"]].decode().rstrip("\n"), data.count(b"\n", 0, start)
-            is_certain = trusts_code and _FENCED.fullmatch(block)
-            for number, line in enumerate(block.split("\n"), first):
-                if is_certain or block in source.text or not (_ACTIVE.search(line) or "]:" in line):
-                    lines.add(number)
-    return lines
+            line_start = data.rfind(b"\n", 0, span["start"]) + 1
+            block = data[line_start : span["end"]].decode().rstrip("\n")
+            yield data.count(b"\n", 0, line_start), block
+
+
+def _is_harmless_as_prose(line: str) -> bool:
+    """Return whether a line has no tag, link or link definition."""
+    return not _TAG_OR_LINK.search(line) and "]:" not in line
 
 
 def _escape_tokens(text: str, source: SourceMarkup, *, trusts_code: bool, is_markdown: bool = False) -> str:
     parts = []
     position = 0
     while token := _TOKEN.search(text, position):
+        parts.append(text[position : token.start()])
         # A whole description is written as Markdown, so its `&nbsp;` and `~~struck~~` are intended.
-        is_meant = is_markdown and (token["reference"] or token[0] == "~")
-        written, end = (token[0], token.end()) if is_meant else _escape_token(token, source, trusts_code=trusts_code)
-        parts += [text[position : token.start()], written]
-        position = end
+        if is_markdown and (token["reference"] or token[0] == "~"):
+            replacement, position = token[0], token.end()
+        else:
+            replacement, position = _escape_token(token, source, trusts_code=trusts_code)
+        parts.append(replacement)
     return "".join([*parts, text[position:]])
 
 
 def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bool) -> tuple[str, int]:
     """Return what to write for a token, or for its first sign, and where to go on reading."""
     typed = token[0]
-    # A placeholder such as `\<name>` that is copied from the source stays as it is, in code and outside.
-    own_code = _PLACEHOLDER.sub(lambda tag: " " if tag[0] in source.text else tag[0], token["code"] or "")
-    if not trusts_code and _ACTIVE.search(own_code):
+    if not trusts_code and token["code"] and _has_active_code(token["code"], source):
         return _write_code_element(token["code"], source), token.end()
-    if typed == "\\<" and not trusts_code:
-        tag = _PLACEHOLDER.match(token.string, token.start())
-        return typed if tag and tag[0] in source.text else _encode("<", source), token.end()
+    if not trusts_code and typed == "\\<" and not _starts_source_placeholder(token, source):
+        return _encode("<", source), token.end()
     is_harmless = token["escape"] or token["code"] or _is_plain_tag(token)
-    if is_harmless or _is_from_source(token, source) or _is_copied(token, source):
+    if is_harmless or _is_allowed(token, source) or _is_copied(token, source):
         return typed, token.end()
-    if token["sign"]:
+    if token["unfinished"]:
         return _encode(typed, source), token.end()
 
-    # One escape disables the token: of its first character or, in an address, of the `:`, the `.` of `www.` or the `@`.
-    position = max(typed.find("://"), 0) if token["address"] else 0
-    if token["address"] and not position:
-        position = typed.index("." if typed.lower().startswith("www.") else "@")
-    return _escape_at(typed[: position + 1], position, source), token.start() + position + 1
+    # One escape disables the token. What follows it is read again, because it can hold further tokens.
+    position = _find_address_separator(typed) if token["address"] else 0
+    return typed[:position] + _encode(typed[position], source), token.start() + position + 1
+
+
+def _has_active_code(code: str, source: SourceMarkup) -> bool:
+    r"""Return whether code has a tag or a link, other than a placeholder of the source such as `\<name>`."""
+    added = _PLACEHOLDER.sub(lambda tag: " " if tag[0] in source.text else tag[0], code)
+    return bool(_TAG_OR_LINK.search(added))
+
+
+def _starts_source_placeholder(token: re.Match[str], source: SourceMarkup) -> bool:
+    placeholder = _PLACEHOLDER.match(token.string, token.start())
+    return placeholder is not None and placeholder[0] in source.text
+
+
+def _find_address_separator(address: str) -> int:
+    """Return the position of the character without which a renderer does not link an address."""
+    if "://" in address:
+        return address.index("://")
+    return address.index("." if address.lower().startswith("www.") else "@")
 
 
 def _is_plain_tag(token: re.Match[str]) -> bool:
@@ -166,26 +201,29 @@ def _is_copied(token: re.Match[str], source: SourceMarkup) -> bool:
     copy = _ENCLOSED.match(token.string, token.start())
     if copy is None or copy.end() < token.end():
         return False
-    return ("]" + copy[0] if copy[0].startswith("(") else copy[0]) in _CODE_SPAN.sub(" ", source.text)
+    markup = "]" + copy[0] if copy[0].startswith("(") else copy[0]
+    source_prose = _CODE_SPAN.sub(" ", source.text)
+    return markup in source_prose
 
 
-def _is_from_source(token: re.Match[str], source: SourceMarkup) -> bool:
+def _is_allowed(token: re.Match[str], source: SourceMarkup) -> bool:
     """Return whether a token can stay: the source has such markup, it is a safe link, or it has no effect."""
     typed = token[0]
     if token["reference"]:
         return typed in source.text or html.unescape(typed) == typed
     if token["address"]:
         is_safe = source.allows_link(typed if "://" in typed else f"https://{typed}")
-        return is_safe or bool(re.search(rf"(?<![\w.-]){re.escape(token['address'])}(?!\.?[\w-])", source.text))
+        whole_address = rf"(?<![\w.-]){re.escape(token['address'])}(?!\.?[\w-])"
+        return is_safe or bool(re.search(whole_address, source.text))
     if typed == "!":
         image = _IMAGE.match(token.string, token.start())
         return source.has_image(html.unescape(image["url"])) if image and image["url"] else source.has_any("img")
-    if token["paired"]:
+    if typed == "~":
         return source.has_any("del") or not _STRUCK.search(token.string)
     if token["end_tag"]:
         name = token["end_tag"].lower()
         return source.has_any(name) and f"<{name}" in source.text.lower()
-    return not token["sign"] and _is_source_tag_or_link(token, source)
+    return not token["unfinished"] and _is_source_tag_or_link(token, source)
 
 
 def _is_source_tag_or_link(token: re.Match[str], source: SourceMarkup) -> bool:
@@ -240,8 +278,11 @@ def _encode(signs: str, source: SourceMarkup) -> str:
     """Return references that the source does not have, so that a harvest can tell them from the translator's."""
     references = []
     for sign in signs:
-        spellings = _NAMES.get(sign, f"&#{ord(sign)};"), f"&#{ord(sign)};", f"&#x{ord(sign):x};"
-        references.append(next((each for each in spellings if each not in source.text), spellings[0]))
+        decimal = f"&#{ord(sign)};"
+        preferred = _NAMES.get(sign, decimal)
+        spellings = (preferred, decimal, f"&#x{ord(sign):x};")
+        unused = [spelling for spelling in spellings if spelling not in source.text]
+        references.append(unused[0] if unused else preferred)
     return "".join(references)
 
 
@@ -256,7 +297,7 @@ def has_certain_code(description: str) -> bool:
         match event:
             case {"Html": _} | {"InlineHtml": _} | {"Start": {"CodeBlock": "Indented"}}:
                 return False
-    for paragraph in filter(_ACTIVE.search, description.split("\n\n")):
+    for paragraph in filter(_TAG_OR_LINK.search, description.split("\n\n")):
         code = " ".join(span["code"] or "" for span in _CODE_SPAN.finditer(paragraph))
         prose = _CODE_SPAN.sub(" ", paragraph)
         can_be_cut = any(re.search(opening, prose) and re.search(closing, code) for opening, closing in _PAIRS)
@@ -279,6 +320,7 @@ def unescape_markup(text: str, source: str) -> str:
 
 
 def _write_code_span(code: str) -> str:
-    fence = "`" * (max(map(len, re.findall("`+", code)), default=0) + 1)
+    longest_run = max(re.findall("`+", code), key=len, default="")
+    fence = longest_run + "`"
     padding = " " if "`" in (code[0], code[-1]) else ""
     return f"{fence}{padding}{code}{padding}{fence}"

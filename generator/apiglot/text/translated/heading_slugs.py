@@ -45,5 +45,6 @@ def create_redoc_slug(title: str) -> str:
 
 def create_markdown_slug(title: str) -> str:
     """Return the slug of GitHub, which Scalar uses too."""
-    kept = (each for each in title.lower() if each in " -_" or unicodedata.category(each)[0] in "LMN")
+    # Unicode's categories of letters, combining marks and numbers.
+    kept = (char for char in title.lower() if char in " -_" or unicodedata.category(char)[0] in "LMN")
     return "".join(kept).replace(" ", "-")

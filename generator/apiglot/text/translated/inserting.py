@@ -66,7 +66,9 @@ def insert_translations(
 
 def insert_whole(description: str, translation: str, syntax: Syntax, languages: tuple[str, str]) -> Insertion:
     """Return the translation of a whole description, which has its own blocks. See `insert_translations`."""
-    text = normalize_text(translation).rstrip() + "\n" * description.endswith("\n")
+    text = normalize_text(translation).rstrip()
+    if description.endswith("\n"):
+        text += "\n"
     if syntax == "plain":
         return Insertion(text)
     source = SourceMarkup(list_spellings(description), languages)
@@ -76,7 +78,7 @@ def insert_whole(description: str, translation: str, syntax: Syntax, languages: 
         is_safe = source.covers_whole(escaped) and (not trusts_code or has_certain_code(escaped))
         if is_safe and (syntax == "commonmark" or escaped == text):
             return Insertion(escaped)
-    return Insertion(description, (0,))
+    return Insertion(description, withheld=(0,))
 
 
 def _insert_escaped(source: SourceMarkup, texts: tuple[str | None, ...]) -> str | None:
@@ -95,6 +97,7 @@ def _insert_escaped(source: SourceMarkup, texts: tuple[str | None, ...]) -> str 
 
 def _insert_as_typed(source: SourceMarkup, texts: tuple[str | None, ...]) -> str | None:
     """Return the description without escapes, or None if a tag, an image or a link would need one."""
-    typed, escaped = replace_texts(source.text, texts), _insert_escaped(source, texts)
+    typed = replace_texts(source.text, texts)
+    escaped = _insert_escaped(source, texts)
     is_harmless = escaped is not None and _TAG_OR_LINK.findall(escaped) == _TAG_OR_LINK.findall(typed)
     return typed if is_harmless else None

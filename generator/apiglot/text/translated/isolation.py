@@ -50,6 +50,11 @@ class _Piece(NamedTuple):
     closes: str = ""
 
 
+class _UnpairedTags(NamedTuple):
+    ends: list[_Piece]
+    starts: list[_Piece]
+
+
 def isolate_values(html: str, locale: str) -> str:
     """Return HTML with its values isolated, if the locale is written from right to left."""
     if not is_right_to_left(locale):
@@ -75,7 +80,7 @@ def _split_blocks(html: str) -> Iterator[list[_Piece]]:
         if token["entity"]:
             block.append(_Piece(token[0], unescape(token[0])[:1]))
         elif not name and not token["raw"]:
-            block += (_Piece(each, " " if each == "\n" else each) for each in token[0])
+            block += (_Piece(character, " " if character == "\n" else character) for character in token[0])
         elif name and _is_left_alone(name, token):
             end = _find_end(name, tokens) or len(html)
             block.append(_Piece(html[token.start() : end], _CODE if name == "code" else _BARRIER))
@@ -127,19 +132,30 @@ def _read_text(pieces: list[_Piece]) -> tuple[str, list[int]]:
     characters, positions = [], []
     for position, piece in enumerate(pieces):
         is_format = (piece.opens or piece.closes) in _FORMATS
-        if character := _BARRIER if is_format and not _is_inside_word(pieces, position) else piece.text:
+        is_barrier = is_format and not _is_inside_word(pieces, position)
+        character = _BARRIER if is_barrier else piece.text
+        if character:
             characters.append(character)
             positions.append(position)
     return "".join(characters), positions
 
 
 def _is_inside_word(pieces: list[_Piece], position: int) -> bool:
-    before = next((pieces[each].text for each in range(position, -1, -1) if pieces[each].text), " ")
-    after = next((pieces[each].text for each in range(position, len(pieces)) if pieces[each].text), " ")
+    before = _find_nearest_character(pieces, position, step=-1)
+    after = _find_nearest_character(pieces, position, step=1)
     return " " not in (before, after)
 
 
-def _find_unpaired(pieces: list[_Piece]) -> tuple[list[_Piece], list[_Piece]]:
+def _find_nearest_character(pieces: list[_Piece], position: int, step: int) -> str:
+    """Return the next visible character in one direction. The edge of the block counts as a space."""
+    while 0 <= position < len(pieces):
+        if pieces[position].text:
+            return pieces[position].text
+        position += step
+    return " "
+
+
+def _find_unpaired(pieces: list[_Piece]) -> _UnpairedTags:
     """Return the end tags that have no start among some pieces, and the start tags that have no end."""
     ends, starts = [], []
     for piece in pieces:
@@ -149,14 +165,14 @@ def _find_unpaired(pieces: list[_Piece]) -> tuple[list[_Piece], list[_Piece]]:
             starts.pop()
         elif piece.closes:
             ends.append(piece)
-    return ends, starts
+    return _UnpairedTags(ends, starts)
 
 
 def _widen(pieces: list[_Piece], start: int, end: int) -> tuple[int, int]:
     """Include the tags next to a value that pair with tags inside it."""
-    while start and pieces[start - 1].opens and _find_unpaired(pieces[start:end])[0]:
+    while start and pieces[start - 1].opens and _find_unpaired(pieces[start:end]).ends:
         start -= 1
-    while end < len(pieces) and pieces[end].closes and _find_unpaired(pieces[start:end])[1]:
+    while end < len(pieces) and pieces[end].closes and _find_unpaired(pieces[start:end]).starts:
         end += 1
     return start, end
 
@@ -168,11 +184,11 @@ def _wrap(pieces: list[_Piece], start: int, end: int, tag: str) -> str:
     """
     value = pieces[start:end]
     ends, starts = _find_unpaired(value)
-    around = _find_unpaired(pieces[:start])[1] if ends else []
-    if len(around) < len(ends):
+    open_tags = _find_unpaired(pieces[:start]).starts if ends else []
+    if len(open_tags) < len(ends):
         # An end tag has no start in this block, so its element cannot be reopened.
         return _join(value)
-    reopened = _join(around[len(around) - len(ends) :])
+    reopened = _join(open_tags[len(open_tags) - len(ends) :])
     closed = "".join(f"</{piece.opens}>" for piece in reversed(starts))
     return f"{_join(ends)}{tag}{reopened}{_join(value)}{closed}</bdi>{_join(starts)}"
 

@@ -1,4 +1,4 @@
-"""Show the URLs of a translation as its English shows them: under a title, or in full.
+"""Show the URLs of a translation as its source shows them: under a title, or in full.
 
 `parse_spans` decides that from the words before a URL, which works only in English. The Korean verb follows the URL.
 
@@ -14,7 +14,8 @@ from functools import lru_cache
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from apiglot.text.inline import Span, derive_link_title, iter_leaf_spans, locate_links, titled_url
+from apiglot.text.inline import Span, iter_leaf_spans, locate_links, titled_url
+from apiglot.text.urls import derive_link_title
 
 _NEXT_SENTENCE = re.compile(r" [^\W\d_]")
 _BRACKETS = str.maketrans("[]", "()")
@@ -32,14 +33,16 @@ TitleTranslator = Callable[[LinkTitle], tuple[str, str]]
 
 
 def iter_link_titles(english: str) -> Iterator[tuple[LinkTitle, str]]:
-    """Yield each title that an English text shows in place of a URL, with that URL."""
-    for span in iter_leaf_spans(english) if "://" in english else ():
+    """Yield each title that a source text shows in place of a URL, with that URL."""
+    if "://" not in english:
+        return
+    for span in iter_leaf_spans(english):
         if span.is_bare_url and span.text != span.href:
             yield _identify(span.href), span.href
 
 
 def present_links(translation: str, english: str, translate: TitleTranslator) -> str:
-    """Return a translation in which each URL has a title if, and only if, it has one in the English."""
+    """Return a translation in which each URL has a title if, and only if, it has one in the source."""
     if "://" not in translation:
         return translation
     titled, untitled = _classify_urls(english)
@@ -53,7 +56,9 @@ def present_links(translation: str, english: str, translate: TitleTranslator) ->
         title = _identify(span.href)
         if title in titled:
             shown = _format_title(span, *translate(title))
-            shown += "." if titled[title] and _starts_sentence(translation, start, end) else ""
+            source_lacks_stop = titled[title]
+            if source_lacks_stop and _starts_sentence(translation, start, end):
+                shown += "."
         elif title in untitled and span.text != span.href:
             # The translation's words would give it a title. Angle brackets prevent that.
             shown = f"<{span.href}>"
@@ -65,14 +70,14 @@ def present_links(translation: str, english: str, translate: TitleTranslator) ->
 
 
 @lru_cache(maxsize=4096)
-def _classify_urls(english: str) -> tuple[dict[LinkTitle, bool], set[LinkTitle]]:
+def _classify_urls(msgid: str) -> tuple[dict[LinkTitle, bool], set[LinkTitle]]:
     """Return the titled URLs, each with whether its sentence lacks a full stop, and the URLs that are shown in full."""
     titled, untitled = {}, set()
-    for start, span in locate_links(english):
+    for start, span in locate_links(msgid):
         if span.is_bare_url and span.text == span.href:
             untitled.add(_identify(span.href))
         elif span.is_bare_url:
-            following = english[start + len(span.href) :]
+            following = msgid[start + len(span.href) :]
             titled[_identify(span.href)] = following[:1] == " " and following[1:2].isupper()
     return titled, untitled
 

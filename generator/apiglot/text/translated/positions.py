@@ -21,15 +21,15 @@ def search_positions(source: str, blocks: tuple[Block, ...]) -> Iterator[tuple[i
     """Yield the range of each text that `iter_texts` yields. It is empty if the text was not found."""
     masked = _IGNORED.sub(lambda match: " " * len(match[0]), source)
     positions = [index for index, character in enumerate(masked) if character != " "]
-    squeezed = masked.replace(" ", "")
+    without_spaces = masked.replace(" ", "")
     cursor = 0
     for text, is_message in _iter_content(blocks):
         wanted = _IGNORED.sub("", text)
-        found = squeezed.find(wanted, cursor) if wanted else -1
-        if found >= 0:
-            cursor = found + len(wanted)
+        start = without_spaces.find(wanted, cursor) if wanted else -1
+        if start >= 0:
+            cursor = start + len(wanted)
         if is_message:
-            yield (positions[found], positions[cursor - 1] + 1) if found >= 0 else (0, 0)
+            yield (positions[start], positions[cursor - 1] + 1) if start >= 0 else (0, 0)
 
 
 def _iter_content(blocks: tuple[Block, ...]) -> Iterator[tuple[str, bool]]:

@@ -1,6 +1,6 @@
 """Resolve the inline markup of a translation, once for pages, indexes, exports and the checks.
 
-The `*name*` of a translation is emphasis if the English is "The *name*.", and a pattern with two wildcards if it is "It
+The `*name*` of a translation is emphasis if the msgid is "The *name*.", and a pattern with two wildcards if it is "It
 matches *name*.".
 """
 
@@ -30,15 +30,15 @@ def read_translation(
 ) -> str:
     """Return a translation in a form from which `parse_spans` gives the spans that its reader gets.
 
-    The English decides what the translation alone leaves open: whether a sign is literal, and where a URL ends. The
+    The msgid decides what the translation alone leaves open: whether a sign is literal, and where a URL ends. The
     result records these decisions, so a part of it, such as its summary, reads as it does in the whole.
 
     Args:
         translation: The msgstr.
         english: The msgid.
-        is_markdown: Whether the English is known to be CommonMark.
+        is_markdown: Whether the msgid is known to be CommonMark.
         resolve: Finds the pages that the relative links of a CommonMark text lead to.
-        shows_images: Whether the images from the hosts of the English ones are shown. Any other is a link.
+        shows_images: Whether the images from the hosts of the msgid's images are shown. Any other is a link.
     """
     if not is_markdown and not _HINT.search(translation):
         return translation
@@ -52,7 +52,8 @@ def read_translation(
     if is_markdown:
         text = read_inline(text, resolve, images)
     if "\\" in text:
-        text = _settle_escapes(text, is_escaped=resolves_escapes(english if "\\" in english else translation))
+        deciding_text = english if "\\" in english else translation
+        text = _settle_escapes(text, is_escaped=resolves_escapes(deciding_text))
     return text
 
 

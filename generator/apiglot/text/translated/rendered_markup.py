@@ -77,7 +77,11 @@ def _render_elements(text: str) -> tuple[Element, ...]:
 
 def renders_alike(one: str, other: str) -> bool:
     """Return whether a reader gets the same text and markup from two descriptions, apart from white space."""
-    return one == other or len({"".join(pyromark.html(text, options=OPTIONS).split()) for text in (one, other)}) == 1
+    return one == other or _render_without_spaces(one) == _render_without_spaces(other)
+
+
+def _render_without_spaces(text: str) -> str:
+    return "".join(pyromark.html(text, options=OPTIONS).split())
 
 
 class SourceMarkup:
@@ -106,7 +110,8 @@ class SourceMarkup:
             rendered = _render_elements(version)
             self._counts |= Counter(element.name for element in rendered)
             elements += rendered
-        self._images = SourceImages(dict(each.attributes).get("src", "") for each in elements if each.name == "img")
+        images = [element for element in elements if element.name == "img"]
+        self._images = SourceImages(dict(image.attributes).get("src", "") for image in images)
         self._identities = set(map(self._identify, elements))
 
     def has_any(self, name: str) -> bool:
@@ -136,7 +141,8 @@ class SourceMarkup:
 
     def covers_whole(self, translation: str) -> bool:
         """Return whether a translation with its own blocks adds only Markdown's layout and safe links."""
-        for name, attributes in set(map(self._identify, _render_elements(translation))) - self._identities:
+        added = set(map(self._identify, _render_elements(translation))) - self._identities
+        for name, attributes in added:
             is_plain = all(_LAYOUT_ATTRIBUTE.fullmatch("=".join(attribute)) for attribute in attributes)
             if name not in _HARMLESS | _LAYOUT or not is_plain:
                 return False
@@ -153,11 +159,15 @@ class SourceMarkup:
         """Return an element without the parts that differ between languages."""
         attributes = []
         for name, value in element.attributes:
-            is_free = (element.name, name) == ("a", "href") and self.allows_link(value)
-            if (element.name, name) == ("img", "src") and value in self._images:
+            is_safe_link = element.name == "a" and name == "href" and self.allows_link(value)
+            if is_safe_link or name in _WORDED_ATTRIBUTES:
+                continue
+            if element.name == "img" and name == "src" and value in self._images:
                 attributes.append((name, ""))
-            elif name not in _WORDED_ATTRIBUTES and not is_free:
-                attributes.append((name, self._remove_language(value) if name in ("href", "src") else value))
+            elif name in ("href", "src"):
+                attributes.append((name, self._remove_language(value)))
+            else:
+                attributes.append((name, value))
         return Element(element.name, tuple(sorted(attributes)))
 
     def _remove_language(self, url: str) -> str:

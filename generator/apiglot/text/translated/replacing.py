@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
-from itertools import accumulate
+from itertools import islice
 from typing import NamedTuple, Protocol
 
 from apiglot.text.blocks import Paragraph, iter_translatable
@@ -62,23 +62,33 @@ def replace_texts(description: str, texts: Sequence[str | None], escape: Escape 
     parts = []
     done = 0
     # The summary of a fold or the caption of a table can be written after what follows it on the page.
-    for (old, is_cell, start, end), text in sorted(zip(spans, texts, strict=True), key=lambda pair: pair[0].start):
-        if text is None or text == old or start == end:
+    in_source_order = sorted(zip(spans, texts, strict=True), key=lambda pair: pair[0].start)
+    for span, text in in_source_order:
+        if text is None or text == span.text or span.start == span.end:
             continue
-        head, line, tail = _fit(text, old, base[start:end])
+        replaced = base[span.start : span.end]
+        head, line, tail = _fit(text, span.text, replaced)
         if escape:
-            before = (base[base.rfind("\n", 0, start) + 1 : start] + head).rpartition("\n")[2]
-            line = escape(line, starts_line=bool(_MARKERS.fullmatch(before)))
+            line = escape(line, starts_line=_could_start_block(base, span.start, head))
         # A bar ends a Markdown cell. In an HTML cell it does not, and a backslash would be shown.
-        if is_cell and not _HTML_CELL.search(base[max(0, start - 200) : start]):
+        if span.is_cell and not _HTML_CELL.search(base[max(0, span.start - 200) : span.start]):
             line = _BAR.sub(r"\1\\|", line)
         if isinstance(description, CommonMark):
-            line = _keep_line_breaks(_restore_backslash_breaks(line, base[start:end]), base[start:end])
+            line = _restore_backslash_breaks(line, replaced)
+            line = _keep_line_breaks(line, replaced)
             # HTML comments are not part of the message, and would be lost with the replaced range.
-            tail = "".join(each for each in _COMMENT.findall(base[start:end]) if each not in old) + tail
-        parts += [base[done:start], head, line, tail]
-        done = end
+            comments = [comment for comment in _COMMENT.findall(replaced) if comment not in span.text]
+            tail = "".join(comments) + tail
+        parts += [base[done : span.start], head, line, tail]
+        done = span.end
     return "".join([*parts, base[done:]]) if parts else description
+
+
+def _could_start_block(base: str, position: int, head: str) -> bool:
+    """Return whether a text that is inserted at a position, after `head`, has only markers before it on its line."""
+    line_start = base.rfind("\n", 0, position) + 1
+    _, _, before = (base[line_start:position] + head).rpartition("\n")
+    return bool(_MARKERS.fullmatch(before))
 
 
 def list_spellings(description: str) -> tuple[str, ...]:
@@ -93,19 +103,22 @@ def _locate_texts(description: str) -> tuple[str, tuple[_Span, ...]]:
     parsed = parse_description(description)
     nodes = list(iter_translatable(parsed.blocks))
 
-    def describe(positions: Iterable[tuple[int, int]]) -> tuple[_Span, ...]:
-        return tuple(_Span(node.text, label == "cell", *at) for (label, node), at in zip(nodes, positions, strict=True))
+    def create_spans(positions: Iterable[tuple[int, int]]) -> tuple[_Span, ...]:
+        spans = []
+        for (label, node), (start, end) in zip(nodes, positions, strict=True):
+            spans.append(_Span(node.text, is_cell=label == "cell", start=start, end=end))
+        return tuple(spans)
 
     if parsed.positions is not None:
-        return description, describe(parsed.positions)
+        return description, create_spans(parsed.positions)
     if parsed.blocks == (Paragraph(text=description),):
-        return description, describe([(0, len(description))])
-    spans = describe(search_positions(description, parsed.blocks))
+        return description, create_spans([(0, len(description))])
+    spans = create_spans(search_positions(description, parsed.blocks))
     if all(span.start < span.end for span in spans if span.text.strip("> ")):
         return description, spans
     # The messages of a Go comment have reference links written as inline links.
     converted = convert_markup(normalize_text(description)).text
-    return converted, describe(search_positions(converted, parsed.blocks))
+    return converted, create_spans(search_positions(converted, parsed.blocks))
 
 
 def _restore_backslash_breaks(line: str, original: str) -> str:
@@ -127,37 +140,40 @@ def _keep_line_breaks(line: str, original: str) -> str:
     if "  \n" not in original:
         return line
     pieces = _HARD_BREAK.split(original)
-    # The even pieces are texts, and the odd ones are the breaks between them.
-    counts, sentences = [len(split_sentences(piece)) for piece in pieces[::2]], split_sentences(line)
-    if sum(counts) != len(sentences):
+    texts, line_breaks = pieces[::2], pieces[1::2]
+    sentence_counts = [len(split_sentences(text)) for text in texts]
+    sentences = split_sentences(line)
+    if sum(sentence_counts) != len(sentences):
         return line
+
     parts: list[str] = []
-    done = 0
-    for count, end, line_break in zip(counts, accumulate(counts), pieces[1::2], strict=False):
-        stop = done
-        for sentence in sentences[end - count : end]:
-            stop = line.index(sentence, stop) + len(sentence)
+    rest = line
+    remaining_sentences = iter(sentences)
+    for count, line_break in zip(sentence_counts, line_breaks, strict=False):
+        for sentence in islice(remaining_sentences, count):
+            space, _, rest = rest.partition(sentence)
+            parts += (space, sentence)
         # A line that starts with a sign or a digit could start a block.
-        is_safe = line[stop:].lstrip()[:1].isalpha()
-        parts += [line[done:stop], line_break if is_safe else ""]
-        done = len(line) - len(line[stop:].lstrip()) if is_safe else stop
-    return "".join(parts) + line[done:]
+        if rest.lstrip()[:1].isalpha():
+            parts.append(line_break)
+            rest = rest.lstrip()
+    return "".join(parts) + rest
 
 
-def _fit(translation: str, old: str, original: str) -> tuple[str, str, str]:
+def _fit(translation: str, msgid: str, original: str) -> tuple[str, str, str]:
     """Return a translation as one line, between the markup that gives it the role of the text that it replaces.
 
-    `old` is the msgid, and `original` its range of the source. For the heading `## Title`, both `Titel` and `# Titel`
+    `original` is the msgid's range of the source. For the heading `## Title`, both `Titel` and `# Titel`
     give `("## ", "Titel", "")`.
     """
     text = re.sub(r"\s*\n\s*", " ", normalize_text(translation).strip())
     head, tail = "", ""
-    if prefix := _PREFIX.match(old):
-        own_prefix = _PREFIX.match(text)
-        if own_prefix and text[0] == old[0]:
-            text = text[own_prefix.end() :].lstrip()
+    if prefix := _PREFIX.match(msgid):
+        translated_prefix = _PREFIX.match(text)
+        if translated_prefix and text[0] == msgid[0]:
+            text = text[translated_prefix.end() :].lstrip()
         # The markers of a quotation, and of an underlined or HTML heading, are outside the replaced span.
-        head = prefix[0] if old[0] == original[0] == "#" else ""
+        head = prefix[0] if msgid[0] == original[0] == "#" else ""
 
     # The message has `<Note> text </Note>` on one line. Give such markup its own lines again.
     lines = original.split("\n")

@@ -1,4 +1,4 @@
-"""Find the summary of a translation: the sentences that translate the first sentence of its English."""
+"""Find the summary of a translation: the sentences that translate the first sentence of its source."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from apiglot.text.inline import iter_leaf_spans, mask_markup, split_sentence, sp
 # A bare URL, or one with a title from `titled_url`: `[volumes](<https://host/volumes>){lang=en}`.
 _LINK = re.compile(r"\[[^\[\]]*\]\(<[^<>]*>\)(?:\{lang=[a-z]*\})?|https?://\S*[^\s.]")
 _MIN_SHARE = 0.6
-"""A sentence with less than this share of the expected length translates only a part of the English one."""
+"""A sentence with less than this share of the expected length translates only a part of the source sentence."""
 
 
 @lru_cache(maxsize=16_384)
@@ -29,20 +29,22 @@ def split_summary(text: str, english: str = "") -> tuple[str, str]:
     return summary, rest
 
 
-def _find_summary(text: str, english: str) -> tuple[str, str]:
+def _find_summary(text: str, msgid: str) -> tuple[str, str]:
     summary, rest = _split_outside_markup(text)
-    if not rest or english in {"", text}:
+    if not rest or msgid in {"", text}:
         return summary, rest
 
-    first, *others = split_sentences(english) or [english]
+    first, *others = split_sentences(msgid) or [msgid]
     if len(split_sentences(rest)) <= len(others):
         return summary, rest
 
-    # The summary should be the same share of the translation as the first sentence is of the English.
-    expected = _measure(text) * _measure(first) / _measure(english)
-    # Only a sentence that the rest of the English does not account for can belong to the first one.
-    while len(split_sentences(rest)) > len(others) and (not others or _measure(summary) < _MIN_SHARE * expected):
-        remainder = _split_outside_markup(rest)[1]
+    # The summary should be the same share of the translation as the first sentence is of the source.
+    expected = _measure(text) * _measure(first) / _measure(msgid)
+    # Only a sentence that the rest of the source does not account for can belong to the first one.
+    while len(split_sentences(rest)) > len(others):
+        if others and _measure(summary) >= _MIN_SHARE * expected:
+            break
+        _, remainder = _split_outside_markup(rest)
         longer = text[: len(text) - len(remainder)].rstrip()
         # Stop if another sentence brings it no closer to that length.
         if _measure(longer) - expected >= expected - _measure(summary):
@@ -60,7 +62,8 @@ def _split_outside_markup(text: str) -> tuple[str, str]:
 def _list_characters(*texts: str) -> str:
     """Return the characters that a reader gets of some texts, with the URLs of links and without white space."""
     spans = (span for text in texts for span in iter_leaf_spans(text))
-    return "".join("".join(span.href or span.text for span in spans).split())
+    shown = "".join(span.href or span.text for span in spans)
+    return "".join(shown.split())
 
 
 def _measure(text: str) -> int:
