@@ -109,7 +109,8 @@ def raw_commands(operation: Operation) -> tuple[str, ...]:
 
 def commands_with_query(operation: Operation, names: list[str]) -> tuple[str, ...]:
     """Return the commands for an operation with required query parameters, which kubectl's verbs cannot send."""
-    query = "&".join(f"{name}={name.upper()}" for name in (quote(each, safe="") for each in names))
+    encoded_names = [quote(name, safe="") for name in names]
+    query = "&".join(f"{name}={name.upper()}" for name in encoded_names)
     return (_curl(operation, f"?{query}"),)
 
 
@@ -129,8 +130,9 @@ def subresource_path(operation: Operation, resource: Resource) -> tuple[str, ...
     segments = operation.path.replace("/namespaces/{namespace}", "", 1).strip("/").split("/")
     if resource.plural not in segments:
         return ()
-    last = len(segments) - 1 - segments[::-1].index(resource.plural)
-    return tuple(segments[last + 2 :])
+    last_plural = len(segments) - 1 - segments[::-1].index(resource.plural)
+    object_name = last_plural + 1
+    return tuple(segments[object_name + 1 :])
 
 
 def _kubectl(operation: Operation, resource: Resource, name: str, segments: tuple[str, ...]) -> Iterator[str]:
@@ -193,9 +195,12 @@ def _curl(operation: Operation, query: str = "") -> str:
 
 
 def _content_type(operation: Operation) -> str:
-    stated = [each for each in operation.consumes if each != "*/*"]
+    stated = [media_type for media_type in operation.consumes if media_type != "*/*"]
     if operation.method == "PATCH":
-        return next((each for each in (*_PATCH_OPTIONS, *stated) if each in stated), _MERGE_PATCH)
+        for patch_type in _PATCH_OPTIONS:
+            if patch_type in stated:
+                return patch_type
+        return stated[0] if stated else _MERGE_PATCH
     usual = _JSON if operation.tag else _YAML
     return usual if not stated or usual in stated else stated[0]
 
@@ -208,10 +213,10 @@ def _path(operation: Operation) -> str:
     """Return the path, safe between double quotes, with the names of its parameters in capitals."""
     # The odd parts are the names of parameters. The even ones are literal text, which is percent-encoded.
     parts = _PLACEHOLDER.split(operation.path)
-    shown = (
-        re.sub(r"[^A-Z0-9]", "_", part.upper())
-        if index % 2
-        else _UNSAFE.sub(lambda match: "".join(f"%{byte:02X}" for byte in match[0].encode()), part)
-        for index, part in enumerate(parts)
-    )
-    return "".join(shown)
+    parts[1::2] = [re.sub(r"[^A-Z0-9]", "_", name.upper()) for name in parts[1::2]]
+    parts[::2] = [_UNSAFE.sub(_percent_encode, text) for text in parts[::2]]
+    return "".join(parts)
+
+
+def _percent_encode(match: re.Match[str]) -> str:
+    return "".join(f"%{byte:02X}" for byte in match[0].encode())

@@ -35,15 +35,15 @@ class RequiredParameter(Record, frozen=True, kw_only=True):
 
 def find_parameter_types(definitions: Iterable[Definition]) -> dict[str, dict[str, RequiredParameter]]:
     """Return the full name of each `forProvider` type, with its required parameters by name."""
-    found: dict[str, dict[str, RequiredParameter]] = {}
+    types: dict[str, dict[str, RequiredParameter]] = {}
     for spec in definitions:
         for field in spec.fields:
             if field.name == _PARAMETERS and isinstance(field.type, Ref):
                 required = {parameter.name: parameter for parameter in _iter_required_parameters(spec)}
                 # Kinds can share the type, and its section must be true for all of them.
-                earlier = found.get(field.type.name, required)
-                found[field.type.name] = {name: each for name, each in required.items() if earlier.get(name) == each}
-    return found
+                earlier = types.get(field.type.name, required)
+                types[field.type.name] = {name: rule for name, rule in required.items() if earlier.get(name) == rule}
+    return types
 
 
 def choose_sample_parameters(parameters: Definition) -> list[str]:

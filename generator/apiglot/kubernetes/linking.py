@@ -53,7 +53,9 @@ def link_copies(
     Returns:
         The model, and for each removed type the Kubernetes type that the outermost link leads to.
     """
-    inline = {each.name: each for page in api.resources for each in page.definitions if each.heading}
+    inline: dict[str, Definition] = {}
+    for resource in api.resources:
+        inline |= {definition.name: definition for definition in resource.definitions if definition.heading}
     originals = dict(_find_linkable_copies(inline, linkable, is_pinned))
     if not originals:
         return api, {}
@@ -66,7 +68,7 @@ def link_copies(
         name = next((name for name in iter_references(field.type) if name in originals), None)
         if name is None:
             return field
-        field = _add_object_facts(field, field.type, inline[name])
+        field = _add_object_keywords(field, field.type, inline[name])
         description = field.description or inline[name].description
         return replace(field, type=retarget_type(field.type, originals), description=description)
 
@@ -87,11 +89,12 @@ def link_named_types(api: Api, linkable: Container[str]) -> tuple[Api, dict[str,
     if has_built_in_kinds or not api.resources or any(operation.is_rest for operation in api.discovery):
         return api, {}
 
-    definitions = {each.name: each for each in api.definitions()}
-    unlinked = {name: each for name, each in definitions.items() if name not in linkable}
-    own = [name for name in definitions if not is_built_in(name)]
-    used = [name for operation in api.operations() for name in operation.used_types() if name in unlinked]
-    kept = {*own, *used}
+    definitions = {definition.name: definition for definition in api.definitions()}
+    unlinked = {name: definition for name, definition in definitions.items() if name not in linkable}
+    kept = {name for name in definitions if not is_built_in(name)}
+    for operation in api.operations():
+        kept.update(name for name in operation.used_types() if name in unlinked)
+    # This adds the types that those use to `kept`.
     claim_reachable([name for name in kept if name in unlinked], unlinked, kept)
     removed = {name: name for name in definitions if name not in kept}
     return rewrite_definitions(api, removed, lambda definition: definition), removed
@@ -105,8 +108,10 @@ def _find_linkable_copies(
     covered: set[str] = set()
     # A type is named after its path, so it comes before the types inside it.
     for name in sorted(inline, key=len):
+        if name in covered:
+            continue
         definition = inline[name]
-        known = None if name in covered else inherited.get(name) or find_original(definition, inline)
+        known = inherited.get(name) or find_original(definition, inline)
         if known is None:
             continue
         if known.name in linkable and _adds_nothing(definition, known, inline, is_pinned):
@@ -145,13 +150,13 @@ def _adds_nothing(
     return True
 
 
-def _add_object_facts(facts: _Facts, type_: Type, copy: Definition) -> _Facts:
+def _add_object_keywords(keywords: _Facts, type_: Type, copy: Definition) -> _Facts:
     """Move the rules about a whole object to its field, or to the field's items if that is a list or a map."""
     stated = {name: getattr(copy, name) for name in OBJECT_FACTS if getattr(copy, name)}
     if not stated:
-        return facts
+        return keywords
     match type_:
         case Array(inner) | Map(inner):
-            return replace(facts, items=_add_object_facts(facts.items or Facts(), inner, copy))
-    stated["validations"] = (*facts.validations, *copy.validations)
-    return replace(facts, **stated)
+            return replace(keywords, items=_add_object_keywords(keywords.items or Facts(), inner, copy))
+    stated["validations"] = (*keywords.validations, *copy.validations)
+    return replace(keywords, **stated)

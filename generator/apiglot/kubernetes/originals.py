@@ -101,13 +101,16 @@ def has_original_fields(copy: Definition, known: KnownType) -> bool:
     return is_complete and all(_is_original(field, known) for field in copy.fields)
 
 
-def adds_constraints(facts: Facts | None, original: Facts = _NONE) -> bool:
+def adds_constraints(keywords: Facts | None, original: Facts = _NONE) -> bool:
     """Return whether a value, or an item of it, has a default or a constraint that the original lacks."""
-    if facts is None:
+    if keywords is None:
         return False
-    if any(getattr(facts, name) not in (getattr(_NONE, name), getattr(original, name)) for name in _CONSTRAINTS):
-        return True
-    return adds_constraints(facts.items, original)
+    for name in _CONSTRAINTS:
+        value = getattr(keywords, name)
+        is_set = value != getattr(_NONE, name)
+        if is_set and value != getattr(original, name):
+            return True
+    return adds_constraints(keywords.items, original)
 
 
 def _is_original(field: Field, known: KnownType) -> bool:
@@ -120,8 +123,9 @@ def _is_original(field: Field, known: KnownType) -> bool:
     original = load_original_fields().get(known.name, {}).get(field.name, _UNRECORDED)
     if not _describe_shape(field.type).startswith(original.shape) or _continues_text(field.description, original):
         return False
-    # The copy requires a field that Kubernetes never does, or the reverse. `sometimes` fits both.
-    if original.required == ("" if field.required else "always") and key not in _REQUIRED_IN_GO:
+    adds_required = field.required and not original.required
+    drops_required = not field.required and original.required == "always"
+    if (adds_required or drops_required) and key not in _REQUIRED_IN_GO:
         return False
     if known.targets.get(field.name, "").endswith(".Quantity"):
         return not adds_constraints(field, _QUANTITY)
@@ -144,7 +148,7 @@ def _continues_text(description: str, original: OriginalField) -> bool:
     words = description.split()
     if digest_words(words) in original.texts:
         return False
-    lengths = [int(text.partition(":")[0]) for text in original.texts]
-    known = max((length for length in lengths if digest_words(words[:length]) in original.texts), default=0)
+    lengths = [int(digest.partition(":")[0]) for digest in original.texts]
+    copied_count = max((length for length in lengths if digest_words(words[:length]) in original.texts), default=0)
     # Kubernetes' OpenAPI document leaves out these notes, and some versions of controller-gen keep them.
-    return bool(known) and not words[known].startswith(("---", "TODO"))
+    return bool(copied_count) and not words[copied_count].startswith(("---", "TODO"))

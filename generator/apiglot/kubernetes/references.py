@@ -28,10 +28,13 @@ def kind_named_by(field: Field, kinds: Collection[str]) -> str:
     match = _NAME_FIELD.fullmatch(field.name)
     if match is None or field.type not in _STRINGS:
         return ""
-    mentioned = (first or second for first, second in _KIND_IN_DESCRIPTION.findall(field.description))
-    suffixes = filter(_capitalize(match[1] or "").endswith, kinds)
-    # The description wins over the field's name. In the name, the longest kind wins: ClusterRole over Role.
-    return next((kind for kind in mentioned if kind in kinds), "") or max(suffixes, key=len, default="")
+    for groups in _KIND_IN_DESCRIPTION.findall(field.description):
+        mentioned = "".join(groups)  # Only one of the groups matches.
+        if mentioned in kinds:
+            return mentioned
+    # In the field's name, the longest kind wins: ClusterRole over Role.
+    stem = _capitalize(match[1] or "")
+    return max(filter(stem.endswith, kinds), key=len, default="")
 
 
 def core_kind_selected_by(field: Field, definitions: Mapping[str, Definition]) -> str:
@@ -43,8 +46,9 @@ def core_kind_selected_by(field: Field, definitions: Mapping[str, Definition]) -
     target = definitions.get(next(iter_references(field.type), "")) if match else None
     if match is None or target is None:
         return ""
-    keys = {each.name for each in target.fields}
-    return match[1] if target.name == _OBJECT_REFERENCE or ("name" in keys and keys <= _SELECTOR_KEYS) else ""
+    keys = {member.name for member in target.fields}
+    is_selector = "name" in keys and keys <= _SELECTOR_KEYS
+    return match[1] if is_selector or target.name == _OBJECT_REFERENCE else ""
 
 
 def _capitalize(name: str) -> str:

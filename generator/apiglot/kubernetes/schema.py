@@ -58,9 +58,13 @@ class Schema(ResolvedType):
         """Whether the schema allows fields that it does not list."""
         if any(layer.preserve_unknown_fields for layer in self.layers):
             return True
-        rules = (rule.value for layer in self.layers for rule in layer.other_rules)
-        # Any schema for further properties allows some, even the empty one.
-        return any(isinstance(rule, dict) and rule.get("additionalProperties", False) is not False for rule in rules)
+        for layer in self.layers:
+            for rule in layer.other_rules:
+                fragment = rule.value
+                # Any schema for further properties allows some, even the empty one.
+                if isinstance(fragment, dict) and fragment.get("additionalProperties", False) is not False:
+                    return True
+        return False
 
     def default(self) -> Any:
         """Return a new copy of the default, or UNSET. The Go zero values of built-in types are not defaults."""

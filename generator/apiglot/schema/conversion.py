@@ -46,30 +46,31 @@ class Selection(NamedTuple):
 class Subschema:
     """The schema of one value, converted on first use."""
 
-    def __init__(self, converter: Converter, type_: Type, facts: Facts, exempt: frozenset[str]) -> None:
+    def __init__(self, converter: Converter, type_: Type, keywords: Facts, exempt: frozenset[str]) -> None:
         self._converter = converter
         self._type = type_
-        self._facts = facts
+        self._keywords = keywords
         self._inherited_exempt = exempt
 
     @cached_property
     def json(self) -> JsonSchema:
         """The JSON Schema. `nullable` in it accepts null whatever the other keywords say."""
-        facts = self._facts
-        schema = self._convert_fields() | self._convert_type() | _convert_limits(facts)
-        parts: list[Any] = [self._convert_required_set(choice) for choice in facts.required_sets]
-        if isinstance(facts, Definition):
-            parts += (self._refer_to_same_value(Ref(base)) for base in facts.bases)
+        keywords = self._keywords
+        schema = self._convert_fields() | self._convert_type() | _convert_limits(keywords)
+        parts: list[Any] = [self._convert_required_set(choice) for choice in keywords.required_sets]
+        if isinstance(keywords, Definition):
+            parts += (self._refer_to_same_value(Ref(base)) for base in keywords.bases)
 
         # The import splits a schema into one rule per keyword, but `minContains` depends on `contains`.
-        for rule in map(self.convert_rule, facts.other_rules):
-            if isinstance(rule, dict) and schema.keys().isdisjoint(rule) and "allOf" not in rule:
+        for rule in map(self.convert_rule, keywords.other_rules):
+            can_merge = isinstance(rule, dict) and schema.keys().isdisjoint(rule) and "allOf" not in rule
+            if can_merge:
                 schema |= rule
             else:
                 parts.append(rule)
         if parts:
             schema["allOf"] = parts
-        if facts.nullable:
+        if keywords.nullable:
             schema["nullable"] = True
         return schema
 
@@ -84,21 +85,21 @@ class Subschema:
     @cached_property
     def _exempt(self) -> frozenset[str]:
         """The fields that may be missing even if required: read-only in a request, or write-only in a response."""
-        if self._converter.side is None or not isinstance(self._facts, Definition):
+        if self._converter.side is None or not isinstance(self._keywords, Definition):
             return self._inherited_exempt
-        fields = ResolvedType(self._type, self._facts, self._converter.definitions).fields
+        fields = ResolvedType(self._type, self._keywords, self._converter.definitions).fields
         return self._inherited_exempt | {name for name, field in fields.items() if self._converter.is_absent(field)}
 
     def _refer_to_same_value(self, type_: Type) -> JsonSchema:
         """Refer to a base type or an alternative. It describes the same object, and so has the same exempt fields."""
         # The model does not say whether a choice inside another one was `oneOf` or `anyOf`.
-        facts = _ANY_OF if isinstance(type_, OneOf) else _NO_FACTS
-        return {"$ref": self._converter.refer(type_, facts, self._exempt)}
+        keywords = _ANY_OF if isinstance(type_, OneOf) else _NO_FACTS
+        return {"$ref": self._converter.refer(type_, keywords, self._exempt)}
 
     def _convert_fields(self) -> JsonSchema:
-        if not isinstance(self._facts, Definition) or not self._facts.fields:
+        if not isinstance(self._keywords, Definition) or not self._keywords.fields:
             return {}
-        fields = self._facts.fields
+        fields = self._keywords.fields
         return {
             "properties": {field.name: {"$ref": self._converter.refer(field.type, field)} for field in fields},
             "required": [field.name for field in fields if field.required and field.name not in self._exempt],
@@ -118,12 +119,12 @@ class Subschema:
         return _convert_plain_type(self._type)
 
     def _convert_collection(self) -> JsonSchema:
-        items = self._facts.items or _NO_FACTS
+        items = self._keywords.items or _NO_FACTS
         match self._type:
             # A raw rule describes the items, and `json` adds it.
-            case Array() if any(rule.text.startswith('{"items":') for rule in self._facts.other_rules):
+            case Array() if any(rule.text.startswith('{"items":') for rule in self._keywords.other_rules):
                 return {"type": "array"}
-            case Array(AnyType()) if self._facts.items is None:
+            case Array(AnyType()) if self._keywords.items is None:
                 return {"type": "array"}
             case Array(inner):
                 return {"type": "array", "items": {"$ref": self._converter.refer(inner, items)}}
@@ -133,9 +134,9 @@ class Subschema:
 
     def _convert_choice(self, options: tuple[Type, ...]) -> JsonSchema:
         branches = [self._refer_to_same_value(option) for option in options]
-        schema: JsonSchema = {"anyOf" if self._facts.any_of else "oneOf": branches}
-        if self._facts.discriminator:
-            schema["discriminator"] = self._convert_discriminator(self._facts.discriminator, options, branches)
+        schema: JsonSchema = {"anyOf" if self._keywords.any_of else "oneOf": branches}
+        if self._keywords.discriminator:
+            schema["discriminator"] = self._convert_discriminator(self._keywords.discriminator, options, branches)
         return schema
 
     def _convert_discriminator(
@@ -146,7 +147,9 @@ class Subschema:
         is_complete = True
         for option, branch in zip(options, branches, strict=True):
             names = self._converter.list_variants(option)
-            is_complete &= bool(names) and not mapped_types.isdisjoint(names[:2])
+            # An alternative counts as mapped under its own name, or under that of its first variant.
+            if mapped_types.isdisjoint(names[:2]):
+                is_complete = False
             values = [value for name in names for value in discriminator.list_values(name)]
             for value in dict.fromkeys(values):
                 selected.setdefault(value, []).append(branch)
@@ -157,7 +160,8 @@ class Subschema:
 
     def _convert_required_set(self, choice: RequiredSet) -> JsonSchema:
         # An alternative that needs only exempt fields can be the chosen one, although the body does not show it.
-        if choice.rule in ("exactly-one", "at-least-one") and any(map(self._exempt.issuperset, choice.members)):
+        needs_member = choice.rule in ("exactly-one", "at-least-one")
+        if needs_member and any(self._exempt.issuperset(member) for member in choice.members):
             return {}
         members = [{"required": list(member)} for member in choice.members]
         none = {"not": {"anyOf": members}}
@@ -224,13 +228,13 @@ def _convert_plain_type(type_: Type) -> JsonSchema:
     return {}
 
 
-def _convert_limits(facts: Facts) -> JsonSchema:
-    schema = {keyword: getattr(facts, name) for name, keyword in _LIMITS.items()}
-    schema["exclusiveMinimum" if facts.exclusive_minimum else "minimum"] = facts.minimum
-    schema["exclusiveMaximum" if facts.exclusive_maximum else "maximum"] = facts.maximum
-    schema["uniqueItems"] = facts.unique_items or None
-    schema["enum"] = [member.value for member in facts.enum] or None
+def _convert_limits(keywords: Facts) -> JsonSchema:
+    schema = {keyword: getattr(keywords, name) for name, keyword in _LIMITS.items()}
+    schema["exclusiveMinimum" if keywords.exclusive_minimum else "minimum"] = keywords.minimum
+    schema["exclusiveMaximum" if keywords.exclusive_maximum else "maximum"] = keywords.maximum
+    schema["uniqueItems"] = keywords.unique_items or None
+    schema["enum"] = [member.value for member in keywords.enum] or None
     # The validator cannot divide by zero or infinity.
-    if not facts.multiple_of or abs(facts.multiple_of) == math.inf:
+    if not keywords.multiple_of or abs(keywords.multiple_of) == math.inf:
         del schema["multipleOf"]
     return {keyword: value for keyword, value in schema.items() if value is not None}

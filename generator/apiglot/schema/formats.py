@@ -44,17 +44,20 @@ def matches_format(name: str, text: str) -> bool | None:
 
 def matches_rest_format(name: str, text: str) -> bool | None:
     """Return whether a string has a format of JSON Schema or OpenAPI, or None if servers may disagree."""
-    if name == "byte":
-        # Base64 that is URL-safe, unpadded or wrapped is undecided.
-        return matches_format(name, text) or (None if re.fullmatch(r"[-\w+/=\s]*", text, re.ASCII) else False)
-    if name == "date-time":
-        return matches_format(name, text.replace(":59:60", ":59:59"))  # RFC 3339 has leap seconds.
     if name == "duration":
         # JSON Schema has the durations of ISO 8601, such as `P1DT2H`. Any other, such as Go's `1h`, is undecided.
-        return bool(re.fullmatch(r"P(?:\d+[YMWD])*(?:T(?:\d+[HMS])+)?(?<!P)", text)) or None
+        return True if re.fullmatch(r"P(?:\d+[YMWD])*(?:T(?:\d+[HMS])+)?(?<!P)", text) else None
+    if name == "date-time":
+        text = text.replace(":59:60", ":59:59")  # RFC 3339 has leap seconds.
+
     verdict = matches_format(name, text)
+    if verdict or name in ("date", "date-time", "email", "ipv4", "ipv6", "uuid"):
+        return verdict
+    if name == "byte":
+        # Base64 that is URL-safe, unpadded or wrapped is undecided.
+        return None if re.fullmatch(r"[-\w+/=\s]*", text, re.ASCII) else False
     # For the remaining formats, a rejection by Kubernetes proves nothing about a REST server.
-    return verdict if name in ("date", "email", "ipv4", "ipv6", "uuid") else verdict or None
+    return None
 
 
 def is_label_value(text: str) -> bool:
@@ -72,9 +75,12 @@ def parse_quantity(text: str) -> Decimal | None:
     """Return the value of a quantity such as `500m` or `1Gi`, or None if it is invalid."""
     # The groups are the sign, the number, and either an exponent (`e3`) or a suffix (`Gi`).
     match = re.fullmatch(rf"([-+]?)({_NUMBER}|\.?)(?:([eE][-+]?\d{{1,4}})|([a-zA-Z]*))", text, re.ASCII)
-    if not text or not match or (match[4] or "") not in _SUFFIXES:
+    if not text or not match:
         return None
-    return Decimal(f"{match[1]}0{match[2]}{match[3] or ''}") * _SUFFIXES[match[4] or ""]
+    sign, number, exponent, suffix = match.groups(default="")
+    if suffix not in _SUFFIXES:
+        return None
+    return Decimal(f"{sign}0{number}{exponent}") * _SUFFIXES[suffix]
 
 
 def parse_ip(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:

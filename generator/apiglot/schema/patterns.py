@@ -7,6 +7,7 @@ import re
 import string
 import warnings
 from collections.abc import Iterator
+from dataclasses import dataclass
 from functools import cache, lru_cache
 from re import _constants as code  # type: ignore[attr-defined] # Python has no public API for a pattern's syntax tree
 from re import _parser  # type: ignore[attr-defined]
@@ -39,8 +40,9 @@ def matches(pattern: str, text: str) -> bool | None:
 def _match(pattern: str, text: str) -> bool | None:
     """Run RE2 by evaluating `text.matches(pattern)` in CEL, whose library includes it."""
     # The CEL library cuts a Python string off at the first NUL, but not a literal.
-    has_nul = "\0" in text or "\0" in pattern
-    operands = [json.dumps(each, ensure_ascii=False) for each in (text, pattern)] if has_nul else ["text", "pattern"]
+    operands = ["text", "pattern"]
+    if "\0" in text or "\0" in pattern:
+        operands = [json.dumps(text, ensure_ascii=False), json.dumps(pattern, ensure_ascii=False)]
     try:
         result = _compile_match(*operands).eval(data={"text": text, "pattern": pattern})
         return None if result.type().name() == "ERROR" else bool(result.plain_value())
@@ -53,7 +55,10 @@ def find_matches(pattern: str, text: str) -> list[str] | None:
     if not {"\0", _MARK}.isdisjoint(text + pattern):
         return None
     result = _compile_marking().eval(data={"text": text, "pattern": pattern})
-    return None if result.type().name() == "ERROR" else str(result.plain_value()).split(_MARK)[1::2]
+    if result.type().name() == "ERROR":
+        return None
+    # Every second part is between two marks.
+    return str(result.plain_value()).split(_MARK)[1::2]
 
 
 @cache
@@ -96,13 +101,18 @@ def sample_string(pattern: str) -> str:
             tree = parse_pattern(re.sub(r"\(\?[a-zA-Z]+\)", "", pattern.replace("\\z", "$")))
     except (re.error, OverflowError, RecursionError):
         return ""
-    return "".join(_generate(tree, [_MAX_SAMPLE_LENGTH]))
+    return "".join(_generate(tree, _Budget(_MAX_SAMPLE_LENGTH)))
 
 
-def _generate(tree: Any, budget: list[int]) -> Iterator[str]:
+@dataclass
+class _Budget:
+    nodes: int
+
+
+def _generate(tree: Any, budget: _Budget) -> Iterator[str]:
     """Yield the characters for a parsed pattern until the shared budget is used up."""
     for opcode, argument in tree:
-        if budget[0] <= 0:
+        if budget.nodes <= 0:
             return
         if opcode is code.LITERAL:
             yield chr(argument)
@@ -111,27 +121,35 @@ def _generate(tree: Any, budget: list[int]) -> Iterator[str]:
         elif opcode in {code.ANY, code.NOT_LITERAL}:
             yield "a" if argument != ord("a") else "b"
         elif opcode is code.BRANCH:
-            # The last alternative of `ab|cd`.
-            yield from _generate(argument[1][-1], budget)
+            _, alternatives = argument
+            yield from _generate(alternatives[-1], budget)
         elif opcode is code.SUBPATTERN:
-            yield from _generate(argument[-1], budget)
+            *_, content = argument
+            yield from _generate(content, budget)
         elif opcode in {code.MAX_REPEAT, code.MIN_REPEAT}:
-            # The argument is (minimum, maximum, content). Repeat the content as seldom as allowed.
-            for _ in range(min(argument[0], budget[0])):
-                yield from _generate(argument[2], budget)
-        budget[0] -= 1
+            minimum, _maximum, content = argument
+            for _ in range(min(minimum, budget.nodes)):
+                yield from _generate(content, budget)
+        budget.nodes -= 1
 
 
 def _pick_character(choices: list[Any]) -> str:
     """Return a character of a character class, preferably a letter or digit."""
-    negated = choices[0][0] is code.NEGATE
-    members = choices[negated:]
-    return next(
-        (each for each in _CHARACTERS if any(_set_member_matches(each, *one) for one in members) != negated), ""
-    )
+    first_opcode, _ = choices[0]
+    is_negated = first_opcode is code.NEGATE
+    members = choices[1:] if is_negated else choices
+    for character in _CHARACTERS:
+        is_listed = any(_set_member_matches(character, opcode, argument) for opcode, argument in members)
+        is_match = not is_listed if is_negated else is_listed
+        if is_match:
+            return character
+    return ""
 
 
 def _set_member_matches(character: str, opcode: Any, argument: Any) -> bool:
     if opcode is code.RANGE:
-        return bool(argument[0] <= ord(character) <= argument[1])
-    return character in _CATEGORIES.get(argument, "") if opcode is code.CATEGORY else ord(character) == argument
+        first, last = argument
+        return bool(first <= ord(character) <= last)
+    if opcode is code.CATEGORY:
+        return character in _CATEGORIES.get(argument, "")
+    return bool(ord(character) == argument)

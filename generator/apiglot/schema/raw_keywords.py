@@ -91,9 +91,12 @@ def _rewrite_plain_keyword(keyword: str, content: Any, exempt: frozenset[str]) -
             return {keyword: [name for name in _require_names(content) if name not in exempt]}
         case "dependentRequired":
             return {keyword: {name: _require_names(names) for name, names in _require(content, dict).items()}}
-        case "type" if any(name not in _TYPES for name in (content if isinstance(content, list) else [content])):
-            raise _MalformedError
-        case "type" | "const":
+        case "type":
+            names = content if isinstance(content, list) else [content]
+            if any(name not in _TYPES for name in names):
+                raise _MalformedError
+            return {keyword: content}
+        case "const":
             return {keyword: content}
     return {}
 
@@ -103,13 +106,17 @@ def _upgrade(schema: JsonSchema) -> JsonSchema:
     schema = dict(schema)
     # In draft 4 and OpenAPI 3.0, these are flags beside the bound. Now they hold the bound.
     for flag, bound in (("exclusiveMinimum", "minimum"), ("exclusiveMaximum", "maximum")):
-        if isinstance(schema.get(flag), bool) and schema.pop(flag) and bound in schema:
-            schema[flag] = schema.pop(bound)
+        if isinstance(schema.get(flag), bool):
+            is_exclusive = schema.pop(flag)
+            if is_exclusive and bound in schema:
+                schema[flag] = schema.pop(bound)
     # Before 2020-12, a list in `items` described a tuple.
     if isinstance(schema.get("items"), list):
-        schema["prefixItems"], schema["items"] = schema["items"], schema.get("additionalItems", True)
+        schema["prefixItems"] = schema["items"]
+        schema["items"] = schema.get("additionalItems", True)
     # A dependency can be a list of required names instead of a schema.
-    if isinstance(dependencies := schema.get("dependencies"), dict):
+    dependencies = schema.get("dependencies")
+    if isinstance(dependencies, dict):
         schema["dependencies"] = {
             name: {"required": needed} if isinstance(needed, list) else needed for name, needed in dependencies.items()
         }

@@ -64,17 +64,18 @@ class RestValidator:
             # The value is kept so that its id stays unique. The preliminary verdict ends a circular reference.
             self._verdicts[key] = (Verdict(is_certain=False), value)
             self._verdicts[key] = (self.check_json(schema.json, value), value)
-        verdict = self._verdicts[key][0]
-        self.doubts += not verdict.is_certain
+        verdict, _ = self._verdicts[key]
+        if not verdict.is_certain:
+            self.doubts += 1
         return verdict
 
     def check_json(self, schema: Any, value: Any) -> Verdict:
         """Return the verdict of a part of a converted schema."""
         if isinstance(schema, dict) and len(schema) == 1 and "$ref" in schema:
             return self.check(schema["$ref"], value)
-        doubts = self.doubts
+        doubts_before = self.doubts
         violation = next(self.iter_violations(schema, value), None)
-        return Verdict(violation, is_certain=violation is not None or self.doubts == doubts)
+        return Verdict(violation, is_certain=violation is not None or self.doubts == doubts_before)
 
     def iter_violations(self, schema: Any, value: Any) -> Iterator[Violation]:
         """Yield the constraints that a value certainly breaks."""
@@ -170,7 +171,8 @@ def list_violations(schema: JsonSchema, value: Any) -> list[Violation]:
 def list_property_schemas(schema: JsonSchema, name: str) -> list[Any]:
     """Return the schemas that apply to one property of an object. Raises UndecidedError if they are unknown."""
     schemas = [schema["properties"][name]] if name in schema.get("properties", {}) else []
-    return schemas + _list_pattern_schemas(schema, name) or [schema.get("additionalProperties", True)]
+    schemas += _list_pattern_schemas(schema, name)
+    return schemas or [schema.get("additionalProperties", True)]
 
 
 def _list_pattern_schemas(schema: JsonSchema, name: str) -> list[Any]:
@@ -294,18 +296,24 @@ def _check_part(keyword: str, schema: Any, step: str | int, value: Any) -> _Erro
 
 
 def _check_properties(_evaluator: Any, fields: JsonSchema, value: Any, _schema: JsonSchema) -> _Errors:
-    for name in value if isinstance(value, dict) else ():
+    if not isinstance(value, dict):
+        return
+    for name in value:
         yield from _check_part("properties", fields.get(name, True), name, value[name])
 
 
 def _check_pattern_properties(_evaluator: Any, _patterns: Any, value: Any, schema: JsonSchema) -> _Errors:
-    for name in value if isinstance(value, dict) else ():
+    if not isinstance(value, dict):
+        return
+    for name in value:
         for inner in _list_pattern_schemas(schema, name):
             yield from _check_part("patternProperties", inner, name, value[name])
 
 
 def _check_additional_properties(_evaluator: Any, inner: Any, value: Any, schema: JsonSchema) -> _Errors:
-    for name in value if isinstance(value, dict) else ():
+    if not isinstance(value, dict):
+        return
+    for name in value:
         if name not in schema.get("properties", ()) and not _list_pattern_schemas(schema, name):
             yield from _check_part("additionalProperties", inner, name, value[name])
 
@@ -314,15 +322,15 @@ def _check_choice(keyword: str) -> _Keyword:
     """Create the check of `oneOf` or `anyOf`. A discriminator narrows the alternatives to those that it selects."""
 
     def check(_evaluator: Any, options: list[Any], value: Any, schema: JsonSchema) -> _Errors:
-        selection: Selection | None = schema.get("discriminator")
+        selection = _get_discriminator(schema, keyword)
+        selector = value.get(selection.field) if selection and isinstance(value, dict) else None
         is_exclusive = keyword == "oneOf"
-        # A second choice in the same schema is a raw rule, to which the discriminator does not apply.
-        if selection and keyword == next(key for key in schema if key in ("oneOf", "anyOf")):
-            selector = value.get(selection.field) if isinstance(value, dict) else None
-            if isinstance(selector, str) and selector in selection.options:
-                options, is_exclusive = selection.options[selector], False
-            elif isinstance(selector, str) and selection.is_complete:
-                yield _report(Violation("enum", list(selection.options), (selection.field,)))
+        if selection and isinstance(selector, str):
+            if selector in selection.options:
+                options = selection.options[selector]
+                is_exclusive = False
+            elif selection.is_complete:
+                yield _report(Violation("enum", list(selection.options), path=(selection.field,)))
                 return
 
         verdicts = []
@@ -343,15 +351,28 @@ def _check_choice(keyword: str) -> _Keyword:
     return check
 
 
+def _get_discriminator(schema: JsonSchema, keyword: str) -> Selection | None:
+    selection: Selection | None = schema.get("discriminator")
+    if not selection:
+        return None
+    # A second choice in the same schema is a raw rule, to which the discriminator does not apply.
+    first_choice = next(key for key in schema if key in ("oneOf", "anyOf"))
+    return selection if keyword == first_choice else None
+
+
 def _find_cause(violations: list[Violation]) -> Violation | None:
     """Return the violation of the only alternative that the value's type and constant fields do not rule out."""
 
     def rules_out(violation: Violation) -> bool:
         inner = violation.innermost
-        # The value itself has another type, or a direct field, such as `kind`, has another constant.
-        return (inner.keyword, len(inner.path)) in (("type", 0), ("enum", 1), ("const", 1))
+        has_other_type = inner.keyword == "type" and not inner.path
+        # A direct field, such as `kind`.
+        has_other_constant = inner.keyword in ("enum", "const") and len(inner.path) == 1
+        return has_other_type or has_other_constant
 
-    remaining = [violation for violation in violations if len(violations) == 1 or not rules_out(violation)]
+    if len(violations) == 1:
+        return violations[0]
+    remaining = [violation for violation in violations if not rules_out(violation)]
     return remaining[0] if len(remaining) == 1 else None
 
 
@@ -360,9 +381,9 @@ def _trust_only_if_certain(check: _Keyword) -> _Keyword:
 
     def wrapper(evaluator: Any, content: Any, value: Any, schema: JsonSchema) -> _Errors:
         validator = _RUNNING.get()
-        doubts = validator.doubts
+        doubts_before = validator.doubts
         errors = list(check(evaluator, content, value, schema))
-        return iter(errors if validator.doubts == doubts else ())
+        return iter(errors if validator.doubts == doubts_before else ())
 
     return wrapper
 
@@ -373,11 +394,11 @@ def _check_unevaluated(keyword: str, container: type) -> _Keyword:
     def check(_evaluator: Any, inner: Any, value: Any, schema: JsonSchema) -> _Errors:
         if not isinstance(value, container):
             return
-        own = {key: content for key, content in schema.items() if key != keyword}
-        applied = list(_iter_applied_schemas(own, value, set()))
+        other_keywords = {key: content for key, content in schema.items() if key != keyword}
+        applied = list(_iter_applied_schemas(other_keywords, value, set()))
         parts: Any = value.items() if isinstance(value, dict) else enumerate(value)  # type: ignore[arg-type]
         for step, part in parts:
-            if not any(_evaluates(each, step, part) for each in applied):
+            if not any(_evaluates(subschema, step, part) for subschema in applied):
                 yield from _check_part(keyword, inner, step, part)
 
     return check
@@ -393,13 +414,18 @@ def _iter_applied_schemas(schema: Any, value: Any, seen: set[int]) -> Iterator[J
     def accepts(inner: Any) -> bool:
         return _RUNNING.get().check_json(inner, value).violation is None
 
-    inner_schemas = [*schema.get("allOf", ()), *filter(accepts, (*schema.get("anyOf", ()), *schema.get("oneOf", ())))]
+    alternatives = (*schema.get("anyOf", ()), *schema.get("oneOf", ()))
+    inner_schemas = [*schema.get("allOf", ()), *filter(accepts, alternatives)]
     if "$ref" in schema:
         inner_schemas.append(schema["$ref"].json)
     if "if" in schema:
-        inner_schemas += (schema["if"], schema.get("then")) if accepts(schema["if"]) else (schema.get("else"),)
-    for keyword in ("dependentSchemas", "dependencies") if isinstance(value, dict) else ():
-        inner_schemas += (inner for name, inner in schema.get(keyword, {}).items() if name in value)
+        if accepts(schema["if"]):
+            inner_schemas += (schema["if"], schema.get("then"))
+        else:
+            inner_schemas.append(schema.get("else"))
+    if isinstance(value, dict):
+        for keyword in ("dependentSchemas", "dependencies"):
+            inner_schemas += (inner for name, inner in schema.get(keyword, {}).items() if name in value)
     for inner in inner_schemas:
         yield from _iter_applied_schemas(inner, value, seen)
 

@@ -39,11 +39,14 @@ class Violation(NamedTuple):
     @property
     def rule(self) -> str:
         """The constraint of the innermost cause, as it would be written in the schema: `type: integer`."""
-        keyword, expected = self.innermost[:2]
+        innermost = self.innermost
+        keyword, expected = innermost.keyword, innermost.expected
         if keyword in ("oneOf", "anyOf", "not", "contains"):
             return keyword
         text = expected if isinstance(expected, str) and keyword != "const" else _format(expected)
-        return f"{keyword}: {text if len(text) <= _MAX_RULE_LENGTH else text[:_MAX_RULE_LENGTH] + '…'}"
+        if len(text) > _MAX_RULE_LENGTH:
+            text = text[:_MAX_RULE_LENGTH] + "…"
+        return f"{keyword}: {text}"
 
 
 def _format(value: Any) -> str:

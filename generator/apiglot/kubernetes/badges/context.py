@@ -77,28 +77,28 @@ class BadgeContext(NamedTuple):
     def enter(self, via: Field, target: Definition, disabled_by: BadgeFact | None) -> BadgeContext:
         """Return the context of the type that a field leads to."""
         embedding = self.embedding
+        is_nested_metadata = via.name == "metadata" and not self.is_root
         if self.custom and embedding < Embedding.BORROWED and _is_built_in_type(via, target):
             embedding = Embedding.BORROWED
-        elif not embedding and (_is_template(via, target) or (via.name == "metadata" and not self.is_root)):
+        elif embedding is Embedding.NONE and (is_nested_metadata or _is_template(via, target)):
             embedding = Embedding.TEMPLATE
         return BadgeContext(self.custom, embedding, self.rules_for(via.name), disabled_by=disabled_by)
 
 
 def _is_template(via: Field, target: Definition) -> bool:
     """Return whether a field holds an object to be created later, such as a Deployment's `template`."""
-    names = {each.name for each in target.fields}
-    return ("spec" in names and "metadata" in names) or (
-        "template" in via.name.lower() and not names.isdisjoint({"spec", "containers"})
-    )
+    names = {member.name for member in target.fields}
+    if "spec" in names and "metadata" in names:
+        return True
+    return "template" in via.name.lower() and ("spec" in names or "containers" in names)
 
 
 def _is_built_in_type(via: Field, target: Definition) -> bool:
-    names = {each.name for each in target.fields}
-    return (
-        target.name.startswith(BUILT_IN_PREFIXES)
-        or any(shape <= names for shape in _CORE_SHAPES)
-        or (via.name.lower().endswith(("containers", "sidecars")) and not names.isdisjoint({"image", "env"}))
-    )
+    names = {member.name for member in target.fields}
+    if target.name.startswith(BUILT_IN_PREFIXES) or any(shape <= names for shape in _CORE_SHAPES):
+        return True
+    lists_containers = via.name.lower().endswith(("containers", "sidecars"))
+    return lists_containers and ("image" in names or "env" in names)
 
 
 class _KindRules(Record, frozen=True, kw_only=True):
@@ -127,7 +127,8 @@ def root_context(resource: Resource) -> BadgeContext:
     """Return the context of a kind's top-level fields."""
     rules = PathRules()
     custom = not resource.definitions[0].name.startswith(BUILT_IN_PREFIXES)
-    if not custom and (known := load_known_badges().kinds.get(f"{resource.gvk.api_version} {resource.kind}")):
+    known = None if custom else load_known_badges().kinds.get(f"{resource.gvk.api_version} {resource.kind}")
+    if known:
         for parent, names in known.immutable.items():
             for name in names:
                 rules.add(f"{parent}.{name}".lstrip("."), "built-in", BadgeOverrides(immutable=True))

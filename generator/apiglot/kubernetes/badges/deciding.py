@@ -456,8 +456,8 @@ def _corrects_gates(overlay: BadgeOverrides | None) -> bool:
     return overlay is not None and (overlay.stage == "stable" or overlay.feature_gate is not None)
 
 
-def _has_immutability_rule(facts: Facts) -> bool:
-    for validation in facts.validations:
+def _has_immutability_rule(keywords: Facts) -> bool:
+    for validation in keywords.validations:
         without_spaces = "".join(validation.rule.split())
         if without_spaces in {"self==oldSelf", "oldSelf==self"}:
             return True

@@ -96,9 +96,9 @@ def _parse_number(stated: StatedDefault, subject: Subject) -> float | None:
 def _find_unit(subject: Subject) -> str:
     """Return the unit of a numeric field, from its name or from words such as "in seconds"."""
     units = r"((?:milli|micro|nano)?second|minute|hour|day|(?:kilo|mega|giga)?byte)s"
-    named = re.findall(rf"{units}$", subject.name.lower())
-    found = set(named or re.findall(rf"\b(?:in|number\s+of)\s+{units}\b", subject.description.lower()))
-    return found.pop() if len(found) == 1 else ""
+    in_name = re.findall(rf"{units}$", subject.name.lower())
+    stated_units = set(in_name or re.findall(rf"\b(?:in|number\s+of)\s+{units}\b", subject.description.lower()))
+    return stated_units.pop() if len(stated_units) == 1 else ""
 
 
 def _is_string_value(
@@ -114,14 +114,17 @@ def _is_string_value(
         return re.fullmatch(_QUANTITY, text) is not None
     tables = [block for block in parse_description(subject.description).blocks if isinstance(block, EnumTable)]
     if tables:
-        return any(each.value == text for table in tables for each in table.values)
-    if _is_listed(text, subject.description):
-        return True
-    names_field = text.partition(".")[0].lower() in {name.lower() for name in siblings}
-    is_literal = (
-        not _NOT_LITERAL.search(text) if stated.quoted else _LITERAL.fullmatch(text) or _CONSTANT.fullmatch(text)
-    )
-    return not names_field and bool(is_literal)
+        return any(row.value == text for table in tables for row in table.values)
+    return _is_listed(text, subject.description) or _looks_literal(stated, siblings)
+
+
+def _looks_literal(stated: StatedDefault, siblings: Collection[str]) -> bool:
+    first_name = stated.text.partition(".")[0].lower()
+    if any(sibling.lower() == first_name for sibling in siblings):
+        return False
+    if stated.quoted:
+        return not _NOT_LITERAL.search(stated.text)
+    return bool(_LITERAL.fullmatch(stated.text) or _CONSTANT.fullmatch(stated.text))
 
 
 def _is_listed(word: str, description: str) -> bool:
@@ -129,4 +132,4 @@ def _is_listed(word: str, description: str) -> bool:
     lead = r"(?i:one of|either|s are|(?:can|must|should) be|supports):?"
     value = r"[`\"']?[\w-]+[`\"']?"
     lists = re.findall(rf"{lead} ({value}(?:(?:,? (?:or|and)|,) {value})+)", " ".join(description.split()))
-    return any(word in re.findall(r"[\w-]+", each) for each in lists)
+    return any(word in re.findall(r"[\w-]+", values) for values in lists)

@@ -48,21 +48,32 @@ def apply_tables(badges: Badges, placement: Placement | None, description: str) 
         badges["since"] = BadgeFact(name="since", origin="built-in", release=format_release(added))
     if on_from := _find_late_enabling(subject):
         badges["history"] = BadgeFact(name="history", origin="built-in", history=StageHistory(on_from=on_from))
-    stable_from = find_history(subject).stable_from
-    if placement.is_covered and (maturity := find_maturity(subject, release)):
+
+    maturity = find_maturity(subject, release) if placement.is_covered else None
+    if maturity:
         _replace_status(badges, _describe_maturity(subject, maturity, release, description))
-    elif 0 < stable_from <= release:
-        # A stable feature stays stable, so this holds even if the release is only a lower bound.
-        _replace_status(badges, _describe_stable(subject, description))
-    elif release > (newest := load_tables().releases[-1]) and (maturity := find_maturity(subject, newest)):
-        mark_unconfirmed(badges)
-        _replace_status(badges, _describe_last_known(subject, maturity, newest, badges))
     else:
-        mark_unconfirmed(badges)
+        _apply_without_maturity(badges, subject, release, description)
+
+
+def _apply_without_maturity(badges: Badges, subject: Subject, release: int, description: str) -> None:
+    """Apply the facts that hold although the tables give no stage in this release, or the release is uncertain."""
+    history = find_history(subject)
+    # A stable feature stays stable, so this holds even if the release is only a lower bound.
+    if history.stable_from and history.stable_from <= release:
+        _replace_status(badges, _describe_stable(subject, description))
+        return
+
+    mark_unconfirmed(badges)
+    newest = load_tables().releases[-1]
+    last_known = find_maturity(subject, newest) if release > newest else None
+    if last_known:
+        _replace_status(badges, _describe_last_known(subject, last_known, newest, badges))
+    elif history.stable_from:
         # The tables cannot give the current stage, but the release of a later graduation is still a fact.
-        if stable_from:
-            history = find_history(subject) if on_from else StageHistory(stable_from=stable_from)
-            badges["history"] = BadgeFact(name="history", origin="built-in", history=history)
+        if not _find_late_enabling(subject):
+            history = StageHistory(stable_from=history.stable_from)
+        badges["history"] = BadgeFact(name="history", origin="built-in", history=history)
 
 
 def _find_late_enabling(subject: Subject) -> int:
@@ -94,9 +105,11 @@ def _describe_maturity(subject: Subject, maturity: Maturity, release: int, descr
         yield from _describe_stable(subject, description)
         return
     # A type is no more stable than its API version.
-    stages = (maturity.stage, "" if subject.field else _find_version_stage(subject))
-    if stage := next((name for name in STAGES if name in stages), None):
-        yield BadgeFact(name=stage, origin="built-in")
+    version_stage = "" if subject.field else _find_version_stage(subject)
+    for stage in STAGES:
+        if stage in (maturity.stage, version_stage):
+            yield BadgeFact(name=stage, origin="built-in")
+            break
     yield _create_gate_badge("feature-gate", maturity.gates, release)
     if maturity.disabled_gates:
         yield _create_gate_badge("off-by-default", maturity.disabled_gates, release)
@@ -126,7 +139,7 @@ def _describe_last_known(subject: Subject, maturity: Maturity, release: int, sta
 def _describe_stable(subject: Subject, description: str) -> Iterator[BadgeFact]:
     """Yield nothing, unless the description still speaks of an earlier stage or of the gate."""
     stable_from = find_history(subject).stable_from
-    if stable_from and _contradicts(description, subject, Maturity("stable", (), ())):
+    if stable_from and _contradicts(description, subject, Maturity("stable", gates=(), disabled_gates=())):
         name: BadgeName = "ungated" if _find_version_stage(subject) else "stable"
         yield BadgeFact(name=name, origin="built-in", release=format_release(stable_from))
         yield BadgeFact(name="outdated-status", origin="built-in")
@@ -147,7 +160,8 @@ def _describe_gated_history(subject: Subject, history: StageHistory, description
     if history != StageHistory():
         yield BadgeFact(name="history", origin="built-in", history=history)
     latest = history.off_as_of or history.stable_from or history.on_from
-    if (maturity := find_maturity(subject, latest)) is None:
+    maturity = find_maturity(subject, latest)
+    if maturity is None:
         return
     if maturity.gates:
         yield BadgeFact(name="feature-gate", origin="built-in", value=Json(", ".join(maturity.gates)))
@@ -174,9 +188,11 @@ def _contradicts(description: str, subject: Subject, maturity: Maturity) -> bool
     if not maturity.gates:
         return any(_names_gate(description, gate) for gate in list_all_gates(subject))
     stated_gates = set(stated.feature_gate.split(", ")) - {""}
-    names_other_gate = bool(stated_gates) and stated_gates.isdisjoint(maturity.gates)
-    # The second test finds "enabled by default" for a gate that is off, and the reverse.
-    return names_other_gate or infer_gate_default(description) == bool(maturity.disabled_gates)
+    if stated_gates and stated_gates.isdisjoint(maturity.gates):
+        return True
+    stated_as_enabled = infer_gate_default(description)
+    is_enabled = not maturity.disabled_gates
+    return stated_as_enabled is not None and stated_as_enabled != is_enabled
 
 
 def _names_gate(description: str, gate: str) -> bool:
@@ -199,14 +215,16 @@ def _names_gate(description: str, gate: str) -> bool:
 def inherit_disabled_gates(badges: Badges, above: BadgeFact | None) -> None:
     """Add the `off-by-default` badge of the field above, since a server drops that field with all its content."""
     if above is not None:
-        own = badges.get("off-by-default", above)
-        gates = dict.fromkeys((*above.gates, *own.gates))
-        badges["off-by-default"] = replace(own, value=Json(", ".join(gates)))
+        badge = badges.get("off-by-default", above)
+        gates = dict.fromkeys((*above.gates, *badge.gates))
+        badges["off-by-default"] = replace(badge, value=Json(", ".join(gates)))
 
 
 def generalize_disabled_gates(uses: Collection[tuple[BadgeFact, ...]]) -> Iterator[BadgeFact]:
     """Yield a badge if a field is off by default in all its uses. It names the gates that they have in common."""
-    disabled = [badge for badges in uses for badge in badges if badge.name == "off-by-default"]
+    disabled = []
+    for badges in uses:
+        disabled += [badge for badge in badges if badge.name == "off-by-default"]
     if len(disabled) == len(uses):
         common = [gate for gate in disabled[0].gates if all(gate in badge.gates for badge in disabled)]
         yield replace(disabled[0], value=Json(", ".join(common)) if common else None)

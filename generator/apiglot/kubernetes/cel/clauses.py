@@ -88,7 +88,7 @@ def require_any(*names: str) -> Clause:
 
 
 def _is_about_fields(clause: Clause) -> bool:
-    asks_for_field = any(each.value is None and not each.negated for each in clause.conditions)
+    asks_for_field = any(condition.value is None and not condition.negated for condition in clause.conditions)
     return not clause.tests_values or asks_for_field or clause.needs_unknown_fields
 
 
@@ -107,7 +107,8 @@ def _parse(tokens: list[str], *, negated: bool, depth: int) -> _Formula:
         case "||" | "&&" as operator, (first, *_):
             # Each further operand counts as a level of nesting, which bounds the work for a long chain.
             left, right = parse(first), parse(tokens[len(first) + 1 :])
-            return _either(left, right) if (operator == "||") != negated else left + right
+            is_disjunction = operator == ("&&" if negated else "||")
+            return _either(left, right) if is_disjunction else left + right
         case "(", (inner,):
             return parse(inner)
         case "!", (inner,):
@@ -123,32 +124,45 @@ def _join(tokens: list[str]) -> str:
 
 def _parse_test(text: str, *, negated: bool) -> _Formula:
     if text in {"true", "false"}:
-        return [] if (text == "true") != negated else [Clause()]
-    if found := _HAS.fullmatch(text):
-        return [Clause(conditions=(Condition(field=found[1], negated=negated),))]
-    if found := _COMPARISON.fullmatch(text):
-        return _parse_comparison(found, negated=negated)
+        holds = text == ("false" if negated else "true")
+        return [] if holds else [Clause()]
+    if match := _HAS.fullmatch(text):
+        return [Clause(conditions=(Condition(field=match[1], negated=negated),))]
+    if match := _COMPARISON.fullmatch(text):
+        return _parse_comparison(match, negated=negated)
     count = _COUNT.fullmatch(text)
     if not negated and (count or _EXISTS_ONE.fullmatch(text) or _DIFFERENT.fullmatch(text)):
         return _count_fields(_HAS.findall(text), count["relation"] if count else "==")
-    # An opaque test. In `self.ports.all(p, !has(p.tls) || has(p.key))`, `tls` is the trigger that demands a field.
-    mentions = [(name, bool(mark) != negated) for mark, name in _NESTED_HAS.findall(text)]
-    triggers = [name for name, is_negated in mentions if is_negated]
-    is_demand = any(not is_negated for _, is_negated in mentions)
-    return [Clause(trigger="".join(triggers[-1:]), needs_unknown_fields=is_demand, tests_values=True)]
+    return [_parse_opaque_test(text, negated=negated)]
 
 
-def _parse_comparison(found: re.Match[str], *, negated: bool) -> _Formula:
-    name, literals = found["field"] or found["guarded"], [each[1:-1] for each in re.findall(_STRING, found["values"])]
+def _parse_opaque_test(text: str, *, negated: bool) -> Clause:
+    """In `self.ports.all(p, !has(p.tls) || has(p.key))`, `tls` is the trigger that demands a field."""
+    trigger = ""
+    demands_field = False
+    for negation, name in _NESTED_HAS.findall(text):
+        tests_absence = not negation if negated else bool(negation)
+        if tests_absence:
+            trigger = name
+        else:
+            demands_field = True
+    return Clause(trigger=trigger, needs_unknown_fields=demands_field, tests_values=True)
+
+
+def _parse_comparison(match: re.Match[str], *, negated: bool) -> _Formula:
+    name = match["field"] or match["guarded"]
+    literals = [quoted[1:-1] for quoted in re.findall(_STRING, match["values"])]
     conditions = [Condition(field=name, value=value) for value in literals]
     # An absent field compares as its fallback.
-    if found["fallback"] and found["fallback"][1:-1] in literals:
+    if match["fallback"] and match["fallback"][1:-1] in literals:
         conditions.append(Condition(field=name, negated=True))
-    if (found["relation"] == "!=") == negated:
+    if match["relation"] == "!=":
+        negated = not negated
+    if not negated:
         return [Clause(conditions=tuple(conditions))]
-    if literals == [""] and found["field"]:  # Reading a field that is not set is an error.
+    if literals == [""] and match["field"]:  # Reading a field that is not set is an error.
         return [require_any(name)]
-    return [Clause(conditions=(replace(each, negated=not each.negated),)) for each in conditions]
+    return [Clause(conditions=(replace(condition, negated=not condition.negated),)) for condition in conditions]
 
 
 def _count_fields(names: list[str], relation: str) -> _Formula:

@@ -55,17 +55,18 @@ def _url(text: str) -> str:
 
 def _get_url_part(name: str) -> Callable[[str], str]:
     def get(url: str) -> str:
-        part = (match := _URL.fullmatch(url)) and match[name]
-        return (part or "").lower() if name == "scheme" else part or ""
+        match = _URL.fullmatch(url)
+        part = match.groupdict(default="")[name] if match else ""
+        return part.lower() if name == "scheme" else part
 
     return get
 
 
 def _find_all(text: str, pattern: str, limit: int = -1) -> list[str]:
-    found = find_matches(pattern, text)
-    if found is None:
+    matches = find_matches(pattern, text)
+    if matches is None:
         raise NotImplementedError("find() or findAll() got an unsupported pattern")
-    return found if limit < 0 else found[:limit]
+    return matches if limit < 0 else matches[:limit]
 
 
 def _substring(text: str, start: int, end: int) -> str:

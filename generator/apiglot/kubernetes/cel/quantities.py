@@ -41,7 +41,9 @@ def compare(left: Quantity, right: Quantity) -> int:
 
 def is_integer(quantity: Quantity) -> bool:
     """Return whether the server can convert a quantity to a 64-bit integer."""
-    return math.copysign(1, quantity[1]) > 0 and abs(get_amount(quantity)) < 2**63
+    signed_zero = quantity[1]
+    is_whole = math.copysign(1, signed_zero) > 0
+    return is_whole and abs(get_amount(quantity)) < 2**63
 
 
 def convert_to_integer(quantity: Quantity) -> int:

@@ -31,7 +31,9 @@ def list_numbers(version: str) -> list[int]:
 
 def compare(left: str, right: str) -> int:
     """Return -1, 0 or 1, by the precedence that semver.org defines."""
-    return (_rank(left) > _rank(right)) - (_rank(left) < _rank(right))
+    if _rank(left) == _rank(right):
+        return 0
+    return 1 if _rank(left) > _rank(right) else -1
 
 
 def _rank(version: str) -> tuple[object, ...]:

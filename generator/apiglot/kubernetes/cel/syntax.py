@@ -48,7 +48,8 @@ def parse_operation(tokens: list[str]) -> CelOperation:
     def find(*wanted: str) -> list[int]:
         return [position for position in outer if tokens[position] in wanted]
 
-    for operator, cuts in (("?", find("?")[:1] + find(":")[:1]), ("||", find("||")), ("&&", find("&&"))):
+    cuts_by_operator = {"?": find("?")[:1] + find(":")[:1], "||": find("||"), "&&": find("&&")}
+    for operator, cuts in cuts_by_operator.items():
         if cuts:
             return CelOperation(operator, _cut(tokens, cuts))
     if cuts := find(*COMPARISONS):
@@ -57,7 +58,9 @@ def parse_operation(tokens: list[str]) -> CelOperation:
         return CelOperation("!", (tokens[1:],))
     if not outer or tokens[outer[-1]] != "(":
         return CelOperation("")
-    function, inside = tokens[: outer[-1]], tokens[outer[-1] + 1 : -1]
+    parenthesis = outer[-1]
+    function = tokens[:parenthesis]
+    inside = tokens[parenthesis + 1 : -1]
     return CelOperation("call", (function, inside)) if function else CelOperation("(", (inside,))
 
 
@@ -80,7 +83,8 @@ def rewrite_calls(rule: str, rewrite: Callable[[str, list[str]], str | None]) ->
     copied = 0
     for match in _TOKEN.finditer(rule):
         pieces += (rule[copied : match.start()], match[0])
-        copied, position = match.end(), len(pieces) - 1
+        copied = match.end()
+        position = len(pieces) - 1
         if match[0] in ("(", "[", "{"):
             brackets.append([position])
         elif match[0] == "," and brackets:
@@ -88,9 +92,9 @@ def rewrite_calls(rule: str, rewrite: Callable[[str, list[str]], str | None]) ->
         elif match[0] in (")", "]", "}") and brackets:
             cuts = [*brackets.pop(), position]
             arguments = ["".join(pieces[start + 1 : end]) for start, end in pairwise(cuts)]
-            name = max(cuts[0] - 2, 0)  # Tokens alternate with the space between them.
-            if match[0] == ")" and (replacement := rewrite(pieces[name], arguments)):
-                pieces[name:] = [replacement]
+            name_position = max(cuts[0] - 2, 0)  # Tokens alternate with the space between them.
+            if match[0] == ")" and (replacement := rewrite(pieces[name_position], arguments)):
+                pieces[name_position:] = [replacement]
     return "".join(pieces) + rule[copied:]
 
 
@@ -105,11 +109,14 @@ def _list_outer_positions(tokens: list[str]) -> list[int]:
     for position, token in enumerate(tokens):
         if depth == 0:
             positions.append(position)
-        depth += (token in ("(", "[", "{")) - (token in (")", "]", "}"))
+        if token in ("(", "[", "{"):
+            depth += 1
+        elif token in (")", "]", "}"):
+            depth -= 1
     return positions
 
 
 def _cut(tokens: list[str], positions: list[int]) -> tuple[list[str], ...]:
     """Return the runs of tokens before, between and after the positions."""
-    spans = zip([-1, *positions], [*positions, len(tokens)], strict=True)
+    spans = pairwise([-1, *positions, len(tokens)])
     return tuple(tokens[start + 1 : end] for start, end in spans)

@@ -50,7 +50,8 @@ def choose_example(resource: Resource, definitions: Mapping[str, Definition]) ->
         if validator.validate(resource, manifest).strict_errors:
             continue
         # Kubebuilder scaffolds each sample with a spec that holds only a comment.
-        if origin != "sample" or manifest.get("spec", {}) is not None:
+        is_scaffold = origin == "sample" and manifest.get("spec", {}) is None
+        if not is_scaffold:
             return Manifest(text=text.rstrip(), origin=origin)
     generated = "" if is_built_in(resource.definitions[0].name) else generate_example(resource, definitions)
     return Manifest(text=generated, origin="generated") if generated else None
@@ -81,7 +82,8 @@ def built_in_examples() -> Mapping[tuple[str, str], str]:
 
 def _read_examples(file: Path) -> Mapping[tuple[str, str], str]:
     examples = {}
-    for document in file.read_text(encoding="utf-8").split("\n---\n")[1:]:
+    _header, *documents = file.read_text(encoding="utf-8").split("\n---\n")
+    for document in documents:
         # A first line such as `apiVersion: apps/v1  # also v1beta1` makes one example serve several versions.
         match = re.fullmatch(r"apiVersion: (\S+/|)(\w+)(?:  # also ([\w ]+))?\n(kind: (\w+).*)", document, re.DOTALL)
         assert match, document

@@ -46,7 +46,9 @@ def is_risky(text: str) -> bool:
 
 def is_poor_value(value: object) -> bool:
     """Return whether a value is risky, or only stands for no choice, like `UNSPECIFIED`."""
-    return isinstance(value, str) and (not value or is_risky(value) or not _BLANK_WORDS.isdisjoint(_split_words(value)))
+    if not isinstance(value, str):
+        return False
+    return not value or is_risky(value) or any(word in _BLANK_WORDS for word in _split_words(value))
 
 
 def is_discouraged(field: Field) -> bool:
@@ -59,7 +61,8 @@ def is_discouraged(field: Field) -> bool:
 
 def is_reference(field: Field) -> bool:
     """Return whether a field points to other objects, for which a name or a label is enough."""
-    return _split_words(field.name)[-1:] in (["ref"], ["reference"], ["selector"])
+    words = _split_words(field.name)
+    return bool(words) and words[-1] in ("ref", "reference", "selector")
 
 
 class FieldRanking:
@@ -69,6 +72,7 @@ class FieldRanking:
         self._definitions = definitions
         self._kind_words = set(_split_words(resource.kind))
         self._in_columns: set[str] = set()
+        """The names in the paths of the settings that `kubectl get` shows by default."""
         for column in resource.printer_columns:
             if not column.json_path.startswith((".status", ".metadata")) and not column.priority:
                 self._in_columns.update(step.partition("[")[0] for step in column.json_path.split("."))
@@ -92,7 +96,7 @@ class FieldRanking:
         score = -2 * len(words)
         if field.name in self._in_columns:
             score += 8
-        if _MAIN_NOUNS.intersection(words[-1:]):
+        if words and words[-1] in _MAIN_NOUNS:
             score += 4
         if self._kind_words.intersection(words):
             score += 2

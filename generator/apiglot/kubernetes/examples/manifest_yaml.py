@@ -32,7 +32,8 @@ def parse_manifest(text: str, where: str = "example") -> Any:
     Raises:
         SourceError: The text is not valid YAML.
     """
-    return next((value for value, _ in list(parse_source_yaml(text, where, Limits()))), None)
+    documents = [value for value, _ in parse_source_yaml(text, where, Limits())]
+    return documents[0] if documents else None
 
 
 def format_manifest(manifest: Any) -> str:

@@ -40,7 +40,9 @@ def list_allowed_names(kind: Definition, known: Iterable[str] = ()) -> list[str]
     proposed = chain([DEFAULT_NAME], islice(known, _MAX_NAMES), islice(_iter_suggested_names(kind), _MAX_CANDIDATES))
     candidates = [name for name in dict.fromkeys(proposed) if matches_format("k8s-long-name", name)]
     allowed = (name for name in candidates if not count_objections(kind, name))
-    return list(islice(allowed, _MAX_NAMES)) or sorted(candidates, key=partial(count_objections, kind))[:_MAX_NAMES]
+    if names := list(islice(allowed, _MAX_NAMES)):
+        return names
+    return sorted(candidates, key=partial(count_objections, kind))[:_MAX_NAMES]
 
 
 def count_objections(kind: Definition, name: str) -> int:
@@ -56,16 +58,22 @@ def count_objections(kind: Definition, name: str) -> int:
 
 def derive_names(kind: Definition, manifest: dict[str, Any]) -> list[str]:
     """Return the names that rules such as `self.metadata.name == self.spec.host` compute from a manifest."""
-    expressions = (each for rule in _list_rules_on_name(kind) for each in _iter_compared_expressions(rule))
-    values = (_try_to_evaluate(expression, manifest) for expression in expressions)
-    return [value for value in values if isinstance(value, str)]
+    names = []
+    for rule in _list_rules_on_name(kind):
+        for expression in _iter_compared_expressions(rule):
+            value = _try_to_evaluate(expression, manifest)
+            if isinstance(value, str):
+                names.append(value)
+    return names
 
 
 def _list_rules_on_name(kind: Definition) -> list[str]:
     """Return the conditions at the root of a kind that read its metadata. A rule is split at each `&&`."""
     conditions: list[list[str]] = []
-    for rule in (each.rule for each in kind.validations if "metadata" in each.rule):
-        tokens = tokenize(rule)
+    for validation in kind.validations:
+        if "metadata" not in validation.rule:
+            continue
+        tokens = tokenize(validation.rule)
         operator, operands = parse_operation(tokens)
         conditions += operands if operator == "&&" else [tokens]
     return [" ".join(tokens) for tokens in conditions if "metadata" in tokens]
@@ -74,30 +82,40 @@ def _list_rules_on_name(kind: Definition) -> list[str]:
 def _list_name_schemas(kind: Definition) -> list[dict[str, Any]]:
     """Return the JSON Schemas of `metadata.name`, which the model keeps verbatim."""
     schemas = []
-    for rule in (rule for field in kind.fields if field.name == "metadata" for rule in field.other_rules):
-        match rule.value:
-            case {"properties": {"name": dict(schema)}}:
-                schemas.append(schema)
+    for field in kind.fields:
+        if field.name != "metadata":
+            continue
+        for rule in field.other_rules:
+            match rule.value:
+                case {"properties": {"name": dict(schema)}}:
+                    schemas.append(schema)
     return schemas
 
 
-def _iter_suggested_names(kind: Definition) -> Iterator[str]:
-    """Yield the strings in the constraints on the name, then names that start or end with them or fit a length."""
+def _list_literals(kind: Definition) -> list[Any]:
+    """Return the values in the constraints on the name, which can have any type."""
     literals: list[Any] = []
     for schema in _list_name_schemas(kind):
-        literals += schema["enum"] if isinstance(schema.get("enum"), list) else ()
+        if isinstance(schema.get("enum"), list):
+            literals += schema["enum"]
         literals += (schema.get(keyword) for keyword in ("pattern", "minLength", "maxLength"))
         for validation in iter_nested_rules(schema):
             literals += map(parse_literal, tokenize(validation.rule))
     for rule in _list_rules_on_name(kind):
         literals += map(parse_literal, tokenize(rule))
+    return literals
 
-    strings = list(dict.fromkeys(each for each in literals if isinstance(each, str)))
+
+def _iter_suggested_names(kind: Definition) -> Iterator[str]:
+    """Yield the strings in the constraints on the name, then names that start or end with them or fit a length."""
+    literals = _list_literals(kind)
+    strings = list(dict.fromkeys(literal for literal in literals if isinstance(literal, str)))
     matches = [sample_string(pattern) for pattern in strings[:_MAX_CANDIDATES]]
     yield from dict.fromkeys(filter(None, (*strings, *matches)))
     for prefix, suffix in permutations(["", *strings[:_MAX_AFFIXES]], 2):
         yield f"{prefix}{DEFAULT_NAME}{suffix}"
-    for limit in (each for each in literals if type(each) is int and 0 < each < _MAX_LENGTH):
+    length_limits = [literal for literal in literals if type(literal) is int and 0 < literal < _MAX_LENGTH]
+    for limit in length_limits:
         for seed in filter(None, (DEFAULT_NAME, *matches[:_MAX_AFFIXES])):
             for length in (limit, limit - 1, limit + 1):
                 yield from iter_resized(seed, length)
@@ -109,7 +127,9 @@ def _iter_compared_expressions(rule: str) -> Iterator[str]:
     for tokens in islice(pending, _MAX_OPERATIONS):
         operator, operands = parse_operation(tokens)
         if operator == "==" and _NAME_TOKENS in operands:
-            yield from (" ".join(each) for each in operands if each != _NAME_TOKENS and len(each) > 1)
+            for operand in operands:
+                if operand != _NAME_TOKENS and len(operand) > 1:
+                    yield " ".join(operand)
         else:
             pending += operands
 

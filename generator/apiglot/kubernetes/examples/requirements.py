@@ -64,7 +64,10 @@ def _load_known_types() -> Mapping[str, _KnownType]:
 
 
 def _find_known_type(name: str) -> _KnownType | None:
-    return _load_known_types().get(".".join(name.split(".")[-3:])) if is_built_in(name) else None
+    if not is_built_in(name):
+        return None
+    group_version_name = ".".join(name.split(".")[-3:])
+    return _load_known_types().get(group_version_name)
 
 
 def has_known_requirements(kind_definition: str) -> bool:
@@ -83,24 +86,34 @@ def is_required(field: Field, owner: Definition) -> bool:
 def find_requirements(owner: Definition, definitions: Mapping[str, Definition]) -> dict[str, FieldRequirements]:
     """Return the requirements of an object by field name, for the fields that have any."""
     known = _find_known_type(owner.name)
-    names = {field.name for field in owner.fields}
-    stored: dict[str, list[Clause]] = {}
-    clauses = (*_iter_known_clauses(owner, known), *_iter_schema_clauses(owner), *_iter_embedding_clauses(owner))
-    for clause in dict.fromkeys(clauses):
-        if names and (adapted := _adapt_clause(clause, names)):
-            holder = adapted.conditions[0].field if adapted.conditions else owner.fields[0].name
-            stored.setdefault(holder, []).append(adapted)
-    groups = [*_iter_exclusive_groups(owner), *filter(None, (known.one_of, known.exclusive) if known else ())]
-    found = {
-        field.name: FieldRequirements(
+    clauses_by_field = _distribute_clauses(owner, known)
+    groups = list(_iter_exclusive_groups(owner))
+    if known:
+        groups += [group for group in (known.one_of, known.exclusive) if group]
+
+    by_field = {}
+    for field in owner.fields:
+        by_field[field.name] = FieldRequirements(
             values=_list_values(field, known, definitions),
             key=known.keys.get(field.name, "") if known else "",
             groups=tuple(number for number, group in enumerate(groups) if field.name in group),
-            clauses=tuple(stored.get(field.name, ())),
+            clauses=tuple(clauses_by_field.get(field.name, ())),
         )
-        for field in owner.fields
-    }
-    return {name: each for name, each in found.items() if each != _NONE}
+    return {name: requirements for name, requirements in by_field.items() if requirements != _NONE}
+
+
+def _distribute_clauses(owner: Definition, known: _KnownType | None) -> dict[str, list[Clause]]:
+    """Return the clauses of a type, each under the first field that it names, or else under the type's first field."""
+    if not owner.fields:
+        return {}
+    names = {field.name for field in owner.fields}
+    clauses = (*_iter_known_clauses(owner, known), *_iter_schema_clauses(owner), *_iter_embedding_clauses(owner))
+    by_field: dict[str, list[Clause]] = {}
+    for clause in dict.fromkeys(clauses):
+        if adapted := _adapt_clause(clause, names):
+            holder = adapted.conditions[0].field if adapted.conditions else owner.fields[0].name
+            by_field.setdefault(holder, []).append(adapted)
+    return by_field
 
 
 def format_inline(value: Json) -> str:
@@ -112,27 +125,42 @@ def format_inline(value: Json) -> str:
 
 def _list_values(field: Field, known: _KnownType | None, definitions: Mapping[str, Definition]) -> tuple[str, ...]:
     """Return a field's valid values as YAML: the usual ones of requirements.yaml first, and empty ones last."""
-    layers: list[Facts | None] = [field, field.items, *map(definitions.get, iter_references(field.type))]
-    stated = next((each.enum for each in layers if each and each.enum), ())
-    stated = stated or tuple(Json(each) for rule in field.validations for each in parse_allowed_values(rule.rule))
-    usual = tuple(map(Json, known.values.get(field.name, ()))) if known else ()
-    if not (stated or usual):
+    allowed = _list_allowed_values(field, definitions)
+    usual = list(map(Json, known.values.get(field.name, ()))) if known else []
+    if not (allowed or usual):
         return ()
-    values = dict.fromkeys((*(each for each in usual if not stated or each in stated), *stated))
-    return tuple(map(format_inline, sorted(values, key=lambda each: each.value in (None, ""))))
+    if allowed:
+        usual = [value for value in usual if value in allowed]
+    distinct = dict.fromkeys((*usual, *allowed))
+    empty_last = sorted(distinct, key=lambda member: member.value in (None, ""))
+    return tuple(map(format_inline, empty_last))
+
+
+def _list_allowed_values(field: Field, definitions: Mapping[str, Definition]) -> tuple[Json, ...]:
+    """Return the enum of a field, of its items or of its type, or else the values that its CEL rules allow."""
+    layers: list[Facts | None] = [field, field.items, *map(definitions.get, iter_references(field.type))]
+    for layer in layers:
+        if layer and layer.enum:
+            return layer.enum
+    values: list[str] = []
+    for validation in field.validations:
+        values += parse_allowed_values(validation.rule)
+    return tuple(map(Json, values))
 
 
 def _adapt_clause(clause: Clause, names: set[str]) -> Clause | None:
     """Return a clause without the fields that the type lacks, as in an older release; None if it then always holds."""
 
-    def adapt(each: Condition) -> Condition:
-        name = each.field if each.field in names else each.field.strip("_")  # CEL writes `__namespace__`.
-        return replace(each, field=name, value=None if each.value is None else format_inline(Json(each.value)))
+    def adapt(condition: Condition) -> Condition:
+        # CEL writes `__namespace__`.
+        name = condition.field if condition.field in names else condition.field.strip("_")
+        value = None if condition.value is None else format_inline(Json(condition.value))
+        return replace(condition, field=name, value=value)
 
     conditions = tuple(map(adapt, clause.conditions))
-    if any(each.negated and each.field not in names for each in conditions):
+    if any(condition.negated and condition.field not in names for condition in conditions):
         return None
-    return replace(clause, conditions=tuple(each for each in conditions if each.field in names))
+    return replace(clause, conditions=tuple(condition for condition in conditions if condition.field in names))
 
 
 def _iter_schema_clauses(owner: Definition) -> Iterator[Clause]:
@@ -141,23 +169,28 @@ def _iter_schema_clauses(owner: Definition) -> Iterator[Clause]:
             yield from parse_clauses(validation.rule)
     for choice in owner.required_sets:
         if choice.rule in {"exactly-one", "at-least-one"}:
-            # By the distributive law, "(a and b) or c" is "(a or c) and (b or c)".
-            sets = [require_any(*names) for names in islice(product(*choice.members), _MAX_SETS)]
-            yield from sets if len(sets) < _MAX_SETS else [Clause(needs_unknown_fields=True)]
+            yield from _require_one_member(choice.members)
     for union in owner.unions:
-        for name, value in union.fields if union.discriminator and not is_built_in(owner.name) else ():
-            yield _parse_implication(name, f"{union.discriminator}={value}")
+        if union.discriminator and not is_built_in(owner.name):
+            yield from (_parse_implication(name, f"{union.discriminator}={value}") for name, value in union.fields)
     if owner.min_properties:
         yield require_any(*(field.name for field in owner.fields))
     if (owner.min_properties or 0) > 1 or any('"required":' in rule.text for rule in owner.other_rules):
         yield Clause(needs_unknown_fields=True)
 
 
+def _require_one_member(members: tuple[tuple[str, ...], ...]) -> list[Clause]:
+    """Return the clauses for a choice. By the distributive law, "(a and b) or c" is "(a or c) and (b or c)"."""
+    clauses = [require_any(*names) for names in islice(product(*members), _MAX_SETS)]
+    return clauses if len(clauses) < _MAX_SETS else [Clause(needs_unknown_fields=True)]
+
+
 def _iter_embedding_clauses(owner: Definition) -> Iterator[Clause]:
     """An embedded resource needs `apiVersion` and `kind`, which its schema need not list."""
     names = {field.name for field in owner.fields}
     if owner.embedded_resource:
-        yield from (_parse_implication("", name if name in names else _UNKNOWN) for name in ("apiVersion", "kind"))
+        for name in ("apiVersion", "kind"):
+            yield require_any(name) if name in names else Clause(needs_unknown_fields=True)
     for field in owner.fields:
         if field.embedded_resource or (field.items and field.items.embedded_resource):
             yield Clause(conditions=(Condition(field=field.name, negated=True),), needs_unknown_fields=True)
@@ -175,16 +208,14 @@ def _iter_known_clauses(owner: Definition, known: _KnownType | None) -> Iterator
     if known is None:
         # Go code validates a built-in kind. Without an entry for the kind, any of its fields may need others.
         if len(owner.kinds) == 1 and not has_known_requirements(owner.name):
-            yield from (_parse_implication(each.name, _UNKNOWN) for each in owner.fields if _is_content(each))
+            yield from (_parse_implication(field.name, _UNKNOWN) for field in owner.fields if _is_content(field))
         return
     yield from (_parse_implication("", needed) for needed in known.always)
     if known.one_of:
         yield require_any(*known.one_of)
-    for above, implications in {"": known.when, **known.within}.items():
-        for causes, effects in implications.items():
-            yield from (
-                replace(_parse_implication(*pair), within=above) for pair in product(causes.split("|"), effects)
-            )
+    yield from _parse_implications(known.when)
+    for above, implications in known.within.items():
+        yield from (replace(clause, within=above) for clause in _parse_implications(implications))
     for discriminator, members in known.union.items():
         for value, name in members.items():
             yield _parse_implication(name, f"{discriminator}={value}")
@@ -195,6 +226,12 @@ def _is_content(field: Field) -> bool:
     return field.name not in (*RESOURCE_FIELDS, "status")
 
 
+def _parse_implications(implications: Mapping[str, tuple[str, ...]]) -> Iterator[Clause]:
+    for causes, effects in implications.items():
+        for cause, effect in product(causes.split("|"), effects):
+            yield _parse_implication(cause, effect)
+
+
 def _parse_implication(cause: str, effect: str) -> Clause:
     """Parse the notation of requirements.yaml.
 
@@ -203,7 +240,7 @@ def _parse_implication(cause: str, effect: str) -> Clause:
     """
     parent, _, trigger = cause.partition(" > ")
     causes = [replace(_parse_condition(parent), negated=True)] if parent else []
-    effects = [_parse_condition(each) for each in effect.split("|") if each != _UNKNOWN]
+    effects = [_parse_condition(option) for option in effect.split("|") if option != _UNKNOWN]
     return Clause(conditions=(*causes, *effects), trigger=trigger, needs_unknown_fields=effect == _UNKNOWN)
 
 

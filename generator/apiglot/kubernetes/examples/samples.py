@@ -62,11 +62,13 @@ def add_samples(api: Api, samples: Iterable[SampleManifest]) -> Api:
     texts: dict[tuple[str, str], list[str]] = {}
     for sample in samples:
         texts.setdefault((sample.api_version, sample.kind), []).append(sample.text)
-    resources = (
-        replace(each, samples=(*texts.get((each.gvk.api_version, each.kind), ()), *each.samples))
-        for each in api.resources
-    )
-    return replace(api, resources=tuple(resources)) if texts else api
+    if not texts:
+        return api
+    resources = []
+    for resource in api.resources:
+        added = texts.get((resource.gvk.api_version, resource.kind), [])
+        resources.append(replace(resource, samples=(*added, *resource.samples)))
+    return replace(api, resources=tuple(resources))
 
 
 def _document_source(lines: list[str], start: int) -> tuple[int, str]:

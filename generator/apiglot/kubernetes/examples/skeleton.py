@@ -30,8 +30,11 @@ def build_skeleton(resource: Resource, definitions: Mapping[str, Definition], ty
                 first, *rest = rows(inner.fields, levels - 1, f"{pad}    ")
                 yield from (f"{pad}  - {first.lstrip()}", *rest)
 
-    kind = resource.definitions[0].fields
-    spec = [field for field in kind if field.name == "spec"]
-    shown = spec or [field for field in kind if field.name not in (*RESOURCE_FIELDS, "status")]
-    deep, flat = (list(rows(shown, levels, "")) for levels in ((2, 1) if spec else (1, 0)))
-    return "\n".join(deep if len(deep) <= _MAX_LINES else flat)
+    root_fields = resource.definitions[0].fields
+    spec = [field for field in root_fields if field.name == "spec"]
+    shown = spec or [field for field in root_fields if field.name not in (*RESOURCE_FIELDS, "status")]
+    levels = 2 if spec else 1  # The line `spec:` does not count as a level.
+    lines = list(rows(shown, levels, ""))
+    if len(lines) > _MAX_LINES:
+        lines = list(rows(shown, levels - 1, ""))
+    return "\n".join(lines)

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from functools import cache
+from typing import NamedTuple
 
 from apiglot.kubernetes.stages.maturity import Subject, list_all_gates
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
@@ -33,6 +34,18 @@ _Match = list[tuple[Definition, KnownType]]
 """A type with its presumed original, followed by such a pair for each matching type below it."""
 
 
+class _TextCounts(NamedTuple):
+    """The descriptions of the fields that a copy shares with Kubernetes."""
+
+    original: int
+    """Those that start as Kubernetes' do."""
+    total: int
+
+    @property
+    def are_mostly_original(self) -> bool:
+        return self.original >= _CONVINCING_SHARE * self.total
+
+
 def find_embedded_types(definitions: Mapping[str, Definition]) -> dict[str, str]:
     """Return the full name of the Kubernetes type that each definition clearly is a copy of.
 
@@ -55,15 +68,18 @@ def find_original(definition: Definition, definitions: Mapping[str, Definition])
     """
     names = frozenset(field.name for field in definition.fields)
     shared = [load_tables().types[name] for name in _CONDITION_AND_SELECTOR]
+    candidates = [*_list_candidates(names), *(known for known in shared if _fits(names, known))]
     ranked = []
-    for known in (*_list_candidates(names), *(each for each in shared if _fits(names, each))):
+    for known in candidates:
         match = list(_match_subtree(definition, known, definitions, set()))
-        texts = [is_original for pair in match for is_original in _compare_texts(*pair)]
+        texts = _count_texts(match)
         size = _count_matching_fields(match)
-        is_large_copy = size >= _CONVINCING_FIELDS and sum(texts) >= _CONVINCING_SHARE * len(texts)
+        is_large_copy = size >= _CONVINCING_FIELDS and texts.are_mostly_original
         if is_large_copy or _has_original_texts(match):
             # Later groups copied some types of the core group word for word, such as Toleration.
-            ranked.append(((size, sum(texts), ".core.v1." in known.name), known))
+            is_core = ".core.v1." in known.name
+            rank = (size, texts.original, is_core)
+            ranked.append((rank, known))
     best = max((rank for rank, _ in ranked), default=None)
     winners = [known for rank, known in ranked if rank == best]
     return winners[0] if len(winners) == 1 else None
@@ -75,9 +91,13 @@ def _find_best_match(definition: Definition, definitions: Mapping[str, Definitio
     matches.sort(key=_count_matching_fields, reverse=True)
     if not matches:
         return []
-    best, *others = map(_count_matching_fields, matches)
-    is_clear = best >= _CONVINCING_FIELDS or _names_own_gate(*matches[0][0]) or _has_original_texts(matches[0])
-    return matches[0] if is_clear and best not in others else []
+    size, *other_sizes = map(_count_matching_fields, matches)
+    if size in other_sizes:
+        return []
+    best = matches[0]
+    _, original = best[0]
+    is_convincing = size >= _CONVINCING_FIELDS or _names_own_gate(definition, original) or _has_original_texts(best)
+    return best if is_convincing else []
 
 
 def _match_subtree(
@@ -89,7 +109,9 @@ def _match_subtree(
     for field in definition.fields:
         original = load_tables().types.get(known.targets.get(field.name, ""))
         child = definitions.get(next(iter_references(field.type), ""))
-        if original and child and child.name not in seen and _fits({each.name for each in child.fields}, original):
+        if not original or not child or child.name in seen:
+            continue
+        if _fits({member.name for member in child.fields}, original):
             yield from _match_subtree(child, original, definitions, seen)
 
 
@@ -99,15 +121,22 @@ def _count_matching_fields(match: _Match) -> int:
 
 def _has_original_texts(match: _Match) -> bool:
     """Return whether all descriptions of a type are Kubernetes' own, and most of those below it."""
-    own = _compare_texts(*match[0])
-    every = [is_original for pair in match for is_original in _compare_texts(*pair)]
-    return all(own) and sum(every) >= max(_CONVINCING_TEXTS, _CONVINCING_SHARE * len(every))
+    at_root = _count_texts(match[:1])
+    if at_root.original < at_root.total:
+        return False
+    overall = _count_texts(match)
+    return overall.original >= _CONVINCING_TEXTS and overall.are_mostly_original
 
 
-def _compare_texts(definition: Definition, known: KnownType) -> list[bool]:
-    """Return, for each known field with a description, whether that starts as Kubernetes' does."""
-    described = [field for field in definition.fields if field.description and field.name in known.fields]
-    return [digest_opening(field.description) in known.openings[field.name] for field in described]
+def _count_texts(match: _Match) -> _TextCounts:
+    original = total = 0
+    for definition, known in match:
+        for field in definition.fields:
+            if field.description and field.name in known.fields:
+                total += 1
+                if digest_opening(field.description) in known.openings[field.name]:
+                    original += 1
+    return _TextCounts(original, total)
 
 
 def _names_own_gate(definition: Definition, known: KnownType) -> bool:
@@ -135,7 +164,11 @@ def list_constant_fields(type_name: str) -> frozenset[str]:
 @cache
 def _list_candidates(names: frozenset[str]) -> tuple[KnownType, ...]:
     index = _index_types()
-    return tuple(known for name in sorted(names) for known in index.get(name, ()) if _fits(names, known))
+    candidates: list[KnownType] = []
+    for name in sorted(names):
+        if name in index:
+            candidates += (known for known in index[name] if _fits(names, known))
+    return tuple(candidates)
 
 
 @cache

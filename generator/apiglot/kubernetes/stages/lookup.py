@@ -58,19 +58,25 @@ class StageLookup:
         if original := self._embedded.get(type_name):
             # A CRD gives an inline type the description of its field, which has the facts already.
             return Placement(Subject(original, field)) if field else None
-        gates = infer_status(description).feature_gate if field and type_name in self._custom_types else ""
+        if not field or type_name not in self._custom_types:
+            return None
+        gates = infer_status(description).feature_gate
         copied = find_copied_field(field, gates) if gates else None
         return Placement(copied) if copied else None
 
     def knows_first_release(self, type_name: str, field: str = "") -> bool:
         """Return whether the tables date a type or field of Kubernetes' own API."""
         placement = self.place(type_name, field)
-        lifetime = find_lifetime(placement.subject) if placement and placement.release is not None else None
+        if placement is None or placement.release is None:
+            return False
+        lifetime = find_lifetime(placement.subject)
         return bool(lifetime and lifetime.first)
 
     def came_with_page(self, type_name: str) -> bool:
         """Return whether a nested type is at least as old as the kind or type that heads its page."""
-        head = self._pages[type_name].definitions[0].name if type_name in self._pages else type_name
+        if type_name not in self._pages:
+            return False
+        head = self._pages[type_name].definitions[0].name
         return head != type_name and find_own_first_release(Subject(head)) >= find_own_first_release(Subject(type_name))
 
     def is_behind_gate(self, type_name: str, field: str, description: str) -> bool:
@@ -111,7 +117,7 @@ class StageLookup:
 
     @cached_property
     def _embedded(self) -> dict[str, str]:
-        custom = {each.name: each for each in self._api.definitions() if each.name in self._custom_types}
+        custom = {type_.name: type_ for type_ in self._api.definitions() if type_.name in self._custom_types}
         return find_embedded_types(custom)
 
 

@@ -76,18 +76,24 @@ def find_maturity(subject: Subject, release: int) -> Maturity | None:
     if not conditions:
         return None
     # Kubernetes often names a gate late, so the first condition also holds for the releases before it.
-    started = [condition for start, condition in conditions if start <= release]
-    condition = started[-1] if started else conditions[0][1]
+    _, condition = conditions[0]
+    for start, later_condition in conditions:
+        if start <= release:
+            condition = later_condition
     alternatives = [_require_all(gates.split(","), release) for gates in condition.split("|")]
-    return max(
-        filter(None, alternatives),
-        key=lambda maturity: (not maturity.disabled_gates, _STAGES.index(maturity.stage)),
-        default=None,
-    )
+    return max(filter(None, alternatives), key=_rank_usability, default=None)
+
+
+def _rank_usability(maturity: Maturity) -> tuple[bool, int]:
+    is_on = not maturity.disabled_gates
+    return is_on, _STAGES.index(maturity.stage)
 
 
 def _require_all(gates: list[str], release: int) -> Maturity | None:
-    states = [state for gate in gates if (state := _find_gate_state(gate, release))]
+    states = []
+    for gate in gates:
+        if state := _find_gate_state(gate, release):
+            states.append(state)
     if not states:
         return None
     return Maturity(
@@ -119,8 +125,14 @@ def find_history(subject: Subject) -> StageHistory:
     for release in range(lifetime.first_at_path, lifetime.last + 1):
         maturity = find_maturity(subject, release)
         # Each milestone is the start of the latest unbroken run, so a gate that is turned off again resets it.
-        on_from = (on_from or release) if maturity and not maturity.disabled_gates else 0
-        stable_from = (stable_from or release) if maturity and not maturity.gates else 0
+        if maturity is None or maturity.disabled_gates:
+            on_from = 0
+        elif not on_from:
+            on_from = release
+        if maturity is None or maturity.gates:
+            stable_from = 0
+        elif not stable_from:
+            stable_from = release
     return StageHistory(
         added=lifetime.first_at_path,
         on_from=on_from,
@@ -138,6 +150,7 @@ def list_unusable_releases(subject: Subject, *, ignore_gates: bool = False) -> t
     unusable = []
     for release in load_tables().releases:
         maturity = None if ignore_gates else find_maturity(subject, release)
-        if not lifetime.first_at_path <= release <= lifetime.last or (maturity and maturity.disabled_gates):
+        exists = lifetime.first_at_path <= release <= lifetime.last
+        if not exists or (maturity and maturity.disabled_gates):
             unusable.append(release)
     return tuple(unusable)

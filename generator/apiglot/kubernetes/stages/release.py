@@ -48,11 +48,10 @@ def recognize_release(definitions: Iterable[Definition]) -> int | None:
     if not shapes:
         return None
     tables = load_tables()
-    matches = [
-        release
-        for release in tables.releases
-        if all(_has_shape(name, fields, release) for name, fields in shapes.items())
-    ]
+    matches = []
+    for release in tables.releases:
+        if all(_has_shape(name, fields, release) for name, fields in shapes.items()):
+            matches.append(release)
     if len(matches) != 1:
         return None
     # A part of the API can look the same in a release outside the tables. The types of a pod change with every release.
@@ -101,7 +100,8 @@ def add_recognized_release(api: Api) -> Api:
 
 def mark_mixed_sources(current: Api, imported: Api, replaced_sources: Collection[str]) -> Api:
     """Return an import with the version `mixed` for each source that will keep kinds of another release."""
-    before, after, already_mixed = find_releases(current), find_releases(imported), _list_mixed_sources(current)
+    before, after = find_releases(current), find_releases(imported)
+    already_mixed = _list_mixed_sources(current)
     imported_kinds = {page.gvk for page in imported.resources}
     mixed = set()
     for page in current.resources:
@@ -109,8 +109,11 @@ def mark_mixed_sources(current: Api, imported: Api, replaced_sources: Collection
         if not (is_kept and page.source in before and page.source in after):
             continue
         old, new = before[page.source], after[page.source]
-        # Without a stored release, only the fields can tell.
-        differs = old != new if old else new is not None and not fits_release(page.definitions, new)
+        if old:
+            differs = old != new
+        else:
+            # Without a stored release, only the fields can tell.
+            differs = new is not None and not fits_release(page.definitions, new)
         if differs or page.source in already_mixed:
             mixed.add(page.source)
     return _set_version(imported, mixed, MIXED)
@@ -196,7 +199,9 @@ def _format_covered_releases() -> str:
 def describe_releases(api: Api, setting: str, sources: Iterable[str]) -> Iterator[StatusLine]:
     """Yield one line for each Kubernetes release among some sources. It is a warning if the tables do not cover it."""
     api = add_recognized_release(api)
-    stated, effective, mixed = find_releases(api), find_releases(api, setting), _list_mixed_sources(api)
+    stated = find_releases(api)
+    effective = find_releases(api, setting)
+    mixed = _list_mixed_sources(api)
     lines = (
         _describe_mixed_source(name) if name in mixed else _describe_release(effective[name], stated[name])
         for name in sorted(effective.keys() & set(sources))
@@ -216,8 +221,8 @@ def _describe_release(release: int | None, stated: int | None) -> StatusLine:
     if release is None:
         return create_warning(_advise_release_setting(covered[-1]))
     name = f"{TITLE} {format_release(release)}"
-    if stated not in (None, release):
-        actual = format_release(stated or UNDATED)
+    if stated is not None and stated != release:
+        actual = format_release(stated)
         return create_warning(
             f"the `release` setting says {name}, but the source is {actual}; correct or remove the setting"
         )

@@ -58,12 +58,12 @@ def check_constraints(schema: Schema, value: Any) -> Iterator[Problem]:
     # Built-in kinds declare list keys for merging, but many accept duplicates, as in a container's `env`.
     if isinstance(value, list) and schema.list_type in {"set", "map"} and not schema.built_in:
         yield from _check_unique(list(map(schema.item_key, value)), "x-kubernetes-list-type")
-    for facts in schema.layers:
+    for keywords in schema.layers:
         # Go cannot tell an empty string from an unset field.
-        if facts.enum and not (schema.built_in and value == ""):
-            yield from _check_enum(facts, value)
-        yield from _check_bounds(facts, value)
-        for rule in facts.other_rules:
+        if keywords.enum and not (schema.built_in and value == ""):
+            yield from _check_enum(keywords, value)
+        yield from _check_bounds(keywords, value)
+        for rule in keywords.other_rules:
             yield from check_raw_schema(rule, value)
             yield from check_name_rules(rule, value)
 
@@ -73,52 +73,61 @@ def same_value(left: Any, right: Any) -> bool:
     return right is not UNSET and left == right and isinstance(left, bool) == isinstance(right, bool)
 
 
-def _check_enum(facts: Facts, value: Any) -> Iterator[Problem]:
+def _check_enum(keywords: Facts, value: Any) -> Iterator[Problem]:
     # The diff validates many manifests against one enum, which can have thousands of values.
-    allowed = json.loads(f"[{','.join([each.text for each in facts.enum])}]")
-    if not any(same_value(value, each) for each in allowed if each == value):
+    allowed = json.loads(f"[{','.join([member.text for member in keywords.enum])}]")
+    if not any(same_value(value, member) for member in allowed if member == value):
         yield Problem(keyword="enum", message=f"{value!r} is not one of {allowed!r}")
 
 
 def _check_format(schema: Schema, value: Any) -> Iterator[Problem]:
-    name = schema.type.format if isinstance(schema.type, Scalar) else ""
-    valid: bool | None = True
-    if isinstance(value, str):
-        if QUANTITY in schema.names:
-            name, valid = "quantity", parse_quantity(value.strip()) is not None
-        elif schema.built_in and name == "byte":
-            # Go's decoder skips line breaks and accepts an empty string.
-            valid = not value or matches_format(name, re.sub(r"[\r\n]", "", value))
-        elif name:
-            valid = matches_format(name, value)
-    elif isinstance(schema.type, Scalar) and schema.type.type == "integer" and name in {"", "int32", "int64"}:
-        name = name or "int64"
-        limit = 2**31 if name == "int32" else 2**63
-        valid = -limit <= value < limit
-    if not valid and name in _OPTIONAL_FORMATS and not schema.built_in:
+    name, is_valid = _test_format(schema, value)
+    if is_valid:
+        return
+    if name in _OPTIONAL_FORMATS and not schema.built_in:
         message = f"{value!r} is not a valid {name}, but not every Kubernetes version enforces this format"
         yield Problem(keyword="format", rule=name, message=message, unchecked=True)
-    elif not valid:
-        message = f"the format {name} was not checked" if valid is None else f"{value!r} is not a valid {name}"
-        yield Problem(keyword="format", rule=name, message=message, unchecked=valid is None)
+    elif is_valid is None:
+        yield Problem(keyword="format", rule=name, message=f"the format {name} was not checked", unchecked=True)
+    else:
+        yield Problem(keyword="format", rule=name, message=f"{value!r} is not a valid {name}")
 
 
-def _check_bounds(facts: Facts, value: Any) -> Iterator[Problem]:
+def _test_format(schema: Schema, value: Any) -> tuple[str, bool | None]:
+    """Return the format that applies to a value, and whether the value has it; None if that is not certain."""
+    name = schema.type.format if isinstance(schema.type, Scalar) else ""
+    if isinstance(value, str):
+        if QUANTITY in schema.names:
+            return "quantity", parse_quantity(value.strip()) is not None
+        if schema.built_in and name == "byte":
+            # Go's decoder skips line breaks and accepts an empty string.
+            return name, not value or matches_format(name, re.sub(r"[\r\n]", "", value))
+        if name:
+            return name, matches_format(name, value)
+    elif isinstance(schema.type, Scalar) and schema.type.type == "integer" and name in {"", "int32", "int64"}:
+        limit = 2**31 if name == "int32" else 2**63
+        return name or "int64", -limit <= value < limit
+    return name, True
+
+
+def _check_bounds(keywords: Facts, value: Any) -> Iterator[Problem]:
     match value:
         case str():
-            yield from _check_size(len(value), facts.min_length, facts.max_length, "Length", "characters")
-            if facts.pattern:
-                yield from _check_pattern(facts.pattern, value)
+            yield from _check_size(len(value), keywords.min_length, keywords.max_length, "Length", "characters")
+            if keywords.pattern:
+                yield from _check_pattern(keywords.pattern, value)
         case list():
-            yield from _check_size(len(value), facts.min_items, facts.max_items, "Items", "items")
-            if facts.unique_items:
+            yield from _check_size(len(value), keywords.min_items, keywords.max_items, "Items", "items")
+            if keywords.unique_items:
                 yield from _check_unique(value, "uniqueItems")
         case dict():
-            yield from _check_size(len(value), facts.min_properties, facts.max_properties, "Properties", "properties")
-            for choice in facts.required_sets:
+            yield from _check_size(
+                len(value), keywords.min_properties, keywords.max_properties, "Properties", "properties"
+            )
+            for choice in keywords.required_sets:
                 yield from _check_required_set(choice, value)
         case int() | float() if not isinstance(value, bool):
-            yield from _check_number(facts, value)
+            yield from _check_number(keywords, value)
 
 
 def _check_pattern(pattern: str, text: str) -> Iterator[Problem]:
@@ -138,16 +147,17 @@ def _check_size(size: int, low: int | None, high: int | None, keyword: str, unit
         yield Problem(keyword=f"max{keyword}", message=f"too many {unit}: {size}, the maximum is {high}")
 
 
-def _check_number(facts: Facts, value: float) -> Iterator[Problem]:
-    low, high, step = facts.minimum, facts.maximum, facts.multiple_of
-    if low is not None and (value < low or (facts.exclusive_minimum and value == low)):
-        relation = "greater than" if facts.exclusive_minimum else "at least"
+def _check_number(keywords: Facts, value: float) -> Iterator[Problem]:
+    low, high, step = keywords.minimum, keywords.maximum, keywords.multiple_of
+    if low is not None and (value < low or (keywords.exclusive_minimum and value == low)):
+        relation = "greater than" if keywords.exclusive_minimum else "at least"
         yield Problem(keyword="minimum", message=f"{value} must be {relation} {low}")
-    if high is not None and (value > high or (facts.exclusive_maximum and value == high)):
-        relation = "less than" if facts.exclusive_maximum else "at most"
+    if high is not None and (value > high or (keywords.exclusive_maximum and value == high)):
+        relation = "less than" if keywords.exclusive_maximum else "at most"
         yield Problem(keyword="maximum", message=f"{value} must be {relation} {high}")
     # As floats, 0.3 is not a multiple of 0.1. Fractions are exact, but cannot hold infinity.
-    if step and abs(value) < math.inf and abs(step) < math.inf and Fraction(str(value)) % Fraction(str(step)):
+    can_divide = step and abs(value) < math.inf and abs(step) < math.inf
+    if can_divide and Fraction(str(value)) % Fraction(str(step)):
         yield Problem(keyword="multipleOf", message=f"{value} is not a multiple of {step}")
 
 
@@ -168,4 +178,5 @@ def _check_required_set(choice: RequiredSet, value: dict[str, Any]) -> Iterator[
         "none": (count == 0, "not", "none of {} may be set"),
     }[choice.rule]
     if not valid:
-        yield Problem(keyword=keyword, message=message.format(", ".join(map(" + ".join, choice.members))))
+        members = ", ".join(" + ".join(member) for member in choice.members)
+        yield Problem(keyword=keyword, message=message.format(members))

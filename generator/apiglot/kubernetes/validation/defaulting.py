@@ -36,14 +36,17 @@ class Normalizer:
         return value
 
     def _is_open(self, schema: Schema) -> bool:
+        if schema.keeps_unknown_fields:
+            return True
         is_emptied = self._custom_resource and isinstance(schema.type, Object) and not schema.built_in
-        return schema.keeps_unknown_fields or not (schema.fields or is_emptied)
+        return not schema.fields and not is_emptied
 
     def _object(self, schema: Schema, value: dict[str, Any], path: Path, *, keep_unknown: bool) -> dict[str, Any]:
         result = {}
         for key, item in value.items():
             if child := schema.child(key):
-                if item is not None or child.nullable or child.default() is not UNSET:
+                is_dropped_null = item is None and not child.nullable and child.default() is UNSET
+                if not is_dropped_null:
                     result[key] = self.normalize(child, item, (*path, key))
             elif keep_unknown or (schema.embedded and key in RESOURCE_FIELDS):
                 result[key] = item
@@ -58,7 +61,8 @@ class Normalizer:
 
     def _default(self, schema: Schema, path: Path) -> Any:
         """Return a default with the defaults inside it applied. That of a recursive type is expanded only once."""
-        default, identity = schema.default(), id(schema.layers[0])
+        default = schema.default()
+        identity = id(schema.layers[0])
         if default is UNSET or identity in self._expanding:
             return UNSET
         self._expanding.add(identity)

@@ -31,7 +31,10 @@ class _UndecidedError(Exception):
 def check_raw_schema(fragment: Json, value: Any) -> Iterator[Problem]:
     """Yield the problems of a value, or one unchecked problem if the fragment cannot be evaluated."""
     schema = fragment.value
-    keyword = next((key for key in schema if not key.startswith("x-")), "") if isinstance(schema, dict) else "allOf"
+    # Problems are reported under the first keyword. A fragment with only extensions constrains nothing.
+    keyword = "allOf"
+    if isinstance(schema, dict):
+        keyword = next((key for key in schema if not key.startswith("x-")), "")
     if not keyword:
         return
     try:
@@ -40,7 +43,8 @@ def check_raw_schema(fragment: Json, value: Any) -> Iterator[Problem]:
         errors = None
     if errors is None:
         yield Problem(keyword=keyword, rule=fragment.text, message=f"{fragment} was not checked", unchecked=True)
-    for error in errors or ():
+        return
+    for error in errors:
         required = error.validator_value if error.validator == "required" else ()
         missing = tuple(name for name in required if name not in error.instance)
         path = tuple(error.absolute_path)
@@ -59,7 +63,9 @@ def check_name_rules(fragment: Json, value: Any) -> Iterator[Problem]:
 def iter_nested_rules(schema: dict[str, Any]) -> Iterator[Validation]:
     """Yield the CEL rules of a schema inside a fragment."""
     stated = schema.get(rules.KEYWORD)
-    for entry in stated if isinstance(stated, list) else ():
+    if not isinstance(stated, list):
+        return
+    for entry in stated:
         match entry:
             case {"rule": str(rule)}:
                 is_optional = entry.get("optionalOldSelf") is True

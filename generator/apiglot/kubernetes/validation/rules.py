@@ -43,7 +43,10 @@ def is_transition_rule(rule: str) -> bool:
 
 def check_rules(schema: Schema, value: Any, old: Any) -> Iterator[Problem]:
     """Yield a problem for each rule that fails or cannot be evaluated. `old` is UNSET for a new value."""
-    for validation in (each for layer in schema.layers for each in layer.validations):
+    validations: list[Validation] = []
+    for layer in schema.layers:
+        validations += layer.validations
+    for validation in validations:
         rule = validation.rule
         if old is UNSET and is_transition_rule(rule) and not validation.optional_old_self:
             continue
@@ -59,7 +62,8 @@ def check_rules(schema: Schema, value: Any, old: Any) -> Iterator[Problem]:
 
 def _passes(validation: Validation, schema: Schema, value: Any, old: Any) -> bool:
     rule = validation.rule
-    if isinstance(value, str) and isinstance(schema.type, Scalar) and old is UNSET and not validation.optional_old_self:
+    binds_only_self = old is UNSET and not validation.optional_old_self
+    if binds_only_self and isinstance(value, str) and isinstance(schema.type, Scalar):
         return _string_passes(rule, schema.type, value)
     converter = _Converter(sort=re.fullmatch(_PLAIN_COMPARISON, rule) is not None)
     result = _decide(rule, converter.variables(validation, schema, value, old))
@@ -124,7 +128,8 @@ class _Converter:
         if isinstance(value, list):
             if schema.list_type in {"set", "map"}:
                 self.saw_unordered_list = True
-                value = sorted(value, key=lambda item: Json(item).text) if self._sort else value
+                if self._sort:
+                    value = sorted(value, key=lambda item: Json(item).text)
             return [self._convert(schema.items, item) for item in value]
         return _convert_scalar(schema.type, value) if isinstance(schema.type, Scalar) else value
 

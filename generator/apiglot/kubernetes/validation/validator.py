@@ -73,7 +73,8 @@ class Validator:
         name = resource.definitions[0].name
         if name not in self._roots:
             self._roots[name] = Schema(Ref(name), _ROOT, self._definitions)
-        schema, custom = self._roots[name], is_custom_resource(resource)
+        schema = self._roots[name]
+        custom = is_custom_resource(resource)
         normalizer = Normalizer(custom_resource=custom)
         value = normalizer.normalize(schema, manifest)
         previous = UNSET if old is None else Normalizer(custom_resource=custom).normalize(schema, old)
@@ -100,44 +101,50 @@ def _result(value: Any, problems: Iterable[Problem], normalizer: Normalizer) -> 
         value=value,
         errors=tuple(problem for problem in unique if not problem.unchecked),
         unchecked=tuple(problem for problem in unique if problem.unchecked),
-        unknown_fields=tuple(
-            Problem(
-                path=path, keyword="properties", message=f"unknown field{suggest_name(str(path[-1]), owner.fields)}"
-            )
-            for path, owner in normalizer.pruned.items()
-        ),
+        unknown_fields=tuple(_report_unknown_field(path, owner) for path, owner in normalizer.pruned.items()),
     )
+
+
+def _report_unknown_field(path: Path, owner: Schema) -> Problem:
+    suggestion = suggest_name(str(path[-1]), owner.fields)
+    return Problem(path=path, keyword="properties", message=f"unknown field{suggestion}")
 
 
 def _check(schema: Schema, value: Any, old: Any, path: Path) -> list[Problem]:
     """Return the problems of a normalized value and of everything in it."""
     if value is None and (schema.nullable or schema.built_in):
         # The server matches null with no enum value, not even with a null in the list.
-        if not schema.built_in and any(facts.enum for facts in schema.layers):
+        if not schema.built_in and any(layer.enum for layer in schema.layers):
             return [Problem(path=path, keyword="enum", message="null is not allowed in a field with an enum")]
         return []
     if wrong_type := check_type(schema, value):
-        problems = _below(path, [wrong_type])
+        problems = _prefix_paths(path, [wrong_type])
     else:
-        problems = _below(path, [*check_constraints(schema, value), *_check_options(schema, value)])
+        problems = _prefix_paths(path, [*check_constraints(schema, value), *_check_options(schema, value)])
         if path and schema.embedded and isinstance(value, dict):
-            missing = (key for key in ("apiVersion", "kind") if not value.get(key))
-            problems += (
-                Problem(path=path, keyword="required", message=f"{key!r} is a required property", missing=(key,))
-                for key in missing
-            )
+            problems += _check_embedded_resource(value, path)
         for step, child, previous in _children(schema, value, old):
             problems += _check(child, value[step], previous, (*path, step))
         # Rules rely on types and required fields. Like the server, report only the cause.
-        if not any(each.keyword in {"type", "required"} and not each.unchecked for each in problems):
-            problems += _below(path, rules.check_rules(schema, value, UNSET if old is None else old))
+        if not any(problem.keyword in {"type", "required"} and not problem.unchecked for problem in problems):
+            problems += _prefix_paths(path, rules.check_rules(schema, value, UNSET if old is None else old))
     # Ratcheting: an update may keep an invalid value unchanged. Only transition rules still apply to it.
     if problems and same_value(value, old):
-        return [each for each in problems if each.keyword == rules.KEYWORD and rules.is_transition_rule(each.rule)]
+        return list(filter(_is_from_transition_rule, problems))
     return problems
 
 
-def _below(path: Path, problems: Iterable[Problem]) -> list[Problem]:
+def _check_embedded_resource(value: dict[str, Any], path: Path) -> Iterator[Problem]:
+    for key in ("apiVersion", "kind"):
+        if not value.get(key):
+            yield Problem(path=path, keyword="required", message=f"{key!r} is a required property", missing=(key,))
+
+
+def _is_from_transition_rule(problem: Problem) -> bool:
+    return problem.keyword == rules.KEYWORD and rules.is_transition_rule(problem.rule)
+
+
+def _prefix_paths(path: Path, problems: Iterable[Problem]) -> list[Problem]:
     return [replace(problem, path=(*path, *problem.path)) for problem in problems]
 
 
@@ -145,16 +152,25 @@ def _check_options(schema: Schema, value: Any) -> list[Problem]:
     """Check a value that may have one of several types."""
     if not isinstance(schema.type, OneOf):
         return []
-    options: dict[Type, Schema] = {}
-    pending = list(schema.type.options)
-    for type_ in pending:
-        if type_ not in options:
-            options[type_] = option = schema.nested(type_)
-            pending += option.type.options if isinstance(option.type, OneOf) else ()
-    results = (_check(each, value, UNSET, ()) for each in options.values() if not isinstance(each.type, OneOf))
+    results = (_check(option, value, UNSET, ()) for option in _flatten_options(schema, schema.type))
     # One alternative without a definite error is enough. Take the one with the fewest unchecked constraints.
     possible = (problems for problems in results if all(problem.unchecked for problem in problems))
     return min(possible, key=len, default=[Problem(keyword="type", message=f"{value!r} is not of type {schema.type}")])
+
+
+def _flatten_options(schema: Schema, choice: OneOf) -> Iterator[Schema]:
+    """Yield each alternative once. One that is a choice itself is replaced by its alternatives."""
+    seen: set[Type] = set()
+    pending = list(choice.options)
+    for type_ in pending:
+        if type_ in seen:
+            continue
+        seen.add(type_)
+        option = schema.nested(type_)
+        if isinstance(option.type, OneOf):
+            pending += option.type.options
+        else:
+            yield option
 
 
 def _children(schema: Schema, value: Any, old: Any) -> Iterator[tuple[Any, Schema, Any]]:
@@ -167,4 +183,5 @@ def _children(schema: Schema, value: Any, old: Any) -> Iterator[tuple[Any, Schem
         is_keyed = schema.list_type == "map" and isinstance(old, list)
         previous = {Json(schema.item_key(item)): item for item in old} if is_keyed else {}
         for index, item in enumerate(value):
-            yield index, schema.items, previous.get(Json(schema.item_key(item)), UNSET) if previous else UNSET
+            old_item = previous.get(Json(schema.item_key(item)), UNSET) if previous else UNSET
+            yield index, schema.items, old_item
