@@ -3,7 +3,8 @@ from __future__ import annotations
 import pytest
 from apiglot.text.blocks import Item, ListBlock, Paragraph, split_first_sentence
 from apiglot.text.description import parse_description
-from apiglot.text.inline import parse_spans, plain_text, split_sentence
+from apiglot.text.inline import parse_spans, plain_text
+from apiglot.text.sentences import split_sentence
 
 
 def paragraph(text: str) -> Paragraph:

@@ -170,7 +170,9 @@ def _align_prose(source: Sequence[Block], translated: Sequence[Block]) -> list[A
 
 def _has_stray_block(aligned: Sequence[Aligned], translated: Sequence[Block]) -> bool:
     """Return whether one side has one more block, and no clear split or join explains it."""
-    return abs(len(aligned) - len(translated)) == 1 and any(result.doubt or not result.text for result in aligned)
+    if abs(len(aligned) - len(translated)) != 1:
+        return False
+    return any(result.doubt or not result.text for result in aligned)
 
 
 def _doubt_around_stray(aligned: Sequence[Aligned], translated: Sequence[Block]) -> list[Aligned]:

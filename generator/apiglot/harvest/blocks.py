@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
-from apiglot.text.inline import split_sentences
 from apiglot.text.literals import find_literals
+from apiglot.text.sentences import split_sentences
 
 PARAGRAPH = "paragraph"
 ITEM = "list item"

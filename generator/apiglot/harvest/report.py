@@ -7,7 +7,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from apiglot.harvest.results import STATES, Drift, Harvest, summarize
+from apiglot.harvest.results import STATES, Drift, Harvest, Outcome, PageReport, summarize
 from apiglot.output import format_count, format_list
 
 SCHEMA_VERSION = 1
@@ -84,27 +84,30 @@ def _list_problems(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
 
 def format_json(harvest: Harvest) -> str:
     """Return the JSON report that docs/en/guides/harvesting.md describes."""
-    pages = [
-        {
-            "page": page.page,
-            "problem": page.problem,
-            "summary": summarize([page]),
-            "missing": page.missing,
-            "drift": [{"label": drift.label, "why": drift.why} for drift in page.drift],
-            "texts": [
-                {
-                    "label": text.label,
-                    "path": text.path,
-                    "state": text.state,
-                    "why": text.why,
-                    "verified": text.verified,
-                    "messages": [candidate.key[1] for candidate in text.found],
-                }
-                for text in page.texts
-            ],
-        }
-        for page in harvest.pages
-    ]
+    pages = [_convert_page(page) for page in harvest.pages]
     summary = summarize(harvest.pages)
     document = {"schema_version": SCHEMA_VERSION, "locale": harvest.locale, "summary": summary, "pages": pages}
     return json.dumps(document, ensure_ascii=False, indent=2)
+
+
+def _convert_page(page: PageReport) -> dict[str, object]:
+    return {
+        "page": page.page,
+        "problem": page.problem,
+        "summary": summarize([page]),
+        "missing": page.missing,
+        "drift": [{"label": drift.label, "why": drift.why} for drift in page.drift],
+        "texts": [_convert_outcome(outcome) for outcome in page.texts],
+    }
+
+
+def _convert_outcome(outcome: Outcome) -> dict[str, object]:
+    keys = [candidate.key for candidate in outcome.found]
+    return {
+        "label": outcome.label,
+        "path": outcome.path,
+        "state": outcome.state,
+        "why": outcome.why,
+        "verified": outcome.verified,
+        "messages": [msgid for _, msgid in keys],
+    }

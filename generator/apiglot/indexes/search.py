@@ -35,7 +35,8 @@ from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchInput, SearchPage, Shape
 from apiglot.indexes.search_files import split_search_text
 from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, unwrap
-from apiglot.text.inline import plain_text, split_sentence
+from apiglot.text.inline import plain_text
+from apiglot.text.sentences import split_sentence
 
 _SHAPES: dict[str, Shape] = {"": "", "list": "[]", "map": "{}"}
 _KUBECTL_COMMAND = re.compile(r"kubectl [a-z-]+")

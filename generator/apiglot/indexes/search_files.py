@@ -16,7 +16,7 @@ from apiglot.i18n.glossary.terms import Glossary, Term
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_words import encode_synonyms, encode_translations
 from apiglot.indexes.urls import REFERENCE
-from apiglot.text.inline import split_sentence
+from apiglot.text.sentences import split_sentence
 
 INDEX = "search/index.json"
 TEXTS = "search/texts.json"

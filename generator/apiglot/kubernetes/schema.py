@@ -69,7 +69,8 @@ class Schema(ResolvedType):
     def default(self) -> Any:
         """Return a new copy of the default, or UNSET. The Go zero values of built-in types are not defaults."""
         value = next((layer.default.value for layer in self.layers if layer.default is not UNSET), None)
-        return UNSET if value is None or (self.built_in and not value) else value
+        is_go_zero_value = self.built_in and not value
+        return UNSET if value is None or is_go_zero_value else value
 
     def child(self, key: str) -> Schema | None:
         """Return the schema of a field or map value, or None for an unknown field."""

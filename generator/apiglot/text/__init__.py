@@ -4,7 +4,8 @@
     commonmark/     the parser for REST descriptions
     go/             the parser for the Go comments of Kubernetes and CRDs; lines.py prepares their lines
     blocks.py       the block records and their traversal
-    inline.py       code spans, links, emphasis and sentence boundaries; urls.py finds the end of a bare URL
+    inline.py       code spans, links and emphasis; urls.py finds the end of a bare URL
+    sentences.py    sentence boundaries
     literals.py     where code spans, URLs and fenced blocks are, for the other packages
     origins.py      strings that know their position in a source
     translated/     reads a translation, and puts it into a description

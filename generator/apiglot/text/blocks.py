@@ -200,7 +200,9 @@ def _map_block(block: Block, change: Callable[[Any], Any]) -> Block:  # noqa: PL
             items = (replace(change(item), blocks=map_texts(item.blocks, change)) for item in block.items)
             return replace(block, items=tuple(items))
         case Table():
-            rows = (tuple(change(cell) if has_words(cell.text) else cell for cell in row) for row in block.rows)
+            rows = []
+            for row in block.rows:
+                rows.append(tuple(change(cell) if has_words(cell.text) else cell for cell in row))
             return Table(rows=tuple(rows))
         case EnumTable():
             values = (replace(change(value), blocks=map_texts(value.blocks, change)) for value in block.values)

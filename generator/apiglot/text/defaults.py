@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
-from apiglot.text.inline import split_sentences
+from apiglot.text.sentences import split_sentences
 
 _UNSET = (
     r"(?:unset|empty|unspecified|omitted|undefined|nil|null|blank|not (?:set|specified|provided|given|defined|present))"

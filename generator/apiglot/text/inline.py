@@ -1,4 +1,4 @@
-"""Parse the inline markup of a text in any language, and find its sentence boundaries.
+"""Parse the inline markup of a text in any language.
 
 Descriptions are seldom written as Markdown, so only unambiguous markup counts: `a_b_c`, `2*3*4` and `*.example.com` are
 plain text. Markup stays in the msgid, so that translators can place it.
@@ -15,7 +15,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
-from itertools import pairwise
 from typing import Literal
 
 from apiglot.record import Record
@@ -389,26 +388,6 @@ def _make_url_span(match: re.Match[str], text: str) -> Span | None:
     return Span(kind="link", text=derive_link_title(url) if has_title else url, href=url, typed=url)
 
 
-# The end of `done.`, `done."`, `done…`; not within `X.509` or `a.b`.
-_STOP = re.compile(r"[.!?…]+[\"'”’»)\]]*(?=[ \t\n]|$)|[。！？]")  # noqa: RUF001
-# `` `a. b` ``, `**a. b**`: a period in code or bold text does not end a sentence.
-_CODE = re.compile(r"(?<!`)(`+)(?!`).{1,1000}?(?<!`)\1(?!`)|\*\*[^\s*][^*]{1,1000}\*\*", re.DOTALL)
-# A character that can precede a word, as in `(e.g. roots`.
-_WORD_BEGINS = re.compile(r"[\s(\[\"'“«/]")
-_OPEN, _CLOSED = "([", ")]"
-_FULL_WIDTH_STOP = re.compile("[。！？]")  # noqa: RUF001
-_FULL_WIDTH_BRACKET = re.compile("[（［「『【《“]|(?P<closing>[）］」』】》”])")  # noqa: RUF001
-_ENCLOSED_STOP = re.compile("[。！？]+[）］」』】》”)]+(?P<rest>(?=[。！？、，；：的等之\u3041-\u3096]))?")  # noqa: RUF001
-"""A stop before closing brackets. The sentence continues if a particle or another sign follows them."""
-
-NEVER_FINAL = frozenset(
-    {"e.g", "i.e", "eg", "ie", "vs", "cf", "approx", "incl", "resp", "a.k.a", "напр", "див", "англ", "т"}
-)
-"""Abbreviations that never end a sentence, in lower case and without the final period."""
-SELDOM_FINAL = frozenset({"etc", "al", "ін", "no", "fig", "рис"})
-"""Abbreviations that end a sentence only before a capital."""
-
-
 def has_only_images(text: str) -> bool:
     """Return whether a text has no words beside its images, as a logo or a row of linked badges."""
     return all(span.is_image or not span.text.strip() for span in _iter_innermost_spans(text))
@@ -417,91 +396,3 @@ def has_only_images(text: str) -> bool:
 def _iter_innermost_spans(text: str) -> Iterator[Span]:
     for span in iter_leaf_spans(text):
         yield from parse_spans(span.text) if span.kind == "link" and not span.is_image else (span,)
-
-
-def split_sentence(text: str) -> tuple[str, str]:
-    """Return the first full sentence of a text and what follows it; the whole text if it has no full stop."""
-    sentence, rest = split_sentence_for_msgid(text if text.isascii() else _mask_enclosed_stops(text))
-    return text[: len(sentence)], text[len(text) - len(rest) :]
-
-
-def split_sentence_for_msgid(text: str) -> tuple[str, str]:
-    """Do the same as `split_sentence`, but overlook full-width brackets, as the stored msgids do."""
-    if "." not in text and not _STOP.search(text):
-        return text, ""
-    # The second search is for a bracket that is never closed.
-    end = _find_sentence_end(text, nested=False) or _find_sentence_end(text, nested=True) or len(text)
-    return text[:end], text[end:].lstrip()
-
-
-def _mask_enclosed_stops(text: str) -> str:
-    """Hide the stops inside full-width brackets and quotation marks. The length of the text stays the same."""
-    if not _FULL_WIDTH_STOP.search(text):
-        return text
-    characters = list(_move_stops_after_brackets(text))
-    openings = []
-    for bracket in _FULL_WIDTH_BRACKET.finditer(text):
-        if not bracket["closing"]:
-            openings.append(bracket.end())
-        elif openings:
-            inside = slice(openings.pop(), bracket.start())
-            characters[inside] = ["x" if sign in ".!?…。！？" else sign for sign in characters[inside]]  # noqa: RUF001
-    return "".join(characters)
-
-
-def _move_stops_after_brackets(text: str) -> str:
-    """Let a sentence end after its closing brackets, not before them. The length of the text stays the same."""
-
-    def move_stop(match: re.Match[str]) -> str:
-        sentence_continues = match["rest"] is not None
-        masked = "x" * len(match[0])
-        return masked if sentence_continues else masked[:-1] + "。"
-
-    return _ENCLOSED_STOP.sub(move_stop, text)
-
-
-def split_sentences(text: str) -> list[str]:
-    """Split a text at each full stop that is outside code spans and is not part of an abbreviation."""
-    # Most texts are one sentence, with no stop before their last character.
-    if text.strip() and not any(stop in text[:-1] for stop in ".!?…。！？"):  # noqa: RUF001
-        return [text.strip()]
-    masked = _CODE.sub(lambda match: "x" * len(match[0]), text)
-    # `_ends_sentence` overlooks the stop in `Defaults to "TCP". Next`. It cannot change, because msgids depend on it.
-    masked = re.sub(r"[\"'/](?=\. )", "x", masked)
-    if not masked.isascii():
-        masked = _move_stops_after_brackets(masked)
-    ends = [match.end() for match in _STOP.finditer(masked) if _ends_sentence(masked, match)]
-    sentences = [text[start:end].strip() for start, end in pairwise([0, *ends, len(text)])]
-    return list(filter(None, sentences))
-
-
-@lru_cache(maxsize=16_384)
-def _find_sentence_end(text: str, *, nested: bool) -> int:
-    """Return where the first sentence ends, or 0. Full stops in brackets count only if `nested`."""
-    masked = _CODE.sub(lambda match: "x" * len(match[0]), text) if "`" in text or "**" in text else text
-    depth = start = 0
-    for match in _STOP.finditer(masked):
-        if not nested:
-            before = masked[start : match.end()]
-            depth += sum(map(before.count, _OPEN)) - sum(map(before.count, _CLOSED))
-            start = match.end()
-        if depth <= 0 and _ends_sentence(masked, match):
-            return match.end()
-    return 0
-
-
-def _ends_sentence(text: str, match: re.Match[str]) -> bool:
-    """Return whether a match of `_STOP` is the end of a sentence."""
-    following = text[match.end() : match.end() + 40].lstrip()
-    if not following or not match[0].startswith((".", "…")):
-        return True
-    # The sentence continues in `Is set (it matters.) here`.
-    if match[0].endswith(")") and following[0].islower():
-        return False
-    before = text[max(0, match.start() - 40) : match.start()]
-    word = _WORD_BEGINS.split(before)[-1].lower()
-    if match[0].startswith(("..", "…")) or word in SELDOM_FINAL:
-        return following[:1].isupper()
-    # A number at the very start is a list marker: `1. First`.
-    is_list_marker = word.isdigit() and match.start() == len(word)
-    return bool(word) and word not in NEVER_FINAL and not is_list_marker

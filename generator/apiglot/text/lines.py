@@ -18,7 +18,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from apiglot.text.inline import split_sentence_for_msgid
+from apiglot.text.sentences import split_sentence_for_msgid
 
 MARKER = re.compile(r"(?P<indent> *)(?P<mark>[-*+•]|[0-9]{1,2}[.)]|[a-z]\)) +(?=\S)(?![-*•| ]+$)")
 """A list marker and its indentation. A line of nothing but markers is a diagram."""
@@ -235,8 +235,10 @@ def _find_list_start(masked: str, places: list[int], following: str) -> int | No
         return places[0]
     # One dash after a sentence is a bullet only if the list goes on, in this line or in the next.
     after_stop = [place for place in places if masked[place - 1] in ".;|"]
+    if not after_stop:
+        return None
     continued = bool(following.strip()) and (following.startswith("  ") or bool(MARKER.match(following)))
-    return after_stop[0] if len(after_stop) > 1 or (after_stop and continued) else None
+    return after_stop[0] if len(after_stop) > 1 or continued else None
 
 
 def _find_item_starts(masked: str, places: list[int], begin: int, *, starts_inside_line: bool) -> list[int]:
@@ -277,7 +279,8 @@ def _is_subtraction(masked: str, place: int) -> bool:
     before = masked[max(0, place - 40) : place].rsplit(" ", 1)[-1]
     item_start = place + _BULLET_WIDTH
     after = masked[item_start : item_start + 40].split(" ", 1)[0].rstrip(".,;")
-    return bool(_SUM.search(before) and _SUM.search(after)) or (len(before) == 1 and len(after) == 1)
+    are_variables = len(before) == 1 and len(after) == 1
+    return are_variables or bool(_SUM.search(before) and _SUM.search(after))
 
 
 def _split_at_items(line: str, splits: list[int], lead: str, mark: str, following: str) -> list[str]:

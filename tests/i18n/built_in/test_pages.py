@@ -10,7 +10,8 @@ from apiglot.document.texts import first_sentence
 from apiglot.i18n.checks.length import weighted_length
 from apiglot.kubernetes.examples.manifest_yaml import list_comments
 from apiglot.text.blocks import Paragraph
-from apiglot.text.inline import iter_leaf_spans, split_sentences
+from apiglot.text.inline import iter_leaf_spans
+from apiglot.text.sentences import split_sentences
 from apiglot.workspace.documents import build_document
 
 from tests.sources.real import require_release

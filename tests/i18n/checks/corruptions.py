@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.text.defaults import find_stated_default
-from apiglot.text.inline import split_sentences
+from apiglot.text.sentences import split_sentences
 
 
 class Target(NamedTuple):

@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.i18n.languages.punctuation import find_punctuation
-from apiglot.text.inline import split_sentence, split_sentence_for_msgid, split_sentences
+from apiglot.text.sentences import split_sentence, split_sentence_for_msgid, split_sentences
 from apiglot.text.translated.punctuation import join_parts
 from apiglot.text.translated.summary import split_summary
 

@@ -30,7 +30,7 @@ from apiglot.i18n.machine.endpoint import Endpoint
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import Prompter
 from apiglot.i18n.po.entries import PoEntry
-from apiglot.text.inline import split_sentences
+from apiglot.text.sentences import split_sentences
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState, find_repository_top
 

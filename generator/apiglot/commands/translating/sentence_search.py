@@ -19,7 +19,7 @@ from apiglot.files.plan import read_tree
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.review.text_search import Fit, TextSearch
 from apiglot.output import truncate_middle
-from apiglot.text.inline import split_sentences
+from apiglot.text.sentences import split_sentences
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import PARTIALS
 

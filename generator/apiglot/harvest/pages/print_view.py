@@ -153,7 +153,10 @@ def _read_parameters(operation: Operation, lines: list[str], index: ApiIndex) ->
     # The name and the text of `| pretty | string | Text |`. Without separators, as in `prettystringText`, only a known
     # name can be told from its type.
     pattern = re.compile(rf"(?:\| *)?`?([a-z][A-Za-z]*(?=`? *[\t|])|{known})`?(?: ?\*)?\s*\|?\s*{_TYPE}\s*\|?\s*(.*)")
-    rows = {number: match for number, line in enumerate(lines) if (match := pattern.match(line))}
+    rows = {}
+    for number, line in enumerate(lines):
+        if match := pattern.match(line):
+            rows[number] = match
     header = lines[min(rows) - 1] if rows else ""
     texts = dict.fromkeys(names, "")
     for start, end in pairwise([*rows, len(lines)]):

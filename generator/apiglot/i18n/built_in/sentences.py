@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from apiglot.text.inline import split_sentences
 from apiglot.text.literals import find_literals
+from apiglot.text.sentences import split_sentences
 
 _NUMBER_OR_NAME = re.compile(r"\d+|[A-Za-z][a-z]+[A-Z][A-Za-z]*[^\Ws]", re.ASCII)
 """What a translation copies, besides URLs: a number or a CamelCase name."""

@@ -16,7 +16,8 @@ from apiglot.i18n.languages.locale_matching import uses_latin_script
 from apiglot.i18n.languages.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
 from apiglot.i18n.po.entries import is_example, is_whole
 from apiglot.i18n.po.files import PoEntry
-from apiglot.text.inline import MASK, NEVER_FINAL, SELDOM_FINAL
+from apiglot.text.inline import MASK
+from apiglot.text.sentences import NEVER_FINAL, SELDOM_FINAL
 
 _RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(?<=[a-z'’]))+(?![\w-])")
 """Two or more Latin words in a row, none of which ends in a capital: `of the pod`, `get, list`."""

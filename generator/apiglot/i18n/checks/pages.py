@@ -14,8 +14,8 @@ from apiglot.i18n.checks.reuse import Hits, Recall, check_anew
 from apiglot.i18n.merging.supplied import is_supplied
 from apiglot.i18n.po.entries import Catalog
 from apiglot.record import Record
-from apiglot.text.inline import split_sentences
 from apiglot.text.literals import find_fenced_blocks, mask_literals
+from apiglot.text.sentences import split_sentences
 
 
 def check_published_fuzzy(

@@ -29,7 +29,7 @@ from apiglot.i18n.po.entries import (
     MessageKey,
     PoEntry,
 )
-from apiglot.text.inline import split_sentences
+from apiglot.text.sentences import split_sentences
 
 _Matches = dict[str, list[BuiltInMatch]]
 """Translations by the digest of their source text."""

@@ -22,7 +22,7 @@ from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
 from apiglot.model.views.boilerplate import remove_conventions_link
-from apiglot.text.inline import split_sentences
+from apiglot.text.sentences import split_sentences
 
 _WHOLE_SINCE = 9
 # What the earlier formats cut: from a verb to the first dot, and "the object metadata." at the end of any sentence.

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.i18n.po.entries import MessageKey, PoEntry
-from apiglot.text.inline import split_sentence, split_sentences
+from apiglot.text.sentences import split_sentence, split_sentences
 
 BLOCK_MARKUP = r"(?i:<(?:br ?/?|/?[uo]l|/?li|/?p)>)"
 _LINK_TARGET = re.compile(r"\]\((https?://[^\s)]+)\)")

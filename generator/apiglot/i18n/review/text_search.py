@@ -16,7 +16,8 @@ from collections.abc import Iterator
 from enum import IntEnum
 
 from apiglot.i18n.languages.grammar import PLACEHOLDER
-from apiglot.text.inline import MASK, iter_leaf_spans, plain_text, split_sentences
+from apiglot.text.inline import MASK, iter_leaf_spans, plain_text
+from apiglot.text.sentences import split_sentences
 
 _NAME = r"\S*(?: \S+){0,3}"
 """Matches the value of a placeholder."""

@@ -175,7 +175,9 @@ def _iter_schema_clauses(owner: Definition) -> Iterator[Clause]:
             yield from (_parse_implication(name, f"{union.discriminator}={value}") for name, value in union.fields)
     if owner.min_properties:
         yield require_any(*(field.name for field in owner.fields))
-    if (owner.min_properties or 0) > 1 or any('"required":' in rule.text for rule in owner.other_rules):
+    needs_several_fields = (owner.min_properties or 0) > 1
+    has_raw_requirement = any('"required":' in rule.text for rule in owner.other_rules)
+    if needs_several_fields or has_raw_requirement:
         yield Clause(needs_unknown_fields=True)
 
 

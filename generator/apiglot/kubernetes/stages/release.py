@@ -40,11 +40,7 @@ def states_version(source: Source) -> bool:
 
 def recognize_release(definitions: Iterable[Definition]) -> int | None:
     """Return the only release in which Kubernetes' types have exactly these fields, or None."""
-    shapes = {
-        definition.name: {field.name for field in definition.fields}
-        for definition in definitions
-        if definition.name.startswith(KUBERNETES_PREFIXES)
-    }
+    shapes = dict(_iter_shapes(definitions))
     if not shapes:
         return None
     tables = load_tables()
@@ -61,11 +57,14 @@ def recognize_release(definitions: Iterable[Definition]) -> int | None:
 
 def fits_release(definitions: Iterable[Definition], release: int) -> bool:
     """Return whether each built-in type among the definitions has exactly the fields that it has in a release."""
-    return all(
-        _has_shape(definition.name, {field.name for field in definition.fields}, release)
-        for definition in definitions
-        if definition.name.startswith(KUBERNETES_PREFIXES)
-    )
+    return all(_has_shape(name, fields, release) for name, fields in _iter_shapes(definitions))
+
+
+def _iter_shapes(definitions: Iterable[Definition]) -> Iterator[tuple[str, set[str]]]:
+    """Yield the name of each of Kubernetes' own types, with the names of its fields."""
+    for definition in definitions:
+        if definition.name.startswith(KUBERNETES_PREFIXES):
+            yield definition.name, {field.name for field in definition.fields}
 
 
 def _has_shape(type_name: str, fields: set[str], release: int) -> bool:

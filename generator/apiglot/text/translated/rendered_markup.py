@@ -153,7 +153,8 @@ class SourceMarkup:
         elements = _render_elements(translation)
         blocks = Counter(element.name for element in elements if element.name in _BLOCKS)
         added = {self._identify(element) for element in elements} - self._identities
-        return blocks <= self._counts and all(name in _HARMLESS and not attributes for name, attributes in added)
+        adds_no_blocks = blocks <= self._counts
+        return adds_no_blocks and all(name in _HARMLESS and not attributes for name, attributes in added)
 
     def _identify(self, element: Element) -> Element:
         """Return an element without the parts that differ between languages."""

@@ -15,8 +15,9 @@ from typing import NamedTuple, Protocol
 from apiglot.text.blocks import Paragraph, iter_translatable
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
-from apiglot.text.inline import mask_code_and_urls, split_sentences
+from apiglot.text.inline import mask_code_and_urls
 from apiglot.text.lines import convert_markup, normalize_text
+from apiglot.text.sentences import split_sentences
 from apiglot.text.translated.positions import search_positions
 
 # The marker with which the msgid of a heading or quotation starts: `## `, `> `.

@@ -7,7 +7,8 @@ import unicodedata
 from functools import lru_cache
 
 from apiglot.text.html_tags import strip_harmless_tags
-from apiglot.text.inline import iter_leaf_spans, mask_markup, split_sentence, split_sentences
+from apiglot.text.inline import iter_leaf_spans, mask_markup
+from apiglot.text.sentences import split_sentence, split_sentences
 
 # A bare URL, or one with a title from `titled_url`: `[volumes](<https://host/volumes>){lang=en}`.
 _LINK = re.compile(r"\[[^\[\]]*\]\(<[^<>]*>\)(?:\{lang=[a-z]*\})?|https?://\S*[^\s.]")

@@ -19,8 +19,9 @@ from typing import NamedTuple
 from apiglot.i18n.checks.finding import Hit, hit, shorten_quote
 from apiglot.i18n.checks.length import LengthLimits, measure_dropped_subject, weighted_length
 from apiglot.i18n.checks.pair import MaskedText, Pair
-from apiglot.text.inline import MASK, split_sentences
+from apiglot.text.inline import MASK
 from apiglot.text.literals import find_literals, mask_literals
+from apiglot.text.sentences import split_sentences
 
 _ANCHOR = re.compile(r"[a-z0-9]{3,}|[0-9]+")
 """A Latin word or a number, in lower case: `podspec`, `14`."""
