@@ -150,12 +150,19 @@ def _pair_elements(value: _Value) -> Iterator[tuple[_Element, _Element]]:
     for old in base:
         candidates = [new for new in revision if new.depth == old.depth]
         if len(base) > 1 or len(revision) > 1:
-            same = [new for new in candidates if new.node.declared_type == old.node.declared_type]
-            added = [new for new in candidates if new.node.declared_type not in old_types]
-            candidates = same or [new for new in added if _has_same_shape(old.node, new.node)]
+            candidates = _select_same_alternative(old, candidates, old_types)
         if candidates:
             # Several lists among the alternatives can have the same items.
             yield old, next((new for new in candidates if new.path == old.path), candidates[0])
+
+
+def _select_same_alternative(old: _Element, candidates: list[_Element], old_types: set[Type]) -> list[_Element]:
+    same_type = [new for new in candidates if new.node.declared_type == old.node.declared_type]
+    if same_type:
+        return same_type
+    # The type may have been renamed.
+    added = [new for new in candidates if new.node.declared_type not in old_types]
+    return [new for new in added if _has_same_shape(old.node, new.node)]
 
 
 def _has_same_shape(old: SchemaNode, new: SchemaNode) -> bool:

@@ -2,4 +2,5 @@
 
 constraints.py compares the keywords of one value, with pairing.py for CEL rules and raw_rules.py for keywords that the
 model keeps verbatim. alternatives.py and discriminators.py handle `oneOf` and `anyOf`.
+summaries.py turns the differences inside a replaced type into one change.
 """

@@ -13,15 +13,15 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.changes.change import Change, fingerprint_changes, severity_order
+from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
-from apiglot.changes.replacements import split_replacement
-from apiglot.changes.rules import TEXT_RULES, classify, format_change
+from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.schemas.constraints import FACTS
 from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
 from apiglot.changes.schemas.nodes import INTEGER_LIMITS, SchemaNode
 from apiglot.changes.schemas.raw_rules import doubt_unproven_breaks
+from apiglot.changes.schemas.summaries import summarize_differences
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
 from apiglot.model.api import Definition, Facts, Field
 from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar, Type
@@ -135,11 +135,11 @@ class SchemaComparer:
         reported = [change for change in written if change in confirmed or change.rule in TEXT_RULES]
 
         unreported = [change for change in structural if change not in reported]
-        summary = _summarize(location, str(old_type), str(new_type), unreported)
+        summary = summarize_differences(location, str(old_type), str(new_type), unreported)
         if summary.differences and not self._depth:
             # The remembered differences have the path of the first field with this type, so compare it afresh.
             at_this_path = [change for change in SchemaComparer().compare_structure(location) if change not in reported]
-            summary = replace(summary, differences=_summarize(location, "", "", at_this_path).differences)
+            summary = replace(summary, differences=summarize_differences(location, "", "", at_this_path).differences)
         return [*reported, *selections, summary]
 
     def _compare_selections(self, base: Facts | None, revision: Facts | None, location: Location) -> Iterator[Change]:
@@ -168,7 +168,7 @@ class SchemaComparer:
             after = SchemaNode(Ref(new_target), None, new.definitions)
             selected = location.with_schemas(before, after).extend(f" ({value})")
             differences = self.compare_structure(selected)
-            yield _summarize(selected, str(before.declared_type), str(after.declared_type), differences)
+            yield summarize_differences(selected, str(before.declared_type), str(after.declared_type), differences)
 
     def compare_structure(self, location: Location) -> list[Change]:
         """Return the differences between two resolved schemas, except texts and changes of spelling."""
@@ -331,67 +331,3 @@ def _describe_relation(location: Location, *, keeps_old_values: bool, adds_no_va
         variant = ""
     old, new = location.context.old, location.context.new
     return [location.create_change("type-changed", old.type, new.type, variant=variant)]
-
-
-def _is_own_type(difference: Change, location: Location) -> bool:
-    """Return whether a difference changes the type of the value itself or of its items, and not of a field in it."""
-    return difference.rule == "type-changed" and difference.path.rstrip("[]") == location.path
-
-
-def _flatten(differences: Iterable[Change], location: Location) -> tuple[Change, ...]:
-    """Return the changes at any depth of a replaced type, each with the definition that has it."""
-    element = _get_innermost_item(location.context.new)
-    parts = {}
-    for difference in differences:
-        is_in_field = difference.path.rstrip("[]") != location.path
-        field = difference.field if is_in_field else ""
-        owner = _find_declaring_type(element, field)
-        inner_field = (owner, field) if owner else None
-        for part in split_replacement(difference):
-            parts[part.fingerprint] = replace(part, replacement=None, inner_field=part.inner_field or inner_field)
-    return tuple(parts.values())
-
-
-def _get_innermost_item(node: SchemaNode) -> SchemaNode:
-    seen: set[Type] = set()  # A list can be its own item.
-    while isinstance(node.type, Array | Map) and node.type not in seen:
-        seen.add(node.type)
-        node = node.item
-    return node
-
-
-def _find_declaring_type(node: SchemaNode, field_name: str) -> str:
-    """Return the nearest definition of a schema that has a field, or else the nearest one, or "" if it has none."""
-    for name in node.names:
-        if any(field.name == field_name for field in node.definitions[name].fields):
-            return name
-    return node.names[0] if node.names else ""
-
-
-def _summarize(location: Location, base: str, revision: str, differences: list[Change]) -> Change:
-    """Return one change for a replaced type, with the verdict of the most severe difference inside it."""
-    if not differences:
-        return location.create_change("type-changed", base, revision, variant="same-shape")
-    worst = min(differences, key=severity_order)
-    change = location.create_change("type-changed", base, revision)
-    incompatible = [difference for difference in differences if difference.effect != "compatible"]
-    inside = [difference for difference in incompatible if not _is_own_type(difference, location)]
-    if inside:
-        # Without the kind, the fingerprint is the same in every operation that shares the change.
-        without_kind = (replace(difference, gvk=None) for difference in inside)
-        change = replace(change, contents=fingerprint_changes(without_kind))
-    # A change of the value's own type is the summary itself, so it is not also a difference inside it.
-    is_summary_itself = _is_own_type(worst, location)
-    if is_summary_itself:
-        differences = [difference for difference in differences if difference is not worst]
-    if not location.context.is_crd:  # A CRD's types have no names.
-        change = replace(change, differences=_flatten(differences, location))
-    if is_summary_itself:
-        return classify(replace(change, variant=worst.variant), worst.adjustment)
-
-    variant = "compatible" if worst.effect == "compatible" else ""
-    # A label that starts at the field lets reports group the same replacement in many places.
-    owner = location.label.rpartition(f".{location.field}")[0] if location.field else ""
-    inner = replace(worst, label=worst.label.removeprefix(f"{owner}."))
-    change = replace(change, variant=variant, detail=worst.detail or format_change(inner))
-    return classify(change, "undecided" if worst.effect == "may-break" else "")

@@ -72,7 +72,8 @@ def mark_announced_changes(
 
     # Reading a release takes an import, so first see whether the base excuses any break at all.
     by_base = mark(())
-    is_lenient = any(change.effect != "compatible" and (change.is_due or change.unstable) for change in by_base)
+    breaks = [change for change in by_base if change.effect != "compatible"]
+    is_lenient = any(change.is_due or change.unstable for change in breaks)
     counts_releases = policy.unreleased != "error" or request.released
     release = _read_release(sides, project, request) if is_lenient and counts_releases else None
     if release is None:

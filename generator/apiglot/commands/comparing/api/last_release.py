@@ -186,7 +186,8 @@ class _TagProof:
             raise _NoProofError(f"{count} tags would have to be imported, and the limit is {_MAX_IMPORTED_TAGS}")
 
         for tag, suspected in changes_by_tag.items():
-            if undecided := [change for change in suspected if change not in holders]:
+            undecided = [change for change in suspected if change not in holders]
+            if undecided:
                 lacking = self._compare_commit(undecided, f"refs/tags/{tag}", f"the tag {quote_tag(tag)}").unreleased
                 holders |= {change: Suspect(tag) for change in undecided if change not in lacking}
         return holders

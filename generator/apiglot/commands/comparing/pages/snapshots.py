@@ -152,7 +152,7 @@ class Snapshot:
     def handwritten(self) -> Mapping[str, bytes]:
         """The other files in the docs folder, without hidden ones such as the lists of generated files."""
         files = self._docs.items()
-        return {path: content for path, content in files if path not in self.generated and "/." not in f"/{path}"}
+        return {path: content for path, content in files if path not in self.generated and not _is_hidden(path)}
 
     @cached_property
     def includes(self) -> Mapping[str, bytes]:
@@ -222,6 +222,10 @@ class Snapshot:
     def _locate_working(self, path: Path) -> Path:
         tree = self.inputs.tree
         return tree.locate_working(path) if isinstance(tree, CommitTree) else path
+
+
+def _is_hidden(path: str) -> bool:
+    return path.startswith(".") or "/." in path
 
 
 def _has_catalogs(path: Path) -> bool:

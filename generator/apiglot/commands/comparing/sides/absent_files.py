@@ -106,7 +106,9 @@ def follow_moved_documents(
 
     known = {document.path for document in documents}
     deleted = [path for path in list_deleted_documents(tree, new_inputs.tree) if path not in known]
-    moved = [path for path in deleted if new_subjects and _has_successor(path, inputs, new_subjects)]
+    moved = []
+    if new_subjects:
+        moved = [path for path in deleted if _has_successor(path, inputs, new_subjects)]
     if not named_files:
         # A folder that moved as a whole takes its deleted files along.
         folders = {path.parent for path in moved if not new_inputs.tree.has_file(tree.describe(path.parent))}

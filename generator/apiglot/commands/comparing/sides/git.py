@@ -84,7 +84,9 @@ class GitRevision:
             folders: Replaces the folders that a link must not leave. A link that leaves them is skipped.
         """
         refused = self.find_refused_links(*paths, folders=folders)
-        names = [name for name in self.list_files(*paths) if name.lower().endswith(suffixes or "")]
+        names = self.list_files(*paths)
+        if suffixes:
+            names = [name for name in names if name.lower().endswith(suffixes)]
         files = self._read_blobs([name for name in names if name not in refused])
         for folder, inner_paths in self._find_submodules(paths):
             if submodule := self._open_submodule(folder):
