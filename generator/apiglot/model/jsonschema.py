@@ -46,19 +46,28 @@ _TYPE = {
 }
 
 
+@cache
 def build_model_schemas() -> tuple[tuple[str, str], ...]:
     """Return the path and text of the schema for each kind of model file, sorted by path."""
     names: dict[type[Record], str] = {OverlayFile: "overlay", **SCHEMAS}
     names[RestFile] = names.pop(DiscoveryFile)
-    return tuple(sorted((f"{FOLDER}/{name}.json", build_schema(type_)) for type_, name in names.items()))
+    # The files share most of their records, which one call inspects only once.
+    schemas = map(_format_schema, info.multi_type_info(names))
+    paths = (f"{FOLDER}/{name}.json" for name in names.values())
+    return tuple(sorted(zip(paths, schemas, strict=True)))
 
 
 @cache
 def build_schema(type_: type[Record]) -> str:
     """Return the JSON Schema of a record, in draft 7, which editors support best."""
+    return _format_schema(info.type_info(type_))
+
+
+def _format_schema(record: info.Type) -> str:
+    assert isinstance(record, info.StructType)
     records: dict[str, Any] = {}
-    _convert(info.type_info(type_), records)
-    document = {"$schema": "http://json-schema.org/draft-07/schema#", **records.pop(type_.__name__)}
+    _convert(record, records)
+    document = {"$schema": "http://json-schema.org/draft-07/schema#", **records.pop(record.cls.__name__)}
     if records:
         document["$defs"] = dict(sorted(records.items()))
     # With `indent`, the json module would use its slow encoder.

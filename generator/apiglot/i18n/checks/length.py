@@ -27,7 +27,7 @@ _WIDE_LETTER = re.compile(f"[^\\x00-\u303f{MASK}]")
 """Any character from the kana upwards. A text without one, such as a Ukrainian one, needs no weights."""
 _SUBJECT = re.compile(r"`?(\w+)`? (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) ")
 """The first two words of `nodeName represents the node`."""
-_KIND_GLOSS = re.compile(r"(?<=[가-힣])\([A-Z][a-z][A-Za-z]*\)")
+_KIND_GLOSS = re.compile(r"\((?<=[가-힣]\()[A-Z][a-z][A-Za-z]*\)")
 """The Latin name that follows a Korean one: 디플로이먼트(Deployment)."""
 _POLITE_ENDING = re.compile("(?:です|(?:してい|されてい|され|し|い)?ます|してください)(?=。)")
 """Each Japanese sentence has one, so a text grows when it is split."""

@@ -23,17 +23,19 @@ from apiglot.i18n.po.entries import PoEntry
 
 _TOKEN = re.compile(
     r"""[ \t\f\v]*+(?:
-        (?P<newline>\n+)
-      | "(?P<string>[^"\\\n]*+(?>(?:\\[\s\S][^"\\\n]*+)*))"
+        (?P<string>"[^"\\\n]*+(?>(?:\\[\s\S][^"\\\n]*+)*)")
       | (?P<keyword>msgctxt|msgid_plural|msgid|msgstr(?:[ \t]*\[[ \t]*[0-9]{1,3}[ \t]*\])?|domain)
       | (?P<prefix>\#~\|?|\#\|)
-      | \#(?P<comment>.*)
+      | (?P<comment>\#.*)
       | (?P<continuation>\\\n)
-      | (?P<invalid>.+)
-    )""",
+      | (?P<invalid>.*)
+    )(?P<line_breaks>\n*)""",
     re.VERBOSE,
 )
-"""One token. The prefix `#~` marks a line of an obsolete entry, and `#|` a line of the previous source text."""
+"""One token and the line breaks after it. On a blank line, the token is empty.
+
+The prefix `#~` marks a line of an obsolete entry, and `#|` a line of the previous source text.
+"""
 _ESCAPE = re.compile(r"\\(?:([0-7]{1,3})|x([0-9a-fA-F]+)|([\s\S]))")
 # Bytes wait as lone surrogates, which decoded text never contains, until their run is complete.
 _BYTE_BASE = 0xDC00
@@ -159,31 +161,30 @@ def _read_statements(text: str, where: str) -> list[_Statement]:
     keyword_prefix = ""
     line_prefix = ""
     lineno = 1
-    for token in _TOKEN.finditer(text.rstrip(" \t\f\v")):
-        kind = token.lastgroup or ""
-        value = token[kind]
-        if kind == "newline":
-            line_prefix = ""
-            lineno += len(value)
-        elif kind == "keyword":
-            keyword = "".join(value.split())  # `msgstr [ 0 ]` is valid too.
+    for string, keyword, prefix, comment, continuation, invalid, line_breaks in _TOKEN.findall(text):
+        if comment:
+            statements.append(("#", [comment[1:].rstrip()], "", lineno))
+        elif keyword:
             strings = []
             keyword_prefix = line_prefix
-            statements.append((keyword, strings, line_prefix, lineno))
-        elif kind == "string" and strings is not None and line_prefix == keyword_prefix:
-            strings.append(value)
-            lineno += value.count("\n")
-        elif kind == "comment":
-            statements.append(("#", [value.rstrip()], "", lineno))
-        elif kind == "prefix":
-            line_prefix = value
-        elif kind == "continuation":
+            # `msgstr [ 0 ]` is valid too.
+            statements.append(("".join(keyword.split()), strings, line_prefix, lineno))
+        elif string and strings is not None and line_prefix == keyword_prefix:
+            strings.append(string[1:-1])
+            lineno += string.count("\n")
+        elif prefix:
+            line_prefix = prefix
+        elif continuation:
             lineno += 1
-        elif kind == "invalid" and value.startswith('"'):
+        elif invalid.startswith('"'):
             message = "not a PO file: a string is not closed; add the closing quote"
             raise CatalogError(message, where=where, lineno=lineno)
-        else:
+        elif invalid or string:
             raise CatalogError(_SYNTAX_ERROR, where=where, lineno=lineno)
+
+        if line_breaks:
+            line_prefix = ""
+            lineno += len(line_breaks)
     return statements
 
 
