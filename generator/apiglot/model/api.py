@@ -450,7 +450,8 @@ class Operation(Record, frozen=True, kw_only=True):
 
     def used_types(self) -> Iterator[str]:
         """Yield the full names of the types in its request and responses."""
-        for part in (self.body, *self.responses, *(header for each in self.responses for header in each.headers)):
+        headers = [header for response in self.responses for header in response.headers]
+        for part in (self.body, *self.responses, *headers):
             if part and part.type:
                 yield from iter_references(part.type)
 
@@ -549,7 +550,10 @@ class CommonDefinition(Record, frozen=True, kw_only=True):
     @property
     def group_version(self) -> str:
         """`meta/v1`; empty where no group is known."""
-        return "" if self.group is None else "/".join(filter(None, (self.group or "core", self.version)))
+        if self.group is None:
+            return ""
+        group = self.group or "core"
+        return f"{group}/{self.version}" if self.version else group
 
 
 Page = Resource | CommonDefinition

@@ -129,6 +129,7 @@ def _find_failing_key(data: Any, section: str, type_: type[Record]) -> str:
         try:
             msgspec.convert({section: {key: value}}, type_, dec_hook=_decode_custom_type)
         except msgspec.ValidationError as problem:
+            # An error without a place is about the other sections, which this trial leaves out.
             if _PLACE.search(str(problem)):
                 return str(key)
     return "..."
@@ -142,8 +143,9 @@ def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, s
         message = message[: place.start()]
 
     # msgspec does not say which key of a mapping it means. At the top level we can find out; below, the pointer ends.
-    if len(steps) > 1 and steps[1] == "...":
-        steps[1] = _find_failing_key(data, steps[0], type_)
+    match steps:
+        case [section, "...", *below]:
+            steps = [section, _find_failing_key(data, section, type_), *below]
     known_steps = takewhile(lambda step: step != "...", steps)
     pointer = "".join(f"/{escape_pointer(step)}" for step in known_steps)
 

@@ -229,9 +229,11 @@ class OpenApiReader:
 
     def _read_callback(self, name: str, stated: Any, at: Position, caller: Operation) -> Iterator[ParsedOperation]:
         callback, at = self._resolver.follow(stated or {}, at)
-        extensions = [key for key in callback or {} if key.startswith("x-")]
+        if not callback:
+            return
+        extensions = [key for key in callback if key.startswith("x-")]
         self._context.omit_keys(extensions, at)
-        urls = [key for key in callback or {} if key not in extensions]
+        urls = [key for key in callback if key not in extensions]
         for url in urls:
             data, here = self._resolver.follow(callback[url] or {}, at.child(url))
             # The first URL keeps its name when another one is added.

@@ -367,7 +367,9 @@ class ProseDocument:
 
     def collect_places(self, is_removed: Callable[[SourceFile, Pointer], bool] | None = None) -> list[ProsePlace]:
         """Return every place for prose, each once, except in removed parts."""
-        nodes = [node for node in self.iter_nodes() if not (is_removed and is_removed(node.file, node.pointer))]
+        nodes = list(self.iter_nodes())
+        if is_removed:
+            nodes = [node for node in nodes if not is_removed(node.file, node.pointer)]
         places: dict[tuple[SourceFile, Pointer], ProsePlace] = {}
         for node in nodes:
             for place in self.list_places(node):

@@ -230,7 +230,8 @@ class SchemaReader:
         declared = schema.get("type")
         if declared == "array" or (declared is None and "items" in schema):
             return self._read_array(schema, path, attributes)
-        if declared == "object" or (declared is None and ("properties" in schema or "additionalProperties" in schema)):
+        is_implied_object = declared is None and ("properties" in schema or "additionalProperties" in schema)
+        if declared == "object" or is_implied_object:
             return self._read_map(schema, path, attributes)
         if declared in SCALARS:
             return _scalar(str(declared), str(schema.get("format") or ""))
@@ -356,7 +357,8 @@ class SchemaReader:
         required = schema.get("required") or []
         if not isinstance(required, list) or not all(isinstance(name, str) for name in required):
             raise path.at.child("required").error("required must be a list of names")
-        if unlisted := [name for name in required if name not in path.at.read_mapping(schema, "properties")]:
+        unlisted = [name for name in required if name not in path.at.read_mapping(schema, "properties")]
+        if unlisted:
             self._keywords.add_rule(attributes, {"required": unlisted}, path)
         return frozenset(required)
 
