@@ -57,8 +57,10 @@ def adopt(
     from apiglot.guest.reference import load_reference
     from apiglot.guest.site_config import SiteConfig, find_site_config
 
-    pages = [page, *(Path(each) for each in sources if Path(each).suffix.lower() in PAGE_SUFFIXES)]
-    sources = tuple(each for each in sources if Path(each) not in pages[1:])
+    # The arguments after the first page can be pages or sources, which only their extensions tell apart.
+    more_pages = [Path(name) for name in sources if Path(name).suffix.lower() in PAGE_SUFFIXES]
+    sources = tuple(name for name in sources if Path(name) not in more_pages)
+    pages = [page, *more_pages]
     if path and len(pages) > 1:
         raise click.UsageError("--path names one page. Leave it out, or adopt each page separately.")
     if config_file and (sources or run.options["project"]):
@@ -71,12 +73,12 @@ def adopt(
         site = SiteConfig(config_file, with_plugin=True)
         project = load_reference(site.settings, site.root).project
         run.print_status(warn_of_missing_descriptions(project.api))
-        paths = {each: path or site.locate_page(each) for each in pages}
+        paths = {file: path or site.locate_page(file) for file in pages}
     else:
         project = run.project_or_sources(sources, (), layout=layout)
         paths = dict.fromkeys(pages, path)
     with project.writing():
-        results = [project.adopt(each, path=old_path) for each, old_path in paths.items()]
+        results = [project.adopt(file, path=old_path) for file, old_path in paths.items()]
     for old_page, result in zip(paths, results, strict=True):
         _print_result(run, old_page, result)
 
@@ -88,7 +90,7 @@ def _print_result(run: Run, page: Path, result: Adopted) -> None:
     if not run.quiet:
         folder = relative_path(result.file.parent)
         print_plan(result.plan, "" if folder == "." else folder)
-    if result.matched + result.superseded:
+    if result.matched or result.superseded:
         _print_matches(run, result)
     else:
         advice = f"to keep the page, remove {result.path} from {relative_path(result.file)}"
@@ -117,18 +119,21 @@ def _print_matches(run: Run, result: Adopted) -> None:
 
 
 def _print_unmatched(unmatched: tuple[Unmatched, ...]) -> None:
-    """Print a line for each type. Those that are named by a path below it follow it, and are only counted."""
-    nested: dict[Unmatched, int] = {}
-    for each in unmatched:
-        parent = next(reversed(nested), None)
-        if parent and each.name.startswith(f"{parent.name}."):
-            nested[parent] += 1
+    """Print a line for each type. Nested ones, such as `Lamp.spec` after `Lamp`, are only counted."""
+    nested_counts: dict[Unmatched, int] = {}
+    for type_ in unmatched:
+        last_parent = next(reversed(nested_counts), None)
+        if last_parent and type_.name.startswith(f"{last_parent.name}."):
+            nested_counts[last_parent] += 1
         else:
-            nested[each] = 0
-    for each, count in nested.items():
-        lost = f", with {format_count(each.descriptions, 'enum description')}" if each.descriptions else ""
-        lost += f", with {format_count(count, 'nested type')}" if count else ""
-        click.echo(sanitize_line(f"not matched: {each.name}{lost}: {each.reason}"))
+            nested_counts[type_] = 0
+    for type_, nested_count in nested_counts.items():
+        subject = type_.name
+        if type_.descriptions:
+            subject += f", with {format_count(type_.descriptions, 'enum description')}"
+        if nested_count:
+            subject += f", with {format_count(nested_count, 'nested type')}"
+        click.echo(sanitize_line(f"not matched: {subject}: {type_.reason}"))
 
 
 def _print_anchors(run: Run, result: Adopted) -> None:

@@ -84,10 +84,14 @@ class Run:
                 raise click.UsageError("SOURCE is empty. If it comes from a variable, check that the variable is set.")
             if Path(source, FILE_NAME).is_file():
                 raise click.UsageError(f"{source} is a project, not a source. Pass it with --project.")
-        settings = _read_settings(settings_file, source_locale, locales) | ({"title": title} if title else {})
+        settings = _read_settings(settings_file, source_locale, locales)
+        if title:
+            settings["title"] = title
+        if layout:
+            settings["layout"] = layout
         if settings_file:
             self.file_names[FILE_NAME] = str(settings_file)
-        project = MemoryProject(sources, settings | ({"layout": layout} if layout else {}))
+        project = MemoryProject(sources, settings)
         self.print_status(project.status_lines)
         return project
 
@@ -110,7 +114,8 @@ class Run:
     @contextmanager
     def quietly(self) -> Iterator[None]:
         """Print only reports, warnings and errors inside the block."""
-        was_quiet, self.options["quiet"] = self.quiet, True
+        was_quiet = self.quiet
+        self.options["quiet"] = True
         try:
             yield
         finally:
@@ -148,8 +153,10 @@ def _read_settings(file: Path | None, source_locale: str, locales: tuple[str, ..
             advice = "give a path relative to the working directory"
             raise ConfigError(f"examples: no YAML or JSON file at {entry!r}; {advice}", where=where)
 
+    # The first locale is the source language.
     codes = tuple(dict.fromkeys((source_locale or stated[0], *stated[1:], *locales)))
     check_locales(codes, "--locale")
+    # An entry in the file can be more than a code: `{code: uk, title: ...}`.
     entries = dict(zip(stated, settings.get("locales", ()), strict=False))
     return settings | {"locales": [entries.get(code, code) for code in codes]}
 

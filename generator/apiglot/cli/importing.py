@@ -92,19 +92,19 @@ def import_(
 
     if context and not cluster:
         raise click.UsageError("--context needs --cluster.")
-    if keep_edits and discard_edits:
-        raise click.UsageError("Use either --keep-edits or --discard-edits.")
+    edits = _choose_edit_policy(keep=keep_edits, discard=discard_edits)
     if update and check:
         raise click.UsageError("Use either --update or --check.")
-    _warn_of_idle_options(has_input=bool(sources or cluster), name=source, if_present=if_present)
+    has_input = bool(sources or cluster)
+    _warn_of_idle_options(has_input=has_input, name=source, if_present=if_present)
     project = run.project()
     options: dict[str, Any] = {
         "only": tuple(map(_parse_selector, only)),
-        "name": source if sources or cluster else "",
+        "name": source if has_input else "",
         "strict": strict,
         "cluster": cluster,
         "context": context,
-        "edits": "keep" if keep_edits else "discard" if discard_edits else "stop",
+        "edits": edits,
     }
     if update:
         intake = project.import_and_update(*sources, if_present=if_present, **options)
@@ -113,7 +113,7 @@ def import_(
             _print_import(run, None)
         print_intake(run, project, intake)
         return
-    if if_present and not (sources or cluster) and not can_import(project):
+    if if_present and not has_input and not can_import(project):
         _print_import(run, None)
         return
     try:
@@ -124,11 +124,20 @@ def import_(
         click.echo(sanitize_line(str(error)))
         sys.exit(FINDINGS)
     _warn_of_unused_name(options["name"], result)
-    result = _omit_absent_schemas(project, result) if check else result
+    if check:
+        result = _omit_absent_schemas(project, result)
     _print_import(run, result, project.config.paths.model)
     if check and result.plan:
         print_plan(result.plan, project.config.paths.model)
         sys.exit(FINDINGS)
+
+
+def _choose_edit_policy(*, keep: bool, discard: bool) -> str:
+    if keep and discard:
+        raise click.UsageError("Use either --keep-edits or --discard-edits.")
+    if keep:
+        return "keep"
+    return "discard" if discard else "stop"
 
 
 def _omit_absent_schemas(project: Project, result: Import) -> Import:
@@ -178,9 +187,6 @@ def print_intake(run: Run, project: Project, intake: Intake) -> None:
 
 
 def _print_steps(run: Run, project: Project, intake: Intake) -> None:
-    from apiglot.commands.translating.backlog import describe_backlog
-    from apiglot.commands.translating.update_report import describe_places
-
     paths = project.config.paths
     if intake.imported and intake.imported.plan:
         _print_import(run, intake.imported, paths.model)
@@ -190,16 +196,26 @@ def _print_steps(run: Run, project: Project, intake: Intake) -> None:
     for folder, plan in intake.generated.items():
         if folder != paths.docs:
             report_hand_edited(run, project.root / folder, folder, plan)
-    plans = {paths.locales: intake.update.plan} if intake.update else {}
-    for folder, plan in (*plans.items(), *intake.generated.items()):
+
+    if intake.update and intake.update.plan:
+        run.info(summarize_plan(intake.update.plan, paths.locales))
+    for folder, plan in intake.generated.items():
         if plan:
             run.info(summarize_plan(plan, folder))
+    _print_remaining_work(run, intake)
+
+
+def _print_remaining_work(run: Run, intake: Intake) -> None:
+    from apiglot.commands.translating.backlog import describe_backlog
+    from apiglot.commands.translating.update_report import describe_places
+
     for line in describe_places(intake.update.places if intake.update else (), counts_outdated=False):
         run.info(line)
     for backlog in intake.backlogs:
         run.info(describe_backlog(backlog))
-    for warning in intake.update.warnings if intake.update else ():
-        click.echo(sanitize_line(f"warning: {warning}"), err=True)
+    if intake.update:
+        for warning in intake.update.warnings:
+            click.echo(sanitize_line(f"warning: {warning}"), err=True)
 
 
 def _parse_selector(text: str) -> Selector:

@@ -36,9 +36,10 @@ def sync(run: Run) -> None:
     findings = apply_ignores(check_handwritten_files(project), project.config.checks.ignore, {}, ())
     mistakes = [finding for finding in findings if finding.line and finding.severity != "notice"]
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
-    if not intake.imported and (missing := list_missing_sources(project).values()):
-        warnings.append(f"nothing was imported, because {min(missing)} does not exist; restore it, or correct its path")
     if not intake.imported:
+        if missing_paths := list_missing_sources(project).values():
+            advice = "restore it, or correct its path"
+            warnings.append(f"nothing was imported, because {min(missing_paths)} does not exist; {advice}")
         # An import reports the release itself.
         warnings += list_release_warnings(project)
     for warning in warnings:

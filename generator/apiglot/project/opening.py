@@ -110,11 +110,13 @@ class Project(ProjectCommands):
         layout = layout or ("compact" if sources else "full")
         require_choice(layout, get_args(LayoutName), where="layout")
         planning.refuse_existing_project(folder)
+        if commit_pages is None:
+            commit_pages = not sources
         new = NewProject(
             locales=tuple(locales),
             title=title,
             site=site,
-            commit_pages=not sources if commit_pages is None else commit_pages,
+            commit_pages=commit_pages,
             sources=tuple(first_import.name_sources(folder, patterns).items()),
             layout=layout,
         )
@@ -198,8 +200,10 @@ class MemoryProject(Project):
         weakref.finalize(self, shutil.rmtree, root, ignore_errors=True)
         (root / FILE_NAME).write_text(text, encoding="utf-8")
         super().__init__(root)
-        self._sources, self._settings = tuple(map(str, sources)), settings
-        self._adoption_name, self._adoption_file = str(adopted), Path(adopted).absolute()
+        self._sources = tuple(map(str, sources))
+        self._settings = settings
+        self._adoption_name = str(adopted)
+        self._adoption_file = Path(adopted).absolute()
         documents = read_given_sources(ProjectState(root), self._sources)
         self.imported, self.status_lines = import_in_memory(ProjectState(root), documents)
         """The model, and one line for each input that the import skipped."""
@@ -208,7 +212,7 @@ class MemoryProject(Project):
         self.contexts = Contexts(self.config.splits)
         # Standard input and pipes cannot be read again.
         rest_sources = list_rest_sources(self.imported)
-        self._rest_documents = tuple(each for each in documents if each.source in rest_sources)
+        self._rest_documents = tuple(file for file in documents if file.source in rest_sources)
         self._is_model_written = False
 
     @property
@@ -242,7 +246,7 @@ class MemoryProject(Project):
         return tuple(read_sources(self, self._sources, "")) if self._sources else super().read_source_files()
 
     def _read_imported_files(self, source: str) -> tuple[InputFile, ...]:
-        return tuple(each for each in self._rest_documents if each.source == source)
+        return tuple(file for file in self._rest_documents if file.source == source)
 
     def _forget_model(self) -> None:
         self._write_model()
@@ -257,15 +261,17 @@ class MemoryProject(Project):
                 yield
         except BaseException:
             if unwritten is not None:
-                self.imported, self.overlays, self._is_model_written = unwritten, (), False
+                self.imported = unwritten
+                self.overlays = ()
+                self._is_model_written = False
                 self.contexts = Contexts(self.config.splits)
             raise
 
     def generate(self, *, output: Output | None = None, **options: Any) -> dict[str, Plan]:
         """Write the Markdown pages. `output` is relative to the working directory."""
-        return super().generate(
-            output=output and replace(output, folder=str(Path(output.folder).absolute())), **options
-        )
+        if output:
+            output = replace(output, folder=str(Path(output.folder).absolute()))
+        return super().generate(output=output, **options)
 
     def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:
         """Check the model, its examples and the settings. There are no committed files that could be stale."""
@@ -286,20 +292,24 @@ class MemoryProject(Project):
 
         self._write_model()
         patterns = (*(self._sources or self.config.sources.values()), *self.config.examples)
-        patterns += (str(self.adoption_file),) if self.adoption_file.is_file() else ()
+        if self.adoption_file.is_file():
+            patterns += (str(self.adoption_file),)
         watched = tuple(sample_watch_paths(Path.cwd(), patterns))
-        imported, latest = stamp_files(watched), self
+        imported_stamps = stamp_files(watched)
+        latest = self
 
         def import_changes() -> None:
-            nonlocal imported, latest
-            if (current := stamp_files(watched)) != imported:
+            """If a source has changed, import it into a new project, and copy that project's model to this one."""
+            nonlocal imported_stamps, latest
+            current_stamps = stamp_files(watched)
+            if current_stamps != imported_stamps:
                 latest = MemoryProject(self._sources, self._settings, self.adoption_name)
                 files = latest.model_files
                 folder = self.config.paths.model
                 # This project has written them all, to a temporary directory of its own.
                 existing = read_tree(self.root / folder)
                 apply_plan(plan_files(files, existing, remove=existing, taken_in=existing), self.root, folder)
-                imported = current
+                imported_stamps = current_stamps
 
         site = replace(describe_site(self), sources=watched, reload_console=lambda: latest._load_console(locales))
         return site, Regeneration(self, locales, import_changes)
