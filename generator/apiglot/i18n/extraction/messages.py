@@ -319,6 +319,10 @@ _EXPLAINED = {
 _SUFFIXES = ("List", "Spec", "Status", "Condition")
 _ESCAPED_PLACEHOLDER = re.compile(r"\\\{([a-z]+)\\\}")
 """A placeholder such as `{kind}`, after `re.escape`."""
+_VARIABLE_PART = re.compile(r"(?:[aA] )?\{[a-z]+\}")
+"""A placeholder with its article, which may also be "an": `a {kind}`."""
+_FIXED_PARTS = {msgid: max(_VARIABLE_PART.split(msgid), key=len) for msgid in PATTERNS}
+"""The longest literal part of each pattern. A pattern is compiled only for a text that has this part."""
 
 
 def _pattern_to_regex(msgid: str) -> str:
@@ -329,9 +333,8 @@ def _pattern_to_regex(msgid: str) -> str:
 
 
 @cache
-def _compile_patterns() -> tuple[tuple[str, re.Pattern[str]], ...]:
-    """Compile PATTERNS on first use; most commands never need them."""
-    return tuple((row, re.compile(_pattern_to_regex(row))) for row in PATTERNS)
+def _compile_pattern(msgid: str) -> re.Pattern[str]:
+    return re.compile(_pattern_to_regex(msgid))
 
 
 @lru_cache(maxsize=65536)
@@ -340,10 +343,12 @@ def match_pattern(text: str) -> tuple[str, Mapping[str, str]] | None:
 
     "create an Ingress" gives `("create a {kind}", {"kind": "Ingress"})`.
     """
-    for row, pattern in _compile_patterns():
-        match = pattern.fullmatch(text)
+    for msgid, fixed_part in _FIXED_PARTS.items():
+        if fixed_part not in text:
+            continue
+        match = _compile_pattern(msgid).fullmatch(text)
         if match and _names_agree(match.groupdict()):
-            return row, match.groupdict()
+            return msgid, match.groupdict()
     return None
 
 

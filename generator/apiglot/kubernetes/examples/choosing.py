@@ -11,7 +11,6 @@ from typing import Literal
 from msgspec import UNSET
 
 from apiglot.errors import SourceError
-from apiglot.kubernetes.examples.generating import generate_example, manifest_header
 from apiglot.kubernetes.examples.manifest_yaml import PLACEHOLDER, format_manifest, list_comments, parse_manifest
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation.validator import Validator
@@ -53,7 +52,11 @@ def choose_example(resource: Resource, definitions: Mapping[str, Definition]) ->
         is_scaffold = origin == "sample" and manifest.get("spec", {}) is None
         if not is_scaffold:
             return Manifest(text=text.rstrip(), origin=origin)
-    generated = "" if is_built_in(resource.definitions[0].name) else generate_example(resource, definitions)
+    generated = ""
+    if not is_built_in(resource.definitions[0].name):
+        from apiglot.kubernetes.examples.generating import generate_example  # noqa: PLC0415 - slow to load
+
+        generated = generate_example(resource, definitions)
     return Manifest(text=generated, origin="generated") if generated else None
 
 
@@ -71,6 +74,8 @@ def source_examples(resource: Resource) -> Iterator[tuple[Origin, str]]:
         yield "sample", sample
     stated = resource.definitions[0].example
     if stated is not UNSET and isinstance(stated.value, dict):
+        from apiglot.kubernetes.examples.generating import manifest_header  # noqa: PLC0415 - slow to load
+
         yield "schema", format_manifest(manifest_header(resource) | stated.value)
 
 

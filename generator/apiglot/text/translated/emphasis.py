@@ -54,8 +54,7 @@ _RUN = re.compile(r"\*+|_+")
 # The wide ranges of these are slow to compile, and few texts need them, so `re` compiles them on first use.
 _TOUCHING_LITERAL = f"{_WIDE}{make_literal('*')}[{UNSPACED}]"
 _SINGLE_OPENING = f"{_WIDE}{make_opening('*')}(?!{make_opening('*')})"
-
-_UNSPACED_LETTER = re.compile(f"[{UNSPACED}]")
+_UNSPACED_LETTER = f"[{UNSPACED}]"
 
 
 def protect_quoted_marks(text: str) -> str:
@@ -93,7 +92,7 @@ def settle_marks(translation: str, source: str, *, is_markdown: bool = False) ->
             is_emphasis = True
         elif sign in literal_marks:
             # Where words touch marks anyway, two wildcards look just like emphasis.
-            is_emphasis = translation[start:end] in unambiguous and not _UNSPACED_LETTER.search(prose, start, end)
+            is_emphasis = translation[start:end] in unambiguous and not re.search(_UNSPACED_LETTER, prose[start:end])
         else:
             is_emphasis = mark == "**" or translation[start:end] in unambiguous
         if is_emphasis and spare[mark] >= 2:  # noqa: PLR2004 - a pair
@@ -119,7 +118,7 @@ def settle_unspaced_bold(source: str) -> str:
     prose = mask_code_and_urls(source)
     characters = list(source)
     for start, end, mark in _find_pairs(prose, 0, len(prose)):
-        if mark == "**" and _UNSPACED_LETTER.search(prose, max(start - 1, 0), end + 1):
+        if mark == "**" and re.search(_UNSPACED_LETTER, prose[max(start - 1, 0) : end + 1]):
             characters[start : start + len(mark)] = make_opening(mark)
             characters[end - len(mark) : end] = make_closing(mark)
     return "".join(characters)

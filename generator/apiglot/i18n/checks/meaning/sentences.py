@@ -28,9 +28,9 @@ _ANCHOR = re.compile(r"[a-z0-9]{3,}|[0-9]+")
 _LINK = re.compile(rf"\[[^][]*\]\({MASK}+\)|{MASK}+")
 """A masked URL, with its label if it has one."""
 _LETTER = re.compile(r"[^\W\d_]")
-_MISSING_STOP = re.compile(r"(?<=[a-z])(?<!\bthe)(?<!\band) (?=Defaults? (?:to|is) |More info:)")
+_MISSING_STOP = re.compile(r" (?<=[a-z] )(?<!\bthe )(?<!\band )(?=Defaults? (?:to|is) |More info:)")
 """The space at which a comment lacks a full stop: `The speed Defaults to 5`."""
-_PAUSE = re.compile(r"[;:；：(（]| [-—–] |(?<=[^.!?]) (?=(?:Defaults?|Note|This|The|If|Must|See|For|When)\b)")
+_PAUSE = re.compile(r"[;:；：(（]| [-—–] | (?<=[^.!?] )(?=(?:Defaults?|Note|This|The|If|Must|See|For|When)\b)")
 """A place where a translator may end a sentence, including a full stop that a Go comment lacks."""
 
 _SHAPES = ((1, 1), (1, 0), (0, 1), (2, 1), (1, 2), (3, 1), (1, 3), (2, 2), (1, 4))
@@ -193,7 +193,8 @@ def _measure_sentences(text: MaskedText, parts: Sequence[str]) -> tuple[_Sentenc
         start = text.raw.index(sentence, end)
         end = start + len(sentence)
         prose = text.prose[start:end]
-        unlinked = _LINK.sub("", mask_literals(sentence, find_literals(sentence, ("url",))))
+        masked = mask_literals(sentence, find_literals(sentence, ("url",))) if "://" in sentence else sentence
+        unlinked = _LINK.sub("", masked) if MASK in masked else masked
         # Code counts in full, because only one of the texts may have it in backticks.
         length = weighted_length(unlinked.replace("`", ""))
         anchors = frozenset(_ANCHOR.findall(sentence.lower()))
