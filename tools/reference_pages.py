@@ -46,14 +46,17 @@ _SHARED_OPTIONS = """\
 ## Shared options {#shared-options}
 
 An option has the same meaning in every command that takes it. If it can have no effect in a run, the command says so.
-`--project`, `--quiet` and `--help` go before or after any command's name, and are not repeated below.
+`--project`, `--quiet` and `--help` go before or after any command's name.
+The sections below omit them, and these options:
 
-| Option | Meaning |
-|---|---|"""
+| Option | Commands | Meaning |
+|---|---|---|"""
 _GLOBAL_OPTION = re.compile(r"\n  (?:--project|-q, --quiet|-h, --help) .*(?:\n {4,}.*)*")
 """An option of every command in a help text, with its continuation lines."""
-_UNIFORM_OPTION = re.compile(rf"(\n  (?:{'|'.join(SHARED_OPTIONS)}) \S+ +).*(?:\n {{4,}}.*)*")
+_UNIFORM_OPTION = re.compile(rf"\n  (?:{'|'.join(SHARED_OPTIONS)}) .*(?:\n {{4,}}.*)*")
 """An option that the table of shared options describes in full."""
+_COMMAND_GROUP = re.compile(r"\n\n(?!Options)(\w.*):((?:\n  .*)+)")
+"""A title such as "Everyday commands:" in the main help, and the lines that list its commands."""
 _SETTINGS = """\
 # Settings
 
@@ -70,19 +73,38 @@ def render_commands() -> str:
     """Return the help of every command as a page."""
     settings = {**main.context_settings, "terminal_width": 100}
     root = click.Context(main, info_name="apiglot", **settings)
-    parts = [_COMMANDS, f"```text\n{root.get_help()}\n```\n"]
-    rows = [f"| `{option}` | {meaning} |" for option, meaning in SHARED_OPTIONS.items()]
+    parts = [_COMMANDS, _render_overview(root.get_help())]
+    rows = [f"| `{option}` | {_format_users(option)} | {meaning} |" for option, meaning in SHARED_OPTIONS.items()]
     parts.append("\n".join([_SHARED_OPTIONS, *rows, ""]))
     for name, command in sorted(main.commands.items()):
         context = click.Context(command, info_name=name, parent=root, **settings, **command.context_settings)
         own_help = _GLOBAL_OPTION.sub("", context.get_help()).removesuffix("\n\nOptions:")
-        own_help = _UNIFORM_OPTION.sub(r"\1See Shared options.", own_help)
+        own_help = _UNIFORM_OPTION.sub("", own_help)
         parts.append(f"## {name}\n\n```text\n{own_help}\n```\n")
     return "\n".join(parts)
 
 
+def _render_overview(main_help: str) -> str:
+    """Return the main help, with links in place of the summaries that each command's section starts with."""
+    usage = _COMMAND_GROUP.split(main_help)[0]
+    lines = [f"```text\n{usage}\n```\n"]
+    for title, listing in _COMMAND_GROUP.findall(main_help):
+        names = re.findall(r"\n  (\w+)", listing)
+        lines.append(f"- {title}: " + ", ".join(f"[`{name}`](#{name})" for name in names))
+    return "\n".join([*lines, ""])
+
+
+def _format_users(option: str) -> str:
+    """Return the names of the commands that take an option."""
+    names = []
+    for name, command in sorted(main.commands.items()):
+        if any(option in parameter.opts for parameter in command.params):
+            names.append(f"`{name}`")
+    return ", ".join(names)
+
+
 def render_settings() -> str:
-    """Return a page with the type, the default and an example of every setting."""
+    """Return a page with the type and default of every setting, and an example unless the type lists its values."""
     document = json.loads(build_schema(ConfigFile))
     examples = yaml.safe_load(EXAMPLE_SETTINGS.read_bytes())
     parts = [_SETTINGS]
@@ -98,6 +120,8 @@ def render_settings() -> str:
         if records:
             parts += ["| Key | Type | Default | Description |", "|---|---|---|---|"]
             parts += [*_render_rows(setting, document["$defs"]), ""]
+        if "boolean" in _format_type(setting) or "enum" in setting:
+            continue
         example = yaml.safe_dump({name: examples[name]}, allow_unicode=True, sort_keys=False)
         parts.append(f"```yaml\n{example}```\n")
     return "\n".join(parts)
