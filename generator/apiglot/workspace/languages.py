@@ -192,9 +192,8 @@ class ProjectLanguages(ProjectMessages):
         """Return the messages of another version of the model that have a shared or built-in translation."""
         inherited = set(match_shared(self._read_shared(locale, lambda: api), messages).texts)
         if self._uses_built_in(locale):
-            inherited |= match_built_in(
-                locale, drop_rest_texts(messages, api), is_kubernetes=bool(api.resources)
-            ).keys()
+            texts = drop_rest_texts(messages, api)
+            inherited |= match_built_in(locale, texts, is_kubernetes=bool(api.resources)).keys()
         return inherited
 
     def built_in(self, locale: str) -> dict[MessageKey, str]:

@@ -55,7 +55,7 @@ Arriving = Mapping[str, Collection[MessageKey]]
 """The messages that are about to get a text, by locale."""
 TEMPLATE_SUFFIXES = (".j2", ".jinja", ".html")
 _ADDED_LABEL = ("", "Valid values:")
-"""A paragraph of the parameters that Apiglot adds to a CRD. It is no team's text, so the equal label translates it."""
+"""A paragraph of the parameters that Apiglot adds to a CRD. It is translated as the UI string with that text."""
 
 
 class ProjectMessages(ABC):
@@ -290,7 +290,7 @@ class ProjectMessages(ABC):
         return {label.key for label in self.template_labels}.difference(self._list_built_in_label_keys())
 
     def shipped_labels(self, locale: str) -> Catalog:
-        """Return the built-in labels that a locale's `ui.po` leaves out. Most locales list them all, and have none."""
+        """Return the built-in labels that a locale's `ui.po` leaves out; none without a complete built-in catalog."""
         shipped = shipped_catalogs(self.targets).of(locale)
         labels = (entry for catalog in shipped for entry in catalog.entries if entry.key not in self._required_keys)
         return Catalog(domain=UI, entries=tuple(labels))

@@ -22,7 +22,9 @@ from apiglot.i18n.po.headers import primary_language, read_source_locale
 
 def find_former_source_locale(pots: Sequence[Catalog], layout: Layout) -> str | None:
     """Return the source locale that the POT files record, if the first locale now has another language."""
-    recorded = read_source_locale(pots[0]) if pots else layout.source
+    if not pots:
+        return None
+    recorded = read_source_locale(pots[0])
     return None if primary_language(recorded) == primary_language(layout.source) else recorded
 
 

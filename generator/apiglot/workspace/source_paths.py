@@ -10,9 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
 
-from apiglot.i18n.extraction.texts import (
-    Path,
-)
+from apiglot.i18n.extraction.texts import Path
 from apiglot.sources.positions import Positions
 from apiglot.sources.prose.places import DISPLAY_NAME, REF, ProsePlace
 from apiglot.text.origins import Origin, get_origins

@@ -85,7 +85,8 @@ def _check_locale(project: ProjectState, context: CheckContext, recall: Recall) 
             if entry.key in inherited and not entry.has_text:
                 covered.add((catalog.where, entry.lineno))
     for finding in _lower_for_copies(check_locale_catalogs(catalogs, context, recall), catalogs, context):
-        if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
+        is_inherited = finding.check == "message-untranslated" and (finding.file, finding.line) in covered
+        if not is_inherited:
             yield finding
     yield from check_lost_drafts(project.root, project.languages.catalogs, context.locale)
     yield from _check_shared(project, context)
@@ -110,12 +111,13 @@ def _lower_for_copies(
     copies: set[tuple[str, int]] = set()
     for catalog in catalogs:
         copies.update((catalog.where, entry.lineno) for entry in catalog.entries if is_unedited_copy(entry))
-    own_terms = {row.en.casefold() for row in context.glossary.terms if not row.built_in}
-    own_terms |= {";".join(row.forbidden).casefold() for row in context.glossary.phrases if not row.built_in}
+    project_terms = {row.en.casefold() for row in context.glossary.terms if not row.built_in}
+    # A finding about a phrase names its forbidden wordings as the term.
+    project_terms |= {";".join(row.forbidden).casefold() for row in context.glossary.phrases if not row.built_in}
     for finding in findings:
         is_about_copy = finding.severity == "warning" and (finding.file, finding.line) in copies
-        is_own_term = finding.term.casefold() in own_terms
-        yield replace(finding, severity="notice") if is_about_copy and not is_own_term else finding
+        is_project_term = finding.term.casefold() in project_terms
+        yield replace(finding, severity="notice") if is_about_copy and not is_project_term else finding
 
 
 def _check_shared(project: ProjectState, context: CheckContext) -> Iterator[Finding]:

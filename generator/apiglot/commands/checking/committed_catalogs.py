@@ -38,9 +38,8 @@ def check_merges(root: Path, stored: Catalogs) -> Iterator[Finding]:
     # `git commit -a` gives its hooks another index than the one that we would read.
     if "GIT_INDEX_FILE" not in os.environ:
         contents |= read_versions(root, "", catalogs)  # The staged versions.
-    mixed = {
-        (mixed_entry.file, mixed_entry.repaired.key): mixed_entry for mixed_entry in find_mixed_entries(root, contents)
-    }
+    # Several merges can have mixed the same entry, which is reported once.
+    mixed = {(item.file, item.repaired.key): item for item in find_mixed_entries(root, contents)}
     for file, repaired, originals in mixed.values():
         advice = CHECKS[_CHECK].message.format(mistake=_MISPLACED if originals else _UNAPPROVED)
         entry = catalogs[file].by_key.get(repaired.key, repaired)
@@ -59,11 +58,11 @@ def point_at_committed_lines(root: Path, items: Iterable[_Located]) -> tuple[_Lo
     """Return findings or changes with the lines that their entries have in the checked-out commit, if it has them."""
     items = tuple(items)
     current = read_files(root, {item.file for item in items if item.line and item.file.endswith(".po")})
-    lines = {}
+    committed_lines = {}  # By file and current line.
     for path, content in read_versions(root, "HEAD", current).items():
         if content == current[path]:
             continue
         committed = parse_version(content, path).by_key
         for key, entry in parse_version(current[path], path).by_key.items():
-            lines[path, entry.lineno] = committed[key].lineno if key in committed else 0
-    return tuple(replace(item, line=lines.get((item.file, item.line), item.line)) for item in items)
+            committed_lines[path, entry.lineno] = committed[key].lineno if key in committed else 0
+    return tuple(replace(item, line=committed_lines.get((item.file, item.line), item.line)) for item in items)

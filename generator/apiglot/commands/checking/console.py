@@ -23,7 +23,7 @@ def read_console_script(project: ProjectState) -> bytes:
     """Return the script that the `console` setting names, or nothing without that setting.
 
     Raises:
-        ConfigError: The file is missing or is another one, or downloads are turned off.
+        ConfigError: The file is missing or is not Scalar's script, or downloads are turned off.
     """
     path = project.config.console
     if not path:

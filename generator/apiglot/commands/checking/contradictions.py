@@ -43,7 +43,7 @@ def check_overlay_conflicts(file: WrittenFile, overlay: Overlay) -> Iterator[Fin
 
 
 def _is_description_in_set(file: WrittenFile, path: EntryPath) -> bool:
-    """Return whether a path is an operation's description. A set of operations states it under another path."""
+    """Return whether a path is the description of a kind's operation. `states` misses those in a set of operations."""
     if not isinstance(file.content, Resource):
         return False
     described = (operation for operation in file.content.operations if trim_operation_description(operation))
@@ -63,7 +63,7 @@ def check_contradictions(file: WrittenFile) -> Iterator[Finding]:
 
 
 def _compare_values(part: SchemaPart) -> Iterator[tuple[EntryPath, str]]:
-    """Compare `enum` with `values` and with the description. Those of a list can be about the enum of its items."""
+    """Compare `enum` with `values` and with the description. For a list, the enum may be that of its items."""
     schemas: list[Facts] = [part]
     while not schemas[-1].enum and schemas[-1].items:
         schemas.append(schemas[-1].items)

@@ -98,7 +98,7 @@ def check_examples(project: ProjectState) -> list[Finding]:
         findings += check_rest_examples(project)
 
     if written_demand.is_unmet or imported_demand.is_unmet:
-        # It has the severity that a wrong example would have.
+        # The finding has the severity that a wrong example would have.
         advice = f"examples were not checked against CEL rules and patterns: {explain_library_fault()}"
         findings.append(
             create_finding("cel-missing", FILE_NAME, advice, severity="error" if written_demand.is_unmet else "warning")

@@ -25,7 +25,7 @@ def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
     layout = project.languages.layout
     reported = set()
     for path in _list_own_files(project):
-        folder, _, rest = path.partition("/")
+        folder, _, rest = path.partition("/")  # `rest` is empty for a file at the top.
         if rest and folder not in layout.locales:
             if folder not in reported:
                 reported.add(folder)
@@ -54,7 +54,7 @@ def _list_own_files(project: ProjectState) -> Iterator[str]:
 
 
 def find_foreign_catalogs(project: ProjectState, files: Mapping[str, bytes]) -> set[str]:
-    """Return the POT and PO files of other programs among some files, which may be where Apiglot reads none."""
+    """Return the POT and PO files of other programs: the known ones, and those among `files` that were not read yet."""
     catalogs = project.languages.catalogs
     known = {*catalogs.foreign, *dict(catalogs.contents)}
     unread = []

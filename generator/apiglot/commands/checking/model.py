@@ -62,9 +62,12 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     for where, edits in edited.items():
         finding = create_finding("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
         yield finding if is_configured else replace(finding, severity="warning")
-    paths = [*(file.path for file in (*plan.added, *plan.changed)), *plan.removed]
+    paths = [file.path for file in (*plan.added, *plan.changed)]
+    paths += plan.removed
     # Earlier releases did not store the Kubernetes release. That is no change if the model's fields tell it.
-    if split_into_files(planned.api)["api"] == split_into_files(add_recognized_release(project.imported))["api"]:
+    new_header = split_into_files(planned.api)["api"]
+    old_header = split_into_files(add_recognized_release(project.imported))["api"]
+    if new_header == old_header:
         paths = [path for path in paths if path != index_files(project.model_texts).get("api")]
     # The schemas for editors change with Apiglot's releases, not with the sources.
     not_from_sources = (BASELINE_FILE, BACKUP_FOLDER, OVERLAYS, SCHEMAS)
@@ -136,7 +139,8 @@ def _correct_kubernetes_type(name: str) -> str:
     matches += get_close_matches(name, namesakes, n=1, cutoff=0.95)
     hint = suggest_spelling(name, matches)
     # The tables have all types of the API groups, but lack some of apimachinery, such as Duration.
-    if hint or not (siblings and name.startswith("io.k8s.api.")):
+    is_in_known_group = bool(siblings) and name.startswith("io.k8s.api.")
+    if hint or not is_in_known_group:
         return hint
     newest = format_release(load_tables().releases[-1])
     return f", nor does Kubernetes {newest} have it; correct the name, or add it to `links` in apiglot.yml"

@@ -32,7 +32,7 @@ def check_operations(project: ProjectState) -> Iterator[Finding]:
                 messages = find_undefined_schemes(operation, _list_schemes(api, operation.source))
                 faults += ((operation, "security", message) for message in messages)
         lines = index_entries(project.model_texts[paths[stem]]) if faults else {}
-        # A mistake under `all` is one of every operation.
+        # Every operation inherits a mistake under `all`, which is reported once.
         located = dict.fromkeys((_find_line(lines, operation, key), message) for operation, key, message in faults)
         for line, message in located:
             yield create_finding("operation-invalid", f"{project.config.paths.model}/{paths[stem]}", message, line=line)

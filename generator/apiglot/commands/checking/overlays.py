@@ -16,6 +16,7 @@ def check_overlay_effects(project: ProjectState) -> Iterator[Finding]:
     contents = split_model(project.imported) if project.overlays else {}
     for overlay in project.overlays:
         for pointer, reason in find_unused_keys(overlay, contents[overlay.page]):
+            # The last step of a JSON Pointer, without its escapes.
             key = pointer.rpartition("/")[2].replace("~1", "/").replace("~0", "~")
             line = index_lines(overlay.text).get(pointer, 0)
             yield create_finding("overlay-unused", overlay.where, f"{key} has no effect: {reason}", line=line)

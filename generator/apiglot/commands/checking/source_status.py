@@ -52,7 +52,8 @@ def was_never_imported(project: ProjectState) -> bool:
 
 def list_model_warnings(project: ProjectState) -> list[str]:
     """Return warnings if an import would change the model, or its release is unknown. `check` finds missing sources."""
-    return list(filter(None, (find_source_status(project).warning, *list_release_warnings(project))))
+    warnings = (find_source_status(project).warning, *list_release_warnings(project))
+    return [warning for warning in warnings if warning]
 
 
 def list_release_warnings(project: ProjectState) -> list[str]:

@@ -59,7 +59,7 @@ class WrittenFile:
         return index_entries(self.text)
 
     def _spell(self, path: EntryPath) -> EntryPath:
-        """Return a path as `index_entries` has it: a type can have its short name, and a parameter has two names."""
+        """Return a path as `index_entries` has it: a type may have its short name, and a parameter is `KEY NAME`."""
         match path:
             case "definitions", name, *rest if path[:2] not in self._lines:
                 return ("definitions", name.rpartition(".")[2], *rest)
@@ -74,6 +74,7 @@ def list_written_files(project: ProjectState) -> list[WrittenFile]:
     api = project.imported
     contents: dict[str, Content] = {stem: page for stem, page in Stems(api).pages(api) if not page.source}
     contents["parameters"] = ParametersFile(parameters=_list_own_parameters(project))
+    # After an import of format 1, an operation without a source need not be hand-written.
     if not api.may_have_first_import:
         operations = tuple(operation for operation in api.discovery if not operation.source)
         contents["discovery"] = DiscoveryFile(operations=operations)

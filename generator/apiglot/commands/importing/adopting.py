@@ -55,17 +55,17 @@ class Adopted(Record, frozen=True, kw_only=True):
     anchors: int = 0
     """The number of the page's anchors."""
     approximate_anchors: tuple[str, ...] = ()
-    """Those that lead only to a type or field above their subject."""
+    """The anchors that lead only to a type or field above their subject."""
     lost_anchors: tuple[str, ...] = ()
-    """Those that lead nowhere."""
+    """The anchors that lead nowhere."""
     external_anchors: tuple[str, ...] = ()
-    """Those that lead to their type on another site, because it is inside a linked Kubernetes type."""
+    """The anchors that lead to their type on another site, because it is inside a linked Kubernetes type."""
     lost_comments: tuple[str, ...] = ()
     """The names of the Go types whose comment the model lacks, wholly or in part."""
     field_descriptions: int = 0
     """The number of fields that the page describes and the model has."""
     lost_descriptions: int = 0
-    """The number of those that have no description in the model."""
+    """The number of such fields that have no description in the model."""
 
 
 def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:

@@ -43,7 +43,7 @@ _SILENT_RULES = frozenset(
     {
         # The wording is the author's.
         *TEXT_RULES,
-        # A type comes and goes with the field that has it, or is on a page that was not selected.
+        # An added or removed type is reported with its field, or is on a page that was not selected.
         "definition-added",
         "definition-removed",
         "gvk-added",
@@ -66,7 +66,7 @@ _UNPUBLISHED_RULES = frozenset(
         "selectable-field-removed",
     }
 )
-"""Kubernetes has this information in Go code. If its OpenAPI document lacks one, that contradicts nothing."""
+"""Kubernetes keeps such constraints and names in Go code, so their absence from its OpenAPI document proves nothing."""
 
 
 def find_differences(
@@ -258,7 +258,8 @@ class _HandwrittenFiles:
         if change.type:
             stem = self._stems_of_types.get(change.type) or self._stems_of_types.get(change.page)
             return [stem] if stem else []
-        stems = {self._stems_of_requests[request] for request in self._stems_of_requests.keys() & change.operations}
+        written_requests = [request for request in change.operations if request in self._stems_of_requests]
+        stems = {self._stems_of_requests[request] for request in written_requests}
         if change.page in self._stems_of_types:
             stems.add(self._stems_of_types[change.page])
         # A change to the operations of several kinds is made once, in the file of operation sets.

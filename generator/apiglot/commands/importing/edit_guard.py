@@ -146,9 +146,8 @@ class EditGuard:
             if edit.attribute == "description":
                 self._kept_texts.add(edit.location)
         for path, kept in by_overlay.items():
-            self.notices += (
-                f"kept in {self._folder}/{path}: {text}" for text in self._describe_by_stem(kept, {}).values()
-            )
+            for text in self._describe_by_stem(kept, {}).values():
+                self.notices.append(f"kept in {self._folder}/{path}: {text}")
         return unmovable
 
     def _handle_uncertain_edits(self, differences: list[ModelEdit], source_files: Sequence[Path]) -> None:
@@ -245,7 +244,7 @@ class EditGuard:
         return digests
 
     def _find_borrowed_parameters(self) -> set[EntryPath]:
-        """Return the model's parameters that no imported document states. A CRD borrows those, edits included."""
+        """Return the parameters that no imported document states. A CRD takes them from the model, with any edits."""
         imported = self._merged.imported
         crds = {source.name for source in imported.sources if source.format == "crd"}
         operations = list(imported.discovery)

@@ -68,7 +68,7 @@ class MatchedPage(Record, frozen=True, kw_only=True):
     matched: int
     """The number of the page's types that the model has."""
     superseded: int
-    """The number of those that the model has only in another version."""
+    """The number of the page's other types, which the model has only in another version."""
     unmatched: tuple[Unmatched, ...]
     lost_comments: tuple[str, ...] = ()
     """The names of the matched Go types whose comment the model lacks, wholly or in part."""

@@ -91,7 +91,8 @@ def format_origins(
             location = previous.location
             files = files or previous.files
         updated[name] = replace(previous, location=location, files=files)
-    updated |= {name: replace(updated[name], paths=paths[name]) for name in paths.keys() & updated.keys()}
+    for name in paths.keys() & updated.keys():
+        updated[name] = replace(updated[name], paths=paths[name])
     in_model = {source.name for source in api.sources}
     # A source of which everything is hand-written is not in the model.
     sources = {name: origin for name, origin in updated.items() if name in in_model or origin.shadowed}
@@ -113,8 +114,8 @@ def find_source_at(location: str, origins: Mapping[str, LastImport]) -> str:
 def assign_names(documents: Sequence[InputFile], origins: Mapping[str, LastImport]) -> tuple[InputFile, ...]:
     """Give each file or folder the name that it had before, and distinct names to namesakes within one import."""
     defaults = {document.location: document.source for document in documents if document.location}
-    known = {origin.location: name for name, origin in origins.items()}
-    names = {location: known[_checksum(location)] for location in defaults if _checksum(location) in known}
+    by_checksum = {origin.location: name for name, origin in origins.items()}
+    names = {location: by_checksum[_checksum(location)] for location in defaults if _checksum(location) in by_checksum}
     for location, default in sorted(defaults.items()):
         if location not in names:
             is_free = default not in names.values()
@@ -182,10 +183,10 @@ def refuse_failed_reads(
 ) -> None:
     """Raise a SourceError if a file that was imported before has now been skipped."""
     for document in documents:
-        if (
-            document.name in result.skipped_files
-            and document.member in origins.get(document.source, LastImport()).files
-        ):
+        if document.name not in result.skipped_files:
+            continue
+        previous = origins.get(document.source, LastImport())
+        if document.member in previous.files:
             error = result.skipped_files[document.name]
             raise _add_advice(
                 error or SourceError("no longer contains an API description", where=document.name),
@@ -215,7 +216,7 @@ def _add_advice(error: SourceError, advice: str) -> SourceError:
 
 
 def _is_new_error(error: SourceError, document: InputFile, source: Source) -> bool:
-    """Return whether the previous import of a source did not leave a file out for the same reason."""
+    """Return True unless the previous import of a source skipped the file for the same reason."""
     name = PurePosixPath(document.member).name
     for omission in source.left_out:
         file_name, _, _ = omission.what.partition(":")

@@ -73,7 +73,7 @@ def refuse_to_replace_other_apis(
 
 
 def _advise_replacing(project: ProjectState, old: str, new: str) -> str:
-    """The settings name a source before `--source` does, and a later import reads them again."""
+    """Return how to replace a source. The `sources` setting overrides `--source`, and later imports read it."""
     if new in project.config.sources:
         return f"list it alone under the name {old} in `sources` of {FILE_NAME}"
     if old in project.config.sources:

@@ -64,6 +64,7 @@ def _were_never_imported(project: ProjectState, pages: dict[str, Page]) -> bool:
     kind_files = (WrittenEntry.parse(project.model_texts[path], path) for path in kind_paths)
     if kind_paths and all(map(names_operation_set, kind_files)):
         return True
+    # A copy of Apiglot's own site has the wording of the built-in model.
     texts = _index_descriptions(pages.values())
     built_in = _index_descriptions(ProjectState(bundled_path()).imported.pages())
     comparable = texts.keys() & built_in.keys()

@@ -124,12 +124,12 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     state = project
     if marked_files:
         state = own_files.open_with_files(project, marked_files)
-        # Sources are named after those of the model, which has one less once these files are marked.
+        # Marking can remove a source from the model, and so change the names that the documents get.
         sources = _import_sources(state, request, documents)
         baseline = own_files.forget_borrowed_parameters(baseline, state.imported)
 
     finder = create_edit_finder(state, baseline)
-    # Marking files raises the format, so ask the project as it is on disk.
+    # Marking files raises the model's format number, so ask the project as it is on disk.
     request = replace(request, keeps_handwritten=not _replaces_handwritten(project, request))
     merged = _merge(state, request, sources, finder)
     sources = _record_shadowed_parts(state, request, sources, merged)
@@ -229,7 +229,7 @@ def _merge(project: ProjectState, request: ImportRequest, sources: _Sources, fin
 
     if not request.keeps_handwritten:
         current = shadowing.hand_over_to_import(current, imported)
-    # A selection adds to its source, and replaces only an earlier release under another name.
+    # With `--only`, an import adds to its source. It replaces only an earlier release that had another name.
     replaced = sources.continued if request.only else sources.names
     marked = mark_mixed_sources(current, imported, replaced)
     merged = merge_import(current, marked, replaced, finder.is_handwritten, sources.result.alternative_keys)
@@ -244,7 +244,7 @@ def _replaces_handwritten(project: ProjectState, request: ImportRequest) -> bool
 def _record_shadowed_parts(
     project: ProjectState, request: ImportRequest, sources: _Sources, merged: MergedModel
 ) -> _Sources:
-    """Return the sources with the shadowed parts in their origins. A selection tells nothing about the other parts."""
+    """Return the sources with the shadowed parts in their origins. An import with `--only` cannot list them all."""
     if request.only:
         return sources
     # Forget a source that is neither in the model nor in the settings any longer.
@@ -346,7 +346,7 @@ def _choose_tracked_paths(
         return {}
     paths = dict(tracking.find_trackable_paths(project, request.sources, documents))
     if request.only:
-        # Reading such a source again would import all of it.
+        # Reading a source again would import all of it, so a selection from other paths is not tracked.
         known = tracking.list_tracked_sources(project)
         paths = {name: () for name in paths if paths[name] != known.get(name)}
     # Reading an overwritten source again would undo this import.

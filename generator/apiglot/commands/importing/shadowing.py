@@ -80,11 +80,10 @@ def hand_over_to_import(current: Api, imported: Api) -> Api:
         remaining = [definition for definition in page.definitions if definition.name not in sources_of_types]
         return replace(page, definitions=sort_for_reading(remaining))
 
+    operations = [operation for operation in current.discovery if operation.source or operation.request not in requests]
     return replace(
         current,
         resources=tuple(hand_over(page, sources_of_kinds.get(page.gvk, "")) for page in current.resources),
         common=tuple(map(hand_over, current.common)),
-        discovery=tuple(
-            operation for operation in current.discovery if operation.source or operation.request not in requests
-        ),
+        discovery=tuple(operations),
     )

@@ -114,7 +114,8 @@ class Succession:
             return keeps_most or share_of_kinds > _HALF
         # Files such as `kettle-v1.yaml` and `kettle-v2.yaml` may stand side by side, so the versions have to agree.
         is_alike = _is_other_release(before.source, after.source) or self._has_similar_name(new, old, _NUMBER)
-        return is_alike and keeps_most and 2 * shared > len(after.items)
+        is_mostly_old = 2 * shared > len(after.items)
+        return is_alike and keeps_most and is_mostly_old
 
     def _shares_a_file(self, documents: Sequence[InputFile], old: str) -> bool:
         files = read_origins(self._project).get(old, LastImport()).files
@@ -126,7 +127,7 @@ class Succession:
         locations = {document.location for document in self._documents if document.source == new}
         new_spellings = {new, *locations}
         if old not in self._tracked:
-            # The name of a folder can start with that of someone's checkout.
+            # In `operator/config/crd`, the first part is the name of someone's checkout, so also compare without it.
             old_spellings.append(old.split("/", 1)[-1])
             if not any(is_in_repository(self._project, location) for location in locations):
                 new_spellings.add(new.split("/", 1)[-1])

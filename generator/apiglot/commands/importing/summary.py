@@ -226,6 +226,7 @@ def find_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> dict
             names = [old.short_name for old in shared if _is_other_type(old, types[old.name], only_fields=has_kinds)]
         taken.setdefault(page.source, []).extend(names)
     for operation in current.discovery:
+        # The operations without a tag are an API server's discovery endpoints.
         if operation.request in requests and operation.tag:
             taken.setdefault(operation.source, []).append(operation.request)
     taken.pop("", None)  # The hand-written parts.

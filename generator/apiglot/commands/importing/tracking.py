@@ -58,7 +58,8 @@ def list_vanished_sources(project: ProjectState) -> set[str]:
 def can_import(project: ProjectState) -> bool:
     """Return whether `apiglot import` needs no arguments: a source exists, and none in apiglot.yml is missing."""
     missing = list_missing_sources(project).keys()
-    return bool(list_tracked_sources(project).keys() - missing) and missing.isdisjoint(project.config.sources)
+    existing = list_tracked_sources(project).keys() - missing
+    return bool(existing) and missing.isdisjoint(project.config.sources)
 
 
 def iter_unchecked_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
@@ -141,7 +142,9 @@ def _find_separate_sources(project: ProjectState) -> dict[Path, str]:
         return {}
     separate = {}
     for pattern in project.config.sources.values():
-        if {"..", "**"}.isdisjoint(Path(pattern).parts) or (root / pattern).exists():
+        parts = Path(pattern).parts
+        is_affected = ".." in parts or "**" in parts
+        if not is_affected or (root / pattern).exists():  # An existing path is not a glob.
             continue
         with suppress(SourceError):
             for file in map(Path.resolve, find_source_files(str(root / pattern))):

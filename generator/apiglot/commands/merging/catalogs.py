@@ -204,7 +204,7 @@ class _LocaleMerge:
         return sides
 
     def _interpret(self, stored: Catalog) -> Catalog:
-        """Restore what an export has dropped. Once the merge has written the file, nothing shows that it was one."""
+        """Restore the authors and review states that a platform's export dropped. The merge would hide that loss."""
         if stored.domain != ARCHIVE:
             stored = restore_authors(stored, self._root, self._layout)
             archive = self._catalogs.get(self._archive_path)

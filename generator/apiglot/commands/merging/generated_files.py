@@ -22,7 +22,7 @@ from apiglot.writers.pages.snippets import PARTIALS
 _WRITERS: tuple[Writer, ...] = ("pages", "export", "forwarding", "source")
 """The writers that `sync` runs."""
 _LISTS = ("harvested.txt", "harvested-places.txt", "model-written.txt")
-"""The files in a locale's folder whose lines are independent facts."""
+"""The files in a locale's folder whose lines are independent of each other."""
 
 
 def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) -> dict[str, bytes]:
@@ -47,7 +47,9 @@ def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) 
         is_output = any(is_inner_path(posixpath.relpath(conflict.path, output)) for output in output_folders)
         if not conflict.marker_line:
             # One side deleted the file, and its line in the record. Only a listed file can be removed.
-            if is_output and len(conflict.sides) == 1 and (listing := _find_former_listing(root, conflict.path)):
+            is_deleted_output = is_output and len(conflict.sides) == 1
+            listing = _find_former_listing(root, conflict.path) if is_deleted_output else None
+            if listing:
                 record_folder, writer, listed_path = listing
                 rewrite_record(record_folder, writer).add(listed_path)
         elif name in _LISTS and posixpath.dirname(folder) == locales:

@@ -45,6 +45,7 @@ def describe_dropped_sides(project: ProjectState) -> Iterator[str]:
 
 
 def _count_dropped_translations(root: Path, conflict: Conflict) -> int:
+    """Return the number of the other side's new translations that are lost, or 0 unless the file equals one side."""
     if conflict.ours is None or conflict.theirs is None:
         return 0
     lines = conflict.content.splitlines()

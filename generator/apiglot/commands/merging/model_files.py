@@ -31,7 +31,7 @@ from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState
 
 _SHARED_FILES = ("api", "discovery", "parameters")
-"""The stems of the files that every import writes, and that have no `source` key."""
+"""The stems of the files that all sources share, and that have no `source` key."""
 
 
 class _Baselines(NamedTuple):

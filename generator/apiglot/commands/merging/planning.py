@@ -65,8 +65,11 @@ def plan_merge(project: ProjectState) -> FinishedMerge:
     # A generated file that someone typed in is replaced only with the usual proof that Apiglot wrote it. The exception
     # is a page whose conflict markers hide that proof, which is in its front matter.
     edited = [path for path in generated if path in conflicted and conflicted[path].has_typed_lines]
-    hidden = {path for path in edited if is_generated_page(desired[path]) and not is_generated_page(existing[path])}
-    replaceable = {path: content for path, content in desired.items() if path not in edited or path in hidden}
+    replaceable = dict(desired)
+    for path in edited:
+        is_proof_hidden = is_generated_page(desired[path]) and not is_generated_page(existing[path])
+        if not is_proof_hidden:
+            del replaceable[path]
     prefix = path_in_repository(project.root)
     plan = plan_files(_move(desired, prefix), _move(existing, prefix), taken_in=_move(replaceable, prefix))
     return FinishedMerge(

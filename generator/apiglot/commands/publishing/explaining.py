@@ -82,7 +82,8 @@ def choose_terminal_locale(locales: tuple[str, ...], environment: Mapping[str, s
     for wanted in setting.split(":"):
         # `de_AT.UTF-8@euro` becomes `de-at`.
         code = wanted.partition(".")[0].partition("@")[0].replace("_", "-").lower()
+        language = code.partition("-")[0]
         for locale in locales:
-            if locale.replace("_", "-").lower() in {code, code.partition("-")[0]}:
+            if locale.replace("_", "-").lower() in {code, language}:
                 return locale
     return locales[0]

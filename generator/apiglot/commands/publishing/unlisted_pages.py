@@ -50,7 +50,7 @@ def find_unlisted_pages(project: ProjectState, docs: Path, folder: str, known: C
 def find_unlisted_exports(
     project: ProjectState, output: Output, root: Path, recognize: Callable[[], Collection[str]], known: Collection[str]
 ) -> dict[str, bool]:
-    """Do the same for an export. Its folder can hold other exports, so `recognize` and the model limit the search."""
+    """Return the unlisted pages of an export. `recognize` and the model rule out other exports in its folder."""
     pages = _read_generated_pages(root, "", known)
     if not pages:
         return {}
@@ -72,7 +72,7 @@ def find_unlisted_exports(
 def find_unlisted_forwarding_pages(
     docs: Path, locale: str, generated_folders: Collection[str], known: Collection[str]
 ) -> dict[str, bool]:
-    """Do the same for forwarding pages. Nothing records the paths of earlier ones, so any of them can be a copy."""
+    """Return the unlisted forwarding pages. Nothing records their earlier paths, so each may be a user's copy."""
     pages = read_tree(docs, locale, suffixes=(".md",), skip={*known, *generated_folders})
     return {path: False for path, content in pages.items() if is_forwarding_page(content)}
 
@@ -87,7 +87,10 @@ def _is_own_page(path: str, content: bytes, stems: set[str]) -> bool:
     folder, name = posixpath.split(path)
     if name in _INDEX_NAMES:
         return folder in stems or any(known.startswith(f"{folder}/") for known in stems)
-    return stem in stems or (folder in stems and posixpath.basename(stem) == _name_subpage(content))
+    if stem in stems:
+        return True
+    # A subpage is in a folder that is named after its parent page.
+    return folder in stems and posixpath.basename(stem) == _name_subpage(content)
 
 
 def _name_subpage(content: bytes) -> str | None:

@@ -50,7 +50,8 @@ def is_source(path: Path, sources: Sequence[str]) -> bool:
         return False
     files = [file for file in path.rglob("*") if _is_visible(file.relative_to(path)) and file.is_file()]
     documents = [file for file in files if file.suffix.lower() in SUFFIXES]
-    return 2 * len(documents) >= len(files) and any(_API.search(file.read_bytes()) for file in documents)
+    is_mostly_documents = 2 * len(documents) >= len(files)
+    return is_mostly_documents and any(_API.search(file.read_bytes()) for file in documents)
 
 
 def _is_visible(path: Path) -> bool:
@@ -82,7 +83,8 @@ def refuse_foreign_files(folder: Path, sources: Sequence[str], new: NewProject, 
 
 def _iter_collisions(folder: Path, new: NewProject, api: Api | None) -> Iterator[str]:
     model = read_tree(folder, "model", suffixes=(".yaml", ".yml"))
-    if model.keys().isdisjoint({"model/api.yaml", "model/api.yml"}):
+    is_apiglot_model = "model/api.yaml" in model or "model/api.yml" in model
+    if not is_apiglot_model:
         yield from (path for path in model if not path.startswith(("model/overlay/", "model/.")))
 
     targets = new.locales[1:]

@@ -37,8 +37,8 @@ class EditedDocuments:
     """The generated files among the pages of a harvest, and their edits.
 
     Attributes:
-        generated: Each of them by its resolved path, edited or not.
-        edited: The content of those that are edited, or may be.
+        generated: The listing of each such file by its resolved path, edited or not.
+        edited: The content of the files that are edited, or may be.
     """
 
     def __init__(self, project: ProjectState, locale: str, pages: Sequence[Path]) -> None:
@@ -91,10 +91,8 @@ class EditedDocuments:
 
     def _require_locale(self, file: Path) -> None:
         for document in iter_written_documents(self._project):
-            if (
-                document.locale != self._locale
-                and (self._project.root / document.folder / document.name).resolve() == file
-            ):
+            path = self._project.root / document.folder / document.name
+            if document.locale != self._locale and path.resolve() == file:
                 message = f"is the document in {document.locale}; harvest it with --locale {document.locale}"
                 raise ConfigError(message, where=relative_path(file))
 
@@ -145,7 +143,7 @@ class EditedDocuments:
         return [translations.lookup(text, context).text for context, text in english.blocks]
 
     def knows_english(self, english: English) -> bool:
-        """Return whether the catalogs have a text. If not, the edit may translate the text that it has replaced."""
+        """Return whether the catalogs have a source text. If not, an edit may translate its earlier wording."""
         return all(text in self._msgids for _, text in english.blocks)
 
     def is_new(self, candidate: Candidate) -> bool:

@@ -88,7 +88,8 @@ def _compare(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> Iterato
             new = entries.get(key, old.without_text())
             # An outdated text says something else than its source, whichever tool approved it. The archive has a copy.
             is_outdated = old.state == "outdated"
-            if new.translated and new.forms == old.forms and (is_export or is_outdated):
+            is_approved_unedited = new.translated and new.forms == old.forms
+            if is_approved_unedited and (is_export or is_outdated):
                 yield _Loss(_FLAGS_LOST, path, old)
             elif is_export and not is_outdated and has_own_text(old) and _is_untranslated(new):
                 yield _Loss(_DRAFTS_LOST, path, old)

@@ -4,7 +4,7 @@ A wrapped translation adds lines below `msgstr ""`, so git can put it below a ms
 And a msgid stands between its flag and its text, so git can combine the approval of a draft with a rewrite of it.
 
 Such an entry looks like an ordinary edit. But neither side of the merge has it, and repeating the merge gives it again,
-which tells it from a person's resolution of a conflict.
+which distinguishes it from a person's resolution of a conflict.
 """
 
 from __future__ import annotations
@@ -124,7 +124,7 @@ class _MergedFile:
         if not entry.translated or not approved_texts:
             return None
         draft = next((old for old in versions if old.forms == entry.forms), None)
-        # A person who resolved a conflict has read the text. Without a replay, the matching draft is the only evidence.
+        # After a conflict, a person chose the entry. Without a replay, the matching draft is the only evidence.
         had_no_conflict = self._merges_cleanly(entry) if self._replays else draft is not None
         if not had_no_conflict:
             return None
@@ -163,10 +163,10 @@ def _has_translation(catalog: Catalog, entry: PoEntry) -> bool:
 
 
 def _has_entry(catalog: Catalog, entry: PoEntry) -> bool:
-    """Also compare the comments. A repair leaves one, which stays when a person approves the text after all."""
+    """Like `_has_translation`, but also compare comments. A repair adds one, which survives a later approval."""
     return _has_translation(catalog, entry) and catalog.by_key[entry.key].notes.split() == entry.notes.split()
 
 
 def _says_the_same(old: str, new: str) -> bool:
-    """Return whether a translation suits both texts as it is. Git replaces no address in it."""
+    """Return whether two msgids differ only cosmetically, and not in a URL, which git would leave outdated."""
     return is_cosmetic_change(old, new) and pair_addresses(old, new) == {}

@@ -66,8 +66,9 @@ def _find_sentence(sentence: str, passages: list[SearchableText]) -> list[Search
     """Return the passages of one sentence of a copy, which can start with an enum value or a field's name and type."""
     endings = [sentence[match.end() :] for match in _END_OF_PREFIX.finditer(sentence)]
     for text in (sentence, *endings):
-        is_translated_description = text != sentence and not text.isascii()
-        if len(text) >= _MIN_SENTENCE_LENGTH or is_translated_description:
+        # The translated meaning of an enum value can be shorter than the minimum.
+        is_non_ascii_ending = text != sentence and not text.isascii()
+        if len(text) >= _MIN_SENTENCE_LENGTH or is_non_ascii_ending:
             matches = _find_best(text, passages)
             if matches and _count_per_locale(matches) <= _MAX_MATCHES:
                 return matches
@@ -92,7 +93,7 @@ def _find_best(copied: str, passages: list[SearchableText]) -> list[SearchableTe
 
 
 def _drop_loose_fits(passages: list[SearchableText], search: TextSearch) -> list[SearchableText]:
-    """Of the passages that match through placeholders, keep those that leave the fewest letters to them."""
+    """Of the passages that match through placeholders, keep those that match the most letters literally."""
     counts = [max(map(search.count_letters_around_gaps, passage.texts)) for passage in passages]
     best = max(counts, default=0)
     # A count of 0 means that the passage matches without placeholders.
@@ -124,7 +125,7 @@ def iter_page_passages(project: ProjectState, locale: str) -> Iterator[Searchabl
 
 
 def _list_generated_partials(docs: Path, locale: str) -> set[str]:
-    """Return their paths relative to `docs`. Unlike a page, a partial has no room for a marker."""
+    """Return the generated partials, relative to `docs`. Unlike a page, a partial has no room for a marker."""
     folder = f"{locale}/{PARTIALS}"
     listed = read_record(docs / folder, "pages")
     if listed is None:

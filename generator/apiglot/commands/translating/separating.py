@@ -184,7 +184,7 @@ class Separation:
             # The other places of a generated document have the translation of the catalog.
             readings |= dict.fromkeys(unread, stored)
             if stored not in readings.values():
-                # Every place was edited. `divide_message` would take `stored` for a translator's choice, and keep it.
+                # No place has `stored` now. `divide_message` would take it for a translator's choice, and keep it.
                 stored = UNTRANSLATED
 
         division = divide_message(key, occurrences, readings, stored, self._used_keys)

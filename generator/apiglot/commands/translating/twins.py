@@ -30,8 +30,8 @@ class Twins:
     """The OpenAPI documents of one harvest.
 
     Attributes:
-        paths: Every file of them, translated or original.
-        generated: Those that Apiglot wrote. They are not read, since they may have unreviewed text without a mark.
+        paths: All their files, translated or original.
+        generated: The documents that Apiglot wrote. They are not read, since they may have unmarked, unreviewed text.
         edited_names: The names of the generated ones that were edited. Only their edits are read.
     """
 

@@ -59,7 +59,8 @@ def describe_places(places: tuple[ReviewItem, ...], *, counts_outdated: bool = T
 
     for (locale, status), members in groups.items():
         noun, advice = _HEADINGS[status]
-        subject = format_count(len(members), noun) if counts_outdated or status != "outdated" else f"{noun}s"
+        omits_count = status == "outdated" and not counts_outdated
+        subject = f"{noun}s" if omits_count else format_count(len(members), noun)
         yield f"{locale}: {subject} {advice}:"
         if len(members) <= _PLACES_SHOWN:
             yield from map(_describe_place, members)

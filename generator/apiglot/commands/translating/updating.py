@@ -276,10 +276,10 @@ def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKe
     try:
         if anew:
             return find_unused_labels(project)
-        # No marked label has become a text of the API, or has appeared on a page.
+        # The marks are still right if no marked label has become a text of the API or appeared on a page.
         if not marked or marked == recorded.difference(find_labels(project)):
             return marked
-        # Only the search that `update` makes may call a catalog stale.
+        # Confirm with the full search of `update`, so that `check` reports nothing that `update` would not change.
         return marked & find_unused_labels(project)
     except ApiglotError:
         # A broken template must not hold up translators. The commands that write pages report it.

@@ -226,7 +226,7 @@ class DocumentFolder:
         return repr(checksums.list_values(name, content, self._project.config.limits, yaml_1_2=source.yaml_1_2))
 
     def _back_up(self, name: str, old: bytes) -> None:
-        """Keep a whole file that may have edits, if neither an archive nor git can."""
+        """Save a copy of a file that may have edits and cannot be archived, unless git has its content."""
         if digest_page(old) == digest_page(read_committed_file(self._root / name, "HEAD")):
             return
         where = f"{REPLACED_DIR}/"  # Applying the plan saves its replaced `outputs` there.
@@ -241,12 +241,13 @@ class DocumentFolder:
 
 
 def _name_part(passages: Sequence[checksums.EditableText]) -> str:
-    """Return the keys that lead to the first of some passages, as far as the following ones share them."""
+    """Return the path that some passages share, such as `paths > /pets`, or else the path of the first one."""
     keys = passages[0].keys
     shared = keys
     while any(passage.keys[: len(shared)] != shared for passage in passages):
         shared = shared[:-1]
-    path = " > ".join(key for key in shared or keys if key) or "a passage"
+    shown_keys = shared or keys
+    path = " > ".join(key for key in shown_keys if key) or "a passage"
     covers_all = bool(shared) or len(passages) == 1
     return path if covers_all else f"{path} and more"
 

@@ -121,7 +121,8 @@ class SourceExport:
 
         root = (self._project.root / folder).resolve()
         # As in `en/openapi.json` and `zh/openapi.json`, the source itself can be the file of its language.
-        if locale == self._project.config.locale_codes[0] and all(root / names[file] == file.path for file in names):
+        is_source_locale = locale == self._project.config.locale_codes[0]
+        if is_source_locale and all(root / name == file.path for file, name in names.items()):
             return folder or ".", {}
         source_paths = {file.path for file in names}
         for file, name in names.items():

@@ -60,7 +60,7 @@ class SourceRenderer:
 
     @cached_property
     def _yaml_with_prose(self) -> set[SourceFile]:
-        """The files that can have a comment. Renderers would show it in a referenced example."""
+        """The files that get the "Do not edit" comment. In a referenced example, renderers would show it."""
         files = set()
         for document in self._sources.documents:
             files.add(document.root.file)

@@ -143,7 +143,7 @@ class SourceTranslation:
         return [" ".join(normalize_text(line).split()) for line in lines]
 
     def _write_notice(self, lines: Sequence[str], syntax: Syntax) -> str:
-        """Join lines of plain text. They have translations too, so only the addresses of the credits may be links."""
+        """Join the lines of a notice. Translators can edit them, so only the URLs of the credits may become links."""
         if syntax == "commonmark":
             addresses = " ".join(f"{credit.url} {credit.license_url}" for credit in self._attributions)
             source = SourceMarkup([addresses], languages=(), allows_links=False)
@@ -161,7 +161,7 @@ class SourceTranslation:
                     self.edits[place.file][place.pointer] = f"{text.rstrip()}\n\n{notice}{ending}".lstrip("\n")
 
     def iter_warnings(self) -> Iterator[tuple[SourceFile, str]]:
-        """Yield what the reader of a report must know about a file."""
+        """Yield each warning about a withheld translation or an oversized CRD, with its file."""
         for place in self.withheld.values():
             yield place.file, f"a translation of {place.label} is left out, because its markup cannot be escaped"
         yield from self._iter_size_warnings()
@@ -181,7 +181,8 @@ class SourceTranslation:
                     crd_edits[0, *pointer[depth:]] = text
             if not crd_edits:
                 continue
-            before, after = _measure_json(root.value), _measure_json(apply_edits([root.value], crd_edits)[0])
+            before = _measure_json(root.value)
+            after = _measure_json(apply_edits([root.value], crd_edits)[0])
             exceeded = [(limit, advice) for limit, advice in _CRD_LIMITS if before <= limit < after]
             if exceeded:
                 limit, advice = exceeded[0]

@@ -53,11 +53,11 @@ def plan_removals(folder: Path, harvested: Collection[str], exported: Collection
         exported: The paths of the export's pages.
     """
     files = read_tree(folder)
-    unused_pages = {
-        path: content
-        for path, content in _drop_generated(files).items()
-        if path.endswith(".md") and path not in exported and digest_page(content) in harvested
-    }
+    unused_pages = {}
+    for path, content in _drop_generated(files).items():
+        is_unused_page = path.endswith(".md") and path not in exported
+        if is_unused_page and digest_page(content) in harvested:
+            unused_pages[path] = content
     removed = {path: content for path, content in unused_pages.items() if is_reference_page(content)}
     remaining = {*files, *exported} - removed.keys()
     for section in {posixpath.dirname(path) for path in removed} - {""}:
@@ -86,5 +86,6 @@ def _drop_generated(files: Mapping[str, bytes]) -> dict[str, bytes]:
 
 
 def _has_body(page: bytes) -> bool:
+    """Return whether a page has text below its front matter, or has no front matter."""
     _, closing_line, body = page.partition(b"\n---")
     return bool(body.strip()) or not closing_line
