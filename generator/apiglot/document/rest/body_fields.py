@@ -143,13 +143,12 @@ class BodyFieldFinder:
         """Return the direct and indirect bases that have a `oneOf`, breadth first."""
         bases = []
         queue = list(owners)
+        # The loop also visits the names that it appends.
         for name in queue:
             for base in self._definitions[name].bases:
                 resolved = self._resolve(Ref(base), seen=frozenset(queue))
                 queue += resolved.owners
-                # The parent of a subtype may be the choice between it and its siblings.
-                is_decided = any(option in queue for option in resolved.options)
-                if resolved.options and not is_decided:
+                if resolved.options:
                     bases.append(base)
         return bases
 
