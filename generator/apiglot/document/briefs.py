@@ -283,6 +283,7 @@ def _without_state(blocks: Iterable[Block]) -> tuple[Block, ...]:
 def _code(text: str) -> str:
     """Return a CommonMark code span. Its fence must be longer than any run of backticks in the text."""
     text = " ".join(normalize_text(text).split())
-    fence = "`" * (max(map(len, _BACKTICKS.findall(text)), default=0) + 1)
+    longest_run = max(map(len, _BACKTICKS.findall(text)), default=0)
+    fence = "`" * (longest_run + 1)
     padding = " " if text.startswith("`") or text.endswith("`") else ""
     return f"{fence}{padding}{text}{padding}{fence}" if text else ""

@@ -16,7 +16,8 @@ def relate_path(target: str, folder: str) -> str:
         if ours != theirs:
             break
         shared += 1
-    return "/".join([".."] * (len(folder_parts) - shared) + target_parts[shared:]) or "."
+    steps_up = [".."] * (len(folder_parts) - shared)
+    return "/".join(steps_up + target_parts[shared:]) or "."
 
 
 def _split_path(path: str) -> list[str]:

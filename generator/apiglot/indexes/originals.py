@@ -90,5 +90,5 @@ def _convert_span(span: Span) -> str | StyledPart:
     text = span.text if span.text == span.href else plain_text(span.text)
     if span.kind != "link":
         return StyledPart(tag="strong" if span.kind == "strong" else "em", text=text)
-    # The translation above has the links within the reference.
+    # A link within the reference becomes plain text, because the translation on the page has that link already.
     return text if span.page else StyledPart(tag="a", text=text, url=span.href)

@@ -53,7 +53,7 @@ def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[
 def split_search_text(paragraphs: Iterable[str], summary: str = "") -> tuple[str, str]:
     """Split plain text into the summary that a result shows and the rest, which the browser loads on demand.
 
-    The summary is the first sentence, unless the text starts with the given one.
+    If the text starts with `summary`, it is split after that. Otherwise it is split after its first sentence.
     """
     one_liners = [" ".join(paragraph.split()) for paragraph in paragraphs]
     non_empty = [text for text in one_liners if text]

@@ -14,7 +14,9 @@ OPERATIONS = f"{REFERENCE}operations/"
 @lru_cache(maxsize=4096)
 def relative_url(target: str, base: str) -> str:
     """Return the link from one directory URL to a target. A directory keeps its final slash."""
-    return relate_path(target, base) + ("/" if target.endswith("/") or not target else "")
+    path = relate_path(target, base)
+    is_directory = target.endswith("/") or not target
+    return f"{path}/" if is_directory else path
 
 
 def is_rename(source: str, target: str) -> bool:
@@ -23,4 +25,5 @@ def is_rename(source: str, target: str) -> bool:
     `core/old-v1/` to `core/pod-v1/` is a rename, and `core/pod/` to `core/pod-v1/` is not.
     """
     source, target = source.rstrip("/"), target.rstrip("/")
-    return posixpath.dirname(source) == posixpath.dirname(target) and source != target.rpartition("-")[0]
+    unversioned_target, _, _ = target.rpartition("-")
+    return posixpath.dirname(source) == posixpath.dirname(target) and source != unversioned_target

@@ -183,8 +183,9 @@ def _quote(text: str) -> str:
     """Return text as one shell word, with escapes for the characters that a page would lose."""
     if not _LOST_ON_PAGE.search(text):
         return shlex.quote(text)
-    # Not every sh has $'...'. An interactive Bash may expand `!` here, and the substitution drops final line breaks.
+    # printf decodes the escapes, because not every sh has $'...'. `!` needs one too: an interactive Bash may expand it.
     escaped = _LOST_ON_PAGE.sub(_escape_bytes, text.translate(_PRINTF_ESCAPES))
+    # A command substitution drops final line breaks, so they follow it in quotes.
     lines = escaped.rstrip("\n")
     final_breaks = escaped.removeprefix(lines)
     substitution = f"\"$(printf -- '{lines}')\""

@@ -74,7 +74,9 @@ class TagSplitter:
         divided: list[Page] = []
         for page in pages:
             divided += self._split_page(page) if isinstance(page, DiscoveryPage) else [page]
-        return tuple(map(self._relink_page, divided) if self._subpages else divided)
+        if not self._subpages:
+            return tuple(divided)
+        return tuple(map(self._relink_page, divided))
 
     def _split_page(self, page: DiscoveryPage) -> list[Page]:
         if not page.operations or not all(section.is_rest for section in page.operations):
@@ -117,7 +119,7 @@ class TagSplitter:
         yield from continued
 
     def _relink_page(self, page: Page) -> Page:
-        """Update the links that the model cannot place: the users of a type, callbacks and further tags."""
+        """Update a page's links to moved operations: the users of a type, callbacks, and other tags' operations."""
         if isinstance(page, DiscoveryPage):
             linked = tuple(replace(row, link=self._relink(row.link)) for row in page.linked)
             operations = map(self._relink_operation, page.operations)

@@ -117,7 +117,7 @@ class RestSections:
         if operation.unread_parameters:
             yield phrases.UNREAD_PARAMETERS.filled(names=operation.unread_parameters)
         yield from self._callbacks.list_callbacks(operation)
-        # The group of a body names its media types. Without any, they are listed here.
+        # A response body shows its own media types. An operation without one lists them here.
         has_response_body = any(response.type or response.content for response in operation.responses)
         if operation.produces and not has_response_body:
             yield phrases.RESPONSE_TYPES.filled(types=operation.produces)

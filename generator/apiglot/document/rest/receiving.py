@@ -74,8 +74,10 @@ def _is_text(name: str) -> bool:
     """Return whether a media type can be printed. So can a name such as `string`, which is no media type."""
     if name.startswith(("image/", "multipart/")):
         return False
+    if "/" not in name or find_syntax(name) != "other":
+        return True
     words = re.split(r"[/.+-]", name)
-    return "/" not in name or find_syntax(name) != "other" or not _TEXT_FORMATS.isdisjoint(words)
+    return any(word in _TEXT_FORMATS for word in words)
 
 
 def _choose_extension(name: str) -> str:

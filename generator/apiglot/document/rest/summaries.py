@@ -84,7 +84,8 @@ class OperationTitles:
         if operation.request not in self._candidates:  # A Kubernetes operation keeps its title.
             return replace(section, blocks=blocks)
         title = self._candidates[operation.request][0]
-        if blocks == parse_description(title.source).blocks and is_only_title(blocks):
+        repeats_title = blocks == parse_description(title.source).blocks and is_only_title(blocks)
+        if repeats_title:
             blocks = ()
         return replace(section, title=title.phrase, title_source=title.source, summary=title.summary, blocks=blocks)
 
@@ -113,6 +114,7 @@ def _derive_titles(operation: Operation) -> Iterator[_Title]:
         if sentence and not _NOTICE.match(plain_text(sentence.text)):
             yield _Title(phrases.VERBATIM.filled(text=format_title(sentence)), (sentence,), source)
             break
+    # An ID such as `get/pets` is made up by the import for an operation without an `operationId`.
     has_own_id = operation.id != f"{operation.method.lower()}{operation.path}"
     # The path of a webhook is its name already.
     if has_own_id and not operation.webhook and not _DIGEST.fullmatch(operation.id):

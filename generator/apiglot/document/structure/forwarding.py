@@ -145,11 +145,13 @@ class _SectionFinder:
 
     def _find_url(self, linked: str, fields: tuple[str, ...]) -> str:
         """Return the URL of the type at a path inside a linked Kubernetes type, or "" if there is none."""
+        if not fields:
+            return ""
         name = linked
         for field in fields:
             known = load_tables().types.get(name)
             name = known.targets.get(field, "") if known else ""
-        return self._urls.get(name, "") if fields else ""
+        return self._urls.get(name, "")
 
     def _find_section(self, definition: str, near: str) -> tuple[str, Section | None]:
         """Return the page and section of a type. If several pages have it, prefer the page `near`."""
@@ -162,7 +164,7 @@ def select_needed_pages(pages: Iterable[ForwardingPage], taken: Iterable[str], a
     """Yield the old pages whose URL is not that of a page in `taken`.
 
     Raises:
-        ConfigError: One of the others has anchors, which would be lost.
+        ConfigError: An old page whose URL is taken has anchors, which would be lost.
     """
     urls = set(map(folder_uri, taken))
     for page in pages:

@@ -58,7 +58,10 @@ def _find_stated_version(api: Api) -> str:
 
 
 def _find_recorded_release(api: Api) -> str:
-    """Return the newest recorded release, unless the model is Kubernetes alone and has the fields of another one."""
+    """Return the name of the newest recorded release, or "" if there is none or it is outdated.
+
+    It is outdated if the model is Kubernetes alone, and its fields do not match Apiglot's tables for that release.
+    """
     name = api.releases[0].name if api.releases else ""
     if not name or not find_releases(api):
         return name

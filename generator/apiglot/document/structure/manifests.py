@@ -44,10 +44,10 @@ def discourage_hidden_fields(whole: Api, is_hidden: Callable[[str], bool]) -> di
     for owner in whole.definitions():
         fields = []
         for field in owner.fields:
-            if hidden.isdisjoint((owner.name, f"{owner.name}.{field.name}")):
-                fields.append(_filter_example(field, field.type, values))
-            else:
+            if owner.name in hidden or f"{owner.name}.{field.name}" in hidden:
                 fields.append(replace(field, deprecated=True, example=UNSET))
+            else:
+                fields.append(_filter_example(field, field.type, values))
         definitions[owner.name] = _filter_example(replace(owner, fields=tuple(fields)), Ref(owner.name), values)
     return definitions
 

@@ -113,9 +113,9 @@ class Releases:
         """Return a count and a link for each recent release that changed a kind, given its type's full name."""
         counts = []
         for release, anchors in self._releases:
-            number = sum(change.page == page and change.rule not in TEXT_RULES for change in release.changes)
-            if number:
-                phrase = phrases.CHANGES_IN.filled(count=str(number), release=release.name)
+            changes = [change for change in release.changes if change.page == page and change.rule not in TEXT_RULES]
+            if changes:
+                phrase = phrases.CHANGES_IN.filled(count=str(len(changes)), release=release.name)
                 counts.append((phrase, Link(text=release.name, src_uri=CHANGES, anchor=anchors[page])))
         return tuple(counts[:_RECENT_RELEASES])
 

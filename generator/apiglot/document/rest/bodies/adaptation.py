@@ -72,12 +72,13 @@ class ExampleAdapter:
         return value
 
     def _list_inner_shapes(self, shapes: list[Shape], name: str | None) -> tuple[Shape, ...]:
-        """Return the shapes that a field, or an item if `name` is None, has in any of some shapes."""
+        """Return the shapes that a field, or an item if `name` is None, has in any of `shapes`."""
         inner: dict[Shape, None] = {}
         for shape in shapes:
             field = None if name is None else shape.fields.get(name)
-            inner_shapes = (
-                self._finder.list_shapes(field.type, field) if field else self._finder.list_item_shapes(shape)
-            )
+            if field:
+                inner_shapes = self._finder.list_shapes(field.type, field)
+            else:  # An item of a list, or a value of a map.
+                inner_shapes = self._finder.list_item_shapes(shape)
             inner |= dict.fromkeys(inner_shapes)
         return tuple(inner)

@@ -42,7 +42,8 @@ class ExampleReader:
     def read(self, example: Example, serializer: Serializer, *, is_borrowed: bool = False) -> BodySample:
         """Return an example as a sample in one format of its body.
 
-        An example that `is_borrowed` from a named type serves both sides, so it loses the fields of the other one.
+        An example that `is_borrowed` from a named type serves requests and responses alike. In a request it loses
+        its read-only fields, and in a response its write-only ones.
         """
         sample = BodySample(
             media_type=serializer.media.name,
@@ -87,8 +88,8 @@ class ExampleReader:
         types = [shape.type for shape in serializer.shapes]
         if serializer.syntax != "text" and types == [FILE]:
             return replace(sample, text=text)  # It only stands for the file that the command sends.
-        is_described = serializer.syntax == "json" or types == [Scalar("string")]
-        violation = self._find_violation(text, serializer) if is_described else None
+        is_checkable = serializer.syntax == "json" or types == [Scalar("string")]
+        violation = self._find_violation(text, serializer) if is_checkable else None
         language = "" if serializer.syntax == "json" else serializer.language
         return replace(sample, text=text, language=language, value=text, violation=violation)
 

@@ -108,7 +108,8 @@ def find_side(operation: Operation, payload: Body | Response) -> Side:
 
     The API sends the request of a webhook or callback, and the reader's server sends the response.
     """
-    is_from_reader = isinstance(payload, Body) != operation.webhook
+    is_request = isinstance(payload, Body)
+    is_from_reader = not is_request if operation.webhook else is_request
     return "request" if is_from_reader else "response"
 
 

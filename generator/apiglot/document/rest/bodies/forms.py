@@ -36,7 +36,7 @@ _BOUNDARY = "boundary"
 
 
 class UnwritableError(Exception):
-    """A value has no form in its media type, or the document does not say which."""
+    """A value cannot be written in its media type, or the document does not say how."""
 
 
 def format_plain(value: Any) -> str:
@@ -118,8 +118,9 @@ class Form:
     def _may_be_file(self, field: Field) -> bool:
         """Return whether a part has neither a type nor a content type. OpenAPI sends it as raw bytes."""
         has_no_type = field.type in (AnyType(), Array(AnyType())) and not field.other_rules
-        unstated = Encoding(field=field.name)
-        return self._is_multipart and has_no_type and self._encodings.get(field.name, unstated) == unstated
+        default_encoding = Encoding(field=field.name)
+        encoding = self._encodings.get(field.name, default_encoding)
+        return self._is_multipart and has_no_type and encoding == default_encoding
 
     def _create_file(self, field: Field) -> Any:
         is_list = isinstance(self._finder.list_shapes(field.type, field)[0].type, Array)
@@ -139,9 +140,9 @@ class Form:
             # In OpenAPI, any of these three settings overrides `contentType`.
             yield from _split_by_style(field.name, value, encoding)
         else:
-            # A form has no parts of its own type, so a list that is said to be JSON is one value there.
-            is_whole = not self._is_multipart and find_syntax(content_types[0]) == "json"
-            items = [value] if is_whole else _as_list(value)
+            # A multipart body has a part for each item of a list. In a URL-encoded form, a JSON list is one value.
+            is_one_value = not self._is_multipart and find_syntax(content_types[0]) == "json"
+            items = [value] if is_one_value else _as_list(value)
             for item in items:
                 yield self._write_item(field, item, _name_content_type(content_types[0]))
 

@@ -38,7 +38,7 @@ def iter_placeholders(shape: Shape) -> Iterator[Any]:
 
 
 def iter_variations(value: Any, number: int) -> Iterator[Any]:
-    """Yield values that differ a little from one, and from its variations with another number. Some are invalid.
+    """Yield values that differ a little from `value`. `number` decides by how much. Some are invalid.
 
     They fill a list with `uniqueItems`: after `string` come `string1` and `string2`.
     """

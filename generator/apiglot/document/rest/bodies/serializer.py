@@ -116,5 +116,6 @@ class Serializer:
             parts = self._form.split(closest[0].fields if closest else {}, value, invented)
         except UnwritableError:
             return None
-        # A multipart body has at least one part.
-        return Written(self._form.write(parts), parts) if parts or self.syntax == "form" else None
+        if self.syntax == "multipart" and not parts:
+            return None  # A multipart body has at least one part.
+        return Written(self._form.write(parts), parts)

@@ -46,6 +46,7 @@ class Shape:
         fields: dict[str, Field] = {}
         for owner in self.definitions:
             for field in owner.fields:
+                # The first declaration wins, unless a later one adds an enum, such as `kind: cat`.
                 if field.name not in fields or (field.enum and not fields[field.name].enum):
                     fields[field.name] = field
         return fields
@@ -107,7 +108,6 @@ class Shape:
         for index, layer in enumerate(self.layers):
             if layer.discriminator is None:
                 continue
-            # Without a mapping, the value is the name of the chosen alternative or of the subtype.
             is_beside_choice = not isinstance(layer, Definition) or isinstance(layer.type, OneOf)
             if is_beside_choice:
                 # The chosen type of a `oneOf` is a later layer.
@@ -120,6 +120,7 @@ class Shape:
             mapped: list[str] = []
             for name in type_names:
                 mapped += [value for value, target in layer.discriminator.mapping if target == name]
+            # Without a mapping, the value is the name of the chosen alternative or of the subtype.
             selectors.setdefault(layer.discriminator.field, tuple(mapped or implied))
         return selectors
 
@@ -158,8 +159,9 @@ class ShapeFinder:
             return [shape for shape in shapes if isinstance(shape.type, Scalar)]
 
         def rate(shape: Shape) -> tuple[int, int]:
-            selected = sum(value.get(name) in values for name, values in shape.selectors.items())
-            return selected, len(value.keys() & shape.fields.keys())
+            matching_discriminators = [name for name, values in shape.selectors.items() if value.get(name) in values]
+            common_fields = value.keys() & shape.fields.keys()
+            return len(matching_discriminators), len(common_fields)
 
         objects = [shape for shape in shapes if not isinstance(shape.type, Scalar | Array)]
         best = max(map(rate, objects), default=None)
@@ -182,7 +184,7 @@ class ShapeFinder:
         while pending:
             type_, pending = pending[0], pending[1:]
             if isinstance(type_, OneOf):
-                # A subtype that extends the choice between it and its siblings has made that choice.
+                # If `Cat` extends `Pet`, which is a `Cat` or a `Dog`, then a `Cat` has made that choice already.
                 if any(Ref(owner.name) in type_.options for owner in shape.definitions[:-1]):
                     continue
                 for option in type_.options:

@@ -24,7 +24,8 @@ def format_records(media: MediaType, records: list[Any]) -> str:
 
 def _format_event(event: Any) -> str:
     # An item with other fields cannot be a whole event, so it is the event's data.
-    fields = event if isinstance(event, dict) and event and event.keys() <= _EVENT_FIELDS else {"data": event}
+    is_whole_event = isinstance(event, dict) and bool(event) and event.keys() <= _EVENT_FIELDS
+    fields = event if is_whole_event else {"data": event}
     lines: list[str] = []
     for name, value in fields.items():
         text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)

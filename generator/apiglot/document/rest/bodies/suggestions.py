@@ -14,7 +14,7 @@ _NAMES = ("name", "title")
 def suggest_body_fields(fields: list[Field]) -> list[Field]:
     """Return a few fields of a whole body: its name or title, and those that its author put first.
 
-    A generator that sorts the fields has put none first, so the name or title is then sent alone.
+    An alphabetical order says nothing about importance, so a long sorted list gives only its name or title.
     """
     names = _find_names(fields)
     if names and len(fields) > MAX_SUGGESTED_FIELDS and _is_alphabetical(fields):

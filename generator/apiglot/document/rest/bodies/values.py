@@ -68,7 +68,7 @@ class ValueComposer:
         self._parents: list[tuple[Type, int]] = []
         """The values that are being composed, outermost first: the type and the `id()` of its keywords."""
         self._cycles = 0
-        """How often `_compose` has given up on a type inside itself."""
+        """How often `_compose` has given up on a type inside itself, or at `_MAX_DEPTH`."""
         self._top_levels = 0
         """The `levels` of the whole body in the current attempt."""
 
@@ -90,7 +90,7 @@ class ValueComposer:
                     fuller = self._compose(type_, keywords, levels)
                 if fuller is None:
                     break
-                # The first result is kept at any length, because only its required fields can make it too long.
+                # The first result is kept at any length. Its optional fields never take it over the limit.
                 if best and fuller.lines > MAX_LINES:
                     break
                 best = fuller
@@ -425,7 +425,7 @@ def _is_map(shape: Shape) -> bool:
 
 
 def _is_object(shape: Shape) -> bool:
-    """Return whether a value has named fields. A schema with `properties` or `required` need not state its type."""
+    """Return whether a value is an object. A schema with `properties` or `required` need not state its type."""
     if shape.fields or shape.required:
         return isinstance(shape.type, Object | Map | AnyType)
     return isinstance(shape.type, Object)
