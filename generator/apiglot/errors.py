@@ -107,7 +107,8 @@ def explain_encoding_error(error: BaseException) -> str:
     encoding = sys.getfilesystemencoding()
     # Python keeps each byte of a name that it cannot decode as a lone surrogate (PEP 383).
     is_undecoded_byte = "\udc80" <= error.object[error.start] <= "\udcff"
-    if not is_undecoded_byte and (encoding == "utf-8" or error.encoding != encoding):
+    is_beyond_locale = encoding != "utf-8" and error.encoding == encoding
+    if not (is_undecoded_byte or is_beyond_locale):
         return ""
     advice = "rename it" if encoding == "utf-8" else "set PYTHONUTF8=1, or use a UTF-8 locale"
     return f"a file name or argument is not valid in the encoding {encoding}; {advice}"

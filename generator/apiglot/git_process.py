@@ -18,7 +18,10 @@ _OPERATIONS = {
     "CHERRY_PICK_HEAD": ("CHERRY_PICK_HEAD",),
     "REBASE_HEAD": ("rebase-merge", "rebase-apply"),
 }
-"""The commit that each operation brings in, and the files that show that it is under way. REBASE_HEAD outlives it."""
+"""For the ref of each operation's incoming commit, the files in `.git` that exist while it is under way.
+
+REBASE_HEAD is no such file, because it can remain after the rebase.
+"""
 _OBJECT_HEADER = re.compile(rb"[0-9a-f]+ (\w+) (\d+)\n")
 """The id, type and size that `git cat-file --batch` prints before an object: `9bd3150e blob 120`."""
 

@@ -61,7 +61,8 @@ def format_outcomes(noun: str, counts: Iterable[tuple[int, str]]) -> str:
     parts: list[str] = []
     for count, outcome in counts:
         if count:
-            parts.append(f"{count if parts else format_count(count, noun)} {outcome}")
+            amount = str(count) if parts else format_count(count, noun)  # Only the first part has the noun.
+            parts.append(f"{amount} {outcome}")
     return ", ".join(parts)
 
 
@@ -104,10 +105,10 @@ def sanitize_line(text: str) -> str:
 
 def sanitize_json(text: str) -> str:
     """Sanitize JSON text without changing its value."""
-    ascii_only = "".join(
+    printable = "".join(
         letter if letter.isprintable() or letter == "\n" else json.dumps(letter)[1:-1] for letter in text
     )
-    return ascii_only.replace("##[", "#\\u0023[")
+    return printable.replace("##[", "#\\u0023[")
 
 
 def sanitize_value(text: str) -> str:
@@ -141,21 +142,22 @@ def code_span(text: str) -> str:
     line = sanitize_value(text)
     if not line:
         return "` `"
-    fence = "`" * (max(map(len, _BACKTICKS.findall(line)), default=0) + 1)
+    longest_run = max(_BACKTICKS.findall(line), key=len, default="")
+    fence = longest_run + "`"
     space = " " if line[0] == "`" or line[-1] == "`" else ""
     return f"{fence}{space}{line}{space}{fence}"
 
 
 def html_code(text: str) -> str:
     """Return text as an HTML code element that is safe inside Markdown tables."""
-    # A pipe would end a table cell, a backtick, a star or an underscore begin Markdown inside one.
+    # A pipe would end the table cell. Characters such as backticks, stars and underscores would start markup.
     line = html.escape(sanitize_value(text), quote=False)
     return "<code>" + re.sub(r"[|`*_~\\\[\]@#:]", lambda match: f"&#{ord(match[0])};", line) + "</code>"
 
 
 AnnotationLevel = Literal["error", "warning", "notice"]
 MAX_ANNOTATIONS = 10
-"""Annotations of one level that GitHub shows of a step; it drops the rest, so callers cut and say how many."""
+"""GitHub shows this many annotations of each level for a step. Callers stop there, and say how many they omit."""
 
 
 def format_annotation(level: AnnotationLevel, text: str, *, file: str = "", line: int = 0, title: str = "") -> str:

@@ -119,7 +119,7 @@ def find_marker_line(content: bytes) -> int:
 
 
 def split_sides(content: bytes) -> tuple[bytes, bytes]:
-    """Return a file with our lines of each conflict, and with theirs. The base of the diff3 styles is left out."""
+    """Return our version and their version of a file with conflict markers. A diff3 base section is left out."""
     if b"<<<<<<<" not in content or b">>>>>>>" not in content:
         return content, content
     ours, theirs = [], []

@@ -191,8 +191,8 @@ class Journal:
             self._head = (self._folder / _HEAD).read_text(encoding="ascii", errors="replace")
         if not self._head.isalnum():
             self._head = ""
-        up = read_git_output(self._root, "rev-parse", "--show-cdup").decode().strip()
-        top = Path(os.path.normpath(self._root / up))
+        path_to_top = read_git_output(self._root, "rev-parse", "--show-cdup").decode().strip()  # Such as `../../`.
+        top = Path(os.path.normpath(self._root / path_to_top))
         changed = list_changed_files(top, self._head, "HEAD") if self._head else list_committed_files(top)
         self.committed = changed - list_changed_files(top, "HEAD")
 
@@ -210,6 +210,7 @@ class Journal:
 
     def _log_change(self, target: Path, digest: str) -> Path:
         """Log a change, and return the place for the file's old version."""
+        # The missing folders are those below the nearest parent that exists.
         new_folders = next(count for count, folder in enumerate(target.parents) if folder.is_dir())
         action: Literal["add", "replace"] = "replace" if target.is_file() else "add"
         self._log(_Step(action=action, path=self._name(target), digest=digest, new_folders=new_folders))
@@ -248,7 +249,8 @@ class Journal:
 
     def _copy_old_catalog(self, path: str, index: int) -> Path | None:
         """Put the old version of a PO file beside it, and return that copy."""
-        target, backup = self._locate(path), self._locate_backup(index)
+        target = self._locate(path)
+        backup = self._locate_backup(index)
         if target.suffix != ".po" or not backup.is_file():
             return None
         copy = _name_copy(target, backup)

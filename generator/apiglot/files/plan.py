@@ -279,7 +279,7 @@ def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = (), skip: C
                     pending_folders.append(path)
                 elif is_leftover(path):
                     continue
-                elif entry.name.endswith(suffixes or "") and entry.is_file():
+                elif (not suffixes or entry.name.endswith(suffixes)) and entry.is_file():
                     contents[path] = _read(entry.path)
         except (FileNotFoundError, NotADirectoryError):
             continue

@@ -29,7 +29,8 @@ def locate_state(project: Path, path: str = STATE_DIR) -> Path:
     Raises:
         OutputError: There is a symbolic link on the way to it, or inside it.
     """
-    for link in _find_links(project, path):
+    link = next(_find_links(project, path), None)
+    if link is not None:
         message = f"is a symbolic link, which Apiglot does not follow in {STATE_DIR}/; delete the link"
         raise OutputError(message, where=link)
     return project / path

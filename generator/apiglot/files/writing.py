@@ -49,10 +49,10 @@ def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None
     top = Path(os.path.realpath(root / folder))
     try:
         if plan or plan.first:
-            # A new project does not have it yet.
+            # A new project does not have the folder yet.
             top.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        # The message names the folder relative to one above it.
+        # Relative to itself, the folder would be named `.` in the message.
         above = Path(os.path.realpath(root)) if folder else top.parent
         raise convert_os_error(error, above) from None
     with locate_errors_in(folder):

@@ -1,6 +1,6 @@
 """Keep MkDocs from reporting a link to a part of an operation or a type that has moved to a subpage.
 
-The page above keeps only the anchor of the whole. content.js forwards every anchor that starts with that one.
+The parent page keeps only the anchor of the operation or type. content.js forwards every anchor with that prefix.
 
 So `pets.md#get-pets-query-limit` works if that page has `get-pets`, and one of its subpages has the full anchor.
 """

@@ -12,19 +12,20 @@ from itertools import pairwise
 import jinja2
 
 LONG_PAGE = 100_000
-"""In characters of HTML, like the next one."""
+"""In characters of HTML."""
 _BATCH_SIZE = 20_000
+"""A batch ends at the first section heading after this many characters."""
 BATCH_SCRIPT = "assets/batches.js"
-_COMMENT = re.compile(r"^\s*//.*\n|^ +", re.MULTILINE)
+_COMMENT_OR_INDENTATION = re.compile(r"^\s*//.*\n|^ +", re.MULTILINE)
 _HIGHLIGHTED_PUNCTUATION = re.compile(r'<span class="(?:p|se|s2)">([:\\"])</span>')
-"""Without its colour, the page of a Pod is 15 kB smaller."""
+"""Such as `<span class="p">:</span>` in code. Without these elements, the page of a Pod is 15 kB smaller."""
 # Markdown escapes `<` in text, so these are always tags.
 _TAG = re.compile(r"<(?P<heading>h[23]) |<(?P<end>/?)(?:div|details|section|aside|blockquote|dl|ul|ol|table|article)\b")
 """The start of a section heading, `<h2 id="a">`, or a tag of a container, such as `<dl>` or `</div>`."""
 
 
 def batch_sections(html: str, env: jinja2.Environment) -> str:
-    """Return the rest of a page, from some point inside its article, with the sections in batches if it is long."""
+    """Put the sections of a long page into batches. `html` is the page from some point inside its article onwards."""
     bounds = _find_bounds(html) if len(html) > LONG_PAGE else []
     if not bounds or bounds[-1] - bounds[0] < LONG_PAGE:
         return html
@@ -39,7 +40,7 @@ def batch_sections(html: str, env: jinja2.Environment) -> str:
 
 def shorten_script(source: str) -> str:
     """Return the batch script as a page includes it, without comments and indentation."""
-    return _COMMENT.sub("", source)
+    return _COMMENT_OR_INDENTATION.sub("", source)
 
 
 def _find_bounds(html: str) -> list[int]:

@@ -127,22 +127,22 @@ class Notices:
             yield escape(self._translate(msgid, share=coverage.percent, drafts=coverage.draft_percent))
 
     def _add_links(self, root: Any, links: dict[str, MessageLink]) -> None:
-        seen = set()
+        shown_in_summary = set()
         for element in root.xpath(f".//*[@{MESSAGE}]"):
             message = element.get(MESSAGE)
             if message not in links:
                 continue
-            summary = next(element.iterancestors("summary"), None)
+            fold_title = next(element.iterancestors("summary"), None)
             # The same message continues inside the collapsible section, and gets its link there.
-            if summary is not None and summary.xpath(f"following-sibling::*[@{MESSAGE}=$id]", id=message):
+            if fold_title is not None and fold_title.xpath(f"following-sibling::*[@{MESSAGE}=$id]", id=message):
                 continue
             # A description that is split into a summary and the rest shows its suggestion once.
-            offer = self._format_offer(links[message], with_suggestion=message not in seen)
+            offer = self._format_offer(links[message], with_suggestion=message not in shown_in_summary)
             if "summary" in element.classes:
-                seen.add(message)
-            if summary is not None and offer:
+                shown_in_summary.add(message)
+            if fold_title is not None and offer:
                 # The title of a collapsible section is a button, so the link goes below it.
-                summary.addnext(lxml.html.fragment_fromstring(f'<p class="notice">{offer}</p>'))
+                fold_title.addnext(lxml.html.fragment_fromstring(f'<p class="notice">{offer}</p>'))
             elif offer:
                 _append_to_text(element, list(lxml.html.fragments_fromstring(offer)))
 
@@ -164,7 +164,7 @@ class Notices:
 
 
 def _find_notice_position(html: str) -> int:
-    """Return the end of the description that starts with the summary; without a summary, that of the title."""
+    """Return the position after the page's description, or after its title if it has no summary."""
     summary = html.find('<p class="summary')
     if summary < 0:
         return _find_end(html, "</h1>", 0)
@@ -201,7 +201,7 @@ def _mark_source_texts(root: Any) -> None:
     """Give a class to the first untranslated text of each field, parameter or introduction of a section."""
     marked = set()
     section = root
-    # A link to a page in another language has `lang` too, but does not make the text around it untranslated.
+    # A link with an untranslated label has `lang` too, but the text around it may be translated.
     for element in root.xpath(".//*[@lang][not(self::a)] | .//h1 | .//h2 | .//h3 | .//h4"):
         if element.get("lang") is None:
             section = element

@@ -15,7 +15,8 @@ _MARKDOWN_TITLE = re.compile(r"\A# .*\n")
 
 def add_release(html: str, release: str) -> str:
     """Return a page or a fragment with the release before its title. Without a release or a title, it is unchanged."""
-    title = html.find("<h1", max(html.find("<article"), 0))
+    content_start = max(html.find("<article"), 0)  # A fragment has no article.
+    title = html.find("<h1", content_start)
     if not release or title < 0:
         return html
     return f'{html[:title]}<p class="release"><bdi>{escape(release)}</bdi></p>\n{html[title:]}'

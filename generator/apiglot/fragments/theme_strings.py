@@ -156,7 +156,11 @@ def _read_ui_catalogs(locale: str, project: Path) -> tuple[Catalogs, Catalogs]:
     """Return the project's UI catalog and glossary, and the built-in ones."""
     built_in = read_catalogs(bundled_path(), Layout(locales=(locale,)), UI).readable()
     layout = Layout(locales=(locale,), folder=_load_settings(project).paths.locales)
-    own = read_catalogs(project, layout, UI, lambda _: [key for pot in built_in.pots for key in pot.by_key])
+
+    def list_ui_messages(_: object) -> list[MessageKey]:
+        return [key for pot in built_in.pots for key in pot.by_key]
+
+    own = read_catalogs(project, layout, UI, list_ui_messages)
     return own.readable(), built_in
 
 

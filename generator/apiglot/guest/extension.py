@@ -33,8 +33,12 @@ from apiglot.writers.markdown import UNDER
 _BEFORE_MKDOCSTRINGS = 76
 """mkdocstrings claims every `:::` line at priority 75."""
 # The `toc` extension has priority 5, and higher priorities run first.
-_BEFORE_TOC, _AFTER_TOC = 5.5, 4.5
-_MARKER, _ANCHOR = "apiglot-directive", "apiglot-anchor"
+_BEFORE_TOC = 5.5
+_AFTER_TOC = 4.5
+_MARKER = "apiglot-directive"
+"""The tag of the temporary element that stands for a directive."""
+_ANCHOR = "apiglot-anchor"
+"""The tag of the temporary element that shows the ids of a fragment to MkDocs."""
 _LEVELS = {f"h{level}": level for level in range(1, DEEPEST_HEADING + 1)}
 _HEADING = re.compile(r"<h([1-6])((?: [^<>]*)?)>(.*?)</h\1>", re.DOTALL)
 """`<h2 id="a">Title</h2>`, with groups for the level, the attributes and the text."""

@@ -145,7 +145,7 @@ def place_subpages(files: Files, parents: Mapping[str, str]) -> None:
 
 
 def unindent_navigation(html: str) -> str:
-    """Remove the indentation of the menus above the reference on a large page. In Material, it is a third of them."""
+    """Remove the indentation of the menus on a large page. In Material, indentation is a third of their HTML."""
     if len(html) <= _LARGE_PAGE:
         return html
     reference_start = html.find('<div class="apiglot')

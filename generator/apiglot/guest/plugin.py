@@ -49,7 +49,9 @@ from apiglot.site.files import write_file
 from apiglot.site.themes import OVERWRITTEN_FORK, is_overwritten_fork
 
 # MkDocs runs higher priorities first, and the default is 0.
-_BEFORE_OTHER_PLUGINS, _BEFORE_STATIC_I18N, _AFTER_STATIC_I18N = 50, -99, -101
+_BEFORE_OTHER_PLUGINS = 50
+_BEFORE_STATIC_I18N = -99
+_AFTER_STATIC_I18N = -101
 _AFTER_LITERATE_NAV = -102
 
 
@@ -66,7 +68,7 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     _stubs: dict[str, str]
     """The Markdown of each page of the reference."""
     _forwarding: dict[str, str]
-    """The Markdown that forwards the links to each adopted page, which is one of a previous generator."""
+    """The Markdown that replaces each adopted page (a page of a previous generator), and forwards links to it."""
     _announced: dict[str, File]
     """The stubs and forwarding pages for which the host has no file."""
     _replaced: dict[str, str]

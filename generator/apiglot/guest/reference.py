@@ -42,7 +42,7 @@ class GuestReference:
         self._report_stale_paths()
 
     def _report_stale_paths(self) -> None:
-        """Log the fields to which adopted pages forward links, but which the API no longer has."""
+        """Log the types and fields to which adopted pages forward links, but which the API no longer has."""
         stale = dict.fromkeys(path for _, path in find_stale_paths(self.project.adoption, self.project.api))
         if stale:
             message = f"the API has no {format_list(stale, _LISTED_PATHS)}; correct or remove these paths"
@@ -107,7 +107,7 @@ def _strip_glob(pattern: Path) -> Path:
 
 
 _loaded: dict[Path, GuestReference] = {}
-"""Site generators create a new Markdown extension for each page."""
+"""The latest reference, by its site's directory. It is global because each page gets a new Markdown extension."""
 
 
 def load_reference(settings: GuestSettings, root: Path) -> GuestReference:

@@ -56,14 +56,15 @@ class HostPageState:
     page_href: PageUrl
     """For links in HTML, which the host may process further."""
     page_url: PageUrl
-    """For links in the field tree's data, which it does not."""
+    """For links in the field tree's data, which must be final URLs."""
     alternate_urls: dict[str, str] = field(default_factory=dict)
     """The same page in the host's other languages."""
     has_released_script: bool = False
     """Whether the host has the script that `apiglot stubs` wrote in 0.2.0, which reads rows of HTML."""
     has_tree: bool = False
+    """Whether an earlier fragment has a field tree."""
     has_switch: bool = False
-    """Whether an earlier fragment has the switch that shows the originals of all."""
+    """Whether an earlier fragment has the switch that shows the originals of the whole page."""
     has_built_in: bool = False
     """Whether an earlier fragment has said that the page includes model-written translations."""
     has_release: bool = False

@@ -119,12 +119,13 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
     def _read_options(self, config: MkDocsConfig) -> MkDocsOptions:
         """Find out what the command line changed."""
         path = Path(config.config_file_path)
-        is_override = any(path == config_path(path.parent, code) for code in self._project.config.locale_codes)
-        directory_urls = read_settings(path, config).get("use_directory_urls", True)
+        is_locale_file = any(path == config_path(path.parent, code) for code in self._project.config.locale_codes)
+        directory_urls_in_file = read_settings(path, config).get("use_directory_urls", True)
+        has_url_option = config.use_directory_urls != directory_urls_in_file
         return MkDocsOptions(
-            config_file=CONFIG_FILE if is_override else path.name,
+            config_file=CONFIG_FILE if is_locale_file else path.name,
             site_url=str(config.site_url) if _is_served(config) else "",
-            use_directory_urls=None if config.use_directory_urls == directory_urls else config.use_directory_urls,
+            use_directory_urls=config.use_directory_urls if has_url_option else None,
         )
 
 

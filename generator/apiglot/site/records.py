@@ -74,7 +74,8 @@ class Downloads(Record, frozen=True, kw_only=True):
     @property
     def notices(self) -> tuple[str, ...]:
         """The refusals and warnings, one line each."""
-        return (*(self.describe_refusal(source, reason) for source, reason in self.refusals), *self.warnings)
+        refusals = [self.describe_refusal(source, reason) for source, reason in self.refusals]
+        return (*refusals, *self.warnings)
 
     @staticmethod
     def describe_refusal(source: str, reason: str) -> str:
@@ -89,9 +90,10 @@ class Downloads(Record, frozen=True, kw_only=True):
         """Replace each download with a refusal if the locale's `docs` folder has a user's file at its path."""
         taken = [file for file in self.files if (docs / file.path).exists()]
         reason = "the docs folder of a locale has a file of that name, which is published instead; rename it"
+        new_refusals = [(f"the generated {file.path}", reason) for file in taken]
         return Downloads(
             files=tuple(file for file in self.files if file not in taken),
-            refusals=(*self.refusals, *((f"the generated {file.path}", reason) for file in taken)),
+            refusals=(*self.refusals, *new_refusals),
             warnings=self.warnings,
         )
 

@@ -21,6 +21,7 @@ class _CompiledTemplates(BytecodeCache):
         self._kind = kind
         self._is_stored = is_stored
         self._loaded: dict[str, tuple[str, CodeType]] = {}
+        """The checksum and the code of each template in memory, by its cache key."""
 
     @cached_property
     def _disk(self) -> BytecodeCache | None:
@@ -49,7 +50,7 @@ class _CompiledTemplates(BytecodeCache):
         elif self._disk:
             try:
                 self._disk.load_bytecode(bucket)
-            except Exception:  # noqa: BLE001 - a damaged file can cause almost any
+            except Exception:  # noqa: BLE001 - a damaged file can cause almost any exception
                 bucket.reset()
             self._remember(bucket)
 

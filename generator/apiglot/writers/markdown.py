@@ -346,7 +346,8 @@ def _emphasize(markup: str, kind: str, before: str, after: str) -> str:
 def _link_mentions(text: str, context: _Context) -> str:
     if context.prose.mentions is None or not context.links:
         return _literal(text, context)
-    parts, done = [], 0
+    parts = []
+    done = 0
     for start, end, target in context.prose.mentions.find(text):
         # Next to these characters, a link would become an image or take an attribute list.
         if text[start - 1 : start] != "!" and text[end : end + 1] != "{":
@@ -404,6 +405,7 @@ def _link(span: Span, context: _Context) -> str:
     shown = _literal(span.text, context)
     if not context.links:
         return shown
+    # In the short form `<URL>`, a part such as `&copy;` would be read as a character reference.
     if _ENTITY.search(span.href):
         return f"[{_LAST_AMPERSAND.sub('&amp;', shown)}]({safe_uri(span.href)})"
     return f"<{span.href}>"
@@ -570,8 +572,8 @@ def _write_enum_value(value: EnumValue, prose: ProseOptions) -> list[str]:
         return [code]
     text = _inline(_one_line(value.text), _Context(prose=prose))
     # A text in lower case continues a sentence that the value starts: `Always` means that ...
-    apart = " " if value.text[0].islower() else prose.punctuation.colon
-    shown = f"{code}{apart}{text}"
+    separator = " " if value.text[0].islower() else prose.punctuation.colon
+    shown = f"{code}{separator}{text}"
     attributes = prose.marks.block(value)
     return [shown, attributes] if attributes else [shown]
 
@@ -580,10 +582,11 @@ def _write_fence(block: CodeBlock) -> list[str]:
     code = block.text.expandtabs(4)
     if not code.strip():
         return []
-    size = max((len(match[1]) for match in _FENCES.finditer(code)), default=2) + 1
+    longest_inner_fence = max(_FENCES.findall(code), key=len, default="")
+    ticks = f"{longest_inner_fence}`" if longest_inner_fence else "```"
     language = block.language if _LANGUAGE.fullmatch(block.language) else "text"
     lines = [_escape_snippet_line(line.rstrip()) for line in code.split("\n")]
-    return [f"{'`' * size}{language}", *lines, "`" * size]
+    return [ticks + language, *lines, ticks]
 
 
 def _indent_item(mark: str, lines: list[str]) -> list[str]:

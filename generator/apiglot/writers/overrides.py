@@ -17,7 +17,8 @@ class OverrideLoader(FileSystemLoader):
     def get_source(self, environment: Environment, template: str) -> tuple[str, str, Callable[[], bool]]:
         """Return the first template of a name, or the built-in one if an override asks for it."""
         if template.startswith(_BUILT_IN):
-            return type(self)(self.searchpath[-1:]).get_source(environment, template.removeprefix(_BUILT_IN))
+            built_in_loader = type(self)(self.searchpath[-1:])
+            return built_in_loader.get_source(environment, template.removeprefix(_BUILT_IN))
         return super().get_source(environment, template)
 
 
@@ -29,7 +30,7 @@ class OverrideEnvironment(Environment):
         return {**self.globals, **(d or {})}
 
     def join_path(self, template: str, parent: str) -> str:
-        """Take an override's own name for the built-in template. Any other template can still include itself."""
+        """Select the built-in template when an override names itself. Any other template can still include itself."""
         if template != parent or not isinstance(self.loader, OverrideLoader):
             return template
         is_override = Path(self.loader.searchpath[-1], template).is_file()

@@ -88,9 +88,9 @@ def _layout_block(block: Block, punctuation: Punctuation) -> Iterator[Row]:
     elif isinstance(block, EnumTable):
         for value in block.values:
             shown = markdown.code_span(value.value or EMPTY_STRING)
-            # As on a page: a value may begin the sentence that says what it does.
-            apart = " " if value.text[:1].islower() else punctuation.colon
-            yield Row("- ", "  ", f"{shown}{apart}{value.text}" if value.text else shown)
+            # A text in lower case continues a sentence that the value starts: `Always` means that ...
+            separator = " " if value.text[:1].islower() else punctuation.colon
+            yield Row("- ", "  ", f"{shown}{separator}{value.text}" if value.text else shown)
             yield from layout_blocks(value.blocks, "  ", "  ", punctuation)
     else:
         for index, item in enumerate(block.items, block.start):

@@ -34,4 +34,5 @@ class Sandbox(SandboxedEnvironment, OverrideEnvironment):
     """Keeps templates away from Python's internals, and from files other than templates."""
 
     def __init__(self, *, loader: FileSystemLoader, **options: Any) -> None:
-        super().__init__(loader=_ConfinedLoader(loader.searchpath), **options | {"bytecode_cache": _COMPILED})
+        options["bytecode_cache"] = _COMPILED
+        super().__init__(loader=_ConfinedLoader(loader.searchpath), **options)

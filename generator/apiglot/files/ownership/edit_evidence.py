@@ -37,7 +37,7 @@ class Replacement(NamedTuple):
     was_written: bool
     """Whether Apiglot has written any version of it on this machine."""
     is_rewritten: bool
-    """Whether the new content is the one that it wrote last, so that no change of the inputs explains the old one."""
+    """Whether `new` is the version that Apiglot wrote last, so that no change of the inputs explains `old`."""
     is_reformatted: bool
     """Whether the old content differs from a generated one only in white space and markup."""
 
@@ -120,7 +120,7 @@ def _judge_uncommitted(file: Replacement, staged: bytes | None) -> Verdict:
 
 
 def _is_mixture(content: bytes, one: bytes, other: bytes) -> bool:
-    """Return whether a file has only lines of two versions, and all that they share."""
+    """Return whether a file could be a merge of two versions: it has all their common lines, and no new line."""
     lines = set(content.splitlines())
     first = set(one.splitlines())
     second = set(other.splitlines())
@@ -156,7 +156,7 @@ def _find_committed_edits(folder: Path, files: Mapping[str, Replacement], tips: 
 
 
 def _list_last_changes(folder: Path, tip: str, paths: Iterable[str]) -> list[tuple[str, str]]:
-    """Return each of some files that one of the latest commits changed, with the last such commit."""
+    """Return (path, last commit that changed it) for the paths that changed in the latest commits up to `tip`."""
     options = ("--format=%x01%H", "--name-only", "-z", "--relative", "--no-renames", "--no-show-signature")
     log = read_git_output(folder, "log", f"-{_SEARCHED_COMMITS}", *options, tip, "--", ".")
     wanted = set(paths)

@@ -80,7 +80,7 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     removed = [path for path in existing.keys() - desired.keys() if is_owned(path, existing[path])]
     plan = plan_files(desired, existing, remove=removed, taken_in=taken_in)
     refuse_to_overwrite([path for path in list_paths(plan.changed) if not is_owned(path, existing[path])])
-    if writer != "progress":  # Statistics are disposable.
+    if writer != "progress":  # `Plan.outputs` get a backup if they were edited, but statistics are disposable.
         plan = replace(plan, outputs=tuple(path for path, _ in plan.read))
     if record is not None:
         unlisted = [path for path in desired if path in existing and path not in recorded]
@@ -120,5 +120,6 @@ def _find_respelled(root: Path, desired: Iterable[str], stale: Iterable[str]) ->
 
 def _find_claimed(root: Path, paths: Iterable[str]) -> set[str]:
     """Return those of the paths that a record lists, in any folder above them."""
-    top, records = root.resolve(), Records()
+    top = root.resolve()
+    records = Records()
     return {path for path in paths if any(records.find_listings(top / path))}

@@ -41,8 +41,8 @@ def require_proof(plan: Plan, top: Path) -> Plan:
     expected = dict(plan.read)
     proof = _Proof(top)
     # If the file system ignores case, a new file seems to exist while the one that it replaces does.
-    leaving = {path.casefold() for path in plan.removed}
-    respelled = {file.path for file in plan.added if file.path.casefold() in leaving}
+    removed_names = {path.casefold() for path in plan.removed}
+    respelled = {file.path for file in plan.added if file.path.casefold() in removed_names}
     taken_in = expected.keys() & set(plan.taken_in)
 
     foreign = []
@@ -51,7 +51,8 @@ def require_proof(plan: Plan, top: Path) -> Plan:
             continue
         if path in expected and expected[path] != content:
             raise FileChangedError(where=path)
-        if not (path in taken_in or proof.covers(path, content) or _keeps_all_lines(content, replacements[path])):
+        has_proof = path in taken_in or proof.covers(path, content) or _keeps_all_lines(content, replacements[path])
+        if not has_proof:
             foreign.append(path)
         expected[path] = content
     refuse_to_overwrite(foreign)
@@ -91,7 +92,7 @@ class _Proof:
 
 
 def _needs_no_signature(listing: Listing) -> bool:
-    # A page without its signature is the user's, even if it is listed.
+    """Return whether a line in a record is proof enough. A page without its signature is the user's, even if listed."""
     return listing.writer in ("schemas", "progress") or listing.folder.name == "_partials"
 
 

@@ -1,4 +1,4 @@
-"""The llms.txt at the root of a site, where agents look for it. It links to that of each language."""
+"""The llms.txt at the root of a site, where agents look for it. It links to each locale's llms.txt."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from apiglot.writers import markdown
 
 
 def write_llms_index(staged: Path, locales: Sequence[BuiltLocale]) -> None:
-    """Write the file, unless no locale has one of its own."""
+    """Write the root llms.txt, if any locale has an llms.txt."""
     listed = [built for built in locales if (staged / built.locale / LLMS).is_file()]
     if not listed:
         return

@@ -27,7 +27,7 @@ EVENTS = "/.apiglot/events"
 ROOT_PAGES = ""
 """The key in `Preview.folders` of the folder with the language chooser. The first build adds it last."""
 _MAX_DIGITS = 9
-"""Of the query of `EVENTS`. Python refuses to convert a number with thousands of digits."""
+"""The digits that are read from the query of `EVENTS`. Python refuses to convert a number with thousands of digits."""
 _LOOPBACK = frozenset({"127.0.0.1", "localhost", "::1"})
 _KEEP_ALIVE = 15.0
 """Seconds between keep-alive messages, by which a closed page is noticed."""
@@ -171,8 +171,8 @@ class _Handler(BaseHTTPRequestHandler):
                 seen = int(target.query[:_MAX_DIGITS]) if target.query.isdecimal() else len(preview.events)
                 self._stream_events(seen)
             elif not preview.built:
-                policies = {"Content-Security-Policy": format_policy(hash_scripts(_UNBUILT)), "Retry-After": "1"}
-                self._send(HTTPStatus.SERVICE_UNAVAILABLE, _UNBUILT.encode(), "text/html; charset=utf-8", policies)
+                headers = {"Content-Security-Policy": format_policy(hash_scripts(_UNBUILT)), "Retry-After": "1"}
+                self._send(HTTPStatus.SERVICE_UNAVAILABLE, _UNBUILT.encode(), "text/html; charset=utf-8", headers)
             else:
                 self._send_page(target.path)
 

@@ -55,7 +55,7 @@ class PageLinks(ReleasedPageLinks):
 
 
 class Extras:
-    """Collects and writes the extra files of one locale."""
+    """Collects and writes the extra files of one locale. Call `start` before any other method."""
 
     def __init__(self, config: MkDocsConfig, locale: str, translate: Translator) -> None:
         self._locale = locale
@@ -75,7 +75,9 @@ class Extras:
         """Take the state of the build, once all pages have been read."""
         self._include = include
         self._release = release
-        self._env, self._nav, self._files = env, nav, files
+        self._env = env
+        self._nav = nav
+        self._files = files
         self._urls = {file.url for file in files.documentation_pages()}
         self._groups = _find_print_groups(self._urls)
 

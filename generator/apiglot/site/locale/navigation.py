@@ -30,7 +30,7 @@ _log = get_plugin_logger(__name__)
 MAX_LISTED = 50
 """The sidebar is part of every page. It lists no more types than this, and no more tags at its top level."""
 MAX_SUBPAGES = 300
-"""Only the index of a tag lists more operations than this."""
+"""If a page has more subpages than this, the sidebar lists none of them. The page itself links to them."""
 
 
 class _SharedSection(Section):

@@ -142,7 +142,7 @@ class PageReuse:
         self._previous = previous
         self._published = published
         self._keys: dict[str, str] = {}
-        """The digest of each page that qualifies for reuse, by `src_uri`."""
+        """The digest of each page that may qualify for reuse, by `src_uri`."""
         self._written_titles: dict[str, str] = {}
         """The titles of the hand-written pages in `_keys`."""
         self._unconverted: set[str] = set()

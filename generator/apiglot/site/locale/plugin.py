@@ -362,7 +362,7 @@ def _warn_of_missing_anchors(page: Page, index: PageIndex) -> None:
 
 
 def _find_shared_titles(nav: Navigation) -> frozenset[str | None]:
-    """Return the titles that the pages of several kinds have, such as those of two versions of a kind."""
+    """Return the titles that the pages of several kinds have, such as Event, which is in two API groups."""
     titles = Counter(page.meta.get("title") for page in nav.pages if "api_version" in page.meta)
     return frozenset(title for title, count in titles.items() if count > 1)
 

@@ -243,7 +243,8 @@ def _shorten_parameters(html: str, links: Mapping[str, str]) -> tuple[str, dict[
 
 def _allow_line_breaks(request: re.Match[str]) -> str:
     """Let the path of a request wrap after its slashes. On other pages, content.js does this."""
-    return request[1] + request[2].replace("/", "/<wbr>")
+    before_path, path = request.groups()
+    return before_path + path.replace("/", "/<wbr>")
 
 
 def _demote_heading(tag: re.Match[str]) -> str:
@@ -301,7 +302,7 @@ def _prefix_anchor(prefix: str, anchor: str) -> str:
 
 
 def _list_former_anchors(anchors: list[str], url: str, article: Article) -> list[str]:
-    """Return the anchors that a former URL had. Where many pages were merged, these start with the page's name."""
+    """Return the anchors that a former URL had: all after a rename, but after a merge only those named after it."""
     if len(article.former_urls) <= _MAX_RENAMES:
         return anchors
     name = _keep_letters(posixpath.basename(url.rstrip("/")))

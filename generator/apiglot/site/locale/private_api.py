@@ -115,6 +115,7 @@ def filter_watch(server: LiveReloadServer, folder: Path, is_input: Callable[[Pat
 
     class Handler:
         def dispatch(self, event: Any) -> None:
+            # Only a move has a destination.
             paths = filter(None, (event.src_path, getattr(event, "dest_path", "")))
             if not event.is_directory and any(is_input(Path(path)) for path in paths):
                 with server._rebuild_cond:  # noqa: SLF001
@@ -241,9 +242,9 @@ def cache_frame(env: jinja2.Environment, config: MkDocsConfig) -> None:
         for name in blocks.keys() & _SHARED_BLOCKS:
             blocks[name] = _cache_output(blocks[name], by_section=False)
     # The theme imports this template for its translation macro `t`. Evaluate it once, and memoize the macro.
-    words = env.get_template("partials/language.html")
-    module = SimpleNamespace(t=cache(words.make_module({"config": config}).t))  # type: ignore[attr-defined]
-    words.make_module = lambda *_, **__: module  # type: ignore[method-assign, assignment]
+    language = env.get_template("partials/language.html")
+    module = SimpleNamespace(t=cache(language.make_module({"config": config}).t))  # type: ignore[attr-defined]
+    language.make_module = lambda *_, **__: module  # type: ignore[method-assign, assignment]
 
 
 def _has_assets_among_pages(config: MkDocsConfig) -> bool:

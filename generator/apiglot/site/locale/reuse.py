@@ -28,8 +28,9 @@ class _LastBuild(Record, frozen=True, kw_only=True):
     """The inputs and the output of a locale's last build."""
 
     common: dict[str, str]
+    """The digests of the inputs that can affect any page, such as settings."""
     texts: dict[str, str]
-    """These two are the digests in `LocaleInputs`."""
+    """The digests of pages, snippets and statistics, by path."""
     indexes: str
     """The digest of the encoded indexes."""
     built: BuiltLocale

@@ -91,8 +91,8 @@ def get_plugin(config: MkDocsConfig) -> LocalePlugin:
 
 
 def _find_config_file(project: Path, locale: str) -> Path:
-    own = config_path(project, locale)
-    return own if own.is_file() else project / CONFIG_FILE
+    locale_file = config_path(project, locale)
+    return locale_file if locale_file.is_file() else project / CONFIG_FILE
 
 
 class BuildLog(logging.Handler):
@@ -103,6 +103,7 @@ class BuildLog(logging.Handler):
         self.locale = locale
         self.current_page = ""
         self.warnings: dict[BuildWarning, None] = {}
+        """An ordered set."""
         self.errors: list[BuildWarning] = []
         self.details: list[str] = []
         """Apiglot's own messages below the warning level."""

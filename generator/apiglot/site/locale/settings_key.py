@@ -39,7 +39,8 @@ def describe_settings(config: MkDocsConfig) -> dict[str, object]:
 
 def _describe_pattern(pattern: Any) -> tuple[bool | None, str]:
     """Describe a line of a setting in the syntax of .gitignore, which pathspec has compiled."""
-    return pattern.include, pattern.regex.pattern if pattern.regex else ""
+    regex = pattern.regex.pattern if pattern.regex else ""
+    return pattern.include, regex
 
 
 def _describe_value(value: object, setting: str) -> object:

@@ -22,7 +22,8 @@ def configure_versions(config: MkDocsConfig, locale: str) -> None:
     options = mike.config if mike else {}
     if config.site_url:
         root = config.site_url.removesuffix(f"/{locale}/").rstrip("/")
-        config.site_url = f"{root}/{options.get('canonical_version') or version}/{locale}/"
+        canonical_version = options.get("canonical_version") or version
+        config.site_url = f"{root}/{canonical_version}/{locale}/"
     if options.get("version_selector", True):
         settings = config.extra.get("version")
         query = urlencode(settings, doseq=True) if isinstance(settings, dict) else ""

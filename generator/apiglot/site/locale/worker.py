@@ -58,8 +58,8 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         load_indexes: Returns the encoded indexes of the locale. Default: none, as for a site without a reference.
         options: Overrides from the command line.
         downloads: The files that pages link to. The caller writes them.
-        max_seconds: Set in the caller's own process. The locale is then declined if it would probably take longer, or
-            if it has hooks or other plugins, which may change the process in any way.
+        max_seconds: Only for a build outside a worker. The locale is then declined if it would probably take longer,
+            or if it has hooks or other plugins, which may change the process in any way.
 
     Raises:
         ConfigError: The MkDocs configuration is missing or invalid.

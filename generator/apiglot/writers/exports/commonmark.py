@@ -209,8 +209,8 @@ class CommonMarkPage(PageMarkdown):
     def _join_blocks(self, blocks: Iterable[Block], line: str = "") -> str:
         """Format blocks as the continuation of a line."""
         for part in filter(None, map(self._block, blocks)):
-            apart = not line or line.endswith(_BLOCK_ENDS) or part.startswith(_BLOCK_BEGINS)
-            line += part if apart else f"{_BREAK}{_BREAK}{part}"
+            starts_new_line = not line or line.endswith(_BLOCK_ENDS) or part.startswith(_BLOCK_BEGINS)
+            line += part if starts_new_line else f"{_BREAK}{_BREAK}{part}"
         return line
 
     def paragraphs(self, blocks: Iterable[Block]) -> str:
@@ -434,7 +434,7 @@ class CommonMarkPage(PageMarkdown):
         return super().type(type_text)
 
     def _link_type(self, part: Link) -> str:
-        """CommonMark has no attribute lists."""
+        """Format a part of a type without its text direction, because CommonMark has no attribute lists."""
         return self.link(part)
 
     def titled(self, level: int, title: str, anchor: str) -> str:
@@ -486,7 +486,7 @@ class CommonMarkPage(PageMarkdown):
     def _link_to_heading(self, link: Link, exact: str) -> str:
         """Return the fragment that takes the place of `exact` in a link into another file.
 
-        MyST can link only to a heading there. A link to a field leads to that of its type, or else to that of its page.
+        MyST can link only to a heading there. So a link to a field leads to the heading of its type or page.
         """
         location = self._locations[link.src_uri]
         heading = self._context.owners.get((link.src_uri, link.anchor), link.anchor)

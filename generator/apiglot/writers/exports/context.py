@@ -50,7 +50,7 @@ class ExportContext:
 def shorten_section_titles(page: Page, *, is_compact: bool) -> dict[str, str]:
     """Return a short title for each section that is named after a long path, by its anchor.
 
-    It is the last two fields of the path, or as many as tell it from other sections. The line below it has the path.
+    The title is the shortest unique ending of at least two fields. The line below the heading has the whole path.
 
     So `spec.template.spec.volumes.secret` becomes `volumes.secret`.
     """

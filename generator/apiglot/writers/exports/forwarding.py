@@ -24,7 +24,7 @@ from apiglot.writers.markdown import safe_uri
 from apiglot.writers.templates import render_template
 
 _OLD_PAGE = "old-page"
-"""Stands for the `src_uri` of the forwarding page, whose own can be that of a page of the reference."""
+"""The key of the forwarding page among the locations. Its real `src_uri` could collide with an exported page's."""
 
 
 class _OldAnchor(NamedTuple):

@@ -63,6 +63,7 @@ class HugoPage(CommonMarkPage):
         """Format the front matter."""
         place = self._place
         link_title = place.link_title or None
+        # The title of a kind can have its group, which the sidebar leaves out.
         if not link_title and self.of(page, "gvk") and title != page.title:
             link_title = page.title
         # A key whose value is None is left out.

@@ -48,6 +48,8 @@ def adapt_to_sphinx(page: str) -> str:
 
 
 def _protect_literals(line: str) -> str:
+    """Rewrite the code, double hyphens and backslashes of a line so that smart quotes do not change them."""
+
     def format_code(markup: str) -> str:
         code = html.unescape(markup)
         longest_run = max(map(len, re.findall(r"`+", code)), default=0)
@@ -65,7 +67,7 @@ def _protect_literals(line: str) -> str:
             words = _WORD_BOUNDARY.split(part["block"])
             safe = (format_code(word) if _ALTERED.search(html.unescape(word)) else word for word in words)
             return part["start"] + "".join(safe)
-        # Sphinx does not look across an element.
+        # An empty element splits `--` or a backslash from what follows, so smart quotes leave it alone.
         return f"{part[0]}<span></span>" if part["prose"] else part[0]
 
     return _PARTS.sub(protect, line)

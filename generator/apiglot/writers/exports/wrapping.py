@@ -12,6 +12,7 @@ WRAPPING = ' style="overflow-wrap:anywhere"'
 _MAX_WORD = 16
 """Two columns of this many monospaced letters fit the screen of a phone."""
 _LONG_WORD = re.compile(rf"[!-~]{{{_MAX_WORD + 1}}}")
+"""More printable ASCII characters in a row than fit, as in `terminationGracePeriodSeconds`."""
 _NOT_PROSE = re.compile(r"<code[^<>]*>[^<]*|<[^<>]*>|\[|\]\([^()]*\)")
 """Code, which has its own style, tags, and the syntax of links."""
 

@@ -46,5 +46,8 @@ def _encode_media_type(name: str, response: ExpectedResponse | None) -> tuple[ob
 
 
 def _list_options(body: RequestBody) -> list[str]:
+    """Return the curl options that send a body, with `_TEXT_SLOT` in place of its text."""
     *others, last = list_body_options(body)
-    return [*others, last.replace(body.text, _TEXT_SLOT, 1) if body.text else last]
+    if body.text:
+        last = last.replace(body.text, _TEXT_SLOT, 1)
+    return [*others, last]

@@ -142,8 +142,9 @@ class _Converter:
         """Convert a line that may be MkDocs syntax, or that is inside a collapsible section."""
         margin = self._leave_folds(indent)
         follows_text = bool(self._lines and self._lines[-1])
-        # Testing the first character saves most lines from every pattern.
+        # Comparing the first character is faster than trying each pattern.
         first = text[:1]
+        # The padding lets an empty definition match, whose trailing spaces were stripped.
         if first == ":" and follows_text and f"{text}   ".startswith(_DEFINITION):
             self._start_definition(margin)
             body = text[len(_DEFINITION) :].lstrip()

@@ -119,7 +119,7 @@ class JsonSchemaWriter:
         properties = {}
         for field in definition.fields:
             # The overrides, relative to this field. The empty path is the field itself.
-            below = {path[1:]: brief for path, brief in overrides if path[0] == field.name}
+            below = {path[1:]: brief for path, brief in overrides if path[0] == field.name} if overrides else {}
             brief = below.pop((), None)
             schema = self._field_at_path(definition, field, brief) if brief else shared["properties"][field.name]
             properties[field.name] = self._refer_to_variants(schema, field.type, tuple(below.items()), variants)
@@ -282,7 +282,8 @@ def _known_fields_hint(definition: Definition) -> JsonSchema:
 
 
 def _pointer(name: str) -> str:
-    return f"#/definitions/{quote(name.replace('~', '~0').replace('/', '~1'))}"
+    token = name.replace("~", "~0").replace("/", "~1")  # The escapes of JSON Pointer.
+    return f"#/definitions/{quote(token)}"
 
 
 def _replace_reference(schema: Any, old: str, new: str) -> Any:

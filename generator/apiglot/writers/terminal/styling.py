@@ -58,7 +58,8 @@ def format_kinds(reference: Reference) -> Iterator[Line]:
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     for row in rows:
         plural, *others = (f"{sanitize_value(cell):{width}}" for cell, width in zip(row, widths, strict=True))
-        yield (Styled(plural, "code"), Styled(f"  {'  '.join(others)}".rstrip()))
+        other_columns = "  " + "  ".join(others)
+        yield (Styled(plural, "code"), Styled(other_columns.rstrip()))
 
 
 def format_answer(reference: Reference, answer: Answer, *, width: int = 80, recursive: bool = False) -> Iterator[Line]:
