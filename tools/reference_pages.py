@@ -46,14 +46,13 @@ _SHARED_OPTIONS = """\
 ## Shared options {#shared-options}
 
 An option has the same meaning in every command that takes it. If it can have no effect in a run, the command says so.
-`--project`, `--quiet` and `--help` go before or after any command's name.
-The sections below omit them, and these options:
+`--project`, `--quiet` and `--help` go before or after any command's name, and are not repeated below.
 
-| Option | Commands | Meaning |
-|---|---|---|"""
+| Option | Meaning |
+|---|---|"""
 _GLOBAL_OPTION = re.compile(r"\n  (?:--project|-q, --quiet|-h, --help) .*(?:\n {4,}.*)*")
 """An option of every command in a help text, with its continuation lines."""
-_UNIFORM_OPTION = re.compile(rf"\n  (?:{'|'.join(SHARED_OPTIONS)}) .*(?:\n {{4,}}.*)*")
+_UNIFORM_OPTION = re.compile(rf"(\n  (?:{'|'.join(SHARED_OPTIONS)}) \S+ +).*(?:\n {{4,}}.*)*")
 """An option that the table of shared options describes in full."""
 _COMMAND_GROUP = re.compile(r"\n\n(?!Options)(\w.*):((?:\n  .*)+)")
 """A title such as "Everyday commands:" in the main help, and the lines that list its commands."""
@@ -74,12 +73,12 @@ def render_commands() -> str:
     settings = {**main.context_settings, "terminal_width": 100}
     root = click.Context(main, info_name="apiglot", **settings)
     parts = [_COMMANDS, _render_overview(root.get_help())]
-    rows = [f"| `{option}` | {_format_users(option)} | {meaning} |" for option, meaning in SHARED_OPTIONS.items()]
+    rows = [f"| `{option}` | {meaning} |" for option, meaning in SHARED_OPTIONS.items()]
     parts.append("\n".join([_SHARED_OPTIONS, *rows, ""]))
     for name, command in sorted(main.commands.items()):
         context = click.Context(command, info_name=name, parent=root, **settings, **command.context_settings)
         own_help = _GLOBAL_OPTION.sub("", context.get_help()).removesuffix("\n\nOptions:")
-        own_help = _UNIFORM_OPTION.sub("", own_help)
+        own_help = _UNIFORM_OPTION.sub(r"\1See Shared options.", own_help)
         parts.append(f"## {name}\n\n```text\n{own_help}\n```\n")
     return "\n".join(parts)
 
@@ -92,15 +91,6 @@ def _render_overview(main_help: str) -> str:
         names = re.findall(r"\n  (\w+)", listing)
         lines.append(f"- {title}: " + ", ".join(f"[`{name}`](#{name})" for name in names))
     return "\n".join([*lines, ""])
-
-
-def _format_users(option: str) -> str:
-    """Return the names of the commands that take an option."""
-    names = []
-    for name, command in sorted(main.commands.items()):
-        if any(option in parameter.opts for parameter in command.params):
-            names.append(f"`{name}`")
-    return ", ".join(names)
 
 
 def render_settings() -> str:
