@@ -38,7 +38,7 @@ ALLOWED = {
         "harvest/matching.py:_restore_breaks",
     ),
     "matches a value or a fixed sentence": (
-        "config.py:_validate_servers",
+        "config.py:_BASE_URL",
         "kubernetes/cel/library.py:_URL",
         "kubernetes/badges/defaults.py:_LITERAL",
         "model/views/boilerplate.py:_CONVENTIONS",
@@ -52,7 +52,7 @@ ALLOWED = {
 
 def list_private_readers(source):
     """Return the name of each top-level statement that has such an expression."""
-    if not re.search(r"^\s*(?:import|from) re\b", source, re.MULTILINE) or not PRIVATE_READER.search(source):
+    if not re.search(r"^\s*(?:import|from) re\b", source, re.MULTILINE):
         return []
 
     names = []
@@ -76,6 +76,11 @@ def list_private_readers(source):
 @pytest.mark.parametrize("statement", ["found = re.compile({!r})", "def found(text): return re.sub({!r}, '', text)"])
 def test_the_guard_recognizes_a_private_reader(statement, expression):
     assert list_private_readers(f"import re\n{statement.format(expression)}") == ["found"]
+
+
+def test_the_guard_recognizes_an_expression_that_is_split_over_lines():
+    source = 'import re\nfound = (\n    "https?://"  # the scheme\n    "[^ ]+"\n)'
+    assert list_private_readers(source) == ["found"]
 
 
 def test_no_module_has_its_own_expression_for_code_urls_or_fences():
