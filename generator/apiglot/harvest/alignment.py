@@ -57,7 +57,7 @@ def align(source: Sequence[Block], translated: Sequence[Block]) -> list[Aligned]
     """Return the translation of each source block, in the same order.
 
     The two descriptions need not have equally many blocks: one translated paragraph can be divided between two
-    source ones, or the reverse.
+    source paragraphs, or the reverse.
     """
     source_prose = [block for block in source if not block.is_enum_value]
     translated_prose, explanations = _extract_values(source, translated)
@@ -222,7 +222,7 @@ def _align_between_pairs(source: Sequence[Block], translated: Sequence[Block]) -
         elif aligned := align_sentences(source_run, translated_run):
             yield from _doubt_around_stray(aligned, translated_run)
         else:
-            # Even this run is too long to align by sentences.
+            # The run is empty, or still too long to align by sentences.
             for index in range(previous.source + 1, anchor.source):
                 yield Aligned(likely_texts.get(index, ""), UNCLEAR)
         if anchor is not after_last:

@@ -38,7 +38,7 @@ class Block(NamedTuple):
 
     @property
     def enum_value(self) -> str:
-        """The value that such a block explains."""
+        """The enum value that the block explains: `Retain` for the kind `value Retain`."""
         return self.kind.removeprefix(_VALUE)
 
 

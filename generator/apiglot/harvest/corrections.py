@@ -13,11 +13,7 @@ from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 
 from apiglot.harvest.alignment import align
-from apiglot.harvest.blocks import (
-    Aligned,
-    Block,
-    join_sentences,
-)
+from apiglot.harvest.blocks import Aligned, Block, join_sentences
 
 _MIN_SIMILARITY = 0.6
 _MIN_CERTAINTY = 0.9

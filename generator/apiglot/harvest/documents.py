@@ -25,10 +25,7 @@ from typing import NamedTuple, Protocol
 from msgspec.structs import replace
 
 from apiglot.harvest.api_index import PageText
-from apiglot.harvest.blocks import (
-    Block,
-    split_blocks,
-)
+from apiglot.harvest.blocks import Block, split_blocks
 from apiglot.harvest.corrections import match_corrections
 from apiglot.harvest.document_places import DocumentPlaces, Position, get_position
 from apiglot.harvest.matching import BlockMatch, fingerprint
@@ -300,7 +297,9 @@ class DocumentHarvester(Harvester):
             return outcome
         outcome = replace(outcome, path=description.path.part)
         if not outcome.needed:
-            return outcome if outcome.is_native else replace(outcome, why=_NOT_EXPORTED, needs_source_output=True)
+            if outcome.is_native:
+                return outcome
+            return replace(outcome, why=_NOT_EXPORTED, needs_source_output=True)
 
         source_text = self._full_texts[description.path]
         candidates = list(_verify_exactly(outcome.found, copy_syntax(source_text, description.english)))
@@ -502,6 +501,5 @@ def _verify_exactly(candidates: Iterable[Candidate], original: str) -> Iterator[
         if not candidate.verified or msgid in msgids or is_whole(candidate.key):
             yield candidate
         else:
-            yield replace(
-                candidate, verified=False, previous=by_fingerprint.get(fingerprint(msgid)) or " ".join(blocks)
-            )
+            previous = by_fingerprint.get(fingerprint(msgid)) or " ".join(blocks)
+            yield replace(candidate, verified=False, previous=previous)

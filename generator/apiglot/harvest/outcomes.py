@@ -17,9 +17,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from apiglot.harvest.api_index import PageText
-from apiglot.harvest.blocks import (
-    iter_sentences,
-)
+from apiglot.harvest.blocks import iter_sentences
 from apiglot.harvest.markup import insert_placeholders, match_markup
 from apiglot.harvest.matching import BlockMatch, match_description
 from apiglot.harvest.results import Candidate, Outcome, PageReport
@@ -192,7 +190,7 @@ class Harvester:
 
         outcome = Outcome(label=description.label, path=format_place(path), state="english")
         if not self._needs_translation(path):
-            # Boilerplate has no message at all.
+            # Either its messages are already in the locale's language, or it is boilerplate and has none.
             is_native = path.at(1) in self._messages
             why = _NATIVE if is_native else "Apiglot's pages omit this boilerplate"
             return replace(outcome, state="kept", why=why, needed=False, is_native=is_native)

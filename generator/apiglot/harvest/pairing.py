@@ -5,10 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from apiglot.harvest.blocks import (
-    count_sentences,
-    split_blocks,
-)
+from apiglot.harvest.blocks import count_sentences, split_blocks
 from apiglot.harvest.matching import BlockMatch
 from apiglot.i18n.merging.predecessors import pair_blocks
 from apiglot.text.translated.escaping import unescape_markup
@@ -50,9 +47,8 @@ def suggests_shift(source: str, translation: str) -> bool:
     originals, texts = _list_texts(source), _list_texts(translation)
     if len(texts) <= 1:
         return False
-    return (
-        _has_moved_name(originals, texts) or _has_moved_sentences(originals, texts) or _has_odd_length(originals, texts)
-    )
+    is_reordered = _has_moved_name(originals, texts) or _has_moved_sentences(originals, texts)
+    return is_reordered or _has_odd_length(originals, texts)
 
 
 def _has_moved_name(originals: list[str], translations: list[str]) -> bool:

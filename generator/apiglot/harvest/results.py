@@ -25,12 +25,12 @@ class Candidate(Record, frozen=True, kw_only=True):
     count: int = 1
     """How often the page has it."""
     verified: bool = False
-    """Whether it is known to translate the current English."""
+    """Whether it is known to translate the current source text."""
     previous: str = ""
-    """The English that it translates, if that is known to differ from the msgid."""
+    """The source text that it translates, if that is known to differ from the msgid."""
     doubt: str = ""
     is_published: bool = False
-    """Whether it comes from a team's own document, so that a warning is no doubt."""
+    """Whether it comes from a team's own document, so that a warning does not make it doubtful."""
 
     @property
     def problem(self) -> str:
@@ -61,12 +61,12 @@ class Outcome(Record, frozen=True, kw_only=True):
 
     @property
     def verified(self) -> bool:
-        """Whether all of it is known to translate the current English."""
+        """Whether all of it is known to translate the current source text."""
         return bool(self.found) and all(candidate.verified for candidate in self.found)
 
 
 class Drift(Record, frozen=True, kw_only=True):
-    """A place where a translated document differs from the English one in more than prose."""
+    """A place where a translated document differs from its original in more than prose."""
 
     label: str
     why: str

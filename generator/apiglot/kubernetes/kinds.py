@@ -32,7 +32,10 @@ def owns_plural(resource: Resource) -> bool:
     kinds = _load_kinds()
     if not resource.group:
         return True
-    return f"{resource.group}/{resource.kind}" in kinds and resource.kind not in kinds
+    is_built_in = f"{resource.group}/{resource.kind}" in kinds
+    # The key of a core kind has no group.
+    has_core_namesake = resource.kind in kinds
+    return is_built_in and not has_core_namesake
 
 
 @cache

@@ -94,7 +94,7 @@ def link_named_types(api: Api, linkable: Container[str]) -> tuple[Api, dict[str,
     kept = {name for name in definitions if not is_built_in(name)}
     for operation in api.operations():
         kept.update(name for name in operation.used_types() if name in unlinked)
-    # This adds the types that those use to `kept`.
+    # Extend `kept` with every unlinked type that a kept type uses.
     claim_reachable([name for name in kept if name in unlinked], unlinked, kept)
     removed = {name: name for name in definitions if name not in kept}
     return rewrite_definitions(api, removed, lambda definition: definition), removed

@@ -68,7 +68,9 @@ def is_label_value(text: str) -> bool:
 def is_qualified_name(text: str) -> bool:
     """Return whether a string can be the key of a label: a name with an optional prefix, as in `example.com/tier`."""
     prefix, slash, name = text.rpartition("/")
-    return bool(name and is_label_value(name) and (not slash or matches_format("k8s-long-name", prefix)))
+    if not name or not is_label_value(name):
+        return False
+    return not slash or bool(matches_format("k8s-long-name", prefix))
 
 
 def parse_quantity(text: str) -> Decimal | None:

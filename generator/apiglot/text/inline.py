@@ -151,7 +151,7 @@ _WILDCARD_LEAD = re.compile(
 )
 # `## Known limits`; `# of nodes` is a number.
 _HEADING = re.compile(r"#{1,6} +(?![a-z])(?=[^\W_])((?:(?!\. ).){1,120}?)(?<![.;,\s])(?: +#+)?")
-# `\*` and its like, which Markdown shows without the backslash; a text with a regular expression has others, too.
+# `\*` and its like, which Markdown shows without the backslash.
 ESCAPED = re.compile(r"\\([*_<>#|`\[\]~])")
 # Evidence of a regular expression: `\d`, `^`, `[a-z]`, `.*`.
 _REGEX_SYNTAX = re.compile(r"\\[^*_<>#|`\[\]~]|\\$|[$^]|\[[^\]]*\w-\w|[.)\]][*+?]")
@@ -215,7 +215,7 @@ def titled_url(title: str, url: str, lang: str = "") -> str:
 
 @lru_cache(maxsize=16_384)
 def parse_spans(text: str) -> tuple[Span, ...]:
-    """Return the inline structure of a text; neighbouring spans are not both literal."""
+    """Return the inline structure of a text; the prose between two pieces of markup is one span."""
     if not _HINTS.search(text):
         return (Span(kind="text", text=text),) if text else ()
     if "<" in text:
@@ -395,4 +395,7 @@ def has_only_images(text: str) -> bool:
 
 def _iter_innermost_spans(text: str) -> Iterator[Span]:
     for span in iter_leaf_spans(text):
-        yield from parse_spans(span.text) if span.kind == "link" and not span.is_image else (span,)
+        if span.kind == "link" and not span.is_image:
+            yield from parse_spans(span.text)
+        else:
+            yield span

@@ -7,8 +7,8 @@ the OpenAPI generator joined into one line (` - a - b`) gets one item per line a
 ['One of:', '- All: each stage', '- None: no stage']
 
 The difficulty is to tell a bullet from a dash or a minus. In the functions that do so, a place is the offset of a
-possible bullet with its two spaces, so `place - 1` is the character before it, and its item follows
-`_BULLET_WIDTH` characters later.
+possible bullet with its two spaces, so `place - 1` is the character before it, and its item starts at
+`place + _BULLET_WIDTH`.
 """
 
 from __future__ import annotations
@@ -231,7 +231,8 @@ def _find_list_start(masked: str, places: list[int], following: str) -> int | No
     for place in places:
         if masked[place - 1] == ":":
             return place
-    if len(places) > 1 and masked[places[0] + 1] == "*" and _INTRODUCED.search(masked, 0, places[0]):
+    has_several_stars = len(places) > 1 and masked.startswith(" * ", places[0])
+    if has_several_stars and _INTRODUCED.search(masked, 0, places[0]):
         return places[0]
     # One dash after a sentence is a bullet only if the list goes on, in this line or in the next.
     after_stop = [place for place in places if masked[place - 1] in ".;|"]
@@ -288,7 +289,8 @@ def _split_at_items(line: str, splits: list[int], lead: str, mark: str, followin
     items = [line[place + _BULLET_WIDTH : end].strip() for place, end in pairwise([*splits, len(line)])]
     rest = ""
     # The next paragraph may have been joined too: `- At most 20. - Same action. When given, set it.`
-    if len(items) > 1 and not following.strip() and not _LABEL.match(items[0]) and not _QUOTED.match(items[0]):
+    starts_with_term = _LABEL.match(items[0]) or _QUOTED.match(items[0])
+    if len(items) > 1 and not following.strip() and not starts_with_term:
         items[-1], rest = _split_last_item(items)
     lines = []
     if lead:

@@ -78,8 +78,10 @@ def strip_url_punctuation(address: str) -> str:
 
 def derive_link_title(address: str) -> str:
     """Derive a title such as `API conventions: resources` from a URL; return the URL if it has no English words."""
-    path, _, section = address.partition("://")[2].partition("#")
-    names = [part for part in path.partition("?")[0].split("/")[1:] if part not in _NAMELESS]
+    _, _, after_scheme = address.partition("://")
+    location, _, section = after_scheme.partition("#")
+    _host, *segments = location.partition("?")[0].split("/")
+    names = [segment for segment in segments if segment not in _NAMELESS]
     if not names or not address.isascii():
         return address
     # `585-runtime-class`: the number is that of a proposal.

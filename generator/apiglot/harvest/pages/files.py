@@ -84,7 +84,8 @@ def _locate(text: PageText) -> _Place:
 def _identify(page: HarvestedPage, file: Path) -> HarvestedPage:
     """Mark a page as generated, or give it the digest by which an export can later replace it."""
     # A `doc-ru-` file is only a part of a CRD, so no export takes its place.
-    if file.suffix in (".yaml", ".yml") and page.texts and original_file_name(file.name) == file.name:
+    is_whole_crd = file.suffix in (".yaml", ".yml") and original_file_name(file.name) == file.name
+    if is_whole_crd and page.texts:
         if any(listing.writer == "source" for listing in Records().find_listings(file.resolve())):
             return page._replace(generated_file=file.resolve())
         return page._replace(digest=digest_page(file.read_bytes()), is_reference=True)

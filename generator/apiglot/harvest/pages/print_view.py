@@ -129,7 +129,8 @@ def _read_fields(definition: Definition, lines: list[str], index: ApiIndex) -> I
     if rows and filled_lines:
         # The last line above the fields is the header row. Some copies repeat it.
         header = filled_lines[-1].split()
-        intro = _drop_titles(intro, sum(line.split() == header for line in intro))
+        header_rows = [line for line in intro if line.split() == header]
+        intro = _drop_titles(intro, count=len(header_rows))
     # A tab means a table that was not recognized. Its rows are reported as missing.
     intro = list(takewhile(lambda line: "\t" not in line.strip(), intro))
     yield PageText(label=definition.short_name, path=Path(owner=definition.name), text=_join_lines(intro))
@@ -138,7 +139,7 @@ def _read_fields(definition: Definition, lines: list[str], index: ApiIndex) -> I
         rest = lines[start + 1 : end]
         # The last row can be followed by the translated title of the next section.
         if end == len(lines):
-            rest = _drop_titles(rest, 1)
+            rest = _drop_titles(rest, count=1)
         row = "\n".join([lines[start], *rest]).strip("|\n")
         separator = _FIRST_CELL_END.search(row) or _TYPE_THEN_TEXT.search(row)
         field = index.find_field(definition, name)
@@ -163,7 +164,7 @@ def _read_parameters(operation: Operation, lines: list[str], index: ApiIndex) ->
         rest = lines[start + 1 : end]
         # The last row of a table is followed by the title and the header row of the next one.
         if header in rest or end == len(lines):
-            rest = _drop_titles(rest, 2)
+            rest = _drop_titles(rest, count=2)
         name, first_line = rows[start].groups()
         texts[name] = _join_lines([first_line, *rest])
     for name, text in texts.items():
@@ -179,7 +180,9 @@ def _drop_titles(lines: list[str], count: int) -> list[str]:
         if not kept:
             break
         last = kept[-1]
-        if last.startswith("|") or (len(last) < _MAX_TITLE_LENGTH and not last.endswith(_SENTENCE_ENDINGS)):
+        is_header_row = last.startswith("|")
+        is_title = len(last) < _MAX_TITLE_LENGTH and not last.endswith(_SENTENCE_ENDINGS)
+        if is_header_row or is_title:
             kept.pop()
     return kept
 

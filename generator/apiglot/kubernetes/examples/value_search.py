@@ -170,9 +170,8 @@ class ValueSearch:
         """Yield candidates for a named type."""
         yield from _iter_stated_values(definition)
         if definition.fields:
-            yield from self.iter_objects(
-                definition, parents, _EMBEDDED_RESOURCE if definition.embedded_resource else {}
-            )
+            fixed = _EMBEDDED_RESOURCE if definition.embedded_resource else {}
+            yield from self.iter_objects(definition, parents, fixed)
             return
         if definition.short_name in _WELL_KNOWN_STRINGS:
             yield _WELL_KNOWN_STRINGS[definition.short_name]
@@ -314,12 +313,13 @@ def _vary_last_character(keywords: Facts, format_: str) -> Iterator[str]:
     """Yield more strings of a format or pattern, for lists of distinct items: `192.0.2.2`, `AB`."""
     for seed in filter(None, (SAMPLES.get(format_), sample_string(keywords.pattern or ""))):
         for character in ascii_letters + digits:
-            if ord(seed[-1]) < ord(character) < ord(seed[-1]) + _MAX_ITEMS:
+            distance = ord(character) - ord(seed[-1])
+            if 0 < distance < _MAX_ITEMS:
                 yield seed[:-1] + character
 
 
 def _iter_invented_scalars(type_: Scalar | IntOrString, keywords: Facts) -> Iterator[Commented]:
-    """Yield booleans or numbers, each with its type as a YAML comment that tells readers to replace it."""
+    """Yield booleans or numbers, each with its type as a YAML comment."""
     values: Iterable[object]
     if isinstance(type_, IntOrString):
         values = (*_propose_numbers(keywords), *COMMON_STRINGS)

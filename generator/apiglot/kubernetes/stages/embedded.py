@@ -35,10 +35,10 @@ _Match = list[tuple[Definition, KnownType]]
 
 
 class _TextCounts(NamedTuple):
-    """The descriptions of the fields that a copy shares with Kubernetes."""
+    """How many of the fields that a copy shares with Kubernetes have a description."""
 
     original: int
-    """Those that start as Kubernetes' do."""
+    """The number of descriptions that start with Kubernetes' own words."""
     total: int
 
     @property
@@ -178,8 +178,10 @@ def _index_types() -> dict[str, list[KnownType]]:
     for name, known in load_tables().types.items():
         is_kind = {"apiVersion", "kind", "metadata"} <= known.fields.keys()
         is_stable = name.startswith(BUILT_IN_PREFIXES) and not stability(name.split(".")[-2])
-        if is_stable and not is_kind and (constant := list_constant_fields(name)):
-            index.setdefault(min(constant), []).append(known)
+        if is_kind or not is_stable:
+            continue
+        if constant_fields := list_constant_fields(name):
+            index.setdefault(min(constant_fields), []).append(known)
     return index
 
 

@@ -158,7 +158,8 @@ def read_release_setting(api: Api, setting: str) -> int | None:
     """
     name, _, version = setting.rpartition(" ")
     is_only_kubernetes = all(page.definitions[0].name.startswith(BUILT_IN_PREFIXES) for page in api.resources)
-    if name == TITLE or (not name and api.title in (TITLE, "") and is_only_kubernetes):
+    allows_bare_version = api.title in (TITLE, "") and is_only_kubernetes
+    if name == TITLE or (not name and allows_bare_version):
         return parse_release(version)
     return None
 

@@ -121,9 +121,8 @@ def _check_bounds(keywords: Facts, value: Any) -> Iterator[Problem]:
             if keywords.unique_items:
                 yield from _check_unique(value, "uniqueItems")
         case dict():
-            yield from _check_size(
-                len(value), keywords.min_properties, keywords.max_properties, "Properties", "properties"
-            )
+            low, high = keywords.min_properties, keywords.max_properties
+            yield from _check_size(len(value), low, high, "Properties", "properties")
             for choice in keywords.required_sets:
                 yield from _check_required_set(choice, value)
         case int() | float() if not isinstance(value, bool):
@@ -170,7 +169,8 @@ def _check_unique(keys: list[Any], keyword: str) -> Iterator[Problem]:
 
 
 def _check_required_set(choice: RequiredSet, value: dict[str, Any]) -> Iterator[Problem]:
-    count = sum(all(name in value for name in member) for member in choice.members)
+    present_members = [member for member in choice.members if set(member) <= value.keys()]
+    count = len(present_members)
     valid, keyword, message = {
         "exactly-one": (count == 1, "oneOf", "exactly one of {} has to be set"),
         "at-least-one": (count >= 1, "anyOf", "at least one of {} has to be set"),

@@ -21,6 +21,7 @@ class Normalizer:
         """In a custom resource, an object without listed fields is emptied. Elsewhere it is free-form."""
         self._custom_resource = custom_resource
         self._expanding: set[int] = set()
+        """The `id` of each field or type whose default is being normalized, to end recursion."""
         self.pruned: dict[Path, Schema] = {}
 
     def normalize(self, schema: Schema, value: Any, path: Path = (), *, keep_unknown: bool = False) -> Any:
@@ -36,6 +37,7 @@ class Normalizer:
         return value
 
     def _is_open(self, schema: Schema) -> bool:
+        """Return whether an object keeps the fields that its schema does not list."""
         if schema.keeps_unknown_fields:
             return True
         is_emptied = self._custom_resource and isinstance(schema.type, Object) and not schema.built_in

@@ -181,7 +181,7 @@ class BlockBuilder:
             blocks = parse_lines(lines)
 
         is_one_paragraph = len(blocks) == 1 and isinstance(blocks[0], Paragraph)
-        # The line parser joins a wrapped quotation without its further markers, so its result is used for one.
+        # A text that starts with `>` keeps the line parser's paragraph, which has lost the markers of further lines.
         if is_one_paragraph and not text.startswith(">"):
             self.add_text(text, start, start + len(text))
             return

@@ -225,7 +225,8 @@ class Parser:
         self.end_paragraph()
         table = tuple(EnumValue(value=value, text=join_lines(lines).strip()) for value, lines in values)
         self.blocks.append(EnumTable(values=table))
-        self.consumed += [ENUM_TITLE, *['-`""`'] * len(values)]
+        self.consumed.append(ENUM_TITLE)
+        self.consumed += ['-`""`'] * len(values)  # The bullet and the quotes of each value.
         self.index = index
         return True
 
@@ -371,19 +372,21 @@ class Parser:
             if not line.strip():
                 # After a blank line, only indented text still belongs to the item.
                 following = self.find_nonblank_line()
-                if following == len(self.lines) or not self.lines[following].startswith(
-                    " " * (margin + _NESTED_INDENT)
-                ):
+                nested_indentation = " " * (margin + _NESTED_INDENT)
+                if following == len(self.lines) or not self.lines[following].startswith(nested_indentation):
                     break
                 lines += [""] * (following - self.index)
                 self.index = following
                 continue
             if MARKER.match(line) and indent < margin + _NESTED_INDENT:
                 break
-            if indent <= margin and not (lines[-1] and self.is_lazy_continuation(lines[-1], margin, marker["mark"])):
-                break
+            if indent <= margin:
+                continues_item = lines[-1] and self.is_lazy_continuation(lines[-1], margin, marker["mark"])
+                if not continues_item:
+                    break
+            # `- Always` above `Always pulls the image.` is a term and its explanation, which are two paragraphs.
             if len(lines) == 1 and lines[0].isalnum() and line.strip().startswith(f"{lines[0]} "):
-                lines.append("")  # a name, and below it a sentence that begins with the name
+                lines.append("")
             lines.append(line[min(indent, content_column) :])
             self.index += 1
         return lines
@@ -462,7 +465,8 @@ def parse_item_number(mark: str) -> int | None:
 def split_cells(line: str) -> list[str]:
     """Return the texts of a table's row."""
     row = line.strip().removeprefix("|")
-    row = row[:-1] if row.endswith("|") and not row.endswith("\\|") else row
+    if not row.endswith("\\|"):
+        row = row.removesuffix("|")
     return [join_lines([cell.strip().replace("\\|", "|")]) for cell in _BAR.split(row)]
 
 

@@ -78,7 +78,8 @@ def _classify_urls(msgid: str) -> tuple[dict[LinkTitle, bool], set[LinkTitle]]:
             untitled.add(_identify(span.href))
         elif span.is_bare_url:
             following = msgid[start + len(span.href) :]
-            titled[_identify(span.href)] = following[:1] == " " and following[1:2].isupper()
+            lacks_stop = following.startswith(" ") and following[1:2].isupper()
+            titled[_identify(span.href)] = lacks_stop
     return titled, untitled
 
 
@@ -87,7 +88,7 @@ def _starts_sentence(text: str, start: int, end: int) -> bool:
     following = _NEXT_SENTENCE.match(text, end)
     if following is None or following[0].islower():
         return False
-    # A script without capitals shows nothing, but no sentence continues after "More info: URL".
+    # In a script without capitals, only the colon of "More info: URL" shows that the sentence has ended.
     return following[0].isupper() or text.endswith(": ", 0, start)
 
 

@@ -174,7 +174,8 @@ def _fit(translation: str, msgid: str, original: str) -> tuple[str, str, str]:
         if translated_prefix and text[0] == msgid[0]:
             text = text[translated_prefix.end() :].lstrip()
         # The markers of a quotation, and of an underlined or HTML heading, are outside the replaced span.
-        head = prefix[0] if msgid[0] == original[0] == "#" else ""
+        if msgid.startswith("#") and original.startswith("#"):
+            head = prefix[0]
 
     # The message has `<Note> text </Note>` on one line. Give such markup its own lines again.
     lines = original.split("\n")

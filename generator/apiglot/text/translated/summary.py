@@ -48,7 +48,9 @@ def _find_summary(text: str, msgid: str) -> tuple[str, str]:
         _, remainder = _split_outside_markup(rest)
         longer = text[: len(text) - len(remainder)].rstrip()
         # Stop if another sentence brings it no closer to that length.
-        if _measure(longer) - expected >= expected - _measure(summary):
+        excess = _measure(longer) - expected
+        shortfall = expected - _measure(summary)
+        if excess >= shortfall:
             break
         summary, rest = longer, remainder
     return summary, rest
