@@ -165,7 +165,8 @@ def _find_former_domains(files: Sequence[CatalogFile], known: Container[str]) ->
     # No message is in two domains, so a file that repeats one is a copy.
     known_pots = [pot for pot in pots if pot.domain in known]
     taken = {key for pot in known_pots for key in pot.by_key}
-    # The likely original goes first: the file that its comments name, or else `storage` before `storage-old`.
+    # The likely original goes first: a file named after the group in its comments, then the shorter name, as
+    # with `storage` before `storage-old`.
     candidates.sort(key=lambda pot: (not _is_named_in_comments(pot), len(pot.domain)))
     former = []
     for pot in candidates:

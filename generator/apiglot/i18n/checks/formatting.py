@@ -50,8 +50,9 @@ _DOUBLED = re.compile(r"(?<=\S)[ \u00a0]{2,}(?=\S)")
 def check_formatting(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report untranslated text, different final punctuation and stray whitespace."""
     yield from _check_untranslated(pair, context)
-    wanted, found = _describe_ending(pair.entry.msgid), _describe_ending(pair.entry.msgstr)
     msgstr = pair.entry.msgstr
+    wanted = _describe_ending(pair.entry.msgid)
+    found = _describe_ending(msgstr)
     adds_full_stop = (wanted, found) == (_NO_PUNCTUATION, _ENDINGS["."])
     ends_korean_sentence = wanted in {_ENDINGS[":"], _ENDINGS[","]} and _KOREAN_SENTENCE_END.search(msgstr)
     if wanted != found and not adds_full_stop and not ends_korean_sentence:
@@ -94,7 +95,7 @@ def _check_copy(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     is_formula = "=" in prose and FUNCTION_WORDS.isdisjoint(english_words)
     if is_formula or _is_literal(pair, context):
         return
-    # Quotations and tags may stay in English. In a short text such as "(optional)", the brackets hold the message.
+    # Quotations and names such as `<the signer name>` may stay in English. A short text without tags is judged whole.
     if len(english_words) > _MIN_WORDS or pair.english.tags:
         prose = _BRACKETED.sub(" ", prose)
     words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in PRODUCTS]

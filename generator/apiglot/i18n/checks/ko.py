@@ -50,7 +50,8 @@ def _is_detached(match: re.Match[str], prose: str, raw: str) -> bool:
         return False
     # A URL needs the space, or the particle would become part of it.
     follows_url = prose[before] == MASK and raw[before] not in "`}"
-    return not follows_url and not (match[1] == "가" and prose[before].isdigit())
+    is_ga_after_digit = match[1] == "가" and prose[before].isdigit()  # `3 가` is accepted.
+    return not follows_url and not is_ga_after_digit
 
 
 def _check_agreement(prose: str, raw: str, context: CheckContext) -> Iterator[Hit]:

@@ -52,7 +52,10 @@ def check_language(pair: Pair, context: CheckContext) -> Iterator[Hit]:
 
 
 def _is_reworded_english(pair: Pair, context: CheckContext) -> bool:
-    """Return whether English hides in a Latin-script catalog. `english-left` reports a copy, and other scripts."""
+    """Return whether a translation is English in other words, in a locale with the Latin script.
+
+    `english-left` reports an exact copy of the msgid, and English in a locale with another script.
+    """
     if context.language == "en" or not uses_latin_script(context.locale):
         return False
     is_copy = pair.entry.msgstr.strip() == pair.entry.msgid.strip()
@@ -72,7 +75,7 @@ def _find_remark(pair: Pair, language: str) -> re.Match[str] | None:
 
 
 def _find_lead_in(pair: Pair) -> re.Match[str] | None:
-    """Find a few words and a colon in front of a text that starts anew, if the English has nothing like them."""
+    """Find an added introduction: a few words and a colon, followed by the start of a new sentence."""
     lead_in = _LEAD_IN.match(pair.translation.prose)
     if pair.ui or lead_in is None or _ENGLISH_LEAD_IN.match(pair.english.prose):
         return None

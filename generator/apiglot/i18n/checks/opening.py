@@ -74,7 +74,7 @@ def _is_own_name(opening: re.Match[str], pair: Pair, context: CheckContext) -> b
 
 
 def _shorten_owner(owner: str) -> str:
-    """Return `Pod` for `io.k8s.api.core.v1.Pod`, and `limit` for `parameters/limit-2`."""
+    """Return `Pod` for `io.k8s.api.core.v1.Pod`, and `limit` for `parameters/limit`."""
     name = owner.rpartition(".")[2].removeprefix("parameters/")
     return name.partition("-")[0]
 

@@ -143,7 +143,7 @@ def format_github(findings: Iterable[Finding], below: str = "") -> str:
     """
     ordered = sorted(findings, key=finding_sort_key)
     lines = []
-    for severity in SEVERITIES[:2]:
+    for severity in SEVERITIES[:2]:  # Errors and warnings.
         of_level = [finding for finding in ordered if finding.severity == severity]
         for finding in sorted(_group_by_term(of_level), key=_rank)[:MAX_ANNOTATIONS]:
             text = f"{finding.advice}\n{finding.text}" if finding.text else finding.advice

@@ -32,7 +32,11 @@ def check_dismissals(entry: PoEntry) -> Iterator[Hit]:
 
 
 def _read_comments(entry: PoEntry) -> list[str]:
-    return [name.strip().lower() for names in _COMMENT.findall(entry.notes) for name in names.split(",")]
+    """Return the checks that an entry's `apiglot-ignore` comments name."""
+    names = []
+    for listing in _COMMENT.findall(entry.notes):
+        names += [name.strip().lower() for name in listing.split(",")]
+    return names
 
 
 def _describe_unknown(name: str, place: str) -> str:

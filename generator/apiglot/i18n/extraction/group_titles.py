@@ -94,7 +94,7 @@ def _find_given_title(group: str, config: ConfigFile) -> str:
 def _name_product(group: str) -> tuple[str, str]:
     """Return the product that owns a group and the group's title; both are empty if the name adds no product."""
     *labels, top_level = group.split(".")
-    if group.endswith(".k8s.io") and len(labels) > len(("area", "k8s")):
+    if group.endswith(".k8s.io") and "." in group.removesuffix(".k8s.io"):
         # An add-on in an area of Kubernetes, such as gateway.networking.k8s.io.
         title = f"{_format_label(labels[0])} API"
         return title, title

@@ -45,6 +45,7 @@ def label_shared_text(uses: Sequence[Described]) -> str:
         subject = "a text of operations"
     else:
         subject = "a text of several types"
+    # A label's later lines are hints for translators.
     # `min` does not depend on the order of the uses, and gives no hint if one of them has none.
     hints = min(use.label.partition("\n")[2] for use in uses)
     return f"Shared: {subject}\n{hints}".rstrip()

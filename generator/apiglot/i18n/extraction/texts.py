@@ -309,9 +309,8 @@ def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str
         where = Path(owner=definition.name, field=field.name)
         field_label = f"{label}.{field.name} ({_type_label(field.type)})"
         yield Described(trim_field_description(field, definition), where, place, field_label)
-        yield from _iter_schema_texts(
-            field, where, place, field_label, is_name=repeats_field_name(field.title, field.name)
-        )
+        is_field_name = repeats_field_name(field.title, field.name)
+        yield from _iter_schema_texts(field, where, place, field_label, is_name=is_field_name)
 
 
 def _has_generated_title(definition: Definition) -> bool:
@@ -344,7 +343,7 @@ def _iter_link_texts(page: Page, place: TextPlace, prefix: str) -> Iterator[Desc
 def _iter_schema_texts(
     keywords: Facts, where: Path, place: TextPlace, label: str, *, is_name: bool = False
 ) -> Iterator[Described]:
-    """Yield the title, the messages of validation rules and the descriptions of items. `is_name` is for the title."""
+    """Yield the texts of a schema other than its description. `is_name` says that the title only repeats a name."""
     yield Described(keywords.title, _append_part(where, "title"), place, f"{label}, title", is_name)
     for number, validation in enumerate(keywords.validations, 1):
         part = _append_part(where, f"validation.{number}")

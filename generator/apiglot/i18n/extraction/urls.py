@@ -19,11 +19,11 @@ from apiglot.text.inline import locate_links
 from apiglot.text.urls import is_web_url
 
 URL = "URL"
-"""Their msgctxt."""
+"""The msgctxt of these messages."""
 
 
 def iter_linked_urls(api: Api, descriptions: Iterable[Message], url_map: Mapping[str, str]) -> Iterator[str]:
-    """Yield the targets of the links in the headers of pages, and in descriptions after the `links` setting."""
+    """Yield the targets of the links in the headers of pages, and in descriptions as `url_map` rewrites them."""
     for page in api.pages():
         yield from (link.url for link in page.links)
     for source in api.sources:

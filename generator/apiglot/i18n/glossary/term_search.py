@@ -30,7 +30,10 @@ class TermSearch:
         self._stems = [compile_stems(row.stems) for row in rows if row.stems and _is_spaced(term)]
 
         is_listed_in_english = any(_normalize(row.en) == term for row in glossary.terms)
-        self.is_english = is_listed_in_english or (not rows and any(map(self._is_in_english, msgids)))
+        if is_listed_in_english or rows:
+            self.is_english = is_listed_in_english
+        else:
+            self.is_english = any(map(self._is_in_english, msgids))
 
     def matches(self, msgid: str, translations: Iterable[str]) -> bool:
         """Return whether a message has the term outside code and URLs."""

@@ -144,8 +144,8 @@ class ChatClient:
 
             if failures >= self._endpoint.retries:
                 raise RequestError(problem)
-            backoff = 0.5 * 2**failures
-            seconds = backoff if delay is None else delay
+            # Exponential backoff from half a second, unless the server has named a delay.
+            seconds = 2**failures / 2 if delay is None else delay
             await asyncio.sleep(min(seconds, _MAX_BACKOFF))
             failures += 1
 

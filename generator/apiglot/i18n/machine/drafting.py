@@ -79,7 +79,7 @@ async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: A
 
 
 def _may_be_shifted(values: Mapping[int, Any], flawless: Mapping[int, PoEntry], accept: _Acceptor) -> bool:
-    """Return whether the translation of one flawed message is on another flawed one.
+    """Return whether the only answers that fit a rejected message were given to other rejected messages.
 
     The texts between the two may then be shifted as well, even if they pass the checks.
     """

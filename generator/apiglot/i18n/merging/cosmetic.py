@@ -52,7 +52,7 @@ def _unquote_field(text: str, field: str) -> str:
     """Return the text without the backticks around its leading field name."""
     name = _leading_field(text, field)
     if name and text.startswith("`"):
-        return name + text.removeprefix(f"`{name}`")
+        return name + text[len(f"`{name}`") :]
     return text
 
 

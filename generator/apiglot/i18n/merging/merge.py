@@ -38,10 +38,7 @@ from apiglot.i18n.merging.archive import (
 from apiglot.i18n.merging.inheritance import EarlierText, inherit_built_in, inherit_translation
 from apiglot.i18n.merging.late_files import find_late_predecessors
 from apiglot.i18n.merging.predecessors import Predecessor, find_predecessors
-from apiglot.i18n.merging.provenance import (
-    is_unedited_machine_draft,
-    restore_original,
-)
+from apiglot.i18n.merging.provenance import is_unedited_machine_draft, restore_original
 from apiglot.i18n.merging.supplied import clear_supplied, has_own_text
 from apiglot.i18n.po.entries import (
     AWAITS_REVIEW,
@@ -387,7 +384,7 @@ def _make_entry(message: Message, old: PoEntry) -> PoEntry:
 
 
 def _refresh_status(entry: PoEntry) -> PoEntry:
-    """Remove the status lines that no longer apply. Those of a model's deleted draft become one that says so."""
+    """Remove the status lines that no longer apply. If a model's draft was deleted, one line records that."""
     if entry.has_text:
         return entry.without_notes(DELETED_DRAFT)
     deletion = DELETED_DRAFT if entry.is_deleted_draft and entry.has_note(DRAFT) else ""

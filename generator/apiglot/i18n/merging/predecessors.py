@@ -133,7 +133,7 @@ def _pair_changed_blocks(
     old: Sequence[MessageKey], new: Sequence[MessageKey]
 ) -> Iterator[tuple[Sequence[MessageKey], MessageKey]]:
     """Follow blocks through edits, splits and joins by their words. Their order decides where the words do not."""
-    words = {new_key: _collect_words(new_key) for new_key in (*old, *new)}
+    words = {key: _collect_words(key) for key in (*old, *new)}
 
     def share(part: MessageKey, whole: MessageKey) -> float:
         """Return the fraction of the words of `part` that `whole` has too."""
@@ -148,9 +148,8 @@ def _pair_changed_blocks(
     # The most similar new block for each old one.
     successors = {old_key: max(new, key=lambda new_key: likeness(old_key, new_key)) for old_key in old}
     for position, new_key in enumerate(new):
-        joined = [
-            old_key for old_key in old if successors[old_key] == new_key and share(old_key, new_key) >= _MIN_JOINED
-        ]
+        origins = [old_key for old_key in old if successors[old_key] == new_key]
+        joined = [old_key for old_key in origins if share(old_key, new_key) >= _MIN_JOINED]
         closest = max(old, key=lambda old_key: likeness(old_key, new_key))
         if len(old) == len(new) and (is_related(old[position], new_key) or not is_related(closest, new_key)):
             # Edited in place, or rewritten so much that only its position is left to go by.

@@ -12,12 +12,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.extraction.contexts import Splits
 from apiglot.i18n.extraction.texts import Path, iter_descriptions
-from apiglot.i18n.migrations.carrying import (
-    MigratedEntry,
-    list_keys,
-    move_entry,
-    note_untranslated,
-)
+from apiglot.i18n.migrations.carrying import MigratedEntry, list_keys, move_entry, note_untranslated
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api

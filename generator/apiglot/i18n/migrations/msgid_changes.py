@@ -18,9 +18,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.extraction.contexts import Splits, find_context
 from apiglot.i18n.extraction.texts import Described, find_untrimmed_descriptions, iter_descriptions
-from apiglot.i18n.migrations.carrying import (
-    list_keys,
-)
+from apiglot.i18n.migrations.carrying import list_keys
 from apiglot.i18n.migrations.msgid_rewrites import BLOCK_MARKUP
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.model.api import Api

@@ -272,6 +272,7 @@ def _stage(pairs: list[tuple[str, str]]) -> Stage:
 
 
 def _gate(sentence: str) -> str:
+    """Return the feature gates that a sentence requires, as in `Foo, Bar`, or an empty string."""
     if not _NEEDS.match(sentence):
         return ""
     match = _GATE.search(sentence)

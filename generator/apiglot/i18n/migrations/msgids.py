@@ -29,12 +29,7 @@ from apiglot.i18n.extraction.messages import FLAG, find_msgid, match_pattern
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.grammar import fill_placeholders
-from apiglot.i18n.migrations.carrying import (
-    ENGLISH_NOTE,
-    MigratedEntry,
-    move_entry,
-    note_untranslated,
-)
+from apiglot.i18n.migrations.carrying import ENGLISH_NOTE, MigratedEntry, move_entry, note_untranslated
 from apiglot.i18n.migrations.msgid_boilerplate import (
     RestoredMessage,
     find_restored_messages,
@@ -119,7 +114,10 @@ def _collect_msgids(catalogs: Iterable[Catalog]) -> set[str]:
 
 
 def _has_first_format(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
-    """Tell an upgrade from an author who adds "Defaults to 5.", which must make the translation outdated as usual."""
+    """Return whether a locale has translations of format 1.
+
+    In a later format, a msgid that gains "Defaults to 5." was edited, and its translation must become outdated.
+    """
     return expects_first_format(pots) and _has_unmigrated_translations(files, pots, read_format)
 
 
@@ -207,7 +205,7 @@ class _EntryIndex:
                         self.retired[entry.msgctxt, entry.previous] = entry.as_reviewed()
 
     def add_to_files(self, candidates: Iterable[MigratedEntry]) -> list[Catalog]:
-        """Return the files with the migrated entries. An existing translation or draft is never replaced."""
+        """Return the files with the migrated entries. A published translation or a draft is never replaced."""
         api_domains = [catalog.domain for catalog in self.files if catalog.domain not in {UI, ARCHIVE}]
         domains = dict(self.domains)
         added: dict[MessageKey, PoEntry] = {}

@@ -22,7 +22,7 @@ from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 
 
 def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
-    """Merge our and their changes to `base`, entry by entry and in their order. No person's text is lost.
+    """Merge our and their changes to `base`, entry by entry, in the order of `theirs`. No person's text is lost.
 
     `merge_entry` decides if both sides changed an entry. An entry that one side removed stays if a person on the other
     has worked on it, for `update` to archive.
@@ -150,7 +150,7 @@ def join_duplicate_entries(catalog: Catalog, *, keep_rivals: bool) -> Catalog:
 def _join_duplicates(first: PoEntry, second: PoEntry) -> PoEntry:
     references = first.references
     if not first.has_text:
-        # The text comes from the second entry, whose references have the checksum of the msgid that it belongs to.
+        # Keep the paths of both POT entries. In a PO file, this keeps the checksum that goes with the second's text.
         references = tuple(dict.fromkeys(first.references + second.references))
     return replace(merge_entry(None, first, second), comment=first.comment, references=references)
 

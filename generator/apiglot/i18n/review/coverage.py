@@ -134,6 +134,7 @@ def _measure_locale(
 ) -> LocaleStats:
     is_counted = partial(_is_counted, translations)
     shown = list(filter(is_counted, messages))
+    # These messages, such as inherited labels, are counted apart from the coverage.
     left_out = {message.key: message.domain for message in shown if translations.inherits_own_text(message.key)}
     label_count = sum(domain == UI for domain in left_out.values())
     kinds = {name: list(filter(is_counted, members)) for name, members in kinds.items()}
@@ -217,7 +218,8 @@ def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _St
             counts.update(fuzzy=number)
         if status.is_draft:
             counts.update(drafts=number, draft_words=words)
-        counts.update(covered_words=words if status.origin or status.is_draft else 0)
+        is_covered = status.origin or status.is_draft
+        counts.update(covered_words=words if is_covered else 0)
     return Coverage(**counts)
 
 

@@ -13,7 +13,7 @@ from apiglot.i18n.translations import PoPosition
 _PLACEHOLDER = re.compile(r"\{(path|line|locale|domain|text)\}")
 # Weblate's editor and search pages. Their `q` is a query language, in which a bare sentence is not a phrase.
 _WEBLATE_QUERY = re.compile(r'(/(?:translate|search|zen|browse)/[^?]+/\?(?:[^#]*&)?q=[^&{]*?)(%22|"|)\{text\}\2')
-"""Captures all but the placeholder and its quotes in `/search/api/uk/?q=source:="{text}"`."""
+"""Matches `/search/api/uk/?q=source:="{text}"`. The first group ends before the opening quote."""
 _MAX_PHRASE = 200
 _MAX_ENCODED_TEXT = 2000
 """Weblate's usual web servers refuse a request line of over 4 kB, and its sign-in page encodes a URL once more."""

@@ -235,7 +235,7 @@ def _index_by_reading(text: str) -> dict[str, list[_Number]]:
     commas_split = re.sub(r",(?!000)", ", ", names_split)
     numbers: dict[str, list[_Number]] = {}
     for number in _find_numbers(names_split) + _find_numbers(commas_split):
-        # 443만 can be "only 443". The parts of a list, as in 1,2,3, have been split already.
+        # 443만 can be "only 443", so its bare digits are indexed too. A list such as 1,2,3 has been split above.
         readings = number.readings
         if re.search(MULTIPLIER, number.digits):
             readings = readings.union(number.parts)
@@ -245,6 +245,7 @@ def _index_by_reading(text: str) -> dict[str, list[_Number]]:
 
 
 def _is_among(number: _Number, others: dict[str, list[_Number]]) -> bool:
+    """Return whether the other text has a number, or else each of its parts, such as the 1 and the 2 of `1,2`."""
     for reading in number.readings:
         if any(map(number.equals, others.get(reading, ()))):
             return True

@@ -110,7 +110,7 @@ def _compile_units(language: str) -> re.Pattern[str]:
             names |= {format_unit(1, unit, "short", locale=code).strip("1 ") for code in ("zh", "zh_Hant")}
             names = {name for name in names if not name.isascii()}
         _, _, english_name = unit.partition("-")
-        # In reverse order, "seconds" is tried before "second".
+        # In reverse order, a name comes before a shorter one that it starts with: 秒钟 before 秒.
         alternatives = "|".join(_match_inflected(name) for name in sorted(names, reverse=True))
         groups.append(f"(?P<{english_name}>{alternatives})")
     return re.compile("|".join(groups))

@@ -56,6 +56,7 @@ def _check_opposites(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a word that became its opposite, as "minimum" does "maximum", unless the English has both."""
     english, lower = pair.english.lower, pair.translation.lower
     for opposites in OPPOSITES.get(context.language, ()):
+        # Try both directions. Each English word comes with a pattern for its translation.
         for (word, pattern), (other_word, other_pattern) in permutations(opposites):
             if word not in english or other_word in english or not re.search(rf"\b{word}\b", english):
                 continue
