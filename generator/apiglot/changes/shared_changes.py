@@ -48,7 +48,8 @@ def assign_operations(change: Change, part: str, owners: Mapping[str, Owner]) ->
 def split_by_operation(change: Change) -> list[Change]:
     """Split a shared change into one change per operation. Any other change is returned alone."""
     owners = zip(change.operations, change.owners, strict=False)
-    return [assign_operations(change, get_part(change), {request: owner}) for request, owner in owners] or [change]
+    singles = [assign_operations(change, get_part(change), {request: owner}) for request, owner in owners]
+    return singles or [change]
 
 
 def identify_parts(change: Change) -> set[tuple[str, str]]:

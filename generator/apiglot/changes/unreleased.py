@@ -142,7 +142,11 @@ class ReleaseComparison:
         return None
 
     def _name_ways_to_type(self, change: Change) -> frozenset[str]:
-        """Return the name of a new type and of whatever leads to it, as another release may call it otherwise."""
+        """Return the search terms for a change in a new type, which another release may have under another name.
+
+        Besides the type's name, they are the new fields and operations that lead to it. If an older one leads to it,
+        the changed field is a term too.
+        """
         names = {change.type.rpartition(".")[2]}
         for new_name, types in self._entrances:
             if change.type in _find_reachable(types, self._base):
@@ -177,7 +181,7 @@ class ReleaseComparison:
 
     def _may_cause(self, change: Change, harm: Change) -> bool:
         """Return whether a change may be the reason for a difference that breaks the release."""
-        if harm.rule == "version-mismatch-added" and _is_stored_for(change, harm):
+        if harm.rule == "version-mismatch-added" and _is_at_mismatch(change, harm):
             return True
         if not change.operations:
             return is_at_or_below(change.path, harm.path) or self._leads_to_type(harm, change)
@@ -248,8 +252,8 @@ def _name_operation(request: str) -> str:
     return segments[-1] if segments else _UNKNOWN_NAME
 
 
-def _is_stored_for(change: Change, mismatch: Change) -> bool:
-    """Return whether a change is at a field in which another version differs from the one that stores its objects."""
+def _is_at_mismatch(change: Change, mismatch: Change) -> bool:
+    """Return whether a change is at a field that the `version-mismatch-added` of another version lists."""
     version, other = change.gvk, mismatch.gvk
     if not version or not other:
         return False

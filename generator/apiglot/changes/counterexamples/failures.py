@@ -141,7 +141,8 @@ def find_route(change: Change, gvk: GroupVersionKind, models: ModelPair) -> Rout
     """Return the route from a kind to the value at which a change shows. It is empty if the base has no such value."""
     # These two changes are reported for the whole kind, but show at one field.
     if change.rule == "version-mismatch-added":
-        return next(iter(list_lost_fields(models, gvk)), ())
+        lost_fields = list_lost_fields(models, gvk)
+        return lost_fields[0] if lost_fields else ()
     if change.rule == "status-subresource-added":
         return ("status",)
 

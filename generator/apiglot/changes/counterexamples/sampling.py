@@ -48,7 +48,7 @@ _ARGUMENTS = {
 """For the CEL functions that parse a string, one string of each class that a rule can tell apart."""
 _CHARACTERS_PER_STEP = 200
 _ORDINARY_RULES = 20
-"""Each further CEL rule of a schema costs an extra step."""
+"""Beyond this number, each CEL rule of a schema costs an extra step."""
 _ENUM_VALUES_PER_STEP = 100
 UNKNOWN_FIELD = "unlisted"
 """The name of a property that the schema does not declare."""
@@ -198,12 +198,13 @@ class Sampler:
         seen = set()
         # The simplest generated value, then the author's values, then all other generated ones.
         for value in chain(islice(generated, 1), self._examples[node], declared, generated):
-            if value is not UNSET and value is not None and repr(value) not in seen:
-                seen.add(repr(value))
-                result = self.validate(node, value)
-                if result.is_valid and not result.pruned:
-                    yield value
-                self.note_obstacle(result)
+            if value is UNSET or value is None or repr(value) in seen:
+                continue
+            seen.add(repr(value))
+            result = self.validate(node, value)
+            if result.is_valid and not result.pruned:
+                yield value
+            self.note_obstacle(result)
 
     def note_obstacle(self, result: Result) -> None:
         """Set `obstacle` if a value has no errors, but a CEL rule could not be evaluated."""

@@ -153,7 +153,9 @@ def format_acknowledgements(report: Report) -> list[str]:
 
     for fingerprint, subject in subjects.items():
         lines += format_entry(fingerprint, subject)
-    return ["acknowledgements:", *lines] if lines and not _has_entries(report) else lines
+    if lines and not _has_entries(report):
+        lines.insert(0, "acknowledgements:")
+    return lines
 
 
 def _name_group(change: Change) -> str:
@@ -175,6 +177,7 @@ def _name_changes(changes: Sequence[Change]) -> Iterator[tuple[str, str]]:
 
 
 def _has_entries(report: Report) -> bool:
+    """Return whether the run read an acknowledgement file with at least one entry."""
     problems = report.pages.problems if report.pages else ()
     has_accepted_problem = any(problem.reason for problem in problems)
     return bool(report.ack_count or report.acknowledged or report.unused or has_accepted_problem)

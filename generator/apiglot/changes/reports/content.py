@@ -347,7 +347,7 @@ def _group_key(change: Change, number: int) -> tuple[str, ...]:
         change.detail,
         change.unreleased,
         *map(str, (change.deprecated, change.deprecated_since, change.sunset, change.unstable)),
-        *(change.inner_field or (name,)),
+        *(change.inner_field or (name,)),  # Inside a replaced type, the inner field counts, and not its user.
         change.base,
         change.revision,
     )
@@ -404,7 +404,7 @@ def format_summary(report: Report) -> str:
 
 
 def _format_api_summary(report: Report, if_unchanged: str) -> str:
-    """Return the counts, with anything that could make them look better than they are."""
+    """Return the counts by level, followed by the tolerated breaks, the hidden breaks and the items not compared."""
     text = format_counts(count_levels(report.changes)) or if_unchanged
     listed = [entry.change for entry in group_entries(report.changes)]
     tolerated = [change for change in listed if change.effect == "breaking" and change.level != "error"]

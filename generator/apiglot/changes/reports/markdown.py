@@ -437,10 +437,11 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
         shown[severity] += 1
         text = sanitize_value(f"{notice.what}: {notice.explanation}")
         annotations.append(format_annotation(severity, text, title=NOTICE_TITLES[notice.reason]))
-    urgent, _ = split_breaking(report.changes)
-    if report.lacks_stable_version and urgent:
-        shown["warning"] += 1
-        annotations.append(format_annotation("warning", advise_on_stability(report), title="No stable version"))
+    if report.lacks_stable_version:
+        urgent, _ = split_breaking(report.changes)
+        if urgent:
+            shown["warning"] += 1
+            annotations.append(format_annotation("warning", advise_on_stability(report), title="No stable version"))
     if _may_hide_changes(report):
         shown["notice"] += 1
         omitted = "; ".join(items for items, _ in group_not_compared(report))

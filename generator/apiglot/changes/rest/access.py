@@ -61,7 +61,10 @@ def _compare_servers(base: Operation, revision: Operation, location: Location, m
     new_urls = {join_url(server, revision): server for server in new or [DEFAULT_SERVER]}
 
     # A document that gains its first server, as from `/pets` to `https://example.com/pets`, has removed no URL.
-    only_names_host = not old and (base.webhook or old_urls.keys() <= set(map(strip_origin, new_urls)))
+    only_names_host = False
+    if not old:
+        new_paths = {strip_origin(url) for url in new_urls}
+        only_names_host = bool(base.webhook) or new_paths.issuperset(old_urls)
     removed_urls = [] if only_names_host else sorted(old_urls.keys() - new_urls.keys())
     for url in removed_urls:
         if old and new:

@@ -277,6 +277,7 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
     old = SchemaNode(base.type, old_keywords, models.base.definitions)
     new = SchemaNode(revision.type, new_keywords, models.revision.definitions)
     rows = FIELD if isinstance(base, Field) else PARAMETER
+    # A parameter that goes from `integer` to `string`, for example, still accepts `?limit=5`.
     is_widened = (
         isinstance(revision, Parameter) and location.direction == "request" and _accepts_old_text(revision, old, new)
     )

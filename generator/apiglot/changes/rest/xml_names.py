@@ -219,7 +219,7 @@ def _find_renaming_type(old: SchemaNode, new: SchemaNode) -> str:
 
 
 def _find_declaring_type(node: SchemaNode, field: str) -> str:
-    """Return the type that a field is inherited from, or the one that has it as its own."""
+    """Return the type that declares a field: a parent type if the field is inherited."""
     candidates = list(node.names)
     for name in node.names:
         candidates += [parent for parent in node.definitions[name].bases if parent in node.definitions]

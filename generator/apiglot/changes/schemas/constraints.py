@@ -213,6 +213,7 @@ def _describe_values(keywords: Facts) -> str:
 
 
 def _compare_read_only(_base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+    """Report `readOnly`. Once a required field of a REST API loses it, clients must send that field."""
     if revision.read_only:
         yield location.create_change("read-only-added")
     else:

@@ -67,7 +67,9 @@ def judge_raw_rules(changes: list[Change], location: Location) -> Iterator[Chang
             removed |= _list_keywords(change.base)
 
     for change in changes:
-        keywords = _list_keywords(change.base or change.revision) if change.adjustment != "equivalent" else set()
+        keywords: set[str] = set()
+        if change.adjustment != "equivalent":
+            keywords = _list_keywords(change.base or change.revision)
         # A replaced keyword is two changes. The new half answers for requests, and the old half for responses.
         in_request = _select_witness(refused, keywords if change.revision else keywords - added)
         in_response = _select_witness(unexpected, keywords if change.base else keywords - removed)
@@ -118,9 +120,8 @@ def _exempts_values(rule: Json) -> bool:
 def _iter_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -> Iterator[Witness]:
     with suppress(RecursionError, UndecidedError):
         for value in _iter_valid_values(source, target, rules):
-            yield from (
-                _create_witness(violation, value) for violation in list_violations(_convert(target).json, value)
-            )
+            for violation in list_violations(_convert(target).json, value):
+                yield _create_witness(violation, value)
 
 
 def _iter_valid_values(source: SchemaNode, target: SchemaNode, rules: Iterable[Json]) -> Iterator[Any]:
@@ -162,7 +163,8 @@ def _is_unproven(change: Change, location: Location) -> bool:
     has_raw_rules = any(rule != WRITE_ONLY for rule in (*old.facts.other_rules, *new.facts.other_rules))
     if not has_raw_rules:
         return False
-    if change.rule == "type-changed" and not (isinstance(old.type, Array) and isinstance(new.type, Array)):
+    are_both_lists = isinstance(old.type, Array) and isinstance(new.type, Array)
+    if change.rule == "type-changed" and not are_both_lists:
         return False
     requests_pass = location.direction == "response" or _accepts_all_samples(old, new)
     if not requests_pass:
@@ -195,7 +197,9 @@ def _convert(node: SchemaNode) -> Subschema:
 def _create_witness(violation: Violation, value: Any) -> Witness:
     match [str(step) for step in violation.schema_path or ()]:
         # The conversion moves a rule into `allOf` if its keyword is taken.
-        case ["allOf", _, keyword, *_] | [keyword, *_]:
+        case ["allOf", _index, keyword, *_]:
+            keywords = {keyword}
+        case [keyword, *_]:
             keywords = {keyword}
         case _:
             keywords = {"allOf"}

@@ -133,6 +133,7 @@ def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...], spe
     for change in changes:
         accepted_in_former_form = former_matcher.accept_former_form(change, changes) if former_matcher else None
         outcomes = list(matcher.judge(change))
+        # Both matchers always run, so that every entry that fits counts as used.
         if accepted_in_former_form and not _are_accepted(outcomes):
             outcomes = [accepted_in_former_form]
         for outcome in outcomes:

@@ -76,7 +76,7 @@ def compare_sides(
 def find_side_changes(base: Side, revision: Side, project: ProjectState | None) -> list[Change]:
     """Return the differences between two sides, at the levels of their rules."""
     examples = _iter_examples(base, revision, project)
-    changes = list(find_changes(base.imported or base.api, revision.imported or revision.api, examples=examples))
+    changes = list(find_changes(base.imported_api, revision.imported_api, examples=examples))
     has_overlays = base.imported or revision.imported
     return _add_overlay_changes(changes, base, revision) if has_overlays else changes
 

@@ -162,7 +162,7 @@ class _TagProof:
         """
         limit = self._now - MAX_AGE_DAYS * DAY_SECONDS
         fork_date = self._git.find_fork_date(tag) or 0
-        if fork_date >= limit:
+        if fork_date >= limit:  # The release left the branch recently, so the parts that it lacks are recent too.
             return list(changes)
         commit = self._git.find_state_at(limit)
         if not commit:  # The whole branch is younger.
@@ -251,7 +251,9 @@ def _compare(changes: Iterable[Change], release: ReleaseApi, sides: Sides) -> _F
 
 
 def _concerns(change: Change, group: str, kind: str) -> bool:
-    return (change.gvk.group, change.gvk.kind) == (group, kind) if change.gvk else change.path == group
+    if change.gvk:
+        return (change.gvk.group, change.gvk.kind) == (group, kind)
+    return change.path == group
 
 
 def _is_path(name: str, tree: CommitTree | None) -> bool:

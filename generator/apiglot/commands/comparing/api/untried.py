@@ -45,15 +45,15 @@ def _select_undecided(changes: list[Change], policy: Diff, fail_on: FailOn) -> l
     """Return the changes that pass, but would fail with a counterexample."""
     failing = {"error", *list_failing_levels(fail_on)}
     proven = apply_policy((classify(change, "proven") for change in changes), policy)
-    return [
-        change
-        for change, worst in zip(changes, proven, strict=True)
-        if worst.level in failing and change.level not in failing
-    ]
+    undecided = []
+    for change, if_proven in zip(changes, proven, strict=True):
+        if if_proven.level in failing and change.level not in failing:
+            undecided.append(change)
+    return undecided
 
 
 def _report_missing_library(report: Report, policy: Diff, fail_on: FailOn) -> Iterator[DiffNotice]:
-    """If no change is undecided, one notice says that no values were tried, and fails nothing."""
+    """Yield a failing notice for each undecided change, or else one harmless notice that no values were tried."""
     untried = [change for change in report.changes if _is_judged_by_values(change)]
     undecided = _select_undecided(untried, policy, fail_on)
     for change in undecided:
@@ -65,7 +65,10 @@ def _report_missing_library(report: Report, policy: Diff, fail_on: FailOn) -> It
 
 
 def _is_judged_by_values(change: Change) -> bool:
-    """Return whether trying values can change a verdict. Any rule or pattern of a kind can stop the search in it."""
+    """Return whether trying values can change a verdict.
+
+    That includes every incompatible change to a kind, because a manifest must pass all the kind's rules and patterns.
+    """
     if change.cause:
         return False
     if change.rule.startswith("schema-rule-"):

@@ -75,16 +75,20 @@ def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> t
 
 
 def _blame_failure(error: ApiglotError, revision: Side) -> DiffNotice:
-    """Return a notice that can fail the run, unless the revision can be rendered on its own."""
+    """Return the notice for a failed page diff. If the revision renders on its own, the base is at fault."""
     try:
         side = Snapshot(revision)
         edition = open_edition(side)
         for locale in _open_site(side).locales:
             PageReader(edition, locale, use_overrides=False)
-    except ApiglotError as own_error:
+    except ApiglotError as revision_error:
         explanation = "the revision cannot be rendered; fix this error"
         return DiffNotice(
-            reason="not-checked", what="all pages", explanation=explanation, detail=str(own_error), rules=PAGE_RULES
+            reason="not-checked",
+            what="all pages",
+            explanation=explanation,
+            detail=str(revision_error),
+            rules=PAGE_RULES,
         )
     return report_base_fault("all pages", str(error))
 

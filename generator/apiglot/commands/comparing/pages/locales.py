@@ -149,7 +149,9 @@ class LocaleComparison:
         return None
 
     def _select_common_partials(self, paths: Iterable[str]) -> list[str]:
-        return sorted(path for path in paths if path in self._base.partials and path in self._revision.partials)
+        """Return the paths that are partials on both sides. Raises RenderError if a partial's template fails."""
+        old_partials, new_partials = self._base.partials, self._revision.partials
+        return sorted(path for path in paths if path in old_partials and path in new_partials)
 
     def _compare_handwritten(self, page: IncludingPage) -> PageChange | None:
         src_uri, url = page.location

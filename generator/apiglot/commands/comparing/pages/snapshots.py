@@ -178,7 +178,7 @@ class Snapshot:
         try:
             self.site_settings = read_site_config(self.inputs.tree, self.root / CONFIG_FILE) if self.config.site else {}
         except ConfigError as error:
-            self._site_error = error  # The build reports that of the revision.
+            self._site_error = error  # It becomes a notice for a base. For a revision, the build reports it.
 
     def _locate_shared(self) -> Iterator[str]:
         for source in self.config.translations.shared:

@@ -34,7 +34,7 @@ def parse_sound_files(
 
     Args:
         files: The base's model files, by path.
-        stand_ins: The revision's.
+        stand_ins: The revision's model files, which replace faulty ones.
         parse: Raises an error whose location is a file's path below `folder`.
         folder: The prefix of those locations.
 
@@ -72,6 +72,7 @@ def _find_files_at(location: str, files: Mapping[str, bytes]) -> list[str]:
 
 
 def _has_stem(files: Mapping[str, bytes], path: str) -> bool:
+    """Return whether a model file exists with either YAML extension."""
     return path in files or path.replace(".yaml", ".yml") in files
 
 

@@ -166,7 +166,7 @@ def _import_sound_documents(
 def _blame_documents(
     error: SourceError, documents: Sequence[InputFile], config: ConfigFile, revision: Imported
 ) -> dict[str, SourceError]:
-    """Return the documents that made an import fail, each with its error. If the error names none, that is all."""
+    """Return the documents that made an import fail, with their errors. An error that names none blames all."""
     named = [document for document in documents if document.name == _strip_position(error.where)]
     blamed = named or documents
     if isinstance(error, SourceConflictError):

@@ -95,7 +95,7 @@ class Side(Record, frozen=True, kw_only=True):
     documents: Sequence[InputFile] = ()
     """The files that the side was imported from. Empty for a model."""
     sources: Sequence[str] = ()
-    """The files, folders and globs that name those in a revision."""
+    """The files, folders and globs that the `documents` were read from, in a commit or the working tree."""
 
     @property
     def imported_api(self) -> Api:
@@ -247,6 +247,7 @@ def _report_unread_settings(side_name: str, fault: str) -> DiffNotice:
 
 
 def _has_model(files: Mapping[str, bytes]) -> bool:
+    """Return whether a model's folder has any file besides overlays and hidden ones."""
     return not all(path.startswith((OVERLAYS, ".")) for path in files)
 
 

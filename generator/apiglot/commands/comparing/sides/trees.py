@@ -197,11 +197,8 @@ class CommitTree(Tree):
         """Return the working tree's files at or below a path, without links and without git's own files."""
         top = self.working.top
         files = {name: (top / name).read_bytes()} if (top / name).is_file() else read_tree(top, name, suffixes=suffixes)
-        return {
-            path: content
-            for path, content in files.items()
-            if ".git" not in Path(path).parts and (top / path).resolve() == top / path
-        }
+        outside_git = [path for path in files if ".git" not in Path(path).parts]
+        return {path: files[path] for path in outside_git if not self.working.is_link(top / path)}
 
 
 def strip_glob(pattern: str) -> str:

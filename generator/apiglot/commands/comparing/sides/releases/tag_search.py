@@ -220,7 +220,7 @@ class TagSearch:
         if self._is_source(path):
             return True
         document = self._documents.get(object_id)
-        if document is None:
+        if document is None:  # A submodule, which matters if it contains a source.
             is_in_submodule = match_paths([path])
             return any(is_in_submodule(source) for source in self._sources)
         return document.is_api or posixpath.basename(path) in _MODEL_INDEXES
@@ -237,13 +237,10 @@ class TagSearch:
 
     def _scan_files(self, listings: Iterable[_Files]) -> None:
         """Run the text search on the files that `_documents` does not have yet."""
-        paths_by_id = {}
-        for files in listings:
-            for path, object_id in files.items():
-                is_submodule = object_id.startswith("submodule")
-                if not is_submodule and object_id not in self._documents:
-                    paths_by_id[object_id] = path
-        for object_id, content in self._base.iter_blobs(list(paths_by_id)):
+        paths_by_id = {object_id: path for files in listings for path, object_id in files.items()}
+        blob_ids = [object_id for object_id in paths_by_id if not object_id.startswith("submodule")]
+        unscanned = [object_id for object_id in blob_ids if object_id not in self._documents]
+        for object_id, content in self._base.iter_blobs(unscanned):
             path = paths_by_id[object_id]
             document = _scan_text(content, self._spellings)
             self._documents[object_id] = document
