@@ -156,7 +156,8 @@ def _find_reserved_parameters(kept: Api, imported: Api, current: Api, handwritte
     resources = [page for page in kept.resources if page.source and page.source not in crd_sources]
     operations = [operation for operation in kept.discovery if operation not in handwritten.discovery]
     keys = _used_keys(resources, operations) | {parameter.key for parameter in handwritten.parameters}
-    # So does a hand-written page that uses a built-in or an imported parameter, unless the key means another one now.
+    # A hand-written page follows the import too, in the built-in or imported parameters that it borrows. Such a key is
+    # reserved only if the import does not have the same parameter under it.
     borrowed = _used_keys(handwritten.resources, handwritten.discovery) - keys
     matches = match_parameters(imported, current, borrowed)
     keys |= {key for key in borrowed if matches.get(key) != key}

@@ -24,7 +24,7 @@ _SCHEMA_KEYS = {field.name: field.encode_name for field in fields(Parameter) if 
 def match_parameters(imported: Api, current: Api, candidates: Collection[str]) -> dict[str, str]:
     """Map the key of each imported parameter to the key of the same parameter in the model, if it has one.
 
-    Two parameters are the same if only their wording differs. Such twins can also be deliberate, like `fieldManager`
+    Two parameters are the same if only their wording differs. Such pairs can also be deliberate, like `fieldManager`
     and `fieldManager.patch`, so the key decides between them.
 
     Args:

@@ -60,7 +60,7 @@ def _find_stored_parameters(imported: Api, current: Api, handwritten: Api) -> di
     old_parameters = _index_by_key(current)
     new_parameters = _index_by_key(imported)
     by_request = {operation.request: operation for operation in current.operations()}
-    # Their keys are the author's choice, and say nothing about the source's other operations.
+    # The keys of a hand-written operation are its author's choice, and say nothing about the source's operations.
     for operation in handwritten.operations():
         by_request.pop(operation.request, None)
     # An operation whose path changes usually keeps its ID.
@@ -135,7 +135,7 @@ class _NewKeys:
         self._known_names: set[str] = set()
         """The names of the stored parameters, without the hand-written ones that this import does not use."""
         self._other_keys: dict[Parameter, str] = {}
-        """The imported parameters that other sources have, or that lose their operations."""
+        """The key of each stored REST parameter that only other sources have, or that loses its operations."""
         self._other_rest_keys = find_rest_keys(current) - kept_keys - handwritten_keys
         self._stored_keys = {parameter.key for parameter in current.parameters} - handwritten_keys
         for parameter in current.parameters:

@@ -30,7 +30,7 @@ _TITLE_WORD = re.compile(r"[\w+#]+(?:[-.]+[\w+#]+)*")
 _NAME_BOUNDARY = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})")
 """Splits `PetStore` and `DNSRecords`, but not `VPCs` or `OAuth2`."""
 _UNSAFE = re.compile(r"[^a-z0-9._-]|\A[.-]|\.\Z")
-"""The sign to escape in `a/b`, `.hidden`, `-flag` or `end.`."""
+"""The character to escape in `a/b`, `.hidden`, `-flag` or `end.`."""
 # Windows opens a device for the first ones, whatever their extension; MkDocs takes the last ones for a folder's index.
 _SPECIAL_NAME = re.compile(r"(?:con|prn|aux|nul|com[0-9]|lpt[0-9])(?=\.|\Z)|(?:index|readme|print)\Z")
 
@@ -191,6 +191,7 @@ def _index_published_pages(api: Api) -> dict[str, FormerPage]:
     pages = {page.stem: page for page in api.former}
     for stem, page in Stems(api).pages(api):
         pages[stem] = FormerPage(stem=stem, type=page.definitions[0].name)
+    # In reverse, so that the first operation of each page is written last and wins.
     for operation in reversed(api.discovery):
         for stem, _ in iter_tag_stems(operation):
             pages[stem] = FormerPage(stem=stem, type=operation.request)

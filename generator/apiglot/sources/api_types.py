@@ -56,7 +56,7 @@ def _has_object_meta(definition: Definition) -> bool:
 
 
 def classify_operation(operation: Operation, kubernetes_sources: set[str]) -> Operation:
-    """Return an operation that has no kind's page with its `tag` and `api_type`.
+    """Set the `tag` and `api_type` of an operation that is not on the page of a kind.
 
     An API server can have endpoints of its own beside its groups, which are REST operations.
     """

@@ -91,8 +91,8 @@ class Parts:
     def _resolve_conflict(self, definition: Definition, document: ParsedDocument) -> None:
         known = self.definitions[definition.name]
         first = self.origins[definition.name].where
-        is_reordered = set(definition.fields) == set(known.fields)
-        if is_reordered and replace(definition, kinds=known.kinds, fields=known.fields) == known:
+        has_same_fields = set(definition.fields) == set(known.fields)
+        if has_same_fields and replace(definition, kinds=known.kinds, fields=known.fields) == known:
             # Each document of a server lists its own groups on shared types such as DeleteOptions.
             self.definitions[known.name] = replace(known, kinds=tuple(sorted({*known.kinds, *definition.kinds})))
             return
@@ -105,10 +105,10 @@ class Parts:
         """Add one version of a kind that a CRD defines."""
         resource = custom.resource
         if first := self.customs.get(resource.gvk):
-            same = replace(resource, source=first.resource.source)
+            with_same_source = replace(resource, source=first.resource.source)
             if self._trace:
                 merge_origins(first.resource, resource)
-            elif first != custom._replace(resource=same):
+            elif first != custom._replace(resource=with_same_source):
                 there = self.origins[resource.definitions[0].name].where
                 message = f"{resource.gvk} has a different definition in {there}; import only one of the two"
                 raise SourceConflictError(message, where=document.where, pointer=document.pointer, other=there)

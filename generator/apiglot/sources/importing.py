@@ -265,7 +265,7 @@ def _create_source(document: ParsedDocument) -> Source:
 
 
 def _read_versions_from_names(api: Api, documents: Iterable[ParsedDocument]) -> Api:
-    """Give a source without a version the one that follows its title in its file's name: `kubernetes-1.36.json`.
+    """Take a missing version from the file name, where it follows the source's title: `kubernetes-1.36.json`.
 
     The name of the source cannot tell, because it stays when a newer file replaces the source.
     """

@@ -28,7 +28,7 @@ def is_common(name: str) -> bool:
 
 
 def is_object(definition: Definition) -> bool:
-    """Whether a type is that of a Kubernetes object: it has a version, a kind, and metadata that are no list's."""
+    """Whether a type is that of a Kubernetes object: it has `apiVersion`, `kind` and `metadata`, and is no list."""
     types = {field.name: str(field.type) for field in definition.fields}
     return {"apiVersion", "kind", "metadata"} <= types.keys() and not types["metadata"].endswith(".ListMeta")
 
@@ -44,7 +44,7 @@ class Ownership(NamedTuple):
     pages: dict[str, tuple[str, ...]]
     """Owner's full name -> full names of the definitions on its page, in the order of the page; the owner first."""
     common: tuple[str, ...]
-    """Those that head a page of their own under definitions, sorted."""
+    """The first type of each common page, sorted."""
 
 
 def assign_pages(

@@ -27,7 +27,7 @@ _PATH = re.compile(
 )
 """Matches `/api/v1/nodes` and `/apis/apps/v1/namespaces/{namespace}/deployments/{name}/scale`."""
 _ACTIONS = {"GET": "get", "PUT": "put", "POST": "post", "PATCH": "patch", "DELETE": "delete"}
-_OF_ALL = {"GET": "list", "DELETE": "deletecollection"}
+_COLLECTION_ACTIONS = {"GET": "list", "DELETE": "deletecollection"}
 """The actions that differ on a collection, whose path has no `{name}`."""
 
 
@@ -100,6 +100,7 @@ def choose_tag(operation: Operation, *, kubernetes: bool = True) -> str:
 
 
 Uses = list[tuple[PathParts, Operation]]
+"""The operations of one resource, each with its parsed path."""
 
 
 def group_by_resource(operations: Iterable[Operation]) -> dict[tuple[str, str, str], Uses]:
@@ -176,5 +177,5 @@ def _with_kind(operation: Operation, served: Mapping[tuple[str, str, str], Group
     if parts.watch:
         action = "watch" if parts.named else "watchlist"
     elif not parts.named:
-        action = _OF_ALL.get(operation.method, action)
+        action = _COLLECTION_ACTIONS.get(operation.method, action)
     return msgspec.structs.replace(operation, kind=kind, action=operation.action or action)

@@ -43,7 +43,7 @@ class OverlayEditor:
         self._contents = split_model(api)
         self._targets_by_stem: dict[str, dict[str, dict[EntryPath, Target]]] = {}
 
-        # The keys of these are the paths of overlays in the model folder.
+        # The next four are indexed by the path of an overlay in the model folder.
         self._old_texts: dict[str, str] = {}
         self._stems: dict[str, str] = {}
         self._data: defaultdict[str, dict[str, Any]] = defaultdict(dict)
@@ -207,6 +207,6 @@ def _choose_section(edit: ModelEdit) -> str | None:
 def _can_patch(edit: ModelEdit, attributes: dict[str, Any]) -> bool:
     # In a patch, null removes a key, so it cannot set a default of null.
     sets_null = edit.attribute in attributes and attributes[edit.attribute] is None
-    # `apply_patch` refuses this.
+    # `apply_patch` refuses to change the group, version or kind of a page.
     changes_identity = _is_about_page(edit) and edit.attribute in _PAGE_IDENTITY
     return not sets_null and not changes_identity

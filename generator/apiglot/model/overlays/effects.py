@@ -67,8 +67,9 @@ def _check_patch(patch: Mapping[str, Any], before: Any, after: Any, section: str
             continue
         elif key in CHILDREN.get(section, ()):
             yield from _check_entries(value, _index_entries(before, key), _index_entries(after, key), key, below)
-        # A new record needs some keys, whether or not a page shows them.
-        elif before is not None and value and (reason := _explain_unused(key, after)):
+        elif before is None:
+            continue  # A new record needs some keys, whether or not a page shows them.
+        elif value and (reason := _explain_unused(key, after)):
             yield UnusedKey(below, reason)
 
 

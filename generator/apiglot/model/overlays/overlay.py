@@ -201,7 +201,8 @@ def _add_own_source(api: Api) -> Api:
 
 def _join_model(api: Api, contents: Iterable[Content]) -> Api:
     """Put the contents of the model files back into the model. This is the reverse of `split_model`."""
-    resources, common = [], []
+    resources = []
+    common = []
     for content in contents:
         match content:
             case Resource():
@@ -389,7 +390,8 @@ def _suggest_key(key: str, known: Iterable[str]) -> str:
     The text of a removed `Certificate.spec.commonName` must not end up on `Certificate.spec.dnsNames`.
     """
     parent, _, name = key.rpartition(".")
-    sibling_names, same_name_elsewhere = set(), set()
+    sibling_names = set()
+    same_name_elsewhere = set()
     for known_key in known:
         known_parent, _, known_name = known_key.rpartition(".")
         if known_parent == parent:

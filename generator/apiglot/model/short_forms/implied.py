@@ -41,12 +41,13 @@ OBJECT_FIELDS = (
 def build_list_definition(resource: Resource, list_kind: str) -> Definition:
     """Return the list type of a kind."""
     item = resource.definitions[0].name
+    package = item.removesuffix(f".{resource.kind}")
     items = Field(
         name="items", type=Array(Ref(item)), required=True, description=f"The {resource.kind} objects in the list."
     )
     metadata = Field(name="metadata", type=Ref(f"{META}.ListMeta"), description=LIST_METADATA)
     return Definition(
-        name=f"{item.removesuffix(f'.{resource.kind}')}.{list_kind}",
+        name=f"{package}.{list_kind}",
         kinds=(replace(resource.gvk, kind=list_kind),),
         description=f"A list of {resource.kind} objects.",
         fields=(_API_VERSION_FIELD, items, _KIND_FIELD, metadata),

@@ -20,13 +20,15 @@ def compute_built_in_values(resource: Resource, list_type: str) -> dict[str, str
     """Return the value of each built-in placeholder, given a resource and the full name of its list type."""
     is_namespaced = resource.scope == "Namespaced"
     words = (*(resource.group or "core").split("."), resource.version)
+    article = "an" if resource.kind[:1] in "AEIO" else "a"
+    root = "/apis" if resource.group else "/api"
     return {
         "kind": resource.kind,
-        "a_kind": f"{'an' if resource.kind[:1] in 'AEIO' else 'a'} {resource.kind}",
+        "a_kind": f"{article} {resource.kind}",
         "plural": resource.plural,
         "type": str(Ref(resource.definitions[0].name)),
         "list_type": str(Ref(list_type)),
-        "base": f"/{'apis' if resource.group else 'api'}/{resource.gvk.api_version}",
+        "base": f"{root}/{resource.gvk.api_version}",
         "collection": f"namespaces/{{namespace}}/{resource.plural}" if is_namespaced else resource.plural,
         "group_version": "".join(word[:1].upper() + word[1:] for word in words),
         "namespaced": "Namespaced" if is_namespaced else "",

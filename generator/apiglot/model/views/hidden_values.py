@@ -4,7 +4,7 @@ If `Order.margin` is hidden, the example `{"id": "a", "margin": "9%"}` of an Ord
 walks a value and its schema together, so a `margin` of an unrelated type stays. A "mark" is `x-internal`.
 
 Several schemas can describe one value: its type, the parents and subtypes of that type, and the alternatives of a
-`oneOf`. A key is removed if any of those schemas hides it.
+`oneOf` that fit the value best. A key is removed if any of those schemas hides it.
 """
 
 from __future__ import annotations

@@ -47,7 +47,7 @@ def iter_hideable_names(api: Api) -> Iterator[str]:
 def list_ancestors(definition: Definition, definitions: Mapping[str, Definition]) -> list[Definition]:
     """Return the types that a type extends or stands for, the nearest first."""
     family = [definition]
-    for child in family:
+    for child in family:  # The list grows during the loop.
         parent_names = (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases
         for name in parent_names:
             parent = definitions.get(name)

@@ -2,6 +2,8 @@
 
 This is the garbage collection after withholding.py has removed operations and fields. `before` is the model with
 those parts, and `after` the model without them. A part that nothing used in `before` stays.
+
+`withhold_access` then removes the servers and security schemes that are themselves marked `x-internal`.
 """
 
 from __future__ import annotations
@@ -86,7 +88,7 @@ class _Usage(NamedTuple):
 
 
 def _collect_usage(api: Api, source: Source) -> _Usage:
-    usage = _Usage(set(), set(), set())
+    usage = _Usage(tags=set(), server_urls=set(), schemes=set())
     for operation in api.discovery:
         if operation.source == source.name:
             usage.tags.update(operation.tags)

@@ -57,7 +57,7 @@ def add_scheme(url: str) -> str:
 
 
 def order_urls(urls: Iterable[str]) -> tuple[str, ...]:
-    """Return complete URLs in the author's order, but a server that has both schemes with the preferred one first."""
+    """Return complete URLs in the author's order. If a server has both schemes, that of `add_scheme` comes first."""
     complete = [add_scheme(url) for url in urls]
     ordered = []
     for url in complete:
@@ -77,7 +77,8 @@ def _replace_servers(
     changed = []
     kept_urls: set[str] = set()
     for operation in operations:
-        if operation.servers and all(_strip_scheme(url) != default_url for url in operation.servers):
+        is_on_default = any(_strip_scheme(url) == default_url for url in operation.servers)
+        if operation.servers and not is_on_default:
             kept_urls.update(operation.servers)
             changed.append(operation)
         else:

@@ -105,7 +105,7 @@ def withhold_internal(
         trial = withhold_hidden(trial, is_hidden).api
         reached = find_reachable([ROOT], build_type_graph(trial))
         api = _unmark_types(api, named_types & reached)
-    return _Withholder(api, lambda _: False, obeys_marks=True).withhold()
+    return _Withholder(api, is_hidden=lambda _: False, obeys_marks=True).withhold()
 
 
 def _unmark_types(api: Api, names: set[str]) -> Api:
@@ -116,7 +116,7 @@ def _unmark_types(api: Api, names: set[str]) -> Api:
 
 
 def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
-    """Return a model without the parts that `hide` names. Unlike a marked type, a hidden one leaves its users alone."""
+    """Return a model without the parts that `hide` names. A field of a hidden type stays, unlike with a mark."""
     is_hidden = include_inherited(api, is_hidden)
     definitions = {definition.name: definition for definition in api.definitions()}
     shown = apply_hide_rules(api, is_hidden)
@@ -205,6 +205,7 @@ def iter_request_names(api: Api) -> Iterator[str]:
 
 
 def _name_parameter(operation: Operation, parameter: Parameter) -> tuple[str, ...]:
+    """Return the names that `hide` accepts: `GET /plots debug`, `listPlots debug` and `parameters/debug`."""
     return f"{operation.request} {parameter.name}", f"{operation.id} {parameter.name}", f"parameters/{parameter.name}"
 
 
@@ -251,7 +252,7 @@ class _Withholder:
         self._removed_parameters: list[str] = []
         """Such as `GET /plots debugFlags`. `_filter_parameters` adds to it."""
         self._internal_tags: set[tuple[str, str]] = set()
-        """The internal tags, each after the name of its source."""
+        """The internal tags, as (source name, tag name)."""
         if obeys_marks:
             for source in api.sources:
                 self._internal_tags.update((source.name, tag.name) for tag in source.tags if tag.internal)
@@ -318,7 +319,7 @@ class _Withholder:
         return is_named or self._is_marked(operation)
 
     def _is_internal_type(self, definition: Definition) -> bool:
-        """Return whether a type is marked, or only stands for one that is."""
+        """Return whether a type is marked, or is only an alias, list or map of an internal type."""
         if self._is_marked(definition):
             return True
         is_alias = not definition.documented_fields and not definition.bases
@@ -410,7 +411,8 @@ class _Withholder:
         """Return whether a raw JSON Schema rule has a mark, or names one of the `fields` or an internal type."""
         is_marked = self._obeys_marks and '"x-internal": true' in rule.text
         names_field = any(Json(name).text in rule.text for name in fields)
-        return is_marked or names_field or not self._internal_types.isdisjoint(RAW_REFERENCE.findall(rule.text))
+        names_type = any(name in self._internal_types for name in RAW_REFERENCE.findall(rule.text))
+        return is_marked or names_field or names_type
 
     def _filter_value(self, value: _Value, *other_types: Type) -> _Value:
         """Filter the keywords and the type of a value. Its rules can also name the fields of `other_types`."""

@@ -130,8 +130,8 @@ def _limit_name(properties: _Schema) -> _Schema:
     """Return the schema of `metadata`. Crossplane limits names because it uses them as the values of labels."""
     limit = _MAX_NAME_LENGTH
     match properties:
-        case {"metadata": {"properties": {"name": {"maxLength": int(own)}}}}:
-            limit = min(limit, own)
+        case {"metadata": {"properties": {"name": {"maxLength": int(max_length)}}}}:
+            limit = min(limit, max_length)
     return {"type": "object", "properties": {"name": _STRING | {"maxLength": limit}}}
 
 

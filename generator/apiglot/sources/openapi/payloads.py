@@ -67,7 +67,7 @@ class _Formats(NamedTuple):
     examples: list[Example]
 
     def list_users(self, schema: Target) -> list[str]:
-        """Return the media types that have a schema."""
+        """Return the media types that have the given schema."""
         return [name for name, value in self.schemas.items() if value is not None and value == schema.value]
 
 
@@ -93,9 +93,10 @@ def name_xml_root(media: MediaType, body_type: Type | None) -> MediaType:
 
 
 def _only_limits_stream(schema: dict[str, Any], item_schema: Any) -> bool:
-    """Return whether the `schema` beside an `itemSchema` only constrains the whole list, such as `maxItems`."""
+    """Return whether the `schema` beside an `itemSchema` only constrains the whole list, as `maxItems` does."""
     is_list = schema.get("type", "array") == "array" and schema.get("items", item_schema) == item_schema
-    return is_list and schema.keys().isdisjoint({"$ref", *_MAY_NEST} - {"items"})
+    other_structure = {"$ref", *_MAY_NEST} - {"items"}
+    return is_list and schema.keys().isdisjoint(other_structure)
 
 
 def _add_distinct(schemas: list[Target], new: Target) -> None:
@@ -200,7 +201,8 @@ class PayloadReader:
         for name, data in fields.items():
             if data.get("type") == "array":
                 collection = str(data.get("collectionFormat"))
-                # `multi` is the default of OpenAPI 3. Its empty entry tells it from a model that stored no encodings.
+                # `multi` is the default of OpenAPI 3. It still gets an entry, to tell this model from an older one
+                # that stored no encodings.
                 explode = None if collection == "multi" else False
                 encodings.append(Encoding(field=name, style=_COLLECTION_STYLES.get(collection, ""), explode=explode))
         return Body(type=type_, required=bool(required), encoding=tuple(encodings))

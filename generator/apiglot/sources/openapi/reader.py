@@ -32,8 +32,9 @@ METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", 
 _HTTP_TOKEN = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII)
 """The syntax of a method's name (RFC 9110), such as `COPY` or `M-SEARCH`."""
 _LEADING_VARIABLES = {"name": 0, "namespace": 1}
+"""The rank of the path parameters that pages list first."""
 _PATHS, _WEBHOOKS, _CALLBACKS = range(3)
-"""The first number of an operation's position."""
+"""The first number of `ParsedOperation.position`, which sorts paths before webhooks and callbacks."""
 _DOCUMENT_KEYS = frozenset(
     {
         "swagger", "openapi", "info", "externalDocs", "tags", "servers", "host", "basePath", "schemes", "consumes",
@@ -111,9 +112,9 @@ class OpenApiReader:
             self._resolver.inline_loose_references()
         self._info = InfoReader(document, source, self._resolver, context)
         # Titles in older documents may already be translated, so they stay.
-        is_3_1 = not str(document.data.get("openapi", "3.0")).startswith("3.0")
+        is_3_1_or_later = not str(document.data.get("openapi", "3.0")).startswith("3.0")
         is_rest = not is_generated and not any(map(_is_kind, named_schemas(document).values()))
-        self._schemas = SchemaReader(context, self._resolver, zeros, drop_name_titles=is_3_1, is_rest=is_rest)
+        self._schemas = SchemaReader(context, self._resolver, zeros, drop_name_titles=is_3_1_or_later, is_rest=is_rest)
         self._payloads = PayloadReader(self._schemas, self._resolver, context)
         self._body_owners: dict[Position, str] = {}
         """The first user of each Swagger body, after which its inline types are named."""

@@ -197,7 +197,7 @@ class Bundler:
         return items
 
     def _replace_path_parameter(self, parameter: dict[str, Any]) -> Any:
-        """Return what the path itself tells about a withheld parameter, which OpenAPI requires. Any other is UNSET."""
+        """Return a stub for a withheld path parameter, because OpenAPI requires one. Other parameters give UNSET."""
         if parameter.get("in") != "path":
             return UNSET
         type_ = {"type": "string"} if self._is_swagger else {"schema": {"type": "string"}}
@@ -272,9 +272,10 @@ class Bundler:
     def _refer_to_subtype(self, ref: Any, file: SourceFile) -> Any:
         """Return a value of a discriminator's mapping, which is a reference or the name of a schema."""
         is_reference = isinstance(ref, str) and ("/" in ref or ref.endswith((".json", ".yaml", ".yml")))
-        if not is_reference or (ref.startswith("#") and self._document.locate(ref, file) is None):
+        if not is_reference:
             return ref
-        return self._refer_to_schema(self._resolve(ref, file))
+        is_dangling = ref.startswith("#") and self._document.locate(ref, file) is None
+        return ref if is_dangling else self._refer_to_schema(self._resolve(ref, file))
 
     def _copy_data(self, source: Located) -> Any:
         """Copy a value such as an example or an enum, following a `$ref` where an import does."""

@@ -19,14 +19,14 @@ _COMMENT = re.compile(
 )
 _DEFINITION = re.compile(rb"^ {0,3}(\[[^\]^\n]+\]): *\S*/[^\n]*", re.MULTILINE)
 """Matches a link definition such as `[wiki]: https://example.com/a`, but no footnote."""
-_SIGN = re.compile(r"<!--|\]: *(?:#|<>) ")
+_COMMENT_START = re.compile(r"<!--|\]: *(?:#|<>) ")
 """A quick test for `<!--` or `]: # `, which spares most texts from being parsed."""
 
 
 def remove_comments(text: str) -> str:
     """Return CommonMark without its comments. Those in code spans and fenced blocks are text, and stay."""
     text = _remove_unused_definitions(text)
-    if not _SIGN.search(text):
+    if not _COMMENT_START.search(text):
         return text
     content = text.encode()
     # Overwrite the comment markers inside code with as many underscores, so that offsets stay valid.

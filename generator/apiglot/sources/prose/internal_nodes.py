@@ -105,7 +105,10 @@ class NodeGraph:
         return bool(nodes) and all(map(self.is_internal, nodes))
 
     def _list_essential_groups(self, node: SourceNode) -> list[list[SourceNode]]:
-        """Return the groups of children of which a public node needs at least one each, such as its alternatives."""
+        """Group the children of a node. The node is internal if all members of any one group are.
+
+        The operations of a path are one group, and so are the alternatives of a `oneOf`.
+        """
         children = self._index_children(node)
         if node.kind == "path":
             operations = [child for key, child in children.items() if key in METHODS]
@@ -134,7 +137,7 @@ class NodeGraph:
         """Return a schema, and all that it inherits from through `$ref` and `allOf`."""
         schemas = [schema]
         seen = {identify(schema)}
-        for child in schemas:
+        for child in schemas:  # The list grows during the loop.
             parents = []
             if target := self._document.follow(child):
                 parents.append(target)

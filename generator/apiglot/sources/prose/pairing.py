@@ -88,6 +88,7 @@ class Pairing:
         self._second_strays: list[SourceNode] = []
         """The operations of each document that the other lacks at that path and method."""
         self._operations_are_settled = False
+        """Whether `_match_strays` has run. After that, an unmatched operation is reported at once."""
         self._seen: set[tuple[SourceFile, Pointer, SourceFile, Pointer]] = set()
 
         # Tags are known only by their operations, so they wait for those.
@@ -166,12 +167,10 @@ class Pairing:
     def _match_places(self, left_places: list[ProsePlace], right_places: list[ProsePlace]) -> None:
         by_key = {place.key: place for place in right_places if place.text}
         for place in left_places:
-            # The items of a list in an extension have nothing but their position to go by.
-            if (
-                place.text
-                and place.key in by_key
-                and _count_siblings(place, left_places) == _count_siblings(place, right_places)
-            ):
+            if not place.text or place.key not in by_key:
+                continue
+            # The items of a list in an extension are matched by position, so both lists need the same length.
+            if _count_siblings(place, left_places) == _count_siblings(place, right_places):
                 self.places.append((place, by_key[place.key]))
 
     def _compare_values(self, node: SourceNode, left: dict[str, Any], right: dict[str, Any]) -> None:
@@ -184,9 +183,9 @@ class Pairing:
                 right["parent"] = self.tag_names.get(parent, parent)
         elif node.kind == "tag group" and isinstance(right.get("tags"), list):
             right["tags"] = [self.tag_names.get(str(name), name) for name in right["tags"]]
-        known = len(self.differences)
+        earlier_count = len(self.differences)
         self._note_differences(node.trail, left, right)
-        self._find_translated_examples(node, self.differences[known:])
+        self._find_translated_examples(node, self.differences[earlier_count:])
 
     def _find_translated_examples(self, node: SourceNode, differences: Sequence[Difference]) -> None:
         if not differences:
@@ -437,6 +436,7 @@ def _find_parent(tags: dict[str, ProsePlace], name: str) -> str:
 
 
 def _is_shared_section(trail: Trail) -> bool:
+    """Return whether a trail names a collection of components, such as `components.schemas`."""
     match trail:
         case ["components"] | ["components", _] | ["definitions" | "parameters" | "responses"]:
             return True

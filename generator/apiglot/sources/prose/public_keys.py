@@ -49,7 +49,7 @@ _WITHOUT_PROSE = {
 _SCHEMA_EXTENSIONS = ("x-nullable", "x-kubernetes-")
 _UNSHOWN_KEYWORDS = frozenset({"$comment", "id", "name", "summary"})
 _IDENTIFIERS = frozenset({"$id", "$anchor", "$schema"})
-"""In one file, they would change what the references below them point to."""
+"""These are left out: once the files are joined, they would change the targets of the references below them."""
 
 
 @cache

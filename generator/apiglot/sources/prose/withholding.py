@@ -30,6 +30,7 @@ from apiglot.text.origins import Origin, get_origins
 
 _WHOLE_FILE: Pointer = ()
 _RULES = ("not", "dependentRequired", "dependentSchemas", "dependencies", "discriminator")
+"""The keywords that are removed whole if they name an internal field."""
 _CONDITION = ("if", "then", "else")
 _SWAGGER_SECTIONS = (("definitions",), ("parameters",), ("responses",))
 
@@ -40,7 +41,7 @@ class Unpublished(NamedTuple):
     parts: set[Origin]
     """The operations, parameters, fields and security schemes to remove."""
     types: set[Origin]
-    """The hidden types. Pages keep a field of such a type, so it loses only its content."""
+    """The types that `hide` names. Their schemas are removed, but the fields that refer to them stay."""
     exempt: set[Origin]
     """The types and security schemes that are published despite a mark."""
     values: Mapping[Json, Json | UnsetType]
@@ -379,7 +380,7 @@ def _find_used_pointers(
     used: defaultdict[SourceFile, set[Pointer]] = defaultdict(set)
     for document in documents:
         waiting = [Located(document.root.file.values, document.root.file, _WHOLE_FILE)]
-        # An extension may still refer to these.
+        # An extension may still refer to an unpublished object, which must not bring that object back.
         unpublished = parts[document].unused if document in parts else ()
         for value, file, pointer in waiting:
             if pointer not in used[file] and (file, pointer) not in unpublished:
@@ -419,6 +420,7 @@ def apply_changes(value: Any, changes: Mapping[Pointer, Any], pointer: Pointer =
 
 
 def _identify_with_containers(nodes: Iterable[SourceNode]) -> set[NodeId]:
+    """Return the ids of some nodes, and of all mappings and lists that enclose them."""
     node_ids = set()
     for node in nodes:
         for length in range(len(node.pointer) + 1):
@@ -490,4 +492,5 @@ def _is_component(node: SourceNode) -> bool:
     if _is_unnamed_target(node) or node.kind == "security scheme" or node.kind.startswith(MAP):
         return False
     section = tuple(step for step in node.trail[:-1] if step != REF)
-    return section in _SWAGGER_SECTIONS or section[:-1] == ("components",)
+    is_under_components = section[:-1] == ("components",)  # Such as `("components", "schemas")`.
+    return is_under_components or section in _SWAGGER_SECTIONS

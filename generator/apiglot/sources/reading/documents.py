@@ -263,7 +263,8 @@ def _iter_json_values(text: str) -> Iterator[tuple[Any, int]]:
     while following := _NOT_SPACE.search(text, end):
         line += text.count("\n", start, following.start())
         start = following.start()
-        if end and following[0] not in "{[":
+        is_first_value = end == 0
+        if not is_first_value and following[0] not in "{[":
             raise json.JSONDecodeError("Extra data", text, start)
         value, end = decoder.raw_decode(text, start)
         yield value, line

@@ -25,6 +25,7 @@ _NAME_MAPS = (
 """Mappings whose keys are the author's names. A field called `description` is a schema, not a text."""
 _OBJECTS = ("components", "contact", "externalDocs", "info", "license", "x-enumDescriptions")
 _LISTED_OBJECTS = ("servers", "tags")
+"""The lists in which a reference in place of an item is inlined too."""
 _EXAMPLES = ("example", "value", "dataValue")
 _DATA = frozenset({*_EXAMPLES, "const", "default", "enum", "x-examples"})
 """The keys whose values are the author's data. A `$ref` further inside them is an ordinary key."""
@@ -89,7 +90,8 @@ class LooseReferences:
         """Return the end of a chain of references, or None if there is none or it contains the reference itself."""
         for _ in range(_MAX_HOPS):
             target = self._fetch(ref)
-            if not (_is_reference(target) and len(target) == 1):
+            is_only_a_reference = _is_reference(target) and len(target) == 1
+            if not is_only_a_reference:
                 return None if self._contains(target, holder) else target
             ref = target["$ref"]
         return None

@@ -78,6 +78,7 @@ class Registry:
         self.referenced_files: set[str] = set()
         self.traced_files: list[InputFile] = []
         self._owners: dict[str, object] = {}
+        """The schema, or the position of the schema, that has claimed each generated type name."""
 
     def claim_name(self, owner: object, *candidates: str) -> str:
         """Return the first candidate that is free or already belongs to `owner`, or else a numbered one."""
@@ -189,8 +190,10 @@ class Resolver:
         if not isinstance(ref, str) or self._declared_name(ref) is not None:
             return schema
         target = self._try_find(ref)
-        if not target or _is_named(target.at) or not isinstance(target.value, dict) or _NESTING & target.value.keys():
+        if not target or _is_named(target.at):
             return schema
+        if not isinstance(target.value, dict) or _NESTING & target.value.keys():
+            return schema  # Not a scalar.
         return target.value | {key: value for key, value in schema.items() if key != "$ref"}
 
     def find_value(self, value: Any) -> Any:

@@ -13,9 +13,7 @@ import re
 from typing import Any, NamedTuple
 
 from apiglot.model.api import DocumentedValue, Example, Xml
-from apiglot.model.types import (
-    Json,
-)
+from apiglot.model.types import Json
 from apiglot.model.views.idioms import read_discriminator
 from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.position import Position
@@ -146,7 +144,7 @@ class AttributeReader:
                 self._context.omit("vendor-extension", key, "a vendor extension", path.at)
 
     def _add_discriminator(self, attributes: Attributes, value: Any, path: SchemaPath) -> None:
-        """Keep it as a rule in a Kubernetes type, where `unions` serve that purpose, and if it is malformed."""
+        """Store a discriminator. It is a raw rule if it is malformed, or in Kubernetes, which has `unions` instead."""
         if self._is_rest and (discriminator := read_discriminator(value)):
             if isinstance(value, dict) and "defaultMapping" in value:
                 self._context.omit_keys(["defaultMapping"], path.at.child("discriminator"))

@@ -38,7 +38,7 @@ class Combined(NamedTuple):
     """The alternative schemas, if the value has one of several types."""
     required_sets: tuple[RequiredSet, ...] = ()
     other_rules: tuple[Json, ...] = ()
-    """Sorted."""
+    """The raw JSON Schema that has no other form, sorted."""
     idle: tuple[str, ...] = ()
     """Combinations that accept every value."""
     keyword: str = ""

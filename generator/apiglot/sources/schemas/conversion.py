@@ -59,6 +59,7 @@ _APPLIES_TO = {
     "additionalProperties": ("object",),
     "required": ("object",),
 }
+"""The types on which each keyword has an effect."""
 _MAX_LABEL_LENGTH = 40
 
 
@@ -286,11 +287,11 @@ class SchemaReader:
 
     def _read_element(self, schema: dict[str, Any], path: SchemaPath, attributes: Attributes) -> Type:
         """Read the items of a list or the values of a map."""
-        known_types = len(self._nested)
+        earlier_count = len(self._nested)
         type_, item_attributes = self._read_value(schema, path)
         if self._zeros.drops(item_attributes, required=True):
             del item_attributes["default"]
-        is_inline_object = len(self._nested) > known_types and type_ == _ref(path.name)
+        is_inline_object = len(self._nested) > earlier_count and type_ == _ref(path.name)
         if is_inline_object:
             # No field can carry the description, so it goes to the definition that `_read_value` has just added.
             self._nested[-1] = replace(self._nested[-1], description=item_attributes.pop("description", ""))

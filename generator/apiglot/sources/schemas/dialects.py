@@ -84,5 +84,5 @@ def _rewrite_type_list(schema: dict[str, Any], listed: list[Any]) -> None:
                     option[key] = schema.pop(key)
             options.append(option)
         schema.setdefault(keyword, options)
-    elif listed:
+    elif listed:  # The only type is null.
         schema["enum"] = [None]
