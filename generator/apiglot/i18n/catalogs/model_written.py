@@ -33,9 +33,9 @@ def read_model_written(root: Path, path: str) -> bytes:
 def format_model_written(catalogs: Iterable[Catalog], listing: bytes) -> bytes:
     """Return the list that replaces `listing` for the PO files of one locale, or nothing if it would be empty."""
     old_lines = {}
-    for line in listing.decode(errors="replace").splitlines():
-        _, _, message_checksum = line.partition(" ")
-        old_lines[message_checksum] = line
+    for old_line in listing.decode(errors="replace").splitlines():
+        _, _, message_checksum = old_line.partition(" ")
+        old_lines[message_checksum] = old_line
 
     lines = set()
     for catalog in catalogs:

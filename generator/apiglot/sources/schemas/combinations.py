@@ -82,7 +82,7 @@ def _is_open(keyword: str, branches: Any) -> bool:
 
 def _complete_options(flat: dict[str, Any], branches: list[dict[str, Any]]) -> tuple[dict[str, Any], ...]:
     """Give each alternative the `type` and `format` that stand beside the choice, unless it has its own."""
-    shared = {key: flat[key] for key in ("type", "format") if key in flat}
+    shared: dict[str, Any] = {key: flat[key] for key in ("type", "format") if key in flat}
     return tuple(_add_missing_keys(branch, shared) for branch in branches)
 
 

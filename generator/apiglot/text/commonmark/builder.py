@@ -189,10 +189,11 @@ class BlockBuilder:
         for (_, node), (first, last) in zip(iter_translatable(blocks), search_positions(text, blocks), strict=True):
             self._positions[node] = self._source.locate(start + first, start + last)
         if blocks and isinstance(blocks[0], ListBlock):
+            leading_list = blocks[0]
             if has_siblings:
-                add_siblings(self.boxes, blocks[0], self._positions)
+                add_siblings(self.boxes, leading_list, self._positions)
                 blocks = blocks[1:]
-            elif follows_break and continue_list(self.boxes, blocks[0], self._positions):
+            elif follows_break and continue_list(self.boxes, leading_list, self._positions):
                 blocks = blocks[1:]
         box.blocks += blocks
 
