@@ -8,9 +8,8 @@ from apiglot.bundled import PACKAGE_DIR, bundled_path
 from apiglot.changes.rules import read_rules
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
-from apiglot.i18n.extraction.messages import FLAG, Message, extract_ui_messages
-from apiglot.i18n.extraction.texts import UI
-from apiglot.i18n.extraction.texts import Path as MessagePath
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message, extract_ui_messages
+from apiglot.i18n.extraction.texts import UI, TextPath
 from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.po.files import format_po
@@ -59,9 +58,9 @@ def _extract_rule_sentences() -> Iterator[Message]:
             msgid=sentence,
             domain=UI,
             comment="On the page of changes. {label} is the changed item, {base} its old value, {revision} its new one",
-            paths=(MessagePath(owner=file),),
+            paths=(TextPath(owner=file),),
             file=file,
-            flags=(FLAG,) if "{" in sentence else (),
+            flags=(PLACEHOLDER_FLAG,) if "{" in sentence else (),
         )
 
 
@@ -73,7 +72,7 @@ def _extract_example_comments() -> Iterator[Message]:
             msgctxt=COMMENT_CONTEXT,
             domain=UI,
             comment=f"A comment in the example of the kind {kind}",
-            paths=(MessagePath(owner=file),),
+            paths=(TextPath(owner=file),),
             file=file,
         )
 

@@ -53,7 +53,7 @@ def test_every_documented_path_finds_its_own_operation(once, data, tmp_path, nam
     path = data / name
     model = api(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path))
     targets = {}
-    for operation in (each for each in model.discovery if not (each.webhook or each.internal)):
+    for operation in (each for each in model.standalone_operations if not (each.webhook or each.internal)):
         targets[operation.request] = [operation.request]
         targets.setdefault(operation.path, []).append(operation.request)
 

@@ -9,8 +9,8 @@ from apiglot.model.api import (
     Api,
     Credential,
     Discriminator,
-    Facts,
     Field,
+    Keywords,
     PrinterColumn,
     RequiredSet,
     ScaleSubresource,
@@ -199,7 +199,7 @@ GIVEN: dict[str, Example] = {
 }
 
 ITEM_RULES: dict[str, Example] = {
-    "enum-value-added": of_facts({"items": Facts(enum=enums("A"))}, {"items": Facts(enum=enums("A", "B"))}),
+    "enum-value-added": of_facts({"items": Keywords(enum=enums("A"))}, {"items": Keywords(enum=enums("A", "B"))}),
     "one-of-added": of_facts({}, {"required_sets": (RequiredSet(rule="exactly-one", members=(("a",), ("b",))),)}),
     "operation-removed": (api(resource(operations=(operation(), operation(method="POST")))), of_operation()),
 }

@@ -10,8 +10,8 @@ from apiglot.model.api import (
     Body,
     CommonDefinition,
     Definition,
-    Facts,
     Field,
+    Keywords,
     Operation,
     Parameter,
     PrinterColumn,
@@ -107,7 +107,7 @@ def stated(draw: st.DrawFn) -> dict[str, Any]:
 def facts(draw: st.DrawFn) -> dict[str, Any]:
     """A few facts, and perhaps some of the items."""
     items = draw(st.none() | stated())
-    return {**draw(stated()), **({"items": Facts(**items)} if items else {}), "description": draw(descriptions)}
+    return {**draw(stated()), **({"items": Keywords(**items)} if items else {}), "description": draw(descriptions)}
 
 
 @st.composite

@@ -15,8 +15,8 @@ from apiglot.model.api import (
     Discriminator,
     DocumentedValue,
     Example,
-    Facts,
     Field,
+    Keywords,
     Operation,
     Parameter,
     PrinterColumn,
@@ -32,7 +32,7 @@ from apiglot.record import Record
 
 from tests.changes.builders import api, body, definition, field, operation, parameter, resource, response
 
-FACTS: dict[str, Any] = {
+KEYWORDS: dict[str, Any] = {
     "title": "T",
     "description": "D",
     "default": Json(None),
@@ -67,7 +67,7 @@ FACTS: dict[str, Any] = {
     "unions": (Union(discriminator="type", fields=(("a", "A"),)),),
     "required_sets": (RequiredSet(rule="none", members=(("a",),)),),
     "other_rules": (Json({"not": {}}),),
-    "items": Facts(pattern="^a"),
+    "items": Keywords(pattern="^a"),
     "type": parse_type("number"),
 }
 EDGES = {"exclusive_minimum", "exclusive_maximum"}
@@ -98,9 +98,9 @@ IDENTITY: dict[type[Record], set[str]] = {
 }
 """By these a record is found, or they hold records that are compared for themselves."""
 SAMPLES: dict[type[Record], dict[str, Any]] = {
-    Field: {**FACTS, "required": True},
-    Definition: {**FACTS, "kinds": (GroupVersionKind(version="v1", kind="Widget"),)},
-    Parameter: {**FACTS, "style": "label", "explode": False, "required": True},
+    Field: {**KEYWORDS, "required": True},
+    Definition: {**KEYWORDS, "kinds": (GroupVersionKind(version="v1", kind="Widget"),)},
+    Parameter: {**KEYWORDS, "style": "label", "explode": False, "required": True},
     Operation: {
         "summary": "S",
         "servers": ("/api",),
@@ -134,15 +134,15 @@ SAMPLES: dict[type[Record], dict[str, Any]] = {
         "description": "D",
         "type": None,
         "headers": (field(),),
-        "facts": Facts(max_items=1),
-        "examples": FACTS["examples"],
+        "facts": Keywords(max_items=1),
+        "examples": KEYWORDS["examples"],
     },
     Body: {
         "description": "D",
         "type": parse_type("number"),
         "required": True,
-        "facts": Facts(max_items=1),
-        "examples": FACTS["examples"],
+        "facts": Keywords(max_items=1),
+        "examples": KEYWORDS["examples"],
     },
 }
 
@@ -187,7 +187,7 @@ CASES = [(class_, name) for class_, samples in SAMPLES.items() for name in sampl
 def test_every_attribute_of_the_model_has_a_sample_or_a_reason(class_: type[Record]):
     known = SAMPLES[class_].keys() | NO_MEANING[class_] | IDENTITY[class_]
 
-    assert set(class_.__struct_fields__) == known | (EDGES if issubclass(class_, Facts) else set())
+    assert set(class_.__struct_fields__) == known | (EDGES if issubclass(class_, Keywords) else set())
 
 
 @pytest.mark.parametrize(("class_", "name"), CASES, ids=[f"{class_.__name__}.{name}" for class_, name in CASES])

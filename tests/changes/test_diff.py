@@ -8,7 +8,7 @@ import msgspec
 import pytest
 from apiglot.changes.change import Change
 from apiglot.changes.diff import find_changes
-from apiglot.model.api import Api, Facts, RequiredSet, Source, Validation
+from apiglot.model.api import Api, Keywords, RequiredSet, Source, Validation
 from apiglot.model.types import GroupVersionKind, Json
 
 from tests.changes.builders import (
@@ -270,7 +270,7 @@ def test_values_of_an_enum_keep_their_json_type():
 
 
 def test_items_are_a_place_of_their_own():
-    base, revision = of_field(items=Facts(max_length=4)), of_field(items=Facts(max_length=5))
+    base, revision = of_field(items=Keywords(max_length=4)), of_field(items=Keywords(max_length=5))
 
     assert "com.example.v1.Widget.size[] maxLength" == the_change(base, revision).path
 
@@ -331,7 +331,7 @@ def test_discovery_and_registrations_go_with_their_group_version():
         return api(
             *(resource(version=version) for version in versions),
             common=(common(definition(name="org.shared.Options", kinds=kinds)),),
-            discovery=tuple(operation(f"/apis/example.com/{version}/") for version in versions),
+            standalone_operations=tuple(operation(f"/apis/example.com/{version}/") for version in versions),
         )
 
     base, revision = model("v1", "v1beta1"), model("v1")

@@ -453,7 +453,7 @@ def test_a_parameter_encoding_that_format_1_stored_as_raw_keywords_is_no_change(
     new = operation_api("parameters: [{name: q, in: query, explode: false, schema: {type: array, items: STR}}]")
     old = replace(
         new,
-        discovery=tuple(replace(each, source="") for each in new.discovery),
+        standalone_operations=tuple(replace(each, source="") for each in new.standalone_operations),
         parameters=tuple(
             replace(each, explode=None, other_rules=(Json({"explode": False}),)) for each in new.parameters
         ),

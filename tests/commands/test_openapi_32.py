@@ -89,7 +89,7 @@ def test_a_parent_that_leads_nowhere_is_reported(parent):
 def test_a_wrong_additional_method_is_reported(method):
     source = document({"openapi": "3.2.0", "paths": {"/a": {"get": {}, "additionalOperations": {method: {}}}}})
 
-    assert ["GET /a"] == [operation.request for operation in api(source).discovery]
+    assert ["GET /a"] == [operation.request for operation in api(source).standalone_operations]
     assert [("operation-keyword", method)] == left_out(source)
 
 
@@ -99,7 +99,9 @@ def with_stream(**media):
 
 
 def test_a_schema_beside_the_item_schema_limits_the_stream():
-    (operation,) = api(with_stream(schema={"maxItems": 5}, itemSchema={"type": "integer", "minimum": 1})).discovery
+    (operation,) = api(
+        with_stream(schema={"maxItems": 5}, itemSchema={"type": "integer", "minimum": 1})
+    ).standalone_operations
 
     body = operation.body
     assert ("[]integer", 5, 1) == (str(body.type), body.facts.max_items, body.facts.items.minimum)
@@ -129,7 +131,7 @@ def test_the_diff_finds_another_example():
 
 def test_an_item_schema_that_an_earlier_release_skipped_is_no_change():
     stored = api(with_stream())
-    assert (MediaType(name="application/jsonl"),) == stored.discovery[0].body.content
+    assert (MediaType(name="application/jsonl"),) == stored.standalone_operations[0].body.content
     omission = Omission(reason="operation-keyword", what="itemSchema", explanation="not supported")
     stored = replace(stored, sources=(replace(stored.sources[0], left_out=(omission,)),))
 

@@ -5,7 +5,7 @@ from typing import NamedTuple
 LAMP = "light/lamp-v2"
 MANIFEST = "apiVersion: light.example.com/v2\nkind: Lamp\nmetadata: {name: zqlamp}\n"
 LINKS = [{"text": "zqlink", "url": "https://example.com"}]
-FACTS = {
+KEYWORDS = {
     **dict.fromkeys(("title", "description", "default", "example", "pattern", "go_type", "patch_merge_key"), "zqword"),
     **dict.fromkeys(("minimum", "maximum", "multiple_of", "min_length", "max_length"), 9107),
     **dict.fromkeys(("min_items", "max_items", "min_properties", "max_properties"), 9107),
@@ -27,8 +27,8 @@ FACTS = {
     "badges": {"feature_gate": "zqgate"},
     "items": {"pattern": "zqitem"},
 }
-FIELD = FACTS | {"type": "boolean", "required": True, "since": "zqrelease"}
-DEFINITION = FACTS | {
+FIELD = KEYWORDS | {"type": "boolean", "required": True, "since": "zqrelease"}
+DEFINITION = KEYWORDS | {
     **dict.fromkeys(("heading", "label", "since"), "zqword"),
     "former_headings": ["zqheading"],
     "kinds": [{"group": "zqgroup", "version": "v1", "kind": "Other"}],
@@ -36,7 +36,7 @@ DEFINITION = FACTS | {
     "bases": ["zqbase"],
     "pattern_fields": [{"name": "zqpattern", "type": "string"}],
 }
-PARAMETER = FACTS | {
+PARAMETER = KEYWORDS | {
     "name": "zqname",
     "in": "header",
     "type": "boolean",

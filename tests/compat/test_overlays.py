@@ -8,12 +8,12 @@ import pytest
 from apiglot import Project
 from apiglot.commands.checking.overlays import check_overlay_effects
 from apiglot.commands.publishing.generating import render_pages
-from apiglot.model.api import Facts
+from apiglot.model.api import Keywords
 from apiglot.model.overlays.patches import CHILDREN, IDENTITY
 
 from tests.compat.editing import write
 from tests.compat.freeze import HERE
-from tests.compat.overlay_keys import FACTS, LAMP, LINKS, MANIFEST, TARGETS
+from tests.compat.overlay_keys import KEYWORDS, LAMP, LINKS, MANIFEST, TARGETS
 from tests.compat.test_releases import RELEASES, WITH_LAMPS, commit_sources_then_edit, records_imports, run
 
 BADGES = {
@@ -79,7 +79,7 @@ def nest(path, changes):
 
 
 def test_the_cases_cover_every_schema_keyword():
-    assert set(Facts.__struct_fields__) - {"xml"} == FACTS.keys(), "add a value to FACTS in overlay_keys.py"
+    assert set(Keywords.__struct_fields__) - {"xml"} == KEYWORDS.keys(), "add a value to KEYWORDS in overlay_keys.py"
 
 
 @pytest.mark.parametrize("release", RELEASES)

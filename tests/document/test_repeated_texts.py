@@ -128,7 +128,7 @@ def test_a_text_that_begins_with_no_sentence_is_called_by_its_name():
 
 def test_operations_without_a_kind_lead_to_each_other():
     given = tuple(operation("get", "GET", path, "dryRun") for path in ("/a", "/b*c*"))
-    page = rendered(build_outline(api(parameters=(DRY_RUN,), discovery=given)))["reference/discovery.md"]
+    page = rendered(build_outline(api(parameters=(DRY_RUN,), standalone_operations=given)))["reference/discovery.md"]
 
     assert "    [More: GET /a](#get-a-query-dryRun){ .again }" in page
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message, match_pattern
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.po.files import Catalog, PoEntry, format_po
 
@@ -17,7 +17,7 @@ def message(msgid: str, *places: str, domain: str = "storage", flags: tuple[str,
     for place in places or (f"x.{msgid.split(maxsplit=1)[0]}:1",):
         owner, _, block = place.rpartition(":")
         name, _, field = owner.partition("/")
-        paths.append(Path(owner=name, field=field, block=int(block)))
+        paths.append(TextPath(owner=name, field=field, block=int(block)))
     return Message(msgid=msgid, domain=domain, paths=tuple(paths), file=f"model/{domain}/a-v1.yaml", flags=flags)
 
 

@@ -9,8 +9,8 @@ from apiglot.model.api import (
     Body,
     CommonDefinition,
     Definition,
-    Facts,
     Field,
+    Keywords,
     Operation,
     Parameter,
     Resource,
@@ -97,7 +97,7 @@ definitions = st.builds(
     type=types,
     description=texts,
     fields=_sorted_by(fields, lambda field: field.name),
-    items=st.none() | st.builds(Facts, **facts),
+    items=st.none() | st.builds(Keywords, **facts),
 )
 operations = st.builds(
     Operation,
@@ -142,7 +142,7 @@ def apis(draw: st.DrawFn) -> Api:
         sources=(Source(name=draw(texts), format="crd"),),
         resources=(resource,),
         common=(common,),
-        discovery=draw(_sorted_by(operations, route)),
+        standalone_operations=draw(_sorted_by(operations, route)),
         parameters=parameters,
     )
 
@@ -180,7 +180,7 @@ def small_api() -> Api:
         title="Storage",
         resources=(csi_driver(),),
         common=(quantity(),),
-        discovery=(discovery,),
+        standalone_operations=(discovery,),
         parameters=parameters,
     )
 

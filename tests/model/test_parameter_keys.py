@@ -29,7 +29,7 @@ def take_in(model, *documents, own_keys=()):
 
 
 def list_keys(model):
-    return {operation.path: operation.parameters[0] for operation in model.discovery}
+    return {operation.path: operation.parameters[0] for operation in model.standalone_operations}
 
 
 def list_texts(model):
@@ -70,10 +70,10 @@ def test_a_moved_and_reworded_operation_is_found_by_its_id():
 def test_a_hashed_key_of_an_earlier_release_stays():
     model = take_in(EMPTY, describe({"/a": "A."}))
     operation, parameter = (
-        replace(*model.discovery, parameters=("q.d9b177",)),
+        replace(*model.standalone_operations, parameters=("q.d9b177",)),
         replace(*model.parameters, key="q.d9b177"),
     )
-    stored = replace(model, discovery=(operation,), parameters=(parameter,))
+    stored = replace(model, standalone_operations=(operation,), parameters=(parameter,))
 
     assert {"/a": "q.d9b177", "/b": "q.b"} == list_keys(take_in(stored, describe({"/a": "New.", "/b": "B."})))
 

@@ -3,7 +3,7 @@
 import pytest
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.kubernetes.schema import Schema
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.types import Json, Object, Ref, Scalar
 
 STRING = Scalar("string")
@@ -22,7 +22,7 @@ DEFINITIONS = {
 
 @pytest.mark.parametrize("resolve", [Schema, SchemaNode])
 def test_fields_are_inherited_through_aliases_and_every_parent(resolve):
-    resolved = resolve(Ref("Alias"), Facts(), DEFINITIONS)
+    resolved = resolve(Ref("Alias"), Keywords(), DEFINITIONS)
 
     assert Object() == resolved.type
     assert {"name": True, "tag": False} == {name: field.required for name, field in resolved.fields.items()}
@@ -30,4 +30,4 @@ def test_fields_are_inherited_through_aliases_and_every_parent(resolve):
 
 @pytest.mark.parametrize("resolve", [Schema, SchemaNode])
 def test_a_circular_reference_ends(resolve):
-    assert ["Loop"] == resolve(Ref("Loop"), Facts(), DEFINITIONS).names
+    assert ["Loop"] == resolve(Ref("Loop"), Keywords(), DEFINITIONS).names

@@ -26,7 +26,7 @@ def build_samples(schema, media_type="application/json", schemas=None, **media):
     payload = {"content": {media_type: {"schema": schema, **media}}}
     paths = {"/a": {"post": {"requestBody": payload, "responses": {"200": payload}}}}
     model = resolve_idioms(api(document({"openapi": "3.1.0", "paths": paths, "components": {"schemas": schemas}})))
-    samples, (operation,) = BodySamples({each.name: each for each in model.definitions()}), model.discovery
+    samples, (operation,) = BodySamples({each.name: each for each in model.definitions()}), model.standalone_operations
     return samples.build(operation, operation.body), samples.build(operation, operation.responses[0])
 
 
@@ -35,7 +35,7 @@ def check_every_body(path):
     model = resolve_idioms(api(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path)))
     samples = BodySamples({each.name: each for each in model.definitions()})
     origins = []
-    for operation in model.discovery:
+    for operation in model.standalone_operations:
         for code, payload in ((None, operation.body), *((each.code, each) for each in operation.responses)):
             for media in operation.list_content(payload) if payload else ():
                 default = samples.build(operation, payload, media)

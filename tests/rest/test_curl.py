@@ -16,7 +16,9 @@ pytestmark = pytest.mark.skipif(not shutil.which("sh"), reason="needs a POSIX sh
 def expand(operation, path="/a", **top):
     model = api(document({"openapi": "3.1.0", "paths": {path: {"post": operation}}, **top}))
     samples = BodySamples({each.name: each for each in model.definitions()})
-    command = format_command(RequestBuilder(model.discovery[0], model.parameters, model.sources[0], samples).build())
+    command = format_command(
+        RequestBuilder(model.standalone_operations[0], model.parameters, model.sources[0], samples).build()
+    )
     script = f'APISERVER=HOST; ID=7; curl() {{ printf "%s\\n" "$@"; }}\n{command}'
     return subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True).stdout.splitlines()[2:]
 
@@ -68,7 +70,7 @@ def build_commands(source):
         each.path: format_command(
             RequestBuilder(each, (p for p in parameters if p.key in each.parameters), model.sources[0], samples).build()
         )
-        for each in model.discovery
+        for each in model.standalone_operations
     }
 
 

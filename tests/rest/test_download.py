@@ -370,7 +370,9 @@ def test_the_copy_of_a_real_document_is_valid_and_has_its_operations(data, tmp_p
     (tmp_path / "copy.json").write_text(json.dumps(read_copy(project)))
 
     copied = Project.from_sources(tmp_path / "copy.json").api
-    assert [each.request for each in copied.discovery] == [each.request for each in project.visible.api.discovery]
+    assert [each.request for each in copied.standalone_operations] == [
+        each.request for each in project.visible.api.standalone_operations
+    ]
     assert list_fields(copied) == list_fields(project.internal.api)
 
 

@@ -81,11 +81,13 @@ def test_200_real_operations(data, receiver):
         resolve_idioms(api(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path)))
         for path in (data / name for name in REST_DOCUMENTS if "qdrant-" not in name)
     ]
-    operations = [(model, each) for model in models for each in model.discovery if not each.webhook]
+    operations = [(model, each) for model in models for each in model.standalone_operations if not each.webhook]
     chosen = random.Random(1).sample(operations, 200)
     sections = []
     for model in models:
-        outline = build_outline(replace(model, discovery=tuple(each for owner, each in chosen if owner is model)))
+        outline = build_outline(
+            replace(model, standalone_operations=tuple(each for owner, each in chosen if owner is model))
+        )
         sections += (each for page in outline.pages for each in getattr(page, "operations", ()))
 
     printed = print_samples([encode_connection(each.connection) for each in sections], receiver.url)

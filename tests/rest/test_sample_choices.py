@@ -19,7 +19,9 @@ XML = "application/xml"
 
 def load(source):
     model = resolve_idioms(api(source))
-    return {each.id: each for each in model.discovery}, BodySamples({each.name: each for each in model.definitions()})
+    return {each.id: each for each in model.standalone_operations}, BodySamples(
+        {each.name: each for each in model.definitions()}
+    )
 
 
 def choose(operation_id, *, response=False):

@@ -35,7 +35,7 @@ def send_every_choice(source, receiver):
     model = resolve_idioms(api(source))
     samples = BodySamples({each.name: each for each in model.definitions()})
     parameters = {parameter.key: parameter for parameter in model.parameters}
-    for stated in (each for each in model.discovery if not each.webhook):
+    for stated in (each for each in model.standalone_operations if not each.webhook):
         operation = replace(stated, servers=(receiver.url,))
         builder = RequestBuilder(operation, map(parameters.get, operation.parameters), model.sources[0], samples)
         for sample in samples.list_choices(operation, operation.body).samples if operation.body else [None]:

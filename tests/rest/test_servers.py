@@ -50,8 +50,8 @@ def test_https_is_preferred_except_on_loopback(tmp_path, host, schemes, expected
 def test_only_the_schemes_of_one_server_change_places_and_only_on_pages(tmp_path):
     urls = ("http://sandbox.example", "http://seeds.example", "https://seeds.example")
     project = open_sources(tmp_path, describe_api({"/packets": GET}, servers=list_servers(*urls)))
-    assert project.visible.api.discovery[0].servers == (urls[0], urls[2], urls[1])
-    assert project.api.discovery[0].servers == urls
+    assert project.visible.api.standalone_operations[0].servers == (urls[0], urls[2], urls[1])
+    assert project.api.standalone_operations[0].servers == urls
 
 
 @pytest.mark.parametrize(

@@ -114,7 +114,7 @@ def test_every_value_of_every_request_example_of_real_documents_is_in_its_sample
     for path in (data / name for name in REST_DOCUMENTS):
         model = resolve_idioms(api(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path)))
         samples = BodySamples({each.name: each for each in model.definitions()})
-        for operation in (each for each in model.discovery if each.body):
+        for operation in (each for each in model.standalone_operations if each.body):
             choices = samples.list_choices(operation, operation.body)
             for media in operation.list_content(operation.body):
                 written = list_written_examples(oracle.find_media(path, operation, None, media.name))

@@ -77,7 +77,7 @@ def test_generate_names_only_the_first_wrong_examples(apiglot, project, monkeypa
 def test_a_stored_model_keeps_the_order_of_examples_and_keys(project):
     Project.load(project).import_sources(CHOICES)
 
-    operation = next(each for each in Project.load(project).api.discovery if each.id == "createKey")
+    operation = next(each for each in Project.load(project).api.standalone_operations if each.id == "createKey")
 
     assert ["Own gate", "Master key"] == [example.name for example in operation.body.examples]
     assert ["holder", "gates", "days"] == list(operation.body.examples[0].value.value)
@@ -136,7 +136,7 @@ def test_parameters_that_differ_only_in_the_order_of_examples_keep_their_own(pro
 
     first_examples = {each.key: each.examples[0].name for each in model.parameters}
     assert {"mode": "a", "mode.bca": "b", "mode.cab": "c"} == first_examples
-    assert ["a", "b", "c"] == [first_examples[each.parameters[0]] for each in model.discovery]
+    assert ["a", "b", "c"] == [first_examples[each.parameters[0]] for each in model.standalone_operations]
 
 
 def test_generate_does_not_warn_about_a_dismissed_example(apiglot, project, monkeypatch):

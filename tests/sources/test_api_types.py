@@ -67,7 +67,7 @@ def test_a_likeness_to_kubernetes_does_not_make_an_api_server(documents):
 def test_the_version_endpoint_of_an_ordinary_api_is_no_discovery_endpoint():
     model = api(gateway({"Pod": OBJECT | {"x-kubernetes-group-version-kind": [KIND]}}, {"/version": {"get": {}}}))
 
-    assert all(operation.is_rest for operation in model.discovery)
+    assert all(operation.is_rest for operation in model.standalone_operations)
 
 
 RESOURCES = {"get": {"responses": {"200": {"content": {"application/json": {"schema": ref("v1.APIResourceList")}}}}}}
@@ -109,7 +109,7 @@ def test_objects_with_the_metadata_of_kubernetes_are_kinds_on_any_server():
 def test_a_model_without_the_record_keeps_its_pages(path, is_rest):
     discovery = f"operations: [{{id: a, method: PUT, path: '{path}', tag: Entries}}]"
 
-    (operation,) = load_model({"api.yaml": "format: 4", "discovery.yaml": discovery}).discovery
+    (operation,) = load_model({"api.yaml": "format: 4", "discovery.yaml": discovery}).standalone_operations
 
     assert operation.is_rest is is_rest
 
@@ -119,13 +119,17 @@ def test_credentials_that_an_earlier_import_dropped_are_no_change():
     operation = find_entry(new)
     stored = replace(operation, api_type="", servers=(), security=(), body=replace(operation.body, content=()))
 
-    assert [] == list(find_changes(replace(new, discovery=(stored,)), new))
+    assert [] == list(find_changes(replace(new, standalone_operations=(stored,)), new))
 
 
 def test_an_import_adds_the_record_only_where_a_stored_operation_changes():
     new = api(gateway(other_paths={"/plans": {"get": {}}}))
-    stored = replace(new, discovery=tuple(replace(operation, api_type="") for operation in new.discovery))
+    stored = replace(
+        new, standalone_operations=tuple(replace(operation, api_type="") for operation in new.standalone_operations)
+    )
 
     merged = merge_import(stored, new, frozenset({"test"}), lambda _: False, alternative_keys={}).api
 
-    assert {ENTRY: "rest", "/plans": ""} == {operation.path: operation.api_type for operation in merged.discovery}
+    assert {ENTRY: "rest", "/plans": ""} == {
+        operation.path: operation.api_type for operation in merged.standalone_operations
+    }

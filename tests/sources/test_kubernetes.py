@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 import pytest
 from apiglot.commands.importing.summary import format_counts
-from apiglot.model.api import Facts, Resource
+from apiglot.model.api import Keywords, Resource
 from apiglot.sources import import_documents, parse_selector
 
 from tests.sources.accounting import RawDocument, constraints, expression, words
@@ -33,7 +33,7 @@ def test_the_document_of_1_36_holds_what_is_known_of_it():
     found = imported(DOCUMENTS[0])
 
     assert "23 groups, 95 kinds, 771 types, 3137 fields, 1123 operations, 3498 descriptions" == format_counts(found.api)
-    assert 65 == len(found.api.discovery)
+    assert 65 == len(found.api.standalone_operations)
     assert () == found.left_out
 
 
@@ -69,7 +69,7 @@ def test_every_keyword_of_every_schema_is_stated(relative: str, raw: RawDocument
             assert constraints(schema["properties"][field.name]) == _list_keywords(field), (definition.name, field.name)
 
 
-def _list_keywords(facts: Facts) -> set[tuple[str, str]]:
+def _list_keywords(facts: Keywords) -> set[tuple[str, str]]:
     """The keywords behind the attributes that the documents use."""
     stated: dict[str, Any] = {
         "enum": [value.value for value in facts.enum],

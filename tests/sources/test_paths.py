@@ -43,7 +43,9 @@ def test_operations_of_such_a_kind_have_actions(garden: Api):
 
 
 def test_operations_without_a_kind_are_told_apart_by_what_they_are_about(garden: Api):
-    assert {"getGroups": "", "getResources": ""} == {operation.id: operation.tag for operation in garden.discovery}
+    assert {"getGroups": "", "getResources": ""} == {
+        operation.id: operation.tag for operation in garden.standalone_operations
+    }
 
 
 def test_an_api_without_kinds_has_its_tags_or_the_first_words_of_its_paths():
@@ -54,7 +56,7 @@ def test_an_api_without_kinds_has_its_tags_or_the_first_words_of_its_paths():
         "CreateBerth": "BerthService",
         "RegisterShip": "ships",
         "GetVersion": "version",
-    } == {operation.id: operation.tag for operation in found.api.discovery}
+    } == {operation.id: operation.tag for operation in found.api.standalone_operations}
     assert {"Berth", "CreateBerth.body", "RegisterShip.body"} == {each.short_name for each in found.api.definitions()}
     assert ((), ()) == (found.left_out, found.unplaced)
 

@@ -52,7 +52,7 @@ def test_common_definitions_are_kept_when_a_page_leads_to_them():
 def test_discovery_and_parameters_that_nothing_uses_are_not_kept():
     nothing = only("core")
 
-    assert ((), (), ()) == (nothing.discovery, nothing.parameters, nothing.common)
+    assert ((), (), ()) == (nothing.standalone_operations, nothing.parameters, nothing.common)
 
 
 def test_a_kind_without_a_page_is_kept_by_its_kind():

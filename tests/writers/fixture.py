@@ -20,7 +20,7 @@ from apiglot.model.api import (
     Discriminator,
     DocumentedValue,
     Example,
-    Facts,
+    Keywords,
     Link,
     PrinterColumn,
     Release,
@@ -101,7 +101,7 @@ SPEC = definition(
         list_map_keys=("side",),
         patch_strategy="merge",
         patch_merge_key="angle",
-        items=Facts(description="One opening.", max_properties=23),
+        items=Keywords(description="One opening.", max_properties=23),
     ),
     field("waterTankName", description="The name of the WaterTank that fills it. This field is immutable."),
     description="The desired behaviour.\n\n- boils quickly\n- stays warm",
@@ -178,7 +178,7 @@ API = api(
         ),
     ),
     parameters=(parameter("dryRun", description="Only pretends. " + "No water is heated at all. " * 4, max_length=29),),
-    discovery=(
+    standalone_operations=(
         operation("", "GET", "/version/", description="Reports the build."),
         operation(
             "",

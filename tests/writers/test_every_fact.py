@@ -15,7 +15,7 @@ from apiglot.document import nodes
 from apiglot.document.briefs import build_briefs
 from apiglot.document.nodes import Badge, Details, Phrase, Property, Value
 from apiglot.document.query import build_reference, resolve_query
-from apiglot.model.api import Facts
+from apiglot.model.api import Keywords
 from apiglot.record import Record
 from apiglot.text.blocks import EnumValue, Item, Paragraph
 from apiglot.writers.schemas.json_schema import JsonSchemaWriter
@@ -99,7 +99,7 @@ RESTATED = [
     "column_names",
     "plural",
     "path_facts",
-    "PathFacts.notes",
+    "PathDetails.notes",
     "gvk",
     "further",
     "KindRow.blocks",
@@ -110,7 +110,7 @@ RESTATED = [
     "back",
     "belongs",
     "moved",
-    "DiscoveryPage.linked",
+    "TagPage.linked",
     "OperationPage.linked",
     "TextGroup.title",
     "ChangeGroup.title",
@@ -225,9 +225,9 @@ def explain(document, query, form):
     return f"{data} Valid values: {[each['value'] for each in data['values']]}".replace("\\n", " ")
 
 
-@pytest.mark.parametrize("attribute", sorted(set(Facts.__struct_fields__) - {"any_of", "xml", *ONLY_COMPARED}))
+@pytest.mark.parametrize("attribute", sorted(set(Keywords.__struct_fields__) - {"any_of", "xml", *ONLY_COMPARED}))
 def test_every_schema_keyword_reaches_the_document(attribute):
-    unset = getattr(Facts(), attribute)
+    unset = getattr(Keywords(), attribute)
     subjects = [each for each in (SPEC, *SPEC.fields) if getattr(each, attribute) != unset]
 
     assert subjects, f"give a field of the fixture a value for {attribute}"

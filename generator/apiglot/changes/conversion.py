@@ -13,14 +13,14 @@ from typing import NamedTuple
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair, locate_resource
-from apiglot.changes.schemas.constraints import FACTS
+from apiglot.changes.schemas.constraints import KEYWORD_COMPARISONS
 from apiglot.changes.schemas.nodes import Route, SchemaNode
 from apiglot.changes.tables import compare_records
 from apiglot.changes.verdicts.effects import SurroundingSchemas
 from apiglot.model.types import Array, GroupVersionKind, Map
 
 _MAX_DEPTH = 64
-_ROWS_WITHOUT_ITEMS = ((("items",), None), *FACTS)
+_ROWS_WITHOUT_ITEMS = ((("items",), None), *KEYWORD_COMPARISONS)
 """The comparison table for constraints. It skips `items`, which `_walk` visits itself."""
 
 
@@ -101,7 +101,7 @@ def _walk_fields(served: SchemaNode, stored: SchemaNode, route: Route) -> Iterat
 
 def _has_compatible_constraints(source: SchemaNode, target: SchemaNode) -> bool:
     location = Location(context=SurroundingSchemas(source, target, is_crd=True))
-    changes = compare_records(source.facts, target.facts, location, _ROWS_WITHOUT_ITEMS)
+    changes = compare_records(source.keywords, target.keywords, location, _ROWS_WITHOUT_ITEMS)
     return all(change.effect == "compatible" for change in changes)
 
 

@@ -114,9 +114,9 @@ class Location(Record, frozen=True, kw_only=True):
     def enter_field(self, name: str, old: SchemaNode, new: SchemaNode) -> Location:
         """Return the location of a field. A REST field travels in one direction if it is read-only or write-only."""
         direction = self.direction
-        if direction and old.facts.read_only and new.facts.read_only:
+        if direction and old.keywords.read_only and new.keywords.read_only:
             direction = "response"
-        elif direction and WRITE_ONLY in old.facts.other_rules and WRITE_ONLY in new.facts.other_rules:
+        elif direction and WRITE_ONLY in old.keywords.other_rules and WRITE_ONLY in new.keywords.other_rules:
             direction = "request"
         context = SurroundingSchemas(old, new, self.context.is_crd, self.context, name)
         opposes_parent = {self.direction, direction} == {"request", "response"}

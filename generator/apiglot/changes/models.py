@@ -21,8 +21,8 @@ from apiglot.model.api import (
     Api,
     Body,
     Definition,
-    Facts,
     Field,
+    Keywords,
     Operation,
     Page,
     Parameter,
@@ -91,7 +91,7 @@ class Index:
 
         self.parameters = {parameter.key: parameter for parameter in api.parameters}
         self.sources = {source.name: source for source in api.sources}
-        self.discovery = api.discovery
+        self.standalone_operations = api.standalone_operations
         self.operations = _index_operations(api)
         """By request: `GET /api/v1/pods`. The location has a direction only if it is not a Kubernetes operation."""
         self._nodes: dict[str, SchemaNode] = {}
@@ -168,7 +168,7 @@ class Index:
         # A discriminator can select a subtype that nothing refers to. Repeat until the subtypes lead to no new type.
         while newly_used := self._find_reachable(parts, skip=lambda _: False) - used:
             used |= newly_used
-            selectable = {name for name in newly_used if self.get_node(name).facts.discriminator}
+            selectable = {name for name in newly_used if self.get_node(name).keywords.discriminator}
             parts = []
             for name, definition in self.definitions.items():
                 if not selectable.isdisjoint((*definition.bases, *iter_references(definition.type))):
@@ -186,7 +186,7 @@ class Index:
         """Return the names of the definitions that the parts lead to, except through fields that `skip` selects."""
         pending: list[str] = []
         for part in parts:
-            pending += iter_used_names(part.type, get_facts(part))
+            pending += iter_used_names(part.type, get_keywords(part))
 
         reached: set[str] = set()
         while pending:
@@ -208,7 +208,7 @@ def _index_operations(api: Api) -> dict[str, tuple[Operation, Location]]:
         for operation in resource.operations:
             operations[operation.request] = operation, location
 
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         _, version = parse_group_version(operation)
         # Without kinds, only the direction can tell how a type is used.
         has_direction = operation.is_rest or not api.resources
@@ -224,30 +224,30 @@ def iter_response_parts(operation: Operation) -> Iterator[Part]:
         yield from response.headers
 
 
-def get_facts(part: Part) -> Facts:
-    """Return the constraints of a part. Parameters and headers are `Facts`; bodies and responses may have some."""
-    if isinstance(part, Facts):
+def get_keywords(part: Part) -> Keywords:
+    """Return the constraints of a part. Parameters and headers are `Keywords`; bodies and responses may have some."""
+    if isinstance(part, Keywords):
         return part
-    return part.facts or Facts()
+    return part.facts or Keywords()
 
 
-def iter_used_names(type_: Type | None, facts: Facts | None) -> Iterator[str]:
+def iter_used_names(type_: Type | None, keywords: Keywords | None) -> Iterator[str]:
     """Yield the definitions that a value refers to, also from inside raw JSON Schema and its discriminator."""
     if type_:
         yield from iter_references(type_)
-    while facts:
-        for rule in facts.other_rules:
+    while keywords:
+        for rule in keywords.other_rules:
             for leaf in iter_json_leaves(rule.value):
                 # A reference, such as `#/components/schemas/Pet`.
                 if isinstance(leaf, str) and "#/" in leaf:
                     yield leaf.rpartition("/")[2]
-        if facts.discriminator:
-            for _, name in facts.discriminator.mapping:
+        if keywords.discriminator:
+            for _, name in keywords.discriminator.mapping:
                 yield name
-        facts = facts.items
+        keywords = keywords.items
 
 
-def _has_enum(keywords: Facts) -> bool:
+def _has_enum(keywords: Keywords) -> bool:
     return bool(keywords.enum) or (keywords.items is not None and _has_enum(keywords.items))
 
 

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
-from apiglot.model.api import Facts, RequiredSet
+from apiglot.model.api import Keywords, RequiredSet
 from apiglot.model.types import Array, Json, Map, OneOf, Type
 
 Comparison = tuple[tuple[str, ...], Callable[[Any, Any, Location], Iterator[Change]] | None]
@@ -84,7 +84,7 @@ def compare_records(
     yield from _unclassified(base, revision, location, sorted(differing))
 
 
-_DEFAULT_KEYWORDS = Facts()
+_DEFAULT_KEYWORDS = Keywords()
 _UNORDERED = frozenset(
     {
         *("enum", "list_map_keys", "validations", "required_sets", "unions", "other_rules"),
@@ -103,17 +103,17 @@ def _normalize(record: Any, attribute: str) -> Any:
     value = getattr(record, attribute)
     if isinstance(value, Type):
         return normalize_type(value)
-    if isinstance(value, Facts):
+    if isinstance(value, Keywords):
         return _normalize_keywords(value) or None
     if attribute in _UNORDERED:
         return {repr(_sort_members(member)) for member in value}
     return value
 
 
-def _normalize_keywords(keywords: Facts) -> dict[str, Any]:
+def _normalize_keywords(keywords: Keywords) -> dict[str, Any]:
     """Return the keywords that differ from their defaults, by name."""
     stated = {}
-    for name in Facts.__struct_fields__:
+    for name in Keywords.__struct_fields__:
         # `any_of` belongs to the type, which is compared by itself. Models before format 4 have no `xml`.
         if name not in {"any_of", "xml"} and getattr(keywords, name) != getattr(_DEFAULT_KEYWORDS, name):
             stated[name] = _normalize(keywords, name)

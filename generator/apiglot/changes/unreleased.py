@@ -20,7 +20,7 @@ from typing import NamedTuple
 
 from apiglot.changes.change import Change, is_at_or_below
 from apiglot.changes.diff import find_changes
-from apiglot.changes.models import Index, get_facts, iter_response_parts, iter_used_names
+from apiglot.changes.models import Index, get_keywords, iter_response_parts, iter_used_names
 from apiglot.changes.replacements import join_replacements
 from apiglot.kubernetes.cel.syntax import unescape_field
 from apiglot.model.api import Api, Definition, Operation
@@ -286,4 +286,4 @@ def _iter_own_references(definition: Definition) -> Iterator[str]:
 
 def _iter_operation_references(operation: Operation, index: Index) -> Iterator[str]:
     for part in (*index.iter_request_parts(operation), *iter_response_parts(operation)):
-        yield from iter_used_names(part.type, get_facts(part))
+        yield from iter_used_names(part.type, get_keywords(part))

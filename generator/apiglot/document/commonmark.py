@@ -58,7 +58,7 @@ def find_illustrated_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
 
 
 def _select_rest_texts(api: Api) -> frozenset[str]:
-    operations = tuple(operation for operation in api.discovery if operation.is_rest)
+    operations = tuple(operation for operation in api.standalone_operations if operation.is_rest)
     if not operations:
         return frozenset()
 
@@ -68,7 +68,7 @@ def _select_rest_texts(api: Api) -> frozenset[str]:
     rest = Api(
         sources=api.sources,
         common=tuple(page for page in api.common if is_commonmark_page(page, sources)),
-        discovery=operations,
+        standalone_operations=operations,
         parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
     )
     return _select_texts((prose.text for prose in iter_descriptions(rest)), _REST_MARKUP)

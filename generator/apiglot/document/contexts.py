@@ -66,7 +66,7 @@ def list_tag_titles(api: Api, contexts: Contexts, *, of_groups: bool) -> tuple[s
     if not contexts:
         return ()
     titles = []
-    for prose in iter_descriptions(Api(sources=api.sources, discovery=api.discovery)):
+    for prose in iter_descriptions(Api(sources=api.sources, standalone_operations=api.standalone_operations)):
         if not is_tag_title(prose.path):
             continue
         is_of_group = prose.path.part.startswith("tag-group.")

@@ -26,7 +26,6 @@ from apiglot.document.nodes import (
     BodyFields,
     Comments,
     Details,
-    DiscoveryPage,
     Entry,
     Example,
     GroupPage,
@@ -40,6 +39,7 @@ from apiglot.document.nodes import (
     Partial,
     ReferencePage,
     Section,
+    TagPage,
     Text,
     Topic,
     TypeText,
@@ -242,7 +242,7 @@ class Document:
             changes = {"text": title, "link": replace(node.link, text=title)}
         elif isinstance(node, (GroupPage, GroupRow)):
             changes = {"title": self._translate_group_title(node)}
-        elif isinstance(node, (DiscoveryPage, ReferencePage)):
+        elif isinstance(node, (TagPage, ReferencePage)):
             changes = self._translate_page_titles(node, children)
         elif isinstance(node, OperationSection) and children.get("summary"):
             changes = self._title_operation(node, children["summary"])
@@ -258,7 +258,7 @@ class Document:
             changes = self._translate_qualifiers(node)
         return changes
 
-    def _translate_page_titles(self, page: DiscoveryPage | ReferencePage, children: Mapping[str, Any]) -> _Changes:
+    def _translate_page_titles(self, page: TagPage | ReferencePage, children: Mapping[str, Any]) -> _Changes:
         """Return the attributes of a page that depend on the translated titles of tags, groups or operations."""
         changes = self._translate_tags(page)
         if "groups" in children:
@@ -404,7 +404,7 @@ class Document:
         is_draft = "draft" in states and title != node.title
         return self.locale.label_title(title, is_draft=is_draft)
 
-    def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> _Changes:
+    def _translate_tags(self, page: TagPage | ReferencePage) -> _Changes:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""
         # A node has a title as a plain string. The outline has a copy that carries its msgctxt; see text/contexts.py.
         tag_titles = {str(title): title for title in self.outline.tag_titles}
@@ -418,14 +418,14 @@ class Document:
 
         def translate_link(link: Link) -> Link:
             target = self._sources[link.src_uri]
-            if isinstance(target, DiscoveryPage) and target.has_tag_title:
+            if isinstance(target, TagPage) and target.has_tag_title:
                 return replace(link, text=translate_tag(link.text))
             return link
 
         if isinstance(page, OperationPage):
             return {"tag": translate_link(page.tag)}
 
-        if isinstance(page, DiscoveryPage):
+        if isinstance(page, TagPage):
             if not page.has_tag_title:
                 return {}
             return {

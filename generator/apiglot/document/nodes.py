@@ -649,7 +649,7 @@ class Example(Record, frozen=True, kw_only=True):
     skeleton_comments: Comments = ()
 
 
-class PathFacts(Record, frozen=True, kw_only=True):
+class PathDetails(Record, frozen=True, kw_only=True):
     """The badges and constraints of a field at one path of a kind, where they differ from those in its type."""
 
     path: tuple[str, ...]
@@ -696,7 +696,7 @@ class ResourcePage(Page, frozen=True, kw_only=True):
     example: Example | None = None
     operations: tuple[OperationSection, ...] = ()
 
-    path_facts: tuple[PathFacts, ...] = ()
+    path_facts: tuple[PathDetails, ...] = ()
 
     @property
     def has_notice(self) -> bool:
@@ -753,7 +753,7 @@ class LinkedOperation(Record, frozen=True, kw_only=True):
     """Only its title, method, path and badges."""
 
 
-class DiscoveryPage(Page, frozen=True, kw_only=True):
+class TagPage(Page, frozen=True, kw_only=True):
     """Operations that belong to no kind: those of one tag, or the server's discovery endpoints."""
 
     has_tag_title: bool = False
@@ -773,7 +773,7 @@ class DiscoveryPage(Page, frozen=True, kw_only=True):
     """The operations of a very large tag, which have a page each. `operations` is then empty."""
 
 
-class OperationPage(DiscoveryPage, frozen=True, kw_only=True):
+class OperationPage(TagPage, frozen=True, kw_only=True):
     """One operation of a very large tag, or the `topics` that did not fit on that operation's page."""
 
     tag: Link

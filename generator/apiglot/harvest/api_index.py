@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.model.api import Api, Definition, Operation
 from apiglot.model.order import claim_reachable
 from apiglot.model.types import Type, iter_references
@@ -26,11 +26,11 @@ class PageText(Record, frozen=True, kw_only=True):
 
     label: str
     """The name on the page: `CSIDriverSpec.attachRequired`, `GET /apis/storage.k8s.io/v1/csidrivers pretty`."""
-    path: Path | None
+    path: TextPath | None
     """None if the API has no such type, field or parameter."""
     text: str
     """In the syntax of descriptions. Empty if the page should have this description but none was found."""
-    english: str = ""
+    original: str = ""
     """The source text that the description was translated from, if known."""
     trail: tuple[str, ...] = ()
     """In a CRD, the kind's type and the keys that lead to the schema. Several schemas can share one `path`."""
@@ -39,7 +39,7 @@ class PageText(Record, frozen=True, kw_only=True):
 class ResolvedField(NamedTuple):
     """A field of the API that a page names."""
 
-    path: Path
+    path: TextPath
     type: Type
 
 
@@ -94,12 +94,12 @@ class ApiIndex:
                 return None
             # A field name can contain dots, so the longest match wins.
             field = max(candidates, key=lambda candidate: len(candidate.name))
-            resolved = ResolvedField(Path(owner=owner.name, field=field.name), field.type)
+            resolved = ResolvedField(TextPath(owner=owner.name, field=field.name), field.type)
             owner = self.resolve(field.type)
             rest = rest[len(field.name) + 1 :]
         return resolved
 
-    def locate_items(self, field: Path, type_: Type) -> Path:
+    def locate_items(self, field: TextPath, type_: Type) -> TextPath:
         """Return the path of the description of a field's items. Objects are described by their type."""
         describes_items = any(
             member.name == field.field and member.items and member.items.description
@@ -107,8 +107,8 @@ class ApiIndex:
         )
         item_type = self.resolve(type_)
         if item_type and not describes_items:
-            return Path(owner=item_type.name)
-        return Path(owner=field.owner, field=field.field, part="items")
+            return TextPath(owner=item_type.name)
+        return TextPath(owner=field.owner, field=field.field, part="items")
 
     def resolve(self, type_: Type) -> Definition | None:
         """Return the definition that a type refers to, directly or as a list or map."""
@@ -118,13 +118,13 @@ class ApiIndex:
         """Find an operation, ignoring the names of path variables."""
         return self._operations.get((method.upper(), _VARIABLE.sub("{}", path)))
 
-    def find_parameter(self, name: str, operation: Operation | None = None) -> Path | None:
+    def find_parameter(self, name: str, operation: Operation | None = None) -> TextPath | None:
         """Find a parameter of an operation or, without one, the shared parameter of that name."""
         if operation is None:
-            return Path(owner=f"parameters/{name}") if name in self._parameters else None
+            return TextPath(owner=f"parameters/{name}") if name in self._parameters else None
         for key in operation.parameters:
             if self._parameters[key].name == name:
-                return Path(owner=f"parameters/{key}")
+                return TextPath(owner=f"parameters/{key}")
         return None
 
     def parameter_names(self, operation: Operation) -> Iterator[str]:

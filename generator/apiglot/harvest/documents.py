@@ -35,8 +35,8 @@ from apiglot.harvest.pairing import has_same_blocks, match_by_position, suggests
 from apiglot.harvest.results import Candidate, Drift, Outcome
 from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
-from apiglot.i18n.extraction.messages import FLAG, Message, list_msgids, match_pattern
-from apiglot.i18n.extraction.texts import Path as MessagePath
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message, list_msgids, match_pattern
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.extraction.wholes import create_whole_key, trim_description
 from apiglot.i18n.po.entries import EXAMPLE, MessageKey, is_whole
 from apiglot.i18n.po.headers import primary_language
@@ -66,13 +66,13 @@ class _Mode(Enum):
     """An OpenAPI document, or a description of an exported CRD. It is matched to the source instead of the model."""
 
 
-class English(NamedTuple):
+class CurrentText(NamedTuple):
     """The current source text at a place, which an overlay may have corrected."""
 
     text: str
     blocks: Sequence[tuple[str, str]]
     """The msgctxt and the text of each block."""
-    path: MessagePath
+    path: TextPath
     """The path of the place that does not depend on the model."""
 
     def list_spots(self) -> list[Spot]:
@@ -89,10 +89,10 @@ class Edits(Protocol):
     def is_generated(self, block: str) -> bool:
         """Return whether Apiglot wrote a block of that document, perhaps from an earlier translation."""
 
-    def list_published(self, english: English) -> list[str]:
+    def list_published(self, current: CurrentText) -> list[str]:
         """Return the text that Apiglot would now write for each block."""
 
-    def knows_english(self, english: English) -> bool:
+    def knows_source(self, current: CurrentText) -> bool:
         """Return whether the document may have been generated from a text of the current source."""
 
     def is_new(self, candidate: Candidate) -> bool:
@@ -107,7 +107,7 @@ class DocumentHarvester(Harvester):
         api: Api,
         messages: Sequence[Message],
         context: CheckContext,
-        kinds: Mapping[tuple[str, ...], English],
+        kinds: Mapping[tuple[str, ...], CurrentText],
         reviewed: Container[MessageKey] = (),
     ) -> None:
         """`kinds` has the descriptions in the project's CRDs by their `PageText.trail`, if those are exported.
@@ -121,14 +121,14 @@ class DocumentHarvester(Harvester):
         self._languages = (primary_language(context.source.locale), primary_language(context.locale))
 
         # `_register` fills these two.
-        self._registered: dict[MessagePath | None, English] = {}
-        self._syntaxes: dict[MessagePath, Syntax] = {}
+        self._registered: dict[TextPath | None, CurrentText] = {}
+        self._syntaxes: dict[TextPath, Syntax] = {}
 
         # The state of the file that is being read.
         self._mode = _Mode.PAGE
         self._edits: Edits | None = None
         self._headings = HeadingCounterparts()
-        self._written: dict[MessagePath | None, list[Block]] = {}
+        self._written: dict[TextPath | None, list[Block]] = {}
         """The blocks that Apiglot wrote at each edited place of the current document."""
 
     def add_document(
@@ -136,7 +136,7 @@ class DocumentHarvester(Harvester):
         twin: ProseDocument,
         original: ProseDocument | None,
         current: ProseDocument,
-        english: Mapping[Position, English],
+        current_texts: Mapping[Position, CurrentText],
         edits: Edits | None = None,
     ) -> None:
         """Match the texts of a translated document to messages, and record its drift.
@@ -145,17 +145,17 @@ class DocumentHarvester(Harvester):
             twin: The translated document.
             original: The document that it was translated from, if that is known.
             current: The project's source.
-            english: The texts of that source, by their position.
+            current_texts: The texts of that source, by their position.
             edits: For a document that Apiglot generated, the only texts to take.
         """
         name = twin.root.file.document.name
-        places = DocumentPlaces(twin, original, current, english, self._context.source.locale)
+        places = DocumentPlaces(twin, original, current, current_texts, self._context.source.locale)
         self._edits = edits
         self._headings = places.pair_headings()
 
         texts: list[PageText] = []
         for source, translation in places.pairing.places:
-            texts += self._register_translation(source, translation, places, english)
+            texts += self._register_translation(source, translation, places, current_texts)
         for orphan in places.list_orphans():
             if not edits or edits.read(orphan):
                 texts.append(PageText(label=orphan.label, path=None, text=orphan.text))
@@ -166,8 +166,8 @@ class DocumentHarvester(Harvester):
             examples = self._take_examples(places.pairing, name)
             missing = [place.label for place in places.list_missing()]
             for position in map(get_position, places.iter_known_to_translator()):
-                if position in english:
-                    self.seen.update(english[position].list_spots())
+                if position in current_texts:
+                    self.seen.update(current_texts[position].list_spots())
 
         drift = []
         for difference in places.pairing.differences:
@@ -189,7 +189,7 @@ class DocumentHarvester(Harvester):
         source: ProsePlace,
         translation: ProsePlace,
         places: DocumentPlaces,
-        source_texts: Mapping[Position, English],
+        source_texts: Mapping[Position, CurrentText],
     ) -> list[PageText]:
         """Register the current places of one translated text, and return a description to match for each."""
         # A page's path, such as `/en/api`, is not prose.
@@ -200,10 +200,10 @@ class DocumentHarvester(Harvester):
         if edits and not text.strip():
             return []
 
-        paths: list[MessagePath | None] = []
+        paths: list[TextPath | None] = []
         current_texts = []
         for place in places.find_current(source):
-            path = MessagePath(owner=place.file.document.name, part=place.label)
+            path = TextPath(owner=place.file.document.name, part=place.label)
             current = source_texts[get_position(place)]
             self._register(path, current, places.current.find_syntax(place))
             paths.append(path)
@@ -213,7 +213,7 @@ class DocumentHarvester(Harvester):
 
         if places.has_original:
             original = source.text
-        elif edits and edits.knows_english(current_texts[0]):
+        elif edits and edits.knows_source(current_texts[0]):
             original = current_texts[0].text
         else:
             original = ""  # Unknown.
@@ -222,8 +222,8 @@ class DocumentHarvester(Harvester):
         if not any(isinstance(current.text, CommonMark) for current in current_texts):
             text = text.strip()
         if not paths:
-            return [PageText(label=source.label, path=None, text=text, english=original)]
-        return [PageText(label=source.label, path=path, text=text, english=original) for path in paths]
+            return [PageText(label=source.label, path=None, text=text, original=original)]
+        return [PageText(label=source.label, path=path, text=text, original=original) for path in paths]
 
     def _take_examples(self, pairing: Pairing, page: str) -> dict[str, Outcome]:
         """Return an outcome for each translated example string that has a message, by its label."""
@@ -244,7 +244,7 @@ class DocumentHarvester(Harvester):
         self.add_page(page.name, page.texts, page.problem)
         self._mode = _Mode.PAGE
 
-    def _register(self, path: MessagePath, current: English, syntax: Syntax) -> None:
+    def _register(self, path: TextPath, current: CurrentText, syntax: Syntax) -> None:
         """Let the base class find the source text and the messages of a place under a path."""
         self._registered[path] = current
         self._shown_texts[path] = self._full_texts[path] = current.text
@@ -281,7 +281,7 @@ class DocumentHarvester(Harvester):
         pairs = zip(list_spots(current.path, msgids), spots, strict=True)
         return [in_crd if in_crd in crd_spots else in_model for in_crd, in_model in pairs]
 
-    def _match(self, description: PageText, paths_with_same_text: set[MessagePath]) -> Outcome:
+    def _match(self, description: PageText, paths_with_same_text: set[TextPath]) -> Outcome:
         if self._mode is _Mode.DOCUMENT:
             return self._match_in_document(description, paths_with_same_text)
         if self._mode is _Mode.CRD and description.trail in self._crd_texts:
@@ -290,7 +290,7 @@ class DocumentHarvester(Harvester):
             return self._match_as_written(description)
         return super()._match(description, paths_with_same_text)
 
-    def _match_in_document(self, description: PageText, paths_with_same_text: set[MessagePath]) -> Outcome:
+    def _match_in_document(self, description: PageText, paths_with_same_text: set[TextPath]) -> Outcome:
         """Match a description at a registered path, with an exact comparison of the source texts."""
         outcome = super()._match(description, paths_with_same_text)
         if description.path is None:
@@ -302,7 +302,7 @@ class DocumentHarvester(Harvester):
             return replace(outcome, why=_NOT_EXPORTED, needs_source_output=True)
 
         source_text = self._full_texts[description.path]
-        candidates = list(_verify_exactly(outcome.found, copy_syntax(source_text, description.english)))
+        candidates = list(_verify_exactly(outcome.found, copy_syntax(source_text, description.original)))
         if self._syntaxes[description.path] == "commonmark":
             candidates = [self._read_markup(candidate, source_text) for candidate in candidates]
         if self._edits:
@@ -312,7 +312,7 @@ class DocumentHarvester(Harvester):
             return replace(outcome, why=_WITHHELD)
         return outcome
 
-    def _is_withheld(self, path: MessagePath, candidates: Sequence[Candidate]) -> bool:
+    def _is_withheld(self, path: TextPath, candidates: Sequence[Candidate]) -> bool:
         """Return whether an export would leave out one of the translations of a place."""
         current = self._registered[path]
         syntax = self._syntaxes[path]
@@ -334,7 +334,7 @@ class DocumentHarvester(Harvester):
         return self._has_blocks_of_original(description, current, "plain")
 
     def _has_blocks_of_original(self, description: PageText, current: str, syntax: Syntax) -> bool:
-        original = copy_syntax(current, description.english or current)
+        original = copy_syntax(current, description.original or current)
         translation = copy_syntax(current, description.text)
         return has_same_blocks(original, translation, syntax, self._languages)
 
@@ -365,7 +365,7 @@ class DocumentHarvester(Harvester):
         """Whether the current texts are those of a team's own document, which are taken as written."""
         return self._mode is _Mode.CRD_AS_WRITTEN or (self._mode is _Mode.DOCUMENT and not self._edits)
 
-    def _match_whole(self, description: PageText, path: MessagePath, /) -> Candidate | None:
+    def _match_whole(self, description: PageText, path: TextPath, /) -> Candidate | None:
         """Return a description as one message if its blocks cannot be paired, or if the catalog already has it so."""
         if self._mode is not _Mode.DOCUMENT:
             return None
@@ -383,7 +383,7 @@ class DocumentHarvester(Harvester):
         first_spot, *other_spots = current.list_spots()
         self.seen.difference_update(other_spots)
         _, msgid = key
-        original = trim_description(description.english)
+        original = trim_description(description.original)
         return Candidate(
             key=key,
             msgstr=trim_description(description.text),
@@ -394,14 +394,14 @@ class DocumentHarvester(Harvester):
             is_published=self._is_adopting,
         )
 
-    def _can_pair(self, description: PageText, path: MessagePath) -> bool:
+    def _can_pair(self, description: PageText, path: TextPath) -> bool:
         """Return whether the blocks of a description can have their own messages, without one being held back."""
         if not self._has_blocks_of_original(description, self._full_texts[path], self._syntaxes[path]):
             return False
         matches = self._match_blocks(description, path)
         for number, match in enumerate(matches, 1):
             message = self._messages.get(path.at(number))
-            is_outdated = match.source not in {"", match.english}
+            is_outdated = match.source not in {"", match.msgid}
             if not message or not match.translation or is_outdated:
                 continue
             candidate = self._create_candidate(message, match)
@@ -414,11 +414,11 @@ class DocumentHarvester(Harvester):
     def _is_untranslated(self, description: PageText, source_text: str) -> bool:
         if self._is_adopting:
             # Unlike on a page, a text with mostly source words counts as a translation. Only a copy does not.
-            return description.text.split() in (source_text.split(), description.english.split())
+            return description.text.split() in (source_text.split(), description.original.split())
         return super()._is_untranslated(description, source_text)
 
     def _is_untranslated_block(self, match: BlockMatch) -> bool:
-        is_exact_copy = match.translation in {match.source, match.english}
+        is_exact_copy = match.translation in {match.source, match.msgid}
         if self._is_adopting and not is_exact_copy:
             return False
         return super()._is_untranslated_block(match)
@@ -429,11 +429,11 @@ class DocumentHarvester(Harvester):
         new = [block.text for block in split_blocks(description.text) if not self._edits.is_generated(block.text)]
         return "\n\n".join(new) or description.text
 
-    def _match_blocks(self, description: PageText, path: MessagePath) -> list[BlockMatch]:
+    def _match_blocks(self, description: PageText, path: TextPath) -> list[BlockMatch]:
         """Pair the blocks of a document by position, or compare an edited text with the one that Apiglot wrote."""
         current = self._full_texts[path]
         translation = copy_syntax(current, description.text)
-        original = copy_syntax(current, description.english)
+        original = copy_syntax(current, description.original)
         if self._is_adopting:
             return match_by_position(translation, original, current)
         written = self._written.get(path)
@@ -441,7 +441,7 @@ class DocumentHarvester(Harvester):
             return super()._match_blocks(description, path)
 
         written_kinds = [block.kind for block in written]
-        is_source_unchanged = description.english == current and written_kinds == _list_kinds(current)
+        is_source_unchanged = description.original == current and written_kinds == _list_kinds(current)
         if is_source_unchanged and _list_kinds(description.text) != written_kinds:
             matches = _match_regrouped_edit(current, written, description.text)
         elif _keeps_blocks(original or current, translation):
@@ -456,7 +456,7 @@ class DocumentHarvester(Harvester):
         if self._is_adopting:
             candidate = replace(candidate, is_published=True)
         # The base class has put the placeholders into the translation.
-        has_placeholders = FLAG in message.flags
+        has_placeholders = PLACEHOLDER_FLAG in message.flags
         if has_placeholders:
             return candidate
         if self._is_adopting:
@@ -479,7 +479,7 @@ def _keeps_blocks(original: str, translation: str) -> bool:
     return _list_kinds(translation) == _list_kinds(original) and not suggests_shift(original, translation)
 
 
-def _list_written(edits: Edits, current: English) -> list[Block]:
+def _list_written(edits: Edits, current: CurrentText) -> list[Block]:
     """Return the blocks that Apiglot would now write for a text."""
     return list(map(Block, _list_kinds(current.text), edits.list_published(current)))
 

@@ -49,9 +49,9 @@ _MIN_PROSE_WORDS = 5
 class StoredText:
     """The phrases that one locale's catalogs have in any entry, as source text or translated."""
 
-    def __init__(self, catalogs: Iterable[Catalog], english: Iterable[str]) -> None:
-        """Index the catalogs. `english` has more text that needs no keeping, such as the names in the API."""
-        source_texts = list(english)
+    def __init__(self, catalogs: Iterable[Catalog], other_texts: Iterable[str]) -> None:
+        """Index the catalogs. `other_texts` has more text that needs no keeping, such as the names in the API."""
+        source_texts = list(other_texts)
         translations: list[str] = []
         for catalog in catalogs:
             for entry in catalog.entries:

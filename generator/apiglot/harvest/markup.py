@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
-from apiglot.i18n.checks.pair import MaskedText, Names, mask_english, singular_candidates
+from apiglot.i18n.checks.pair import MaskedText, Names, mask_source, singular_candidates
 from apiglot.i18n.languages.grammar import PAIR_BY_PARTICLE
 from apiglot.text.inline import parse_spans
 from apiglot.text.literals import Kind, find_literals, replace_literals
@@ -28,7 +28,7 @@ _PARTICLE = re.compile(r"\{(\w+)\}(으로|로|을|를|은|는|이|가|과|와)(?
 
 def match_markup(msgid: str, translation: str, names: Names) -> str:
     """Return the translation with code spans, URLs and API names written as in the msgid."""
-    source = mask_english(msgid)
+    source = mask_source(msgid)
     if "\\" not in msgid:
         translation = _ESCAPED.sub(r"\1", translation)
     if "**" not in msgid:
@@ -44,7 +44,7 @@ def match_markup(msgid: str, translation: str, names: Names) -> str:
 
 def _restore_spelling(translation: str, msgid: str, source: MaskedText, names: Names) -> str:
     """Give names the letter case of the msgid, and join those that a line break has split."""
-    source_names = names.find_in_english(msgid)
+    source_names = names.find_in_source(msgid)
     for name in _longest_first((*source.urls, *source.tags, *source.codes, *source_names)):
         if name in translation:
             continue

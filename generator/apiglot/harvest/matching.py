@@ -41,11 +41,11 @@ _LIST_NUMBER = re.compile(r"(?:^|(?<=[.:;] ))\s*\d[.)] ", re.MULTILINE)
 class BlockMatch(NamedTuple):
     """The translation of one block of the current source."""
 
-    english: str
+    msgid: str
     translation: str
     """Empty if the page lacks this block."""
     source: str
-    """The source that was translated: `english` if it is unchanged, and empty if it is unknown."""
+    """The source that was translated: `msgid` if it is unchanged, and empty if it is unknown."""
     doubt: str
     is_unedited: bool = False
     """Whether it is a block of an edited document that is still as Apiglot wrote it."""
@@ -92,12 +92,12 @@ def _includes_boilerplate(translation: str, full: str, shown: str) -> bool:
 
 def _combine(shown: str, matches: list[BlockMatch]) -> BlockMatch:
     """Return the match for one shown block, by joining the matches of its sentences and leaving out boilerplate."""
-    parts = [match for match in matches if fingerprint(match.english) in fingerprint(shown)]
-    covered_text = " ".join(part.english for part in parts if part.translation)
+    parts = [match for match in matches if fingerprint(match.msgid) in fingerprint(shown)]
+    covered_text = " ".join(part.msgid for part in parts if part.translation)
     if fingerprint(covered_text) != fingerprint(shown):
         whole = join_sentences(match.translation for match in matches)
         return BlockMatch(shown, whole, "", "the page includes boilerplate that this message omits; remove it")
-    is_unchanged = all(part.source == part.english for part in parts)
+    is_unchanged = all(part.source == part.msgid for part in parts)
     source = shown if is_unchanged else join_sentences(part.source for part in parts)
     any_doubt = max(part.doubt for part in parts)
     translation = join_sentences(part.translation for part in parts)
@@ -188,7 +188,7 @@ def _carry_over(
             matches = _realign(previous[old], aligned[old], current[new])
         for match in matches:
             # The same words in other blocks do not make a translation outdated.
-            yield match._replace(source=match.english) if has_same_words else match
+            yield match._replace(source=match.msgid) if has_same_words else match
 
 
 def _pair_in_order(old: Sequence[Block], aligned: Sequence[Aligned], new: Sequence[Block]) -> Iterator[BlockMatch]:

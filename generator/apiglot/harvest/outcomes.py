@@ -29,7 +29,7 @@ from apiglot.i18n.checks.pair import MaskedText, Pair
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import Message, list_msgids, match_pattern
-from apiglot.i18n.extraction.texts import Path, find_untrimmed_descriptions, iter_descriptions
+from apiglot.i18n.extraction.texts import TextPath, find_untrimmed_descriptions, iter_descriptions
 from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.model.api import Api
 
@@ -72,7 +72,7 @@ class Harvester:
         self._shown_texts = {description.path: description.text for description in iter_descriptions(api)}
         self._full_texts = self._shown_texts | find_untrimmed_descriptions(api)
         """The descriptions with the boilerplate that Apiglot's pages omit, but other pages have."""
-        self._messages: dict[Path, Message] = {}
+        self._messages: dict[TextPath, Message] = {}
         self._flags: dict[MessageKey, tuple[str, ...]] = {}
         for message in messages:
             self._messages |= dict.fromkeys(message.paths, message)
@@ -92,7 +92,7 @@ class Harvester:
             problem: A remark on the page as a whole, which its report repeats.
         """
         repetitions: dict[tuple[object, str], list[PageText]] = {}
-        paths_by_text: dict[str, set[Path]] = {}
+        paths_by_text: dict[str, set[TextPath]] = {}
         for description in texts:
             if not description.text or self._is_untranslated_name(description):
                 continue
@@ -155,18 +155,18 @@ class Harvester:
         context, msgid = candidate.key
         return PoEntry(msgctxt=context, msgid=msgid, msgstr=candidate.msgstr, flags=self._flags.get(candidate.key, ()))
 
-    def _find_missing(self, texts: Sequence[PageText]) -> Iterator[Path]:
+    def _find_missing(self, texts: Sequence[PageText]) -> Iterator[TextPath]:
         """Yield the descriptions that the API has for the types on a page, but that the page did not give."""
         given_paths = {description.path for description in texts if description.text}
         owners = [description.path.owner for description in texts if description.path]
         for owner in dict.fromkeys(owners):
             # The path without a field is that of the type's description.
             for field in ("", *self._field_names.get(owner, ())):
-                path = Path(owner=owner, field=field)
+                path = TextPath(owner=owner, field=field)
                 if path not in given_paths and self._needs_translation(path):
                     yield path
 
-    def _needs_translation(self, path: Path) -> bool:
+    def _needs_translation(self, path: TextPath) -> bool:
         """Return whether a description has a message that was not written in the locale's language."""
         number = 1
         while message := self._messages.get(path.at(number)):
@@ -179,7 +179,7 @@ class Harvester:
         source = self._context.source
         return not source.is_english and source.is_native(self._context.locale, source.of(message.msgid))
 
-    def _match(self, description: PageText, paths_with_same_text: set[Path]) -> Outcome:
+    def _match(self, description: PageText, paths_with_same_text: set[TextPath]) -> Outcome:
         """Return the outcome of a description before the translation checks, with a candidate for each message."""
         path = description.path
         if path is None:
@@ -206,7 +206,7 @@ class Harvester:
         return replace(outcome, state="doubtful" if why else "taken", why=why, found=tuple(candidates))
 
     def _collect_candidates(
-        self, description: PageText, path: Path, placement_doubt: str
+        self, description: PageText, path: TextPath, placement_doubt: str
     ) -> tuple[list[Candidate], int]:
         """Return a candidate for each translated block, and the number of blocks that need a translation."""
         matches = self._match_blocks(description, path)
@@ -230,28 +230,28 @@ class Harvester:
         return description.text
 
     def _is_untranslated(self, description: PageText, source_text: str) -> bool:
-        return _repeats_source(self._select_new_text(description), f"{source_text} {description.english}")
+        return _repeats_source(self._select_new_text(description), f"{source_text} {description.original}")
 
     def _is_untranslated_block(self, match: BlockMatch) -> bool:
-        return _is_english_prose(match.translation, match.english)
+        return _is_english_prose(match.translation, match.msgid)
 
-    def _match_whole(self, _description: PageText, _path: Path, /) -> Candidate | None:
+    def _match_whole(self, _description: PageText, _path: TextPath, /) -> Candidate | None:
         """Return a description as one message, unless it is to be split into blocks, as those of pages are."""
         return None
 
-    def _match_blocks(self, description: PageText, path: Path) -> list[BlockMatch]:
+    def _match_blocks(self, description: PageText, path: TextPath) -> list[BlockMatch]:
         """Return a match for each block of the source text."""
         full, shown = self._full_texts[path], self._shown_texts[path]
-        return match_description(description.text, description.english, full, shown)
+        return match_description(description.text, description.original, full, shown)
 
     def _create_candidate(self, message: Message, match: BlockMatch) -> Candidate:
-        msgstr = match_markup(match.english, match.translation, self._context.names)
+        msgstr = match_markup(match.msgid, match.translation, self._context.names)
         doubt = match.doubt
-        if not doubt and self._context.source.has_english(match.english):
-            doubt = _find_damage(msgstr, match.english)
+        if not doubt and self._context.source.has_english(match.msgid):
+            doubt = _find_damage(msgstr, match.msgid)
 
         # "name of the Lamp" has the message "name of the {kind}", so its translation needs that placeholder too.
-        shared_message = match_pattern(match.english)
+        shared_message = match_pattern(match.msgid)
         if shared_message:
             _, names = shared_message
             with_placeholders = self._insert_names(msgstr, names)
@@ -261,7 +261,7 @@ class Harvester:
                 msgstr = with_placeholders
 
         entry = apply_safe_fixes(PoEntry(msgid=message.msgid, msgstr=msgstr), self._context.locale)
-        is_verified = match.source == match.english
+        is_verified = match.source == match.msgid
         previous = "" if is_verified else match.source
         return Candidate(key=message.key, msgstr=entry.msgstr, previous=previous, verified=is_verified, doubt=doubt)
 
@@ -270,7 +270,7 @@ class Harvester:
         in_prose = {placeholder: self._context.kind_names.in_prose(name) for placeholder, name in names.items()}
         return insert_placeholders(translation, names) or insert_placeholders(translation, in_prose)
 
-    def _check_placement(self, text: str, path: Path, paths_with_same_text: set[Path]) -> str:
+    def _check_placement(self, text: str, path: TextPath, paths_with_same_text: set[TextPath]) -> str:
         """Return why a text seems to belong to another field, or an empty string."""
         if not path.field:
             return ""

@@ -15,7 +15,18 @@ from itertools import chain
 from apiglot.document import phrases
 from apiglot.document.fields.badges import add_short_default, is_about_gate
 from apiglot.document.locale_translations import LocaleTranslations
-from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section, TypeText
+from apiglot.document.nodes import (
+    Badge,
+    Details,
+    Entry,
+    Link,
+    Page,
+    PathDetails,
+    Phrase,
+    ResourcePage,
+    Section,
+    TypeText,
+)
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import first_sentence, original_id
 from apiglot.document.type_words import abbreviate, count_alternatives, spell_in_go_style, spell_type
@@ -150,7 +161,7 @@ class TreeBuilder:
             options.append((name, label))
         return tuple(options)
 
-    def _list_gates(self, details: Details | PathFacts) -> tuple[str, ...]:
+    def _list_gates(self, details: Details | PathDetails) -> tuple[str, ...]:
         """Return the text of each constraint that names a feature gate."""
         gate_constraints = filter(is_about_gate, details.constraints)
         return tuple(map(self._locale.phrase, gate_constraints))
@@ -226,7 +237,7 @@ class TreeBuilder:
         urls = map(self._find_url, links)
         return tuple(filter(None, urls))
 
-    def _build_badges(self, details: Details | PathFacts) -> tuple[TreeBadge, ...]:
+    def _build_badges(self, details: Details | PathDetails) -> tuple[TreeBadge, ...]:
         # The tree shows no constraints, so a default has to be a badge.
         badges = add_short_default(details.badges, details.default_json)
         return build_badges(badges, self._locale)

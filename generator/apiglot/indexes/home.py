@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.localize import Document
-from apiglot.document.nodes import DiscoveryPage, GroupPage, KindRow, Page, ReferencePage
+from apiglot.document.nodes import GroupPage, KindRow, Page, ReferencePage, TagPage
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import first_sentence
 from apiglot.indexes.field_tree import build_badges
@@ -51,7 +51,7 @@ def build_home(root: ReferencePage, document: Document) -> Home:
 def _link_apis(root: ReferencePage, document: Document) -> Iterator[HomeLink]:
     """Yield a link to the overview of each REST API, with its tags as `kinds`."""
     listed = (document.page(tag.src_uri) for tag in root.tags)
-    pages = [page for page in listed if isinstance(page, DiscoveryPage)]
+    pages = [page for page in listed if isinstance(page, TagPage)]
     for overview in pages:
         if overview.template == "overview.md.j2":
             tags = (page.src_uri for page in pages if page.source == overview.source and page is not overview)

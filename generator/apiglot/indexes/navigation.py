@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 from apiglot.document.nodes import (
     DefinitionPage,
-    DiscoveryPage,
     GroupPage,
     GroupRow,
     OperationPage,
@@ -16,6 +15,7 @@ from apiglot.document.nodes import (
     Page,
     ReferencePage,
     SplitPage,
+    TagPage,
 )
 from apiglot.model.types import version_priority
 
@@ -105,7 +105,7 @@ def _iter_tag(src_uri: str, pages: dict[str, Page]) -> Iterator[_NavEntry]:
     """Yield a page of operations, then the pages of its operations if they have their own."""
     yield _NavEntry(src_uri)
     tag = pages.get(src_uri)
-    if not isinstance(tag, DiscoveryPage):
+    if not isinstance(tag, TagPage):
         return
     for linked in tag.subpages:
         page = pages[linked.link.src_uri]

@@ -17,7 +17,7 @@ from apiglot.kubernetes.originals import adds_constraints, has_original_fields
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.stages.embedded import find_original
 from apiglot.kubernetes.stages.tables import KnownType, load_tables, read_rows
-from apiglot.model.api import OBJECT_FACTS, Api, Definition, Facts, Field
+from apiglot.model.api import OBJECT_KEYWORDS, Api, Definition, Field, Keywords
 from apiglot.model.order import claim_reachable
 from apiglot.model.types import Array, Map, Type, iter_references
 from apiglot.model.views.retargeting import retarget_type, rewrite_definitions
@@ -25,7 +25,7 @@ from apiglot.model.views.retargeting import retarget_type, rewrite_definitions
 WEBSITE_PAGES = Path(__file__).with_name("website_pages.tsv")
 """The page of kubernetes.io that has each type. tools/website_pages.py writes it."""
 _WEBSITE = "https://kubernetes.io/docs/reference/kubernetes-api"
-_Facts = TypeVar("_Facts", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Keywords)
 
 
 @cache
@@ -86,7 +86,7 @@ def link_named_types(api: Api, linkable: Container[str]) -> tuple[Api, dict[str,
         The model, and each removed type under its own name. Kubernetes' own API and REST APIs stay as they are.
     """
     has_built_in_kinds = any(is_built_in(resource.definitions[0].name) for resource in api.resources)
-    if has_built_in_kinds or not api.resources or any(operation.is_rest for operation in api.discovery):
+    if has_built_in_kinds or not api.resources or any(operation.is_rest for operation in api.standalone_operations):
         return api, {}
 
     definitions = {definition.name: definition for definition in api.definitions()}
@@ -150,13 +150,13 @@ def _adds_nothing(
     return True
 
 
-def _add_object_keywords(keywords: _Facts, type_: Type, copy: Definition) -> _Facts:
+def _add_object_keywords(keywords: _Keywords, type_: Type, copy: Definition) -> _Keywords:
     """Move the rules about a whole object to its field, or to the field's items if that is a list or a map."""
-    stated = {name: getattr(copy, name) for name in OBJECT_FACTS if getattr(copy, name)}
+    stated = {name: getattr(copy, name) for name in OBJECT_KEYWORDS if getattr(copy, name)}
     if not stated:
         return keywords
     match type_:
         case Array(inner) | Map(inner):
-            return replace(keywords, items=_add_object_keywords(keywords.items or Facts(), inner, copy))
+            return replace(keywords, items=_add_object_keywords(keywords.items or Keywords(), inner, copy))
     stated["validations"] = (*keywords.validations, *copy.validations)
     return replace(keywords, **stated)

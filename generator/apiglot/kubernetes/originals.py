@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from apiglot.kubernetes.stages.embedded import list_constant_fields
 from apiglot.kubernetes.stages.tables import KnownType, digest_opening, read_rows
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.types import Array, Json, Map, Object, Ref, Scalar, Type
 
 ORIGINAL_FIELDS = Path(__file__).with_name("original_fields.tsv")
@@ -24,40 +24,40 @@ _CONSTRAINTS = (
     "default", "enum", "minimum", "maximum", "multiple_of", "min_length", "max_length", "pattern", "min_items",
     "max_items", "unique_items", "min_properties", "max_properties", "validations", "required_sets", "other_rules",
 )  # fmt: skip
-_NONE = Facts()
+_NONE = Keywords()
 _NUMBER = r"(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))"
-_QUANTITY = Facts(pattern=f"^{_NUMBER}(([KMGTPE]i)|[numkMGTPE]|([eE]{_NUMBER}))?$")
+_QUANTITY = Keywords(pattern=f"^{_NUMBER}(([KMGTPE]i)|[numkMGTPE]|([eE]{_NUMBER}))?$")
 _DNS_LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
-_QUALIFIED_NAME = Facts(
+_QUALIFIED_NAME = Keywords(
     max_length=316, pattern=rf"^({_DNS_LABEL}(\.{_DNS_LABEL})*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
 )
 _MARKERS = {
-    "AzureDiskVolumeSource.cachingMode": Facts(default=Json("ReadWrite")),
-    "AzureDiskVolumeSource.fsType": Facts(default=Json("ext4")),
-    "AzureDiskVolumeSource.kind": Facts(default=Json("Shared")),
-    "AzureDiskVolumeSource.readOnly": Facts(default=Json(value=False)),
-    "Condition.message": Facts(max_length=32768),
-    "Condition.observedGeneration": Facts(minimum=0),
-    "Condition.reason": Facts(min_length=1, max_length=1024, pattern="^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"),
-    "Condition.status": Facts(enum=(Json("True"), Json("False"), Json("Unknown"))),
+    "AzureDiskVolumeSource.cachingMode": Keywords(default=Json("ReadWrite")),
+    "AzureDiskVolumeSource.fsType": Keywords(default=Json("ext4")),
+    "AzureDiskVolumeSource.kind": Keywords(default=Json("Shared")),
+    "AzureDiskVolumeSource.readOnly": Keywords(default=Json(value=False)),
+    "Condition.message": Keywords(max_length=32768),
+    "Condition.observedGeneration": Keywords(minimum=0),
+    "Condition.reason": Keywords(min_length=1, max_length=1024, pattern="^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"),
+    "Condition.status": Keywords(enum=(Json("True"), Json("False"), Json("Unknown"))),
     "Condition.type": _QUALIFIED_NAME,
-    "ContainerPort.protocol": Facts(default=Json("TCP")),
-    "FileKeySelector.optional": Facts(default=Json(value=False)),
-    "GRPCAction.service": Facts(default=Json("")),
+    "ContainerPort.protocol": Keywords(default=Json("TCP")),
+    "FileKeySelector.optional": Keywords(default=Json(value=False)),
+    "GRPCAction.service": Keywords(default=Json("")),
     "IngressPortStatus.error": _QUALIFIED_NAME,
-    "IngressPortStatus.protocol": Facts(default=Json("TCP")),
-    "ISCSIVolumeSource.iscsiInterface": Facts(default=Json("default")),
+    "IngressPortStatus.protocol": Keywords(default=Json("TCP")),
+    "ISCSIVolumeSource.iscsiInterface": Keywords(default=Json("default")),
     "PortStatus.error": _QUALIFIED_NAME,
-    "PortStatus.protocol": Facts(default=Json("TCP")),
-    "RBDVolumeSource.keyring": Facts(default=Json("/etc/ceph/keyring")),
-    "RBDVolumeSource.pool": Facts(default=Json("rbd")),
-    "RBDVolumeSource.user": Facts(default=Json("admin")),
-    "ScaleIOVolumeSource.fsType": Facts(default=Json("xfs")),
-    "ScaleIOVolumeSource.storageMode": Facts(default=Json("ThinProvisioned")),
-    "ServicePort.protocol": Facts(default=Json("TCP")),
+    "PortStatus.protocol": Keywords(default=Json("TCP")),
+    "RBDVolumeSource.keyring": Keywords(default=Json("/etc/ceph/keyring")),
+    "RBDVolumeSource.pool": Keywords(default=Json("rbd")),
+    "RBDVolumeSource.user": Keywords(default=Json("admin")),
+    "ScaleIOVolumeSource.fsType": Keywords(default=Json("xfs")),
+    "ScaleIOVolumeSource.storageMode": Keywords(default=Json("ThinProvisioned")),
+    "ServicePort.protocol": Keywords(default=Json("TCP")),
 }
 """The markers in Kubernetes' Go source, most of which its OpenAPI document omits."""
-_REFERENT_NAME = Facts(default=Json(""))
+_REFERENT_NAME = Keywords(default=Json(""))
 """The marker of LocalObjectReference, which many types include."""
 _REQUIRED_IN_GO = frozenset({"IngressPortStatus.error", "PortStatus.error"})
 
@@ -101,7 +101,7 @@ def has_original_fields(copy: Definition, known: KnownType) -> bool:
     return is_complete and all(_is_original(field, known) for field in copy.fields)
 
 
-def adds_constraints(keywords: Facts | None, original: Facts = _NONE) -> bool:
+def adds_constraints(keywords: Keywords | None, original: Keywords = _NONE) -> bool:
     """Return whether a value, or an item of it, has a default or a constraint that the original lacks."""
     if keywords is None:
         return False

@@ -8,7 +8,7 @@ from typing import Any
 
 from msgspec import UNSET
 
-from apiglot.model.api import Definition, Facts
+from apiglot.model.api import Definition, Keywords
 from apiglot.model.resolution import ResolvedType
 from apiglot.model.types import AnyType, Array, Map, Ref, Type
 
@@ -17,7 +17,7 @@ Path = tuple[str | int, ...]
 
 QUANTITY = "io.k8s.apimachinery.pkg.api.resource.Quantity"
 RESOURCE_FIELDS = ("apiVersion", "kind", "metadata")
-NO_FACTS = Facts()
+NO_KEYWORDS = Keywords()
 _BUILT_IN = ("io.k8s.api.", "io.k8s.apimachinery.", "io.k8s.apiextensions-apiserver.", "io.k8s.kube-aggregator.")
 
 
@@ -34,9 +34,9 @@ class Schema(ResolvedType):
     """
 
     def __init__(
-        self, type_: Type, facts: Facts, definitions: Mapping[str, Definition], *, built_in: bool = False
+        self, type_: Type, keywords: Keywords, definitions: Mapping[str, Definition], *, built_in: bool = False
     ) -> None:
-        super().__init__(type_, facts, definitions)
+        super().__init__(type_, keywords, definitions)
         self._children: dict[str, Schema] = {}
         if isinstance(self.type, Ref):
             self.type = AnyType()
@@ -50,7 +50,7 @@ class Schema(ResolvedType):
         """The schema of a list's items or a map's values."""
         match self.type:
             case Array(inner) | Map(inner):
-                return self.nested(inner, next((layer.items for layer in self.layers if layer.items), NO_FACTS))
+                return self.nested(inner, next((layer.items for layer in self.layers if layer.items), NO_KEYWORDS))
         return None
 
     @cached_property
@@ -80,9 +80,9 @@ class Schema(ResolvedType):
             self._children[key] = self.nested(self.fields[key].type, self.fields[key])
         return self._children[key]
 
-    def nested(self, type_: Type, facts: Facts = NO_FACTS) -> Schema:
+    def nested(self, type_: Type, keywords: Keywords = NO_KEYWORDS) -> Schema:
         """Return the schema of a value inside this one."""
-        return Schema(type_, facts, self.definitions, built_in=self.built_in)
+        return Schema(type_, keywords, self.definitions, built_in=self.built_in)
 
     def item_key(self, item: Any) -> Any:
         """Return the identity of a list item: its keys in a list of type `map`, otherwise the item itself."""

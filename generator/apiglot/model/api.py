@@ -116,7 +116,7 @@ class Xml(Record, frozen=True, kw_only=True):
     """Whether the items of a list have an element around them."""
 
 
-class Facts(Record, frozen=True, kw_only=True):
+class Keywords(Record, frozen=True, kw_only=True):
     """The constraints and annotations of a value. An attribute at its default is not specified."""
 
     title: str = ""
@@ -176,18 +176,18 @@ class Facts(Record, frozen=True, kw_only=True):
     xml: Xml | None = None
     badges: BadgeOverrides | None = None
     """Corrections to the badges, usually from an overlay."""
-    items: Facts | None = None
+    items: Keywords | None = None
     """The constraints on each item of a list or each value of a map."""
 
 
-OBJECT_FACTS = (
+OBJECT_KEYWORDS = (
     "validations", "unions", "required_sets", "other_rules", "min_properties", "max_properties",
     "preserve_unknown_fields", "embedded_resource", "discriminator", "any_of",
 )  # fmt: skip
 """Constraints on the fields of an inline object. They belong to its definition, not to the containing field."""
 
 
-class Field(Facts, frozen=True, kw_only=True):
+class Field(Keywords, frozen=True, kw_only=True):
     """One property of a definition, as `kubectl explain` would show it."""
 
     name: str
@@ -198,7 +198,7 @@ class Field(Facts, frozen=True, kw_only=True):
     """The release that first had the field, when it is known: `1.36`."""
 
 
-class Definition(Facts, frozen=True, kw_only=True):
+class Definition(Keywords, frozen=True, kw_only=True):
     """One schema with a name: an object with fields, or a type such as Quantity that has none."""
 
     name: str
@@ -240,7 +240,7 @@ class Definition(Facts, frozen=True, kw_only=True):
         return self.label or self.short_name
 
 
-class Parameter(Facts, frozen=True, kw_only=True):
+class Parameter(Keywords, frozen=True, kw_only=True):
     """One parameter of the path, the query or the header, stored once however often it is used."""
 
     key: str
@@ -281,7 +281,7 @@ class MediaType(Record, frozen=True, kw_only=True):
     """`application/json`."""
     type: Type | None = None
     """The type in this format, if the formats differ. Otherwise the type and constraints of the body apply."""
-    facts: Facts | None = None
+    facts: Keywords | None = None
     """Constraints on the whole body in this format. They need `type`."""
     xml_root: str = ""
     """The root element in an XML format, unless the type's `xml` names it. Without either, there is no XML sample."""
@@ -311,7 +311,7 @@ class Body(Record, frozen=True, kw_only=True):
     type: Type
     required: bool = False
     description: str = ""
-    facts: Facts | None = None
+    facts: Keywords | None = None
     """Constraints on the whole body, such as `max_items` of an array."""
     content: tuple[MediaType, ...] = ()
     """The formats that a REST operation accepts, sorted by name."""
@@ -330,7 +330,7 @@ class Response(Record, frozen=True, kw_only=True):
     description: str = ""
     type: Type | None = None
     """None when the response has no schema (401)."""
-    facts: Facts | None = None
+    facts: Keywords | None = None
     """Constraints on the whole response body."""
     content: tuple[MediaType, ...] = ()
     """The formats of this response of a REST operation, sorted by name."""
@@ -744,8 +744,9 @@ class Api(Record, frozen=True, kw_only=True):
     """Sorted by group, kind and version priority, the preferred version first."""
     common: tuple[CommonDefinition, ...] = ()
     """Sorted by the full name of the first definition."""
-    discovery: tuple[Operation, ...] = ()
-    """Operations that belong to no kind, sorted by path and method."""
+    standalone_operations: tuple[Operation, ...] = ()
+    """Operations that belong to no kind: those of REST APIs, and Kubernetes' discovery endpoints. They are sorted by
+    path and method, and stored in discovery.yaml."""
     parameters: tuple[Parameter, ...] = ()
     """Sorted by key; every key that an operation names is here."""
     releases: tuple[Release, ...] = ()
@@ -757,10 +758,15 @@ class Api(Record, frozen=True, kw_only=True):
     """Whether hand-written REST operations are sorted by path and method, as they were before format 8."""
 
     @property
+    def discovery(self) -> tuple[Operation, ...]:
+        """The released name of `standalone_operations`."""
+        return self.standalone_operations
+
+    @property
     def may_have_first_import(self) -> bool:
         """Whether some REST operations may be from an import of format 1, which did not record their source."""
         is_described = any(not source.name and source.tags for source in self.sources)
-        has_unattributed = any(operation.is_rest and not operation.source for operation in self.discovery)
+        has_unattributed = any(operation.is_rest and not operation.source for operation in self.standalone_operations)
         return bool(self.sources) and has_unattributed and not is_described
 
     def pages(self) -> tuple[Page, ...]:
@@ -776,4 +782,4 @@ class Api(Record, frozen=True, kw_only=True):
         """Every operation, in the order of the pages."""
         for resource in self.resources:
             yield from resource.operations
-        yield from self.discovery
+        yield from self.standalone_operations

@@ -24,12 +24,14 @@ _Payload = TypeVar("_Payload", Body, Response)
 
 def select_handwritten(api: Api, is_handwritten: Callable[[EntryPath], bool]) -> Api:
     """Return the pages without a source, and the entries of the shared files that `is_handwritten` selects."""
-    operations = [operation for operation in api.discovery if is_handwritten(("operations", operation.request))]
+    operations = [
+        operation for operation in api.standalone_operations if is_handwritten(("operations", operation.request))
+    ]
     parameters = [parameter for parameter in api.parameters if is_handwritten(("parameters", parameter.key))]
     return Api(
         resources=tuple(page for page in api.resources if not page.source),
         common=tuple(page for page in api.common if not page.source),
-        discovery=tuple(operations),
+        standalone_operations=tuple(operations),
         parameters=tuple(parameters),
     )
 
@@ -93,7 +95,7 @@ def omit_handwritten(imported: Api, handwritten: Api) -> Api:
         renamed,
         resources=tuple(resources),
         common=tuple(_remove_types(renamed.common, own_names)),
-        discovery=_remove_operations(renamed.discovery, own_requests),
+        standalone_operations=_remove_operations(renamed.standalone_operations, own_requests),
     )
     remaining = _settle_dependencies(remaining, omitted, handwritten)
     used_keys = {key for operation in remaining.operations() for key in operation.parameters}
@@ -128,8 +130,8 @@ def rename_types(api: Api, new_names: Mapping[str, str]) -> Api:
         operations = tuple(map(update_operation, page.operations))
         resources.append(replace(page, operations=operations))
     common = tuple(map(update_page, api.common))
-    discovery = tuple(map(update_operation, api.discovery))
-    return replace(api, resources=tuple(resources), common=common, discovery=discovery)
+    standalone_operations = tuple(map(update_operation, api.standalone_operations))
+    return replace(api, resources=tuple(resources), common=common, standalone_operations=standalone_operations)
 
 
 def _collect_names(pages: Iterable[Page]) -> set[str]:

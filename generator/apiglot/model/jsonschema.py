@@ -20,7 +20,7 @@ from typing import Any
 import msgspec
 from msgspec import inspect as info
 
-from apiglot.model.api import Resource, Response
+from apiglot.model.api import Keywords, Resource, Response
 from apiglot.model.overlays.overlay import OverlayFile
 from apiglot.model.short_forms.operation_sets import OperationSet
 from apiglot.model.short_forms.rest_api import RestDefaults, RestFile, RestOperation
@@ -67,7 +67,7 @@ def _format_schema(record: info.Type) -> str:
     assert isinstance(record, info.StructType)
     records: dict[str, Any] = {}
     _convert(record, records)
-    document = {"$schema": "http://json-schema.org/draft-07/schema#", **records.pop(record.cls.__name__)}
+    document = {"$schema": "http://json-schema.org/draft-07/schema#", **records.pop(_name_record(record.cls))}
     if records:
         document["$defs"] = dict(sorted(records.items()))
     # With `indent`, the json module would use its slow encoder.
@@ -80,7 +80,7 @@ def _convert(type_: info.Type, records: dict[str, Any]) -> dict[str, Any]:
     match type_:
         case info.StructType(cls=cls):
             _add_record(type_, records)
-            schema = {"$ref": f"#/$defs/{cls.__name__}"}
+            schema = {"$ref": f"#/$defs/{_name_record(cls)}"}
         case info.UnionType(types=options):
             converted = (_convert(option, records) for option in options)
             schema = {"anyOf": sorted(converted, key=_rank_option)}
@@ -101,14 +101,19 @@ def _convert(type_: info.Type, records: dict[str, Any]) -> dict[str, Any]:
     return schema | {keyword: bound for keyword, bound in bounds.items() if bound is not None}
 
 
+def _name_record(cls: type) -> str:
+    """Return a record's name in `$defs`. Projects have committed schemas, in which `Keywords` is called `Facts`."""
+    return "Facts" if cls is Keywords else cls.__name__
+
+
 def _rank_option(option: dict[str, Any]) -> tuple[bool, str]:
     """A sort key that gives the alternatives of a union a fixed order, with null last."""
     return option.get("type") == "null", json.dumps(option)
 
 
 def _add_record(type_: info.StructType, records: dict[str, Any]) -> None:
-    """Add the schema of a record. It is registered before its attributes, because `Facts` contains itself."""
-    name = type_.cls.__name__
+    """Add the schema of a record. It is registered before its attributes, because `Keywords` contains itself."""
+    name = _name_record(type_.cls)
     if name in records:
         return
     properties: dict[str, Any] = {}

@@ -68,7 +68,7 @@ def merge_import(
 
     resources = kept.resources + imported.resources
     common = kept.common + imported.common
-    operations = kept.discovery + imported.discovery
+    operations = kept.standalone_operations + imported.standalone_operations
     needed_keys = _used_keys(resources, operations) | handwritten_keys
     parameters = {parameter.key: parameter for parameter in (*current.parameters, *imported.parameters)}
     needed_sources = set(replaced_sources)
@@ -80,7 +80,7 @@ def merge_import(
         sources=_merge_sources(current, imported, needed_sources),
         resources=resources,
         common=common,
-        discovery=operations,
+        standalone_operations=operations,
         parameters=tuple(parameter for key, parameter in parameters.items() if key in needed_keys),
         releases=current.releases,
         own_source=current.own_source,
@@ -101,7 +101,7 @@ def _keep_unreplaced(
         current,
         resources=tuple(page for page in resources if page.gvk not in imported_kinds),
         common=tuple(_keep_pages(current.common, replaced_sources, imported_types)),
-        discovery=tuple(_keep_operations(current, imported, replaced_sources, is_handwritten)),
+        standalone_operations=tuple(_keep_operations(current, imported, replaced_sources, is_handwritten)),
     )
 
 
@@ -121,7 +121,7 @@ def _keep_operations(
     """Yield the operations without a kind that the import neither replaces nor removes."""
     imported_requests = {operation.request for operation in imported.operations()}
     all_sources = {source.name for source in current.sources}
-    for operation in current.discovery:
+    for operation in current.standalone_operations:
         # Format 1 did not record the source of an operation, so it can be any.
         possible_sources = {operation.source} if operation.source else all_sources
         is_removed = possible_sources <= replaced_sources and not is_handwritten(("operations", operation.request))
@@ -131,15 +131,15 @@ def _keep_operations(
 
 def _keep_unchanged_operations(current: Api, imported: Api) -> Api:
     """Add no `api_type` to a stored operation that is right without it, so that an upgrade does not fail `check`."""
-    stored = {operation.request: operation for operation in current.discovery if not operation.api_type}
+    stored = {operation.request: operation for operation in current.standalone_operations if not operation.api_type}
     operations = []
-    for operation in imported.discovery:
+    for operation in imported.standalone_operations:
         old = stored.get(operation.request)
         if old and old.is_rest == operation.is_rest and old == replace(operation, api_type=""):
             operations.append(old)
         else:
             operations.append(operation)
-    return replace(imported, discovery=tuple(operations))
+    return replace(imported, standalone_operations=tuple(operations))
 
 
 def _merge_sources(current: Api, imported: Api, needed: set[str]) -> tuple[Source, ...]:
@@ -154,11 +154,13 @@ def _find_reserved_parameters(kept: Api, imported: Api, current: Api, handwritte
     # A CRD does not describe its parameters, so its pages follow the document that does.
     crd_sources = {source.name for source in kept.sources if source.format == "crd"}
     resources = [page for page in kept.resources if page.source and page.source not in crd_sources]
-    operations = [operation for operation in kept.discovery if operation not in handwritten.discovery]
+    operations = [
+        operation for operation in kept.standalone_operations if operation not in handwritten.standalone_operations
+    ]
     keys = _used_keys(resources, operations) | {parameter.key for parameter in handwritten.parameters}
     # A hand-written page follows the import too, in the built-in or imported parameters that it borrows. Such a key is
     # reserved only if the import does not have the same parameter under it.
-    borrowed = _used_keys(handwritten.resources, handwritten.discovery) - keys
+    borrowed = _used_keys(handwritten.resources, handwritten.standalone_operations) - keys
     matches = match_parameters(imported, current, borrowed)
     keys |= {key for key in borrowed if matches.get(key) != key}
     return {parameter.key: parameter for parameter in kept.parameters if parameter.key in keys}

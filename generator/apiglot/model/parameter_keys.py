@@ -193,9 +193,9 @@ def replace_keys(api: Api, choose_key: Callable[[Operation, str], str]) -> Api:
         return replace(operation, parameters=keys)
 
     resources = tuple(replace(page, operations=tuple(map(update_operation, page.operations))) for page in api.resources)
-    discovery = tuple(map(update_operation, api.discovery))
+    standalone_operations = tuple(map(update_operation, api.standalone_operations))
     parameters = tuple(new_parameters[key] for key in sorted(new_parameters))
-    return replace(api, resources=resources, discovery=discovery, parameters=parameters)
+    return replace(api, resources=resources, standalone_operations=standalone_operations, parameters=parameters)
 
 
 def list_kubernetes_parameters(api: Api) -> tuple[Parameter, ...]:
@@ -206,7 +206,7 @@ def list_kubernetes_parameters(api: Api) -> tuple[Parameter, ...]:
 
 def find_rest_keys(api: Api) -> set[str]:
     """Return the keys that REST operations use, and no others."""
-    of_rest = _collect_keys(operation for operation in api.discovery if operation.is_rest)
+    of_rest = _collect_keys(operation for operation in api.standalone_operations if operation.is_rest)
     return of_rest - _collect_keys(operation for operation in api.operations() if not operation.is_rest)
 
 

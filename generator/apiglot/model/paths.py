@@ -178,7 +178,7 @@ def record_urls(api: Api, before: Api) -> Api:
     """
     stems = Stems(api)
     current_stems = {stem for stem, _ in stems.pages(api)}
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         current_stems.update(stem for stem, _ in iter_tag_stems(operation))
 
     old_pages = _index_published_pages(before)
@@ -192,11 +192,11 @@ def _index_published_pages(api: Api) -> dict[str, FormerPage]:
     for stem, page in Stems(api).pages(api):
         pages[stem] = FormerPage(stem=stem, type=page.definitions[0].name)
     # In reverse, so that the first operation of each page is written last and wins.
-    for operation in reversed(api.discovery):
+    for operation in reversed(api.standalone_operations):
         for stem, _ in iter_tag_stems(operation):
             pages[stem] = FormerPage(stem=stem, type=operation.request)
     # The page of a tag follows its own operations, if it had any.
-    for operation in reversed(api.discovery):
+    for operation in reversed(api.standalone_operations):
         stem = operation_stem(operation)
         pages[stem] = FormerPage(stem=stem, type=operation.request)
     return pages

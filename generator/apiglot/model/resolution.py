@@ -11,7 +11,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Definition, Facts, Field, Xml
+from apiglot.model.api import Definition, Field, Keywords, Xml
 from apiglot.model.types import Json, Ref, Type
 
 
@@ -26,15 +26,15 @@ class ResolvedType:
         definitions: All definitions of the API, by full name.
     """
 
-    def __init__(self, type_: Type, facts: Facts, definitions: Mapping[str, Definition]) -> None:
+    def __init__(self, type_: Type, keywords: Keywords, definitions: Mapping[str, Definition]) -> None:
         self.type = type_
         self.definitions = definitions
-        self.layers: list[Facts] = []
+        self.layers: list[Keywords] = []
         self.names: list[str] = []
         self.fields: dict[str, Field] = {}
-        self._add_layer(type_, facts)
+        self._add_layer(type_, keywords)
 
-    def _add_layer(self, type_: Type, keywords: Facts) -> None:
+    def _add_layer(self, type_: Type, keywords: Keywords) -> None:
         """Add a schema and then its parents, depth first. Its own fields override inherited ones."""
         self.type = type_
         self.layers.append(keywords)
@@ -63,7 +63,7 @@ class ResolvedType:
         return []
 
 
-def merge_xml(layers: Sequence[Facts]) -> Xml:
+def merge_xml(layers: Sequence[Keywords]) -> Xml:
     """Combine the `xml` beside a reference with that of its type. The outer one wins."""
     stated = [layer.xml for layer in layers if layer.xml]
     merged: dict[str, Any] = {}

@@ -3,8 +3,7 @@
 In the result, a `$ref` holds a `Subschema` and not a URL. Nothing can be fetched, and recursive types stay finite.
 
 A list of strings with `min_items=1` becomes `{"type": "array", "minItems": 1, "items": {"$ref": S}}`, where `S.json` is
-`{"type": "string"}`. `Facts` are the schema keywords that the model has beside a type. A raw rule is a keyword that it
-keeps verbatim, in `other_rules`.
+`{"type": "string"}`. A raw rule is a keyword that the model keeps verbatim, in `other_rules`.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
-from apiglot.model.api import Definition, Discriminator, Facts, Field, RequiredSet
+from apiglot.model.api import Definition, Discriminator, Field, Keywords, RequiredSet
 from apiglot.model.resolution import ResolvedType
 from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.schema.raw_keywords import UNCHECKED, JsonSchema, rewrite_raw_schema
@@ -22,8 +21,8 @@ from apiglot.schema.raw_keywords import UNCHECKED, JsonSchema, rewrite_raw_schem
 Side = Literal["request", "response"]
 """A request has no read-only fields, and a response no write-only ones."""
 
-_NO_FACTS = Facts()
-_ANY_OF = Facts(any_of=True)
+_NO_KEYWORDS = Keywords()
+_ANY_OF = Keywords(any_of=True)
 _NO_NAMES: frozenset[str] = frozenset()
 _WRITE_ONLY = Json({"writeOnly": True})
 _LIMITS = {
@@ -46,7 +45,7 @@ class Selection(NamedTuple):
 class Subschema:
     """The schema of one value, converted on first use."""
 
-    def __init__(self, converter: Converter, type_: Type, keywords: Facts, exempt: frozenset[str]) -> None:
+    def __init__(self, converter: Converter, type_: Type, keywords: Keywords, exempt: frozenset[str]) -> None:
         self._converter = converter
         self._type = type_
         self._keywords = keywords
@@ -93,7 +92,7 @@ class Subschema:
     def _refer_to_same_value(self, type_: Type) -> JsonSchema:
         """Refer to a base type or an alternative. It describes the same object, and so has the same exempt fields."""
         # The model does not say whether a choice inside another one was `oneOf` or `anyOf`.
-        keywords = _ANY_OF if isinstance(type_, OneOf) else _NO_FACTS
+        keywords = _ANY_OF if isinstance(type_, OneOf) else _NO_KEYWORDS
         return {"$ref": self._converter.refer(type_, keywords, self._exempt)}
 
     def _convert_fields(self) -> JsonSchema:
@@ -119,7 +118,7 @@ class Subschema:
         return _convert_plain_type(self._type)
 
     def _convert_collection(self) -> JsonSchema:
-        items = self._keywords.items or _NO_FACTS
+        items = self._keywords.items or _NO_KEYWORDS
         match self._type:
             # A raw rule describes the items, and `json` adds it.
             case Array() if any(rule.text.startswith('{"items":') for rule in self._keywords.other_rules):
@@ -186,12 +185,12 @@ class Converter:
         self.side = side
         self._subschemas: dict[tuple[Type, int, frozenset[str]], Subschema] = {}
 
-    def refer(self, type_: Type, facts: Facts = _NO_FACTS, exempt: frozenset[str] = _NO_NAMES) -> Subschema:
+    def refer(self, type_: Type, keywords: Keywords = _NO_KEYWORDS, exempt: frozenset[str] = _NO_NAMES) -> Subschema:
         """Return the schema of a value. `exempt` names required fields that it need not have."""
         # Hashing a definition would visit all its fields. The subschema keeps the facts, and so their id, alive.
-        key = (type_, id(facts), exempt)
+        key = (type_, id(keywords), exempt)
         if key not in self._subschemas:
-            self._subschemas[key] = Subschema(self, type_, facts, exempt)
+            self._subschemas[key] = Subschema(self, type_, keywords, exempt)
         return self._subschemas[key]
 
     def is_absent(self, field: Field) -> bool:
@@ -228,7 +227,7 @@ def _convert_plain_type(type_: Type) -> JsonSchema:
     return {}
 
 
-def _convert_limits(keywords: Facts) -> JsonSchema:
+def _convert_limits(keywords: Keywords) -> JsonSchema:
     schema = {keyword: getattr(keywords, name) for name, keyword in _LIMITS.items()}
     schema["exclusiveMinimum" if keywords.exclusive_minimum else "minimum"] = keywords.minimum
     schema["exclusiveMaximum" if keywords.exclusive_maximum else "maximum"] = keywords.maximum

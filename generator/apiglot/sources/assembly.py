@@ -2,7 +2,8 @@
 
 `Parts` collects what the readers find, and resolves duplicates between documents. `assemble_model` then groups the
 operations by the resource in their path: those under `/apis/apps/v1/.../deployments` go to the page of Deployment,
-together with the types that it owns. Other types get common pages, and other operations go to `Api.discovery`.
+together with the types that it owns. Other types get common pages, and other operations go to
+`Api.standalone_operations`.
 
 In a traced import, which records source positions, a duplicate only adds its positions to the first occurrence.
 """
@@ -214,7 +215,7 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> tuple[Api,
         sources=_build_sources(parts, api_servers, without_kind),
         resources=tuple(_build_resource(page, owners, parts) for page in pages),
         common=_build_common_pages(owners, parts),
-        discovery=tuple(map(_drop_unshown_attributes, without_kind)),
+        standalone_operations=tuple(map(_drop_unshown_attributes, without_kind)),
         parameters=keyed.parameters,
     )
     return sort_model(api), keyed.alternative_keys

@@ -138,7 +138,7 @@ def _record_unselected(api: Api, unselected: list[LeftOut]) -> Api:
 def _list_unplaced_kinds(api: Api, parts: Parts) -> tuple[str, ...]:
     if api.resources:
         return ()
-    independent = find_independent_sources(parts.sources, api.discovery, parts.definitions)
+    independent = find_independent_sources(parts.sources, api.standalone_operations, parts.definitions)
     first_types = (page.definitions[0] for page in api.common if page.source not in independent)
     return tuple(sorted(definition.short_name for definition in first_types if is_kind(definition)))
 
@@ -289,7 +289,7 @@ def _count_unselected(whole: Api, api: Api) -> list[LeftOut]:
     counts = {
         "kinds": len(whole.resources) - len(api.resources),
         "common definitions": len(whole.common) - len(api.common),
-        "operations without a kind": len(whole.discovery) - len(api.discovery),
+        "operations without a kind": len(whole.standalone_operations) - len(api.standalone_operations),
     }
     return [
         LeftOut(reason=NOT_SELECTED, what=what, explanation="not selected by --only", count=count)

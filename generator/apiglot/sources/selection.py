@@ -77,7 +77,7 @@ def select_pages(api: Api, only: Iterable[Selector]) -> Api:
         api,
         resources=resources,
         common=tuple(common for common in api.common if common.definitions[0].name in kept),
-        discovery=(),
+        standalone_operations=(),
         parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
     )
 

@@ -14,7 +14,7 @@ from apiglot.sources.prose.places import ProseDocument, ProsePlace
 from apiglot.text.commonmark import copy_syntax
 from apiglot.text.description import strip_internal_notes
 from apiglot.workspace.model_state import ModelState
-from apiglot.workspace.source_prose import EnglishProse, SourceProse
+from apiglot.workspace.source_prose import PlacedProse, SourceProse
 
 _OVERVIEW_KINDS = ("info", "tag", "server", "variable", "security scheme")
 """`texts.drop_internal` does not apply to these parts of a document."""
@@ -43,9 +43,9 @@ class PublicProse(SourceProse):
         hides_something = self.shown.api != self._project.internal.api
         return self._project.config.hide if hides_something else ()
 
-    def _read(self, place: ProsePlace, document: ProseDocument) -> EnglishProse:
+    def _read(self, place: ProsePlace, document: ProseDocument) -> PlacedProse:
         prose = super()._read(place, document)
         if self._project.config.texts.drop_internal and place.owner.kind not in _OVERVIEW_KINDS:
-            stripped = copy_syntax(prose.english, strip_internal_notes(prose.english))
-            return prose if stripped == prose.english else EnglishProse(place, stripped)
+            stripped = copy_syntax(prose.source_text, strip_internal_notes(prose.source_text))
+            return prose if stripped == prose.source_text else PlacedProse(place, stripped)
         return prose

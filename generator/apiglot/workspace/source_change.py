@@ -36,7 +36,7 @@ def refuse_reordered_locales(
     translated = set()
     for catalog in read_catalogs(root, replace(layout, locales=(locale,))).catalogs:
         if catalog.domain not in {UI, ARCHIVE}:
-            translated |= {entry.key for entry in catalog.entries if entry.has_text and not entry.has_english}
+            translated |= {entry.key for entry in catalog.entries if entry.has_text and not entry.is_source_copy}
 
     current = [message.msgid for message in messages if message.key in translated]
     # After an import in the new language, most of the old msgids are gone.

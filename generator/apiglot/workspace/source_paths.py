@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
 
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.sources.positions import Positions
 from apiglot.sources.prose.places import DISPLAY_NAME, REF, ProsePlace
 from apiglot.text.origins import Origin, get_origins
@@ -26,21 +26,21 @@ class SourcePaths:
         """`trace` imports the sources again, so it is called only when a position is needed."""
         self._project = project
         self._trace = trace
-        self._applied: set[Path] = set()
+        self._applied: set[TextPath] = set()
 
     @cached_property
-    def corrections(self) -> Mapping[Path, str]:
+    def corrections(self) -> Mapping[TextPath, str]:
         """The texts that overlays change or add, by their path in the model."""
         if not self._project.overlays:
             return {}
         corrected = index_texts(self._project.api)
         return {path: text for path, text in corrected.items() if text != self._imported_texts.get(path)}
 
-    def list_shown_paths(self, place: ProsePlace) -> list[Path]:
+    def list_shown_paths(self, place: ProsePlace) -> list[TextPath]:
         """Return the paths of a place, including those that its text has only on pages."""
         return _find_tag_title(place) or self._sort_paths(self._shown_paths.get(place.origin, ()), place)
 
-    def list_stored_paths(self, place: ProsePlace) -> list[Path]:
+    def list_stored_paths(self, place: ProsePlace) -> list[TextPath]:
         """Return the paths of the texts that were imported from a place, or that an overlay can add there."""
         candidates = _find_tag_title(place) or self._sort_paths(self._stored_paths.get(place.origin, ()), place)
         # A text that is added to a path item would apply to all of its operations.
@@ -48,7 +48,7 @@ class SourcePaths:
             return []
         return [path for path in candidates if _has_same_text(place, self._imported_texts.get(path, ""))]
 
-    def apply_correction(self, place: ProsePlace, paths: list[Path]) -> str:
+    def apply_correction(self, place: ProsePlace, paths: list[TextPath]) -> str:
         """Return the text of a place after the overlays, and record which corrections of its `paths` were used."""
         correction = self._find_correction(place, paths)
         if correction is None:
@@ -56,11 +56,11 @@ class SourcePaths:
         self._applied.update(path for path in paths if self.corrections.get(path) == correction)
         return correction
 
-    def list_unused_corrections(self) -> list[Path]:
+    def list_unused_corrections(self) -> list[TextPath]:
         """Return the paths of the corrections that `apply_correction` has not used so far."""
         return sorted(self.corrections.keys() - self._applied)
 
-    def _find_correction(self, place: ProsePlace, paths: list[Path]) -> str | None:
+    def _find_correction(self, place: ProsePlace, paths: list[TextPath]) -> str | None:
         """Return the overlay text that replaces the text of a place, or None."""
         if is_shared_by_operations(paths):
             return self._find_unanimous_correction(paths)
@@ -76,16 +76,16 @@ class SourcePaths:
             return self._find_unanimous_correction([path for path in paths if path not in direct_paths])
         return None
 
-    def _find_unanimous_correction(self, paths: list[Path]) -> str | None:
+    def _find_unanimous_correction(self, paths: list[TextPath]) -> str | None:
         """Return the text that overlays give to all uses of a shared part, or None if they do not agree."""
         texts = {self.corrections.get(path) for path in paths}
         return texts.pop() if len(texts) == 1 else None
 
-    def _sort_paths(self, paths: Iterable[Path], place: ProsePlace) -> list[Path]:
+    def _sort_paths(self, paths: Iterable[TextPath], place: ProsePlace) -> list[TextPath]:
         """Return the paths of a place, with the texts that are written there before their copies."""
         return sorted(paths, key=lambda path: not self._is_written_at(path, place))
 
-    def _is_written_at(self, path: Path, place: ProsePlace) -> bool:
+    def _is_written_at(self, path: TextPath, place: ProsePlace) -> bool:
         """Return whether a place is inside the schema of the path's type. That of an inherited field is not."""
         owner = self._positions.types.get(path.owner)
         return owner is not None and any(origin.contains(place.owner.origin) for origin in get_origins(owner.name))
@@ -95,7 +95,7 @@ class SourcePaths:
         return self._trace()
 
     @cached_property
-    def _shown_paths(self) -> Mapping[Origin, list[Path]]:
+    def _shown_paths(self) -> Mapping[Origin, list[TextPath]]:
         """The model paths of each place, including those on pages. A REST parameter has one for each operation."""
         project, whole = self._project, self._positions.api
         public = project.withhold_internal(whole).api
@@ -103,16 +103,16 @@ class SourcePaths:
         return index_paths(self._positions, (whole, shown), project.imported, by_use=True)
 
     @cached_property
-    def _stored_paths(self) -> Mapping[Origin, list[Path]]:
+    def _stored_paths(self) -> Mapping[Origin, list[TextPath]]:
         """The model paths of each place, as overlays name them. A parameter has the path of its key."""
         return index_paths(self._positions, [self._positions.api], self._project.imported, by_use=False)
 
     @cached_property
-    def _imported_texts(self) -> Mapping[Path, str]:
+    def _imported_texts(self) -> Mapping[TextPath, str]:
         return index_texts(self._project.imported)
 
 
-def is_shared_by_operations(paths: list[Path]) -> bool:
+def is_shared_by_operations(paths: list[TextPath]) -> bool:
     """Return whether the paths of a place are copies in several operations, or in several responses of one."""
     if not paths or not paths[0].owner.startswith(("operations/", "operations.")):
         return False
@@ -131,7 +131,7 @@ def _has_same_text(place: ProsePlace, imported_text: str) -> bool:
     return imported == written
 
 
-def _find_tag_title(place: ProsePlace) -> list[Path]:
+def _find_tag_title(place: ProsePlace) -> list[TextPath]:
     """Return the path of the tag's title that a place holds, or an empty list for any other place."""
     steps = [step for step in place.owner.trail if step != REF]
     match (*steps, place.key):
@@ -143,4 +143,4 @@ def _find_tag_title(place: ProsePlace) -> list[Path]:
             part = f"tag.{place.text}.title"
         case _:
             return []
-    return [Path(owner=f"sources/{place.owner.file.document.source}", part=part)]
+    return [TextPath(owner=f"sources/{place.owner.file.document.source}", part=part)]

@@ -18,12 +18,19 @@ from typing import NamedTuple
 from apiglot.config import compile_globs
 from apiglot.i18n.extraction.contexts import find_context
 from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
-from apiglot.i18n.extraction.messages import ALSO_IN_API, FLAG, OPTIONAL, Message, extract_messages, list_msgids
+from apiglot.i18n.extraction.messages import (
+    ALSO_IN_API,
+    OPTIONAL,
+    PLACEHOLDER_FLAG,
+    Message,
+    extract_messages,
+    list_msgids,
+)
 from apiglot.i18n.extraction.texts import (
     COMMON,
     UI,
     Described,
-    Path,
+    TextPath,
     TextPlace,
     iter_descriptions,
     iter_parameter_uses,
@@ -53,26 +60,26 @@ _PART = "document."
 _EXAMPLE_HINT = "Optional: a value in an example of the translated document."
 
 
-class EnglishProse(NamedTuple):
+class PlacedProse(NamedTuple):
     """The source text at one place of a source."""
 
     place: ProsePlace
-    english: str
+    source_text: str
     """The text of the place, or the one with which an overlay corrects it."""
     contexts: tuple[str, ...] = ()
     """The msgctxt of each block. Empty if none has one."""
 
-    def build_path(self, prefix: tuple[str, ...]) -> Path:
+    def build_path(self, prefix: tuple[str, ...]) -> TextPath:
         """Return the path of the place, which does not depend on the model. `prefix` names its document."""
         steps = [step for step in (*prefix, *self.place.owner.trail, self.place.key) if step != REF]
-        return Path(owner=f"sources/{self.place.owner.file.document.source}", part=_PART + ".".join(steps))
+        return TextPath(owner=f"sources/{self.place.owner.file.document.source}", part=_PART + ".".join(steps))
 
     def list_blocks(self) -> list[tuple[str, str]]:
         """Return the msgctxt and the text of each block."""
-        texts = list(iter_texts(parse_description(self.english).blocks))
+        texts = list(iter_texts(parse_description(self.source_text).blocks))
         return list(zip(self.contexts or [""] * len(texts), texts, strict=True))
 
-    def with_contexts(self, contexts: Sequence[str]) -> EnglishProse:
+    def with_contexts(self, contexts: Sequence[str]) -> PlacedProse:
         """Return a copy with another msgctxt for each block."""
         return self._replace(contexts=tuple(contexts) if any(contexts) else ())
 
@@ -89,7 +96,7 @@ class SourceProse:
         self._files = tuple(files)
         file_set = FileSet(self._files, project.config.limits)
         self.documents = [ProseDocument(root, file_set, project.config.texts.prose_keys) for root in file_set.roots]
-        self._prose: dict[ProseDocument, list[EnglishProse]] = {}
+        self._prose: dict[ProseDocument, list[PlacedProse]] = {}
         self._paths = SourcePaths(project, lambda: self._positions)
 
     @cached_property
@@ -119,14 +126,14 @@ class SourceProse:
         """Return no rules: `hide` is about pages, and a translated source is the whole API."""
         return ()
 
-    def list_prose(self, document: ProseDocument) -> list[EnglishProse]:
+    def list_prose(self, document: ProseDocument) -> list[PlacedProse]:
         """Return every text of a document."""
         if document not in self._prose:
             internal = self.internal_parts.get(document)
             places = document.collect_places(internal.is_removed if internal else None)
             corrected = (self._read(place, document) for place in places)
             # An overlay can fill an empty description, or empty one.
-            texts = [prose for prose in corrected if prose.english.strip() or prose.place.text.strip()]
+            texts = [prose for prose in corrected if prose.source_text.strip() or prose.place.text.strip()]
             self._prose[document] = [self._add_harvested_contexts(prose, document) for prose in texts]
         return self._prose[document]
 
@@ -142,18 +149,18 @@ class SourceProse:
                     examples[create_example_key(place)] = place
         return examples
 
-    def locate(self, prose: EnglishProse, document: ProseDocument) -> Path:
+    def locate(self, prose: PlacedProse, document: ProseDocument) -> TextPath:
         """Return the path of a text that does not depend on the model."""
         has_siblings = self._document_counts[document.root.file.document.source] > 1
         return prose.build_path((name_document(document),) if has_siblings else ())
 
-    def list_links(self, prose: EnglishProse) -> list[Path]:
+    def list_links(self, prose: PlacedProse) -> list[TextPath]:
         """Return the paths of the model's texts that came from a text of a document, and share a message with it."""
-        msgids = set(list_msgids(prose.english))
+        msgids = set(list_msgids(prose.source_text))
         paths = self._paths.list_shown_paths(prose.place)
         return [path for path in paths if not msgids.isdisjoint(self._iter_msgids(path))]
 
-    def locate_in_kind(self, prose: EnglishProse) -> tuple[str, ...]:
+    def locate_in_kind(self, prose: PlacedProse) -> tuple[str, ...]:
         """Return the root type and the steps to the schema that has a CRD's description. Other prose gives `()`."""
         schema = prose.place.owner
         if (schema.kind, prose.place.key) != ("schema", "description") or "openAPIV3Schema" not in schema.pointer:
@@ -176,10 +183,10 @@ class SourceProse:
                 root_types[origin] = resource.definitions[0].name
         return root_types
 
-    def _add_harvested_contexts(self, prose: EnglishProse, document: ProseDocument) -> EnglishProse:
+    def _add_harvested_contexts(self, prose: PlacedProse, document: ProseDocument) -> PlacedProse:
         """Give each block the context that a harvest recorded for it, unless the settings give it one."""
         contexts = self._project.contexts
-        msgids = list_msgids(prose.english) if contexts.harvested else ()
+        msgids = list_msgids(prose.source_text) if contexts.harvested else ()
         if not contexts.has_harvested(msgids):
             return prose
         harvested = contexts.list_harvested([self.locate(prose, document), *self.list_links(prose)], msgids)
@@ -188,14 +195,14 @@ class SourceProse:
             [setting or recorded for setting, recorded in zip(configured, harvested, strict=True)]
         )
 
-    def _iter_msgids(self, path: Path) -> Iterator[str]:
+    def _iter_msgids(self, path: TextPath) -> Iterator[str]:
         for text in self._model_texts.get(path, ()):
             yield from list_msgids(text)
 
     @cached_property
-    def _model_texts(self) -> Mapping[Path, list[str]]:
+    def _model_texts(self) -> Mapping[TextPath, list[str]]:
         """The texts at each path of the project's model, which can differ from the sources."""
-        texts: defaultdict[Path, list[str]] = defaultdict(list)
+        texts: defaultdict[TextPath, list[str]] = defaultdict(list)
         for api in (mark_commonmark(self._project.api, self._rest_sources), self._project.visible.api):
             for described in iter_descriptions(api):
                 texts[described.path].append(described.text)
@@ -207,7 +214,7 @@ class SourceProse:
     def _document_counts(self) -> Counter[str]:
         return Counter(document.root.file.document.source for document in self.documents)
 
-    def list_unplaced_corrections(self) -> list[Path]:
+    def list_unplaced_corrections(self) -> list[TextPath]:
         """Return the texts that overlays change, but that have no place in any source."""
         for document in self.documents:
             self.list_prose(document)
@@ -226,7 +233,7 @@ class SourceProse:
                     msgctxt=context,
                     domain=COMMON,
                     comment=f"{place.label}\n{_EXAMPLE_HINT}",
-                    paths=(self.locate(EnglishProse(place, text), document).at(1),),
+                    paths=(self.locate(PlacedProse(place, text), document).at(1),),
                     file="model/api.yaml",
                     is_optional=True,
                 )
@@ -240,22 +247,22 @@ class SourceProse:
             for prose in self.list_prose(document):
                 if is_localized_path(prose.place, self._project.config.source_locale):
                     continue
-                text = add_contexts(prose.english, prose.contexts)
+                text = add_contexts(prose.source_text, prose.contexts)
                 path = self.locate(prose, document)
                 place = TextPlace(domain=COMMON, file="model/api.yaml")
                 is_name = _is_generated_title(prose, names)
                 descriptions.append(Described(text, path, place, prose.place.label, is_name))
         return descriptions
 
-    def _read(self, place: ProsePlace, document: ProseDocument) -> EnglishProse:
+    def _read(self, place: ProsePlace, document: ProseDocument) -> PlacedProse:
         """Return the text of a place, with an overlay's correction and the contexts of `message_contexts`."""
         splits = self._project.config.splits
         if not splits and not self._paths.corrections:
-            return EnglishProse(place, self._mark_syntax(place.text, place, document))
+            return PlacedProse(place, self._mark_syntax(place.text, place, document))
 
         paths = self._paths.list_stored_paths(place)
         text = self._paths.apply_correction(place, paths)
-        prose = EnglishProse(place, self._mark_syntax(text, place, document))
+        prose = PlacedProse(place, self._mark_syntax(text, place, document))
         # A context for one operation must not reach the others through a shared component.
         if not splits or not paths or is_shared_by_operations(paths):
             return prose
@@ -289,9 +296,9 @@ def _index_names(document: ProseDocument) -> dict[Trail, str]:
     return names
 
 
-def _is_generated_title(prose: EnglishProse, names: Mapping[Trail, str]) -> bool:
+def _is_generated_title(prose: PlacedProse, names: Mapping[Trail, str]) -> bool:
     """Return whether a text is the title of a schema, and only repeats a name."""
-    owner, title = prose.place.owner, prose.english
+    owner, title = prose.place.owner, prose.source_text
     if (owner.kind, prose.place.key) != ("schema", "title"):
         return False
     match owner.trail:
@@ -348,7 +355,7 @@ def _iter_source_only_messages(pot: Catalog) -> Iterator[Message]:
                 comment=entry.comment,
                 paths=paths,
                 file="model/api.yaml",
-                flags=(FLAG,) if FLAG in entry.flags else (),
+                flags=(PLACEHOLDER_FLAG,) if PLACEHOLDER_FLAG in entry.flags else (),
                 is_optional=OPTIONAL in entry.comment or is_example(entry.key),
             )
 

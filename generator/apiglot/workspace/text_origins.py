@@ -4,7 +4,7 @@ The relation is many to many: the model repeats a response for each operation th
 type that inherits it, and it stores equal types and parameters once.
 
 This is a source map, inverted. In a traced import, each string remembers its file and key path, which `get_origins`
-returns. So `components/schemas/Pet/properties/name/description` leads to the `Path` of the field `name` of Pet.
+returns. So `components/schemas/Pet/properties/name/description` leads to the `TextPath` of the field `name` of Pet.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from itertools import chain
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.texts import (
-    Path,
+    TextPath,
     find_untrimmed_descriptions,
     iter_api_texts,
     iter_descriptions,
@@ -28,16 +28,18 @@ from apiglot.model.types import Array, Map
 from apiglot.sources.positions import Positions
 from apiglot.text.origins import Origin, get_origins
 
-_LocatedText = tuple[Path, Iterable[Origin]]
+_LocatedText = tuple[TextPath, Iterable[Origin]]
 """The path of a text in the model, and its positions in the sources."""
 
 
-def index_texts(api: Api) -> dict[Path, str]:
+def index_texts(api: Api) -> dict[TextPath, str]:
     """Return every text of a model, with the boilerplate that pages omit."""
     return {described.path: described.text for described in iter_descriptions(api)} | find_untrimmed_descriptions(api)
 
 
-def index_paths(positions: Positions, views: Iterable[Api], stored: Api, *, by_use: bool) -> dict[Origin, list[Path]]:
+def index_paths(
+    positions: Positions, views: Iterable[Api], stored: Api, *, by_use: bool
+) -> dict[Origin, list[TextPath]]:
     """Return the paths of the texts that each place became. A missing description has the place where it would be.
 
     Args:
@@ -46,7 +48,7 @@ def index_paths(positions: Positions, views: Iterable[Api], stored: Api, *, by_u
         stored: The project's model, which has the keys of the parameters.
         by_use: Give a REST parameter its path in each operation instead of its key.
     """
-    paths_by_origin: defaultdict[Origin, list[Path]] = defaultdict(list)
+    paths_by_origin: defaultdict[Origin, list[TextPath]] = defaultdict(list)
     for view in views:
         located = chain(
             _locate_texts(view),
@@ -73,12 +75,12 @@ def _locate_texts(api: Api) -> Iterator[_LocatedText]:
 def _locate_schema_descriptions(api: Api) -> Iterator[_LocatedText]:
     """Locate the descriptions that an overlay can add to types, to fields and to their items."""
     # An inline object has the same place as its field. The field's path comes first.
-    schemas: dict[Path, Field | Definition] = {}
+    schemas: dict[TextPath, Field | Definition] = {}
     for definition in api.definitions():
         for field in definition.documented_fields:
-            schemas[Path(owner=definition.name, field=field.name)] = field
+            schemas[TextPath(owner=definition.name, field=field.name)] = field
     for definition in api.definitions():
-        schemas[Path(owner=definition.name)] = definition
+        schemas[TextPath(owner=definition.name)] = definition
 
     for path, schema in schemas.items():
         if not schema.description:
@@ -87,7 +89,7 @@ def _locate_schema_descriptions(api: Api) -> Iterator[_LocatedText]:
         yield from _locate_item_descriptions(path, schema)
 
 
-def _locate_item_descriptions(path: Path, schema: Field | Definition) -> Iterator[_LocatedText]:
+def _locate_item_descriptions(path: TextPath, schema: Field | Definition) -> Iterator[_LocatedText]:
     """Locate each level of nested items. In a list of maps, the part `items.items` is `items/additionalProperties`."""
     type_ = schema.type
     keys = []
@@ -107,7 +109,7 @@ def _locate_reason_phrases(api: Api) -> Iterator[_LocatedText]:
     for operation in api.operations():
         for response in operation.responses:
             if response.is_reason:
-                path = Path(owner=f"operations/{operation.id}", part=f"response.{response.code}")
+                path = TextPath(owner=f"operations/{operation.id}", part=f"response.{response.code}")
                 yield path, get_origins(response.description)
 
 
@@ -125,7 +127,7 @@ def _locate_parameters(positions: Positions, view: Api, stored: Api, *, by_use: 
                 for described in iter_parameter_texts(replace(parameter, key=key)):
                     yield described.path, get_origins(described.text)
                 if not parameter.description:
-                    yield Path(owner=f"parameters/{key}"), _locate_description(parameter.name)
+                    yield TextPath(owner=f"parameters/{key}"), _locate_description(parameter.name)
 
 
 def _index_parameter_keys(api: Api) -> dict[tuple[str, str, str], str]:

@@ -235,8 +235,10 @@ def test_the_collection_format_of_a_swagger_form_is_compared(collection, shown):
 
 
 def strip_to_format_2(model):
-    (operation,) = model.discovery
-    return replace(model, discovery=(replace(operation, body=replace(operation.body, content=(), encoding=())),))
+    (operation,) = model.standalone_operations
+    return replace(
+        model, standalone_operations=(replace(operation, body=replace(operation.body, content=(), encoding=())),)
+    )
 
 
 def test_an_earlier_import_that_left_nothing_out_has_the_default_collection_format():

@@ -134,9 +134,10 @@ def test_pooled_media_types_of_an_older_model_are_no_change(path):
 
     new = api(text(path.read_bytes()))
     operations = (
-        replace(each, body=pool(each.body), responses=tuple(map(pool, each.responses))) for each in new.discovery
+        replace(each, body=pool(each.body), responses=tuple(map(pool, each.responses)))
+        for each in new.standalone_operations
     )
-    old = replace(new, discovery=tuple(operations))
+    old = replace(new, standalone_operations=tuple(operations))
 
     assert [] == [*find_changes(old, new), *find_changes(new, old)]
 

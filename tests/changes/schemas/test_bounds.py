@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.changes.diff import find_changes
-from apiglot.model.api import Facts
+from apiglot.model.api import Keywords
 
 from tests.changes.builders import api, common, definition, field, of_field, operation, response
 
@@ -30,7 +30,7 @@ PAIRS = [
 
 
 def test_the_table_has_every_bound():
-    bounds = {name for name in Facts.__struct_fields__ if name.startswith(("min", "max", "exclusive", "multiple"))}
+    bounds = {name for name in Keywords.__struct_fields__ if name.startswith(("min", "max", "exclusive", "multiple"))}
 
     assert bounds <= {name for _, _, tight in PAIRS for name in tight}
 
@@ -50,7 +50,7 @@ def test_tightening_a_bound_breaks_and_loosening_it_does_not(type_, loose, tight
 def test_a_moved_range_of_a_response_breaks_only_if_no_old_value_is_left(minimum, level):
     def returning(**bounds):
         widget = definition(field(type="integer", **bounds))
-        return api(common=(common(widget),), discovery=(operation("/widgets", responses=(response(),)),))
+        return api(common=(common(widget),), standalone_operations=(operation("/widgets", responses=(response(),)),))
 
     changes = find_changes(returning(minimum=1, maximum=5), returning(minimum=minimum, maximum=9))
 

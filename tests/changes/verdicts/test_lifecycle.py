@@ -33,7 +33,7 @@ def test_the_removal_of_a_deprecated_part_is_due_from_its_sunset(deprecated, sun
 @pytest.mark.parametrize(("tags", "is_unstable"), [(["preview"], True), (["preview", "orders"], False)])
 def test_a_type_is_unstable_only_if_no_stable_operation_uses_it(tags, is_unstable):
     operations = tuple(operation(f"/{tag}", tag=tag, responses=(response(type="shop.Order"),)) for tag in tags)
-    model = Api(discovery=operations, common=(common(definition(field(), name="shop.Order")),))
+    model = Api(standalone_operations=operations, common=(common(definition(field(), name="shop.Order")),))
     removal = Change(rule="field-removed", level="error", type="shop.Order", field="size")
 
     (marked,) = mark_unstable_changes([removal], model, model, ["preview"])

@@ -166,7 +166,7 @@ def test_a_gate_that_no_removed_field_could_fail_is_recognized(versions, stabili
 
 @pytest.mark.parametrize(("version", "expected"), [("v1", False), ("v1beta1", True)])
 def test_the_version_of_a_path_without_a_kind_counts_too(version, expected):
-    model = api(discovery=(operation(f"/apis/example.com/{version}/"),))
+    model = api(standalone_operations=(operation(f"/apis/example.com/{version}/"),))
 
     assert lacks_stable_version([model], Diff(), "error") == expected
 

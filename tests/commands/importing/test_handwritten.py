@@ -302,7 +302,7 @@ def test_a_rest_api_keeps_its_own_operation_type_and_parameter(empty):
 
     output = empty.take_in(create_rest_document())
 
-    books, users = empty.api.discovery
+    books, users = empty.api.standalone_operations
     assert ("", ("id", "pretty")) == (books.source, books.parameters)
     assert ("The user.", "pretty") == (empty.list_parameters("id")[users.parameters[0]], users.parameters[1])
     assert "model/definitions/book.yaml differs from the source, in which:\n  Book.pages is new" in output

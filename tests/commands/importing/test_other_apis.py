@@ -23,7 +23,7 @@ def with_error_type(field, path, title):
 
 
 def list_paths(project):
-    return {operation.path: operation.source for operation in Project.load(project).imported.discovery}
+    return {operation.path: operation.source for operation in Project.load(project).imported.standalone_operations}
 
 
 @pytest.fixture

@@ -176,7 +176,7 @@ def test_in_format_7_discarding_edits_replaces_only_the_clashing_parts(shop):
 
     shop.run("import", "--discard-edits", "--update")
 
-    assert ["GET /own"] == [operation.request for operation in shop.api.discovery if not operation.source]
+    assert ["GET /own"] == [operation.request for operation in shop.api.standalone_operations if not operation.source]
     assert "Their words." == shop.field("title").description
     assert operations == shop.read("model/.backup/discovery.yaml")
     assert OWN_BOOK == shop.read("model/.backup/definitions/book.yaml")

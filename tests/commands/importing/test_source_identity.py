@@ -18,7 +18,7 @@ def run(project, tmp_path):
 
 
 def list_content(result):
-    return {page.kind for page in result.api.resources} | {each.path for each in result.api.discovery}
+    return {page.kind for page in result.api.resources} | {each.path for each in result.api.standalone_operations}
 
 
 @pytest.mark.parametrize("pattern", ["crds", "crds/*.yaml"])

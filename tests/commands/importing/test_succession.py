@@ -111,7 +111,7 @@ def test_the_next_version_of_a_rest_api_is_recognized_under_any_name(run):
 
     result = run({"download (1).json": rest_document("/a", "/b", "/d", info={"title": "Shop", "version": "2"})})
 
-    assert [operation.path for operation in result.api.discovery] == ["/a", "/b", "/d"]
+    assert [operation.path for operation in result.api.standalone_operations] == ["/a", "/b", "/d"]
 
 
 def test_a_moved_folder_keeps_its_source(project):

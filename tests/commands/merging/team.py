@@ -162,7 +162,7 @@ class Team:
             if entry.msgid != msgid:
                 return entry
             flags = (*["fuzzy"] * fuzzy, *(flag for flag in entry.flags if flag != "fuzzy"))
-            notes = "" if entry.has_english else entry.notes
+            notes = "" if entry.is_source_copy else entry.notes
             return replace(entry, msgstr=entry.msgstr if msgstr is None else msgstr, flags=flags, notes=notes)
 
         for file, catalog in self.list_catalogs().items():

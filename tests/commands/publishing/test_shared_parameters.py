@@ -304,7 +304,7 @@ def test_two_branches_that_each_add_a_namesake_merge(start, tags):
 
     api = Project(shop.root).api
     texts = {parameter.key: parameter.description for parameter in api.parameters}
-    found = {operation.path: texts[operation.parameters[0]] for operation in api.discovery}
+    found = {operation.path: texts[operation.parameters[0]] for operation in api.standalone_operations}
     assert {"/a": "Searches /a.", "/p0": "Bills.", "/z": "Searches /z."} == found
     assert {"search", *(f"search.{tag.lower()}" for tag in tags)} <= texts.keys()
     shop.run("check")

@@ -8,7 +8,7 @@ from apiglot.i18n.po.files import format_po, read_po
 from msgspec.structs import replace
 
 EMPTY = PoEntry(msgid="The lamp is on.")
-COPY = EMPTY.with_english()
+COPY = EMPTY.as_source_copy()
 PLACEHOLDER = COPY.as_fuzzy().with_notes(STAND_IN)
 REVIEWED = replace(EMPTY, msgstr="Die Lampe ist an.")
 DRAFT = record_machine_draft(replace(EMPTY, msgstr="Das Licht ist an.").as_fuzzy())

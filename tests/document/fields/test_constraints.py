@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from apiglot.document.fields.constraints import list_constraints, list_rules, split_values
 from apiglot.document.nodes import Phrase
-from apiglot.model.api import BadgeOverrides, Facts, RequiredSet, Union, Validation
+from apiglot.model.api import BadgeOverrides, Keywords, RequiredSet, Union, Validation
 from apiglot.model.types import Json
 from apiglot.text.blocks import EnumTable, EnumValue, Paragraph
 
@@ -123,7 +123,7 @@ def test_an_address_that_another_field_asks_for_is_said_in_words():
 
 
 def test_schema_with_words_is_not_shown_as_code():
-    stated = Facts(other_rules=(Json({"additionalProperties": False}), Json({"not": {"pattern": "^a"}})))
+    stated = Keywords(other_rules=(Json({"additionalProperties": False}), Json({"not": {"pattern": "^a"}})))
 
     assert ['{"not": {"pattern": "^a"}}'] == [rule.code for rule in list_rules(stated, marked=False)]
 
@@ -153,13 +153,13 @@ def test_a_feature_gate_names_its_stage(expected: str, marks: BadgeOverrides):
 
 
 def test_values_of_an_enum_stay_what_they_are():
-    [phrase] = list_constraints(Facts(enum=(Json("!="), Json("="), Json(301), Json(True), Json(""))))
+    [phrase] = list_constraints(Keywords(enum=(Json("!="), Json("="), Json(301), Json(True), Json(""))))
 
     assert 'Valid values: !=, =, 301, true, ""' == str(phrase)
 
 
 def rules_of(*, marked: bool = True, **stated: Any) -> list[tuple[str, str]]:
-    found = list_rules(Facts(**stated), marked=marked)
+    found = list_rules(Keywords(**stated), marked=marked)
     return [("".join(getattr(block, "text", "") for block in rule.message), rule.code) for rule in found]
 
 
@@ -178,7 +178,7 @@ def test_a_rule_says_how_it_is_reported():
         optional_old_self=True,
     )
 
-    [found] = list_rules(Facts(validations=(rule,)), marked=True)
+    [found] = list_rules(Keywords(validations=(rule,)), marked=True)
 
     assert "'no ' + self.a" == found.computed
     assert ["Reason: FieldValueInvalid", "Reported at: .a", "Also checked when there is no previous value"] == list(
@@ -222,7 +222,7 @@ def test_the_table_of_a_text_has_every_value_of_the_schema():
     told = EnumTable(values=(EnumValue(value="A", text="is first"),))
     blocks = (Paragraph(text="Which."), told)
 
-    prose, table = split_values(blocks, Facts(enum=(Json("A"), Json("B"))))
+    prose, table = split_values(blocks, Keywords(enum=(Json("A"), Json("B"))))
 
     assert (Paragraph(text="Which."),) == prose
     assert table is not None
@@ -232,7 +232,7 @@ def test_the_table_of_a_text_has_every_value_of_the_schema():
 def test_values_stated_for_a_list_are_those_of_its_items():
     blocks = (EnumTable(values=(EnumValue(value="A"),)),)
 
-    _, table = split_values(blocks, Facts(items=Facts(enum=(Json("A"), Json("B")))))
+    _, table = split_values(blocks, Keywords(items=Keywords(enum=(Json("A"), Json("B")))))
 
     assert table is not None
     assert ["A", "B"] == [value.value for value in table.values]
@@ -243,7 +243,7 @@ def test_a_schema_with_an_enum_is_never_open(expected: bool, enum: tuple[Json, .
     """Prose that allows other values counts only where the schema lists none."""
     table = EnumTable(values=(EnumValue(value="A"),), open=True)
 
-    _, found = split_values((table,), Facts(enum=enum))
+    _, found = split_values((table,), Keywords(enum=enum))
 
     assert found is not None
     assert expected is found.open

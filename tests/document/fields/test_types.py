@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from apiglot.document import phrases
 from apiglot.document.anchors import claim_anchor
-from apiglot.model.api import Facts, Validation
+from apiglot.model.api import Keywords, Validation
 from apiglot.model.types import GroupVersionKind, Json, parse_type
 from apiglot.text.blocks import Paragraph
 
@@ -68,7 +68,7 @@ def test_an_enum_with_meanings_is_a_list_and_no_line():
 
 
 def test_what_is_said_of_each_item_stands_apart():
-    says = details_of(field("a", "[]string", items=Facts(min_length=1, description="One name.")))
+    says = details_of(field("a", "[]string", items=Keywords(min_length=1, description="One name.")))
 
     assert phrases.ITEMS_LABEL == says.item_label
     assert (Paragraph(text="One name."),) == says.item_blocks
@@ -77,13 +77,14 @@ def test_what_is_said_of_each_item_stands_apart():
 
 def test_a_map_has_values_and_no_items():
     assert (
-        phrases.VALUES_OF_MAP_LABEL == details_of(field("a", "map[string]string", items=Facts(min_length=1))).item_label
+        phrases.VALUES_OF_MAP_LABEL
+        == details_of(field("a", "map[string]string", items=Keywords(min_length=1))).item_label
     )
 
 
 def test_facts_of_items_of_items_are_said_too():
-    inner = Facts(max_length=9, title="Name", validations=(Validation(rule="self != ''"),))
-    says = details_of(field("a", "[][]string", items=Facts(items=inner)))
+    inner = Keywords(max_length=9, title="Name", validations=(Validation(rule="self != ''"),))
+    says = details_of(field("a", "[][]string", items=Keywords(items=inner)))
 
     assert (phrases.MAX_LENGTH.filled(value="9"),) == says.item_facts
     assert (Paragraph(text="Name"),) == says.item_blocks

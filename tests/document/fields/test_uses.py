@@ -116,7 +116,7 @@ def test_a_type_names_the_operations_that_belong_to_no_kind():
     get = operation("", "GET", "/version/", responses=(response("200", "OK", "m.Info"),))
 
     assert ["GET /version/ discovery.md#get-version"] == uses(
-        "m.Info", common=(common(definition("m.Info")),), discovery=(get,)
+        "m.Info", common=(common(definition("m.Info")),), standalone_operations=(get,)
     )
 
 

@@ -7,12 +7,12 @@ from apiglot.config import ConfigFile, Group
 from apiglot.document import phrases
 from apiglot.document.nodes import (
     DefinitionsPage,
-    DiscoveryPage,
     GroupPage,
     Link,
     Redirect,
     ReferencePage,
     ResourcePage,
+    TagPage,
 )
 from apiglot.document.structure.outline import build_outline
 from apiglot.model.api import Link as WebLink
@@ -223,18 +223,20 @@ def test_the_index_of_definitions_is_sorted_by_name_not_by_package():
 
 
 def test_operations_without_a_kind_stand_on_one_page_by_path():
-    found = pages(api(discovery=(operation("", "GET", "/version/"), operation("", "GET", "/apis/"))))
+    found = pages(api(standalone_operations=(operation("", "GET", "/version/"), operation("", "GET", "/apis/"))))
     page = found["reference/discovery.md"]
 
-    assert isinstance(page, DiscoveryPage)
+    assert isinstance(page, TagPage)
     assert ["get-apis", "get-version"] == [each.anchor for each in page.operations]
 
 
 def test_other_operations_have_a_page_for_each_tag():
     tags = {"/pets": "PetService", "/pets/{id}": "PetService", "/apis/x.org/v1/y": "x.org", "/version": ""}
-    found = pages(api(discovery=tuple(replace(operation("", "GET", path), tag=tag) for path, tag in tags.items())))
+    found = pages(
+        api(standalone_operations=tuple(replace(operation("", "GET", path), tag=tag) for path, tag in tags.items()))
+    )
 
-    shown = {uri: len(page.operations) for uri, page in found.items() if isinstance(page, DiscoveryPage)}
+    shown = {uri: len(page.operations) for uri, page in found.items() if isinstance(page, TagPage)}
     folder = "reference/operations"
     assert {"reference/discovery.md": 1, f"{folder}/pet-service.md": 2, f"{folder}/x.org.md": 1} == shown
     index = found["reference/index.md"]
@@ -245,9 +247,11 @@ def test_other_operations_have_a_page_for_each_tag():
 
 
 def test_paths_that_read_alike_have_anchors_of_their_own():
-    page = pages(api(discovery=(operation("", "GET", "/api"), operation("", "GET", "/api/"))))["reference/discovery.md"]
+    page = pages(api(standalone_operations=(operation("", "GET", "/api"), operation("", "GET", "/api/"))))[
+        "reference/discovery.md"
+    ]
 
-    assert isinstance(page, DiscoveryPage)
+    assert isinstance(page, TagPage)
     assert ["get-api", "get-api~2f"] == [each.anchor for each in page.operations]
 
 

@@ -25,7 +25,7 @@ def test_the_template_of_0_8_still_shows_the_wording_of_a_single_operation():
     operations = tuple(operation("", "GET", path, key, tag="Shop") for path, key in keys.items())
     parameters = (parameter("q", description="A number."), parameter("q", "q.coupons", description="A code."))
     catalog = Catalog(domain="common", locale="uk", entries=(PoEntry(msgid="A code.", msgstr="Код."),))
-    outline = build_outline(api(discovery=operations, parameters=parameters))
+    outline = build_outline(api(standalone_operations=operations, parameters=parameters))
     document = document_of(outline, Translations("uk", [catalog]))
 
     built_in = to_html(render(document, "site")[PARAMETERS], "site")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from apiglot.i18n.checks.finding import CheckContext, Finding
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import Names
-from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG
 from apiglot.i18n.glossary.terms import parse_glossary
 from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.record import Record
@@ -89,7 +89,7 @@ class Example(Record, frozen=True, kw_only=True):
 
 def both(check: str, english: str, uk: tuple[str, str], ko: tuple[str, str], **rest: object) -> tuple[Example, Example]:
     """(good, bad) in each language."""
-    flags = (FLAG,) if rest.get("format") else ()
+    flags = (PLACEHOLDER_FLAG,) if rest.get("format") else ()
     ui = bool(rest.get("ui"))
     return (
         Example(check=check, locale="uk", english=english, good=uk[0], bad=uk[1], flags=flags, ui=ui),
@@ -124,7 +124,10 @@ EXAMPLES: tuple[Example, ...] = (
         ("{kind|을를} 생성한다.", "{kind|를을} 생성한다."),
         format=True,
     ),
-    *ko("modifier-missing", "Delete a {kind}.", "{kind|을를} 삭제한다.", "{kind}를 삭제한다.", flags=(FLAG,)),
+    *ko(
+        "modifier-missing", "Delete a {kind}.", "{kind|을를} 삭제한다.", "{kind}를 삭제한다.",
+        flags=(PLACEHOLDER_FLAG,),
+    ),
     *both(
         "code-different", "Must be one of `Always`, `Never`.",
         ("Має бути одним із `Always`, `Never`.", "Має бути одним із `Always`, `Ніколи`."),
@@ -408,18 +411,21 @@ EXAMPLES: tuple[Example, ...] = (
     *uk("word-russian", "If the zone is set.", "Якщо зону задано.", "Если зону задано."),
     *(
         Example(
-            check="placeholder-unknown", locale=locale, english="The status of {kind}.", flags=(FLAG,),
+            check="placeholder-unknown", locale=locale, english="The status of {kind}.", flags=(PLACEHOLDER_FLAG,),
             good=good, bad=good.replace("{kind}", "{{kind}}"),
         )
         for locale, good in (("uk", "Статус {kind}."), ("ko", "{kind} 상태."))
     ),
     Example(
-        check="gender-guessed", locale="uk", english="{label} is deprecated now", flags=(FLAG,),
+        check="gender-guessed", locale="uk", english="{label} is deprecated now", flags=(PLACEHOLDER_FLAG,),
         good="{label}: додано позначку «застаріле»", bad="{label}: тепер вважається застарілим",
     ),
     *ko("particle-double", "Deletes the file.", "파일을 삭제한다.", "파일을(를) 삭제한다."),
     *ko("particle-detached", "Reads `spec` of the API.", "API의 `spec`을 읽는다.", "API 의 `spec` 을 읽는다."),
-    *ko("particle-detached", "Names the {kind}.", "{kind|을를} 지정한다.", "{kind} 를 지정한다.", flags=(FLAG,)),
+    *ko(
+        "particle-detached", "Names the {kind}.", "{kind|을를} 지정한다.", "{kind} 를 지정한다.",
+        flags=(PLACEHOLDER_FLAG,),
+    ),
     *ko("particle-wrong", "Names the server.", "서버를 지정한다.", "서버을 지정한다."),
     *ko("particle-wrong", "Calls the API.", "API를 호출한다.", "API을 호출한다."),
     *ko("particle-wrong", "Sets `limit`.", "`limit`을 설정한다.", "`limit`를 설정한다."),

@@ -10,7 +10,7 @@ LABELS = {"Scope": "Область дії", "State of translation": "Стан п
 
 
 def found(text: str, english: str = "", locale: str = "uk") -> list[tuple[str, int]]:
-    page = WrittenPage(where="docs/uk/guide.md", text=text, english=english)
+    page = WrittenPage(where="docs/uk/guide.md", text=text, original=english)
     word = lambda label: LABELS.get(label, label)  # noqa: E731 - a table as a function
     return [(finding.check, finding.line) for finding in check_written_page(page, context(locale), word)]
 

@@ -5,7 +5,7 @@ from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG
 from apiglot.i18n.glossary.terms import parse_glossary
 from apiglot.i18n.po.entries import PoEntry
 
@@ -70,6 +70,6 @@ def test_the_rest_of_the_sentence_is_still_checked():
 def test_a_pattern_may_drop_its_own_name_but_not_that_of_its_items():
     english = "{kind} is a list of {item} objects."
 
-    assert check(english, "Список обʼєктів {item}.", flags=(FLAG,)) == []
-    assert check(english, "{kind} — це список обʼєктів {item}.", flags=(FLAG,)) == []
-    assert check(english, "Список обʼєктів.", flags=(FLAG,)) == ["placeholder-missing"]
+    assert check(english, "Список обʼєктів {item}.", flags=(PLACEHOLDER_FLAG,)) == []
+    assert check(english, "{kind} — це список обʼєктів {item}.", flags=(PLACEHOLDER_FLAG,)) == []
+    assert check(english, "Список обʼєктів.", flags=(PLACEHOLDER_FLAG,)) == ["placeholder-missing"]

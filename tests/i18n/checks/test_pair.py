@@ -27,7 +27,7 @@ from tests.i18n.checks.examples import NAMES
 )
 def test_an_identifier_is_distinguished_from_prose(prose: str, expected: set[str]):
     assert expected == NAMES.find_in_prose(MaskedText(prose))
-    assert expected == NAMES.find_in_english(prose)
+    assert expected == NAMES.find_in_source(prose)
 
 
 def test_what_stands_in_backticks_is_no_prose():

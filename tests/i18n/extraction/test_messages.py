@@ -9,8 +9,8 @@ from apiglot.model.api import (
     Body,
     CommonDefinition,
     Definition,
-    Facts,
     Field,
+    Keywords,
     Operation,
     Parameter,
     PrinterColumn,
@@ -179,7 +179,7 @@ def test_every_other_text_that_a_reader_sees_is_a_message():
         description="Its parts.",
         title="Parts of it",
         validations=(Validation(rule="self.size() > 0", message="It needs a part."),),
-        items=Facts(description="Each part."),
+        items=Keywords(description="Each part."),
     )
     disk = Resource(
         group="a.b",

@@ -375,7 +375,7 @@ def test_similar_texts_are_found_without_spaces():
     memory.add("請求書の一覧を取得します。", "Lists the invoices.")
     memory.add("事業所を削除する", "Delete a company")
 
-    assert [match.english for match in memory.find_similar("見積書の一覧を取得します。")] == [
+    assert [match.msgid for match in memory.find_similar("見積書の一覧を取得します。")] == [
         "請求書の一覧を取得します。"
     ]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.merging.proposals import PROPOSED
 from apiglot.i18n.po.entries import OUTDATED, WRITTEN_FOR
@@ -325,11 +325,11 @@ TEXTS = st.dictionaries(
 
 
 def _messages(api: dict[str, list[str]]) -> list[Message]:
-    places: dict[str, list[Path]] = {}
+    places: dict[str, list[TextPath]] = {}
     for place, blocks in sorted(api.items()):
         owner, _, field = place.partition("/")
         for number, text in enumerate(blocks, 1):
-            places.setdefault(text, []).append(Path(owner=owner, field=field, block=number))
+            places.setdefault(text, []).append(TextPath(owner=owner, field=field, block=number))
     return [
         Message(
             msgid=text,

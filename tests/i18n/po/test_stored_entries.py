@@ -91,7 +91,7 @@ def test_an_empty_entry_below_another_msgid_is_just_untranslated():
     assert interpret_entry(replace(store(OPEN), msgid=LOCKED.msgid)) == LOCKED
 
 
-STAND_IN_ENTRY = store(LOCKED).with_english().as_fuzzy().with_notes(STAND_IN)
+STAND_IN_ENTRY = store(LOCKED).as_source_copy().as_fuzzy().with_notes(STAND_IN)
 
 
 @pytest.mark.parametrize("notes", [STAND_IN, ""])
@@ -117,7 +117,7 @@ def test_a_text_that_replaces_a_stand_in_counts_once_the_flag_is_removed(flags, 
 
 
 def test_a_draft_that_repeats_the_english_and_has_a_comment_is_no_stand_in():
-    draft = OPEN.with_english().as_fuzzy().with_notes("The same in German?")
+    draft = OPEN.as_source_copy().as_fuzzy().with_notes("The same in German?")
 
     assert interpret_entry(store(draft)) == draft
 

@@ -8,7 +8,7 @@ import pytest
 import yaml
 from apiglot.kubernetes.examples.generating import generate_example
 from apiglot.kubernetes.examples.skeleton import build_skeleton
-from apiglot.model.api import Definition, Facts, RequiredSet, Resource, Union, Validation
+from apiglot.model.api import Definition, Keywords, RequiredSet, Resource, Union, Validation
 from apiglot.model.types import Json, parse_type
 from apiglot.schema.patterns import matches, sample_string
 
@@ -127,14 +127,14 @@ def test_a_value_has_the_type_of_its_field(expected: Any, type_: str):
         ("example", "string", {"validations": (Validation(rule="self.startsWith('e')"),)}),
         ("example.com", "string", {"validations": (Validation(rule="self.contains('.')"),)}),
         (1, "integer", {"validations": (Validation(rule="self == oldSelf"),)}),
-        (["Red"], "[]string", {"items": Facts(enum=(Json("Red"),))}),
+        (["Red"], "[]string", {"items": Keywords(enum=(Json("Red"),))}),
         ("no example", "string", {"pattern": "^(?!a)"}),
         ("https://example.com/", "string", {"validations": (Validation(rule="isURL(self)"),)}),
         ("no example", "string", {"validations": (Validation(rule="isGlaze(self)"),)}),
         ([FREE, "example"], "[]string", {"min_items": 2, "list_type": "set"}),
         (["192.0.2.1", "192.0.2.2"], "[]string(ipv4)", {"min_items": 2, "list_type": "set"}),
         (["192.0.2.0/24", "192.0.2.0/25"], "[]string(cidr)", {"min_items": 2, "list_type": "set"}),
-        (["AA", "AB"], "[]string", {"min_items": 2, "list_type": "set", "items": Facts(pattern="^[A-Z]{2}$")}),
+        (["AA", "AB"], "[]string", {"min_items": 2, "list_type": "set", "items": Keywords(pattern="^[A-Z]{2}$")}),
         ("no example", "[]string", {"min_items": 10**9}),
         ("a a a a a", "string", {"pattern": r"^\S+( \S+){4}$"}),
         ("0 6 * * *", "string", {"pattern": r"^\S+( \S+){4}$", "example": Json("0 6 * * *")}),

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 from apiglot.kubernetes.validation.validator import Validator
-from apiglot.model.api import Facts
+from apiglot.model.api import Keywords
 from apiglot.model.types import Json, Ref, parse_type
 
 from tests.document.builders import definition, field
@@ -78,7 +78,7 @@ def test_an_update_tolerates_an_invalid_value_only_if_it_is_unchanged():
 def test_go_zero_values_do_not_fill_required_fields():
     port = definition("io.k8s.api.core.v1.Port", field("name", required=True, default=Json("")))
 
-    assert Validator({port.name: port}).validate_value(Ref(port.name), Facts(), {}).errors
+    assert Validator({port.name: port}).validate_value(Ref(port.name), Keywords(), {}).errors
 
 
 def test_recursive_defaults_and_types_end():
@@ -86,9 +86,9 @@ def test_recursive_defaults_and_types_end():
     loop = definition("g.Loop", type=parse_type("oneOf(g.Loop, string)"))
     validator = Validator({node.name: node, loop.name: loop})
 
-    assert {"next": {}} == validator.validate_value(Ref(node.name), Facts(), {}).value
-    assert validator.validate_value(Ref(loop.name), Facts(), "a").is_valid
-    assert validator.validate_value(Ref(loop.name), Facts(), 1).errors
+    assert {"next": {}} == validator.validate_value(Ref(node.name), Keywords(), {}).value
+    assert validator.validate_value(Ref(loop.name), Keywords(), "a").is_valid
+    assert validator.validate_value(Ref(loop.name), Keywords(), 1).errors
 
 
 def test_heavy_libraries_load_only_on_demand():

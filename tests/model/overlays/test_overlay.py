@@ -63,7 +63,10 @@ def test_an_operation_is_addressed_by_its_id():
 
 def test_parameters_and_discovery_have_overlays_of_their_own():
     assert "A." == with_overlay("overlay/parameters.yaml", "texts: {a: A.}").parameters[0].description
-    assert "V." == with_overlay("overlay/discovery.yaml", "texts: {getCodeVersion: V.}").discovery[0].description
+    assert (
+        "V."
+        == with_overlay("overlay/discovery.yaml", "texts: {getCodeVersion: V.}").standalone_operations[0].description
+    )
 
 
 def test_a_field_gets_an_example_and_a_page_a_manifest_and_links():

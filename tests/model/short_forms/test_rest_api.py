@@ -41,7 +41,7 @@ def load(discovery, **files):
 
 
 def expand(keys="", shared=SHARED):
-    (operation,) = load(f"{shared}operations:\n- {{id: a, method: GET, path: /books, {keys}}}\n").discovery
+    (operation,) = load(f"{shared}operations:\n- {{id: a, method: GET, path: /books, {keys}}}\n").standalone_operations
     return operation
 
 
@@ -91,7 +91,7 @@ def test_its_own_wording_replaces_only_that_parameter():
 def test_imported_operations_and_webhooks_share_nothing(keys):
     discovery = f"{SHARED}operations:\n- {{id: a, method: GET, path: /a, tag: A, {keys}}}\n"
 
-    other, _ = load(discovery + "- {id: b, method: GET, path: /b}", api="format: 8").discovery
+    other, _ = load(discovery + "- {id: b, method: GET, path: /b}", api="format: 8").standalone_operations
 
     assert ((), (), (), ()) == (other.servers, other.security, other.responses, other.parameters)
 

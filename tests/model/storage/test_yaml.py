@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 import yaml
 from apiglot.errors import ModelError
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.storage.yaml_reader import index_lines, parse_yaml
 from apiglot.model.storage.yaml_records import parse_record
 from apiglot.model.storage.yaml_writer import dump_record
@@ -53,7 +53,7 @@ def test_any_text_survives_as_a_key_and_as_a_value(text: str):
 @unhurried
 @given(st.floats())
 def test_any_float_survives(number: float):
-    found = parse_record(dump_record(Facts(default=Json(number))), Facts, where="").default
+    found = parse_record(dump_record(Keywords(default=Json(number))), Keywords, where="").default
 
     assert Json(number) == found
 
@@ -72,7 +72,7 @@ def test_a_dump_is_made_to_be_read():
                 description="Modes: " + "Persistent or Ephemeral; " * 4 + "or none",
                 enum=(Json("Ephemeral"), Json("on"), Json(None)),
                 default=Json(["Persistent"]),
-                items=Facts(min_length=1),
+                items=Keywords(min_length=1),
             ),
         ),
     )
@@ -107,7 +107,9 @@ def test_half_a_surrogate_pair_is_refused_when_written():
 
 @pytest.mark.parametrize("key", ["k" * 2000, "two\nlines", "- key: [", "#", "<<", "=", "1"])
 def test_any_key_survives(key: str):
-    assert Facts(default=Json({key: 1})) == parse_record(dump_record(Facts(default=Json({key: 1}))), Facts, where="")
+    assert Keywords(default=Json({key: 1})) == parse_record(
+        dump_record(Keywords(default=Json({key: 1}))), Keywords, where=""
+    )
 
 
 @pytest.mark.parametrize(

@@ -8,8 +8,8 @@ from apiglot.model.api import (
     Api,
     CommonDefinition,
     Definition,
-    Facts,
     Field,
+    Keywords,
     Parameter,
     Release,
     ReleaseChange,
@@ -133,7 +133,7 @@ def test_hidden_fields_are_removed_from_the_paths_at_which_versions_differ():
 
 def test_what_texts_say_to_developers_is_left_out_wherever_it_stands():
     note = "It grows.\n---\nTODO: water it"
-    item = Facts(description=note, validations=(Validation(rule="self > 0", message=note),))
+    item = Keywords(description=note, validations=(Validation(rule="self > 0", message=note),))
     root = Field(name="roots", type=parse_type("[]string"), description=note, items=item)
     tree = Definition(name="g.v1.Tree", title=note, description=note, fields=(root,))
     written = Api(

@@ -71,7 +71,7 @@ def test_parameters_and_bodies_are_resolved_too():
 
     model = resolve({}, paths={"/a": {"get": operation}})
 
-    (response,) = model.discovery[0].responses
+    (response,) = model.standalone_operations[0].responses
     assert ('ref("Fuel")', True) == (str(response.type), response.facts.nullable)
     assert ('ref("Fuel")', True) == (str(model.parameters[0].type), model.parameters[0].nullable)
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.model.api import Definition, Facts, RequiredSet
+from apiglot.model.api import Definition, Keywords, RequiredSet
 from msgspec import UNSET
 
 from tests.data_folder import DATA, NO_DATA
@@ -86,7 +86,7 @@ def keywords(schema: dict[str, Any]) -> set[tuple[str, str]]:
     return found
 
 
-def list_keywords(facts: Facts | None) -> set[tuple[str, str]]:
+def list_keywords(facts: Keywords | None) -> set[tuple[str, str]]:
     found: set[tuple[str, str]] = set()
     while facts is not None:
         for attribute, keyword in NAMES.items():
@@ -118,7 +118,7 @@ def rule_of(rule: Any) -> dict[str, Any]:
     return {names[name]: getattr(rule, name) for name in names if getattr(rule, name)}
 
 
-def descriptions(facts: Facts | None) -> list[str]:
+def descriptions(facts: Keywords | None) -> list[str]:
     found = []
     while facts is not None:
         found.append(words(facts.description))

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from apiglot.errors import SourceError, UnresolvedRefError
-from apiglot.model.api import Facts, Operation, Resource, Response
+from apiglot.model.api import Keywords, Operation, Resource, Response
 from apiglot.model.types import GroupVersionKind, Json, Ref, Scalar, parse_type
 
 from tests.sources.build import KIND, api, definition, document, left_out, result, spec, v2, v3
@@ -65,7 +65,7 @@ def test_operations_of_a_subresource_stand_with_the_resource(widget: Resource):
 
 
 def test_operations_of_no_kind_are_discovery():
-    found = api(spec("served-kind.yaml")).discovery
+    found = api(spec("served-kind.yaml")).standalone_operations
 
     assert [("getResources", "GET", "/apis/example.org/v1/")] == [(o.id, o.method, o.path) for o in found]
     assert ("application/json", "application/yaml") == found[0].produces
@@ -137,13 +137,13 @@ def test_a_fact_of_a_whole_message_is_kept():
     response = {"description": "OK", "schema": {"type": "array", "items": {"type": "string"}, "maxItems": 3}}
     found = result(v2({}, {"/x": {"get": {"responses": {"200": response}}}}))
 
-    assert (3, ()) == (found.api.discovery[0].responses[0].facts.max_items, found.left_out)
+    assert (3, ()) == (found.api.standalone_operations[0].responses[0].facts.max_items, found.left_out)
 
 
 def test_summary_and_description_are_both_kept():
     found = api(v2({}, {"/x": {"get": {"summary": "Short.", "description": "Long."}}}))
 
-    assert ("Short.", "Long.") == (found.discovery[0].summary, found.discovery[0].description)
+    assert ("Short.", "Long.") == (found.standalone_operations[0].summary, found.standalone_operations[0].description)
 
 
 def test_an_object_in_an_operation_is_named_after_it():
@@ -151,7 +151,7 @@ def test_an_object_in_an_operation_is_named_after_it():
     operation_ = {"operationId": "getX", "responses": {"200": {"description": "OK", "schema": schema}}}
     found = api(v2({}, {"/x": {"get": operation_}}))
 
-    assert parse_type("operations.getX.response.200") == found.discovery[0].responses[0].type
+    assert parse_type("operations.getX.response.200") == found.standalone_operations[0].responses[0].type
     assert ["a"] == [field.name for field in definition(found, "getX.response.200").fields]
 
 
@@ -174,7 +174,7 @@ def test_operations_of_a_kind_that_is_not_defined_are_not_lost():
     found = api(v2({}, paths))
 
     assert () == found.resources
-    assert 1 == len(found.discovery)
+    assert 1 == len(found.standalone_operations)
 
 
 def test_a_path_without_a_namespace_is_of_the_cluster():
@@ -238,7 +238,7 @@ def test_bodies_and_responses_of_v3_have_types_and_media_types():
         "requestBody": {"required": True, "description": "B.", "content": {"text/b": ref, "text/a": ref}},
         "responses": {"200": {"description": "OK", "content": {"text/c": ref}}, "401": {"description": "No"}},
     }
-    found = api(v3({"io.example.A": {"type": "object"}}, {"/x": {"post": raw}})).discovery[0]
+    found = api(v3({"io.example.A": {"type": "object"}}, {"/x": {"post": raw}})).standalone_operations[0]
 
     assert found.body is not None
     assert (Ref("io.example.A"), True, "B.") == (found.body.type, found.body.required, found.body.description)
@@ -248,7 +248,7 @@ def test_bodies_and_responses_of_v3_have_types_and_media_types():
 
 def test_a_body_that_differs_by_media_type_is_one_of_several():
     content = {"text/a": {"schema": {"type": "string"}}, "text/b": {"schema": {"type": "object"}}}
-    found = api(v3({}, {"/x": {"post": {"requestBody": {"content": content}}}})).discovery[0]
+    found = api(v3({}, {"/x": {"post": {"requestBody": {"content": content}}}})).standalone_operations[0]
 
     assert found.body is not None
     assert "oneOf(string, object)" == str(found.body.type)
@@ -271,8 +271,11 @@ def test_components_hold_parameters_bodies_and_responses():
     )
 
     assert [("q", "integer", 3)] == [(p.key, str(p.type), p.maximum) for p in found.parameters]
-    assert found.discovery[0].body is not None
-    assert ("Body.", "Response.") == (found.discovery[0].body.description, found.discovery[0].responses[0].description)
+    assert found.standalone_operations[0].body is not None
+    assert ("Body.", "Response.") == (
+        found.standalone_operations[0].body.description,
+        found.standalone_operations[0].responses[0].description,
+    )
 
 
 def test_a_reference_may_lead_to_another_document_of_the_import():
@@ -367,7 +370,7 @@ def test_an_operation_stands_without_the_parts_that_are_defined_nowhere():
     get = {"parameters": [{"$ref": "#/parameters/a"}], "responses": {"200": {"$ref": "#/responses/b"}}}
     document_ = v2({}, {"/x": {"get": get}})
 
-    (operation,) = api(document_).discovery
+    (operation,) = api(document_).standalone_operations
     assert ((), ["200"]) == (operation.parameters, [response.code for response in operation.responses])
     assert [("dangling-ref", "a"), ("dangling-ref", "b")] == left_out(document_)
 
@@ -391,7 +394,7 @@ def test_another_default_of_an_item_is_one():
     item = {"type": "string", "default": "x"}
     found = api(v3({"a.B": {"type": "object", "properties": {"c": {"type": "array", "items": item}}}}))
 
-    assert Facts(default=Json("x")) == definition(found, "a.B").fields[0].items
+    assert Keywords(default=Json("x")) == definition(found, "a.B").fields[0].items
 
 
 def test_what_is_nested_in_a_type_that_is_itself_nested_elsewhere_is_not_lost():

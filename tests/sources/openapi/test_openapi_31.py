@@ -124,7 +124,9 @@ def test_inline_types_do_not_collide_and_have_readable_names():
     model = api(spec("rest/same-parameter-name.yaml"))
     types = {each.key: each.type.name for each in model.parameters}
 
-    assert [["colour"], ["floor"]] == [list(fields(model, types[each.parameters[0]])) for each in model.discovery]
+    assert [["colour"], ["floor"]] == [
+        list(fields(model, types[each.parameters[0]])) for each in model.standalone_operations
+    ]
     assert "definitions/list-rooms-filter.yaml" in dict(dump_model(model))
 
 
@@ -142,7 +144,7 @@ def test_swagger_servers_security_and_forms_are_read():
             securityDefinitions={"a": {"type": "basic"}},
         )
     )
-    get, post = model.discovery
+    get, post = model.standalone_operations
 
     assert (("https://example.com/v1",), (), "a") == (get.servers, get.security, post.security[0][0].scheme)
     assert "basic" == model.sources[0].security_schemes[0].scheme

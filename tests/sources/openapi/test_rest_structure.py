@@ -20,7 +20,7 @@ def test_each_response_keeps_its_media_types_and_their_schemas():
         "400": {"content": {"application/problem+json": {"schema": STRING}}},
     }
 
-    (operation,) = api(v3({}, {"/a": {"get": {"responses": responses}}})).discovery
+    (operation,) = api(v3({}, {"/a": {"get": {"responses": responses}}})).standalone_operations
 
     assert [
         [("application/json", "[]string"), ("image/png", "any"), ("text/csv", "string")],
@@ -36,7 +36,9 @@ def test_swagger_media_types_apply_to_payloads_with_a_schema():
         "responses": {"200": {"schema": STRING}, "204": {}},
     }
 
-    (operation,) = api(v2({}, {"/a": {"put": stated}}, consumes=["text/plain"], produces=["text/csv"])).discovery
+    (operation,) = api(
+        v2({}, {"/a": {"put": stated}}, consumes=["text/plain"], produces=["text/csv"])
+    ).standalone_operations
 
     assert [["text/plain"], ["text/csv"], []] == [
         [each.name for each in payload.content] for payload in (operation.body, *operation.responses)

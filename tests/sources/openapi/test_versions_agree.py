@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 import pytest
-from apiglot.model.api import Api, Definition, Facts
+from apiglot.model.api import Api, Definition, Keywords
 from apiglot.model.types import parse_type
 from apiglot.sources import InputFile, import_documents
 from msgspec import UNSET
@@ -36,7 +36,7 @@ def bare(facts: Any) -> Any:
     """
     description = facts.description.partition("\n\nPossible enum values:")[0].rstrip()
     items = bare(facts.items) if facts.items else None
-    if items == Facts():
+    if items == Keywords():
         items = None
     return msgspec.structs.replace(facts, default=UNSET, enum=(), description=description, items=items)
 
@@ -82,8 +82,8 @@ def test_parameters_are_the_same_save_for_that_of_the_logs():
 
 
 def test_discovery_of_the_group_versions_is_the_same():
-    first = {(o.path, o.method): o for o in imported(V2).api.discovery}
-    second = {(o.path, o.method): o for o in v3().discovery}
+    first = {(o.path, o.method): o for o in imported(V2).api.standalone_operations}
+    second = {(o.path, o.method): o for o in v3().standalone_operations}
 
     assert second == {key: first[key] for key in second}
     assert 36 == len(second)

@@ -68,7 +68,7 @@ def test_the_parts_of_a_document_can_be_references(import_split):
 
     model = import_split({"enum": part("colours")}, top).api
 
-    (source,), (found,) = model.sources, model.discovery
+    (source,), (found,) = model.sources, model.standalone_operations
     assert ("Lamps", "2", "Start: *here*.") == (source.title, source.version, source.tags[0].description)
     assert ("A lamp gives light.", ("q",), "200") == (found.summary, found.parameters, found.responses[0].code)
     assert ["red", "blue"] == [each.value for each in definition(model, "Lamp").enum]

@@ -7,7 +7,7 @@ from typing import Any
 from apiglot.errors import SourceError
 from apiglot.model.storage.files import load_model
 from apiglot.sources.schemas.combinations import KEYWORDS
-from apiglot.sources.schemas.keywords import FACTS, STRUCTURE
+from apiglot.sources.schemas.keywords import READERS, STRUCTURE
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -51,7 +51,7 @@ def sensible(inner: st.SearchStrategy[Any]) -> st.SearchStrategy[dict[str, Any]]
 
 
 SCHEMAS = st.recursive(sensible(st.fixed_dictionaries({"type": TYPES})), sensible, max_leaves=6)
-KEYS = sorted({*FACTS, *STRUCTURE, *KEYWORDS, "x-other", "readOnly"})
+KEYS = sorted({*READERS, *STRUCTURE, *KEYWORDS, "x-other", "readOnly"})
 NONSENSE = st.dictionaries(st.sampled_from(KEYS), VALUES, max_size=4)
 MANY = settings(max_examples=50, deadline=None, suppress_health_check=[HealthCheck.too_slow])
 

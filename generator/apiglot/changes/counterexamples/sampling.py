@@ -131,9 +131,9 @@ def _list_urls(literals: list[str]) -> list[str]:
 @lru_cache(maxsize=256)
 def _extract_schema_hints(node: SchemaNode) -> Hints:
     """Collect the hints of a schema's CEL rules, raw rules and choices between required fields."""
-    texts = [validation.rule for validation in node.facts.validations]
-    texts += [str(rule) for rule in node.facts.other_rules]
-    for choice in node.facts.required_sets:
+    texts = [validation.rule for validation in node.keywords.validations]
+    texts += [str(rule) for rule in node.keywords.other_rules]
+    for choice in node.keywords.required_sets:
         for field_names in choice.members:
             texts += field_names
     return extract_hints(*texts)
@@ -186,14 +186,16 @@ class Sampler:
         else:
             self.charge(node, value)
             validator = Validator(node.definitions)
-            self._results[key] = validator.validate_value(node.declared_type, node.declared_facts, value, old)
+            self._results[key] = validator.validate_value(node.declared_type, node.declared_keywords, value, old)
         return self._results[key]
 
     def iter_valid(self, node: SchemaNode, hints: Hints = NO_HINTS) -> Iterator[Any]:
         """Yield distinct valid values, simplest first."""
         schema_hints = _extract_schema_hints(node)
         hints = Hints(hints.numbers + schema_hints.numbers, hints.strings + schema_hints.strings, hints.words)
-        declared = [stated.value for stated in (node.facts.example, node.facts.default) if isinstance(stated, Json)]
+        declared = [
+            stated.value for stated in (node.keywords.example, node.keywords.default) if isinstance(stated, Json)
+        ]
         generated = self._iter_candidates(node, hints)
         seen = set()
         # The simplest generated value, then the author's values, then all other generated ones.
@@ -227,8 +229,8 @@ class Sampler:
 
     def _iter_candidates(self, node: SchemaNode, hints: Hints) -> Iterator[Any]:
         """Yield values of the schema's type, which may be invalid or UNSET."""
-        if node.facts.enum:
-            yield from (option.value for option in node.facts.enum)
+        if node.keywords.enum:
+            yield from (option.value for option in node.keywords.enum)
         elif node.scalar == "boolean":
             yield from (False, True)
         elif isinstance(node.type, Array | Map):
@@ -241,8 +243,8 @@ class Sampler:
             if isinstance(node.type, AnyType):
                 yield from ("a", True, {UNKNOWN_FIELD: "a"}, ["a"])
             if node.scalar != "string":
-                edges = (1, *hints.numbers, node.facts.minimum, node.facts.maximum, 0, 10**9)
-                yield from iter_numbers(edges, node.facts.multiple_of)
+                edges = (1, *hints.numbers, node.keywords.minimum, node.keywords.maximum, 0, 10**9)
+                yield from iter_numbers(edges, node.keywords.multiple_of)
             if node.scalar == "string" or isinstance(node.type, AnyType | IntOrString):
                 yield from iter_strings(node, hints.strings, hints.sizes)
 
@@ -272,7 +274,7 @@ class Sampler:
         if not isinstance(first, dict):
             yield from self._iter_other_values(node, first)
             return
-        fields_to_vary = collection.facts.list_map_keys or (*first, *node.fields)
+        fields_to_vary = collection.keywords.list_map_keys or (*first, *node.fields)
         for name in fields_to_vary:
             if name in node.fields:
                 for value in self._iter_other_values(node.get_child(name), first.get(name)):
@@ -280,7 +282,7 @@ class Sampler:
 
     def _iter_other_values(self, node: SchemaNode, first: Any) -> Iterator[Any]:
         """Return values other than `first`: a series such as `a1`, `a2` if its start is valid, or else samples."""
-        if isinstance(first, str | int) and not node.facts.enum and node.scalar != "boolean":
+        if isinstance(first, str | int) and not node.keywords.enum and node.scalar != "boolean":
             series = [f"{first}{step}" if isinstance(first, str) else first + step for step in range(1, _MAX_ITEMS)]
             if self.validate(node, series[0]).is_valid:
                 return iter(series)
@@ -291,7 +293,7 @@ class Sampler:
         min_size, _ = node.size_range
         size = min(max(min_size, 1), _MAX_ITEMS)
         # These list types refuse duplicates, and a CEL rule may do so too.
-        if node.facts.list_type in ("set", "map") or node.facts.validations:
+        if node.keywords.list_type in ("set", "map") or node.keywords.validations:
             return _make_collection(node, list(islice(self._iter_distinct(node, item), size)))
         return _make_collection(node, [item] * size)
 
@@ -323,7 +325,7 @@ class Sampler:
         """Return a valid object that has the `fixed` values and lacks the fields in `omit`, or UNSET."""
         required = [name for name, field in node.fields.items() if field.required and field.default is UNSET]
         smallest = self._fill_fields(node, (name for name in required if name not in fixed))
-        if node.facts.embedded_resource:
+        if node.keywords.embedded_resource:
             smallest |= _EMBEDDED
         examples = [example for example in self._examples[node] if isinstance(example, dict)]
         for start in (smallest, *examples):
@@ -366,12 +368,12 @@ class Sampler:
         """Yield the field assignments that `_repair` tries, simplest first. No `frozen` field is among them."""
         hints = _extract_schema_hints(node)
         free = node.fields.keys() - frozen
-        for choice in node.facts.required_sets:
+        for choice in node.keywords.required_sets:
             for member in choice.members:
                 yield self._fill_fields(node, sorted(free.intersection(member)))
 
         # Any field helps to reach `minProperties`. Otherwise, only those that a rule names can help.
-        names = sorted(free if node.facts.min_properties else free & hints.words)
+        names = sorted(free if node.keywords.min_properties else free & hints.words)
         for name in names:
             yield self._fill_fields(node, [name])
         scalars_first = sorted(names, key=lambda name: not node.get_child(name).scalar)
@@ -384,7 +386,9 @@ class Sampler:
     def _iter_paired_edits(self, node: SchemaNode, names: list[str], hints: Hints) -> Iterator[dict[str, Any]]:
         """Yield each enum value that a rule names, together with each other field that the rules name."""
         for selector in names:
-            choices = [option.value for option in node.get_child(selector).facts.enum if option.value in hints.strings]
+            choices = [
+                option.value for option in node.get_child(selector).keywords.enum if option.value in hints.strings
+            ]
             for choice, member in product(choices, names):
                 if member != selector:
                     yield {selector: choice, member: self.find_simplest(node.get_child(member))}
@@ -407,7 +411,7 @@ def _get_property_schema(node: SchemaNode, key: str) -> SchemaNode:
 
 def _count_extra_steps(node: SchemaNode, value: Any) -> int:
     """Return what the long enums and lists of rules that apply to a value add to the cost of its validation."""
-    steps = max(0, len(node.facts.validations) - _ORDINARY_RULES) + len(node.facts.enum) // _ENUM_VALUES_PER_STEP
+    steps = max(0, len(node.keywords.validations) - _ORDINARY_RULES) + len(node.keywords.enum) // _ENUM_VALUES_PER_STEP
     if isinstance(value, dict):
         for key, child in value.items():
             steps += _count_extra_steps(_get_property_schema(node, key), child)

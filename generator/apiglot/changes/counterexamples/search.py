@@ -291,7 +291,7 @@ class _Search:
         fixed = {}
         if self._change.adjustment == "undecided":
             # A new default may exceed `maxProperties`, which only shows in an object that is already full.
-            for name in list(parent.fields)[: parent.facts.max_properties]:
+            for name in list(parent.fields)[: parent.keywords.max_properties]:
                 fixed[name] = self._sampler.find_simplest(parent.get_child(name))
         value = self._sampler.complete_object(parent, fixed, omit=(self._change.field,))
         return self._builder.embed(value, parent_route)
@@ -320,7 +320,7 @@ class _Search:
     def _collect_hints(self, old: SchemaNode, new: SchemaNode | None) -> Hints:
         change = self._change
         if change.rule.startswith("one-of-") and new:
-            return extract_hints(repr(old.facts.required_sets), repr(new.facts.required_sets))
+            return extract_hints(repr(old.keywords.required_sets), repr(new.keywords.required_sets))
         new_constraint = change.revision_expression or change.revision
         old_constraint = change.base_expression or change.base
         removed_rules = list_removed_rules(old, new)[:_MAX_HINT_RULES] if new else []
@@ -334,7 +334,7 @@ class _Search:
             if not enclosing:
                 continue
             fields_on_the_way = {step for step in route[depth:] if step}
-            for validation in enclosing.facts.validations:
+            for validation in enclosing.keywords.validations:
                 if all(name in unescape_field(validation.rule) for name in fields_on_the_way):
                     rules.append(validation.rule)
         return rules[:_MAX_HINT_RULES]

@@ -103,7 +103,7 @@ def _list_unknown_keywords(source: Source, index: Index) -> frozenset[str]:
     if not unknown:
         return unknown
 
-    bodies = (operation.body for operation in index.discovery if operation.source == source.name)
+    bodies = (operation.body for operation in index.standalone_operations if operation.source == source.name)
     if any(body and body.encoding for body in bodies):
         return frozenset()
     for name, definition in index.definitions.items():

@@ -140,9 +140,9 @@ def _select(payload: _Payload, media: MediaType) -> _Payload:
 
 def find_inline_renames(base: Api, revision: Api) -> dict[str, str]:
     """Return new names for the base's inline schemas, which the importer numbers in the order of their media types."""
-    counterparts = {operation.request: operation for operation in revision.discovery}
+    counterparts = {operation.request: operation for operation in revision.standalone_operations}
     renames: dict[str, str] = {}
-    for old in base.discovery:
+    for old in base.standalone_operations:
         if old.request not in counterparts:
             continue
         for before, after in _pair_payloads(old, counterparts[old.request]):

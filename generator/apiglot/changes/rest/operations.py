@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change, severity_order
 from apiglot.changes.location import Location
-from apiglot.changes.models import Index, ModelPair, Part, get_facts
+from apiglot.changes.models import Index, ModelPair, Part, get_keywords
 from apiglot.changes.rest.access import compare_access
 from apiglot.changes.rest.body_encodings import EncodingComparer
 from apiglot.changes.rest.media_types import (
@@ -32,7 +32,7 @@ from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.structure import FIELD, SchemaComparer
 from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
-from apiglot.model.api import Body, Facts, Field, Operation, Parameter, Response
+from apiglot.model.api import Body, Field, Keywords, Operation, Parameter, Response
 from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar
 
 _ENCODING_KEYWORDS = {"style", "explode", "collectionFormat"}
@@ -218,10 +218,10 @@ def _compare_presence(
     old_type = base.type if base else None
     new_type = revision.type if revision else None
     change = location.compare_optional(subject, old_type, new_type, variant=variant)
-    if not isinstance(base, Facts):
+    if not isinstance(base, Keywords):
         return change
     resolved = SchemaNode(base.type, base, models.base.definitions)
-    return replace(change, deprecated=base.deprecated, sunset=resolved.facts.sunset)
+    return replace(change, deprecated=base.deprecated, sunset=resolved.keywords.sunset)
 
 
 def _compare_bodies(
@@ -288,9 +288,9 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
             yield change
 
 
-def _collect_keywords(part: Part) -> Facts:
+def _collect_keywords(part: Part) -> Keywords:
     """Return the constraints of a part, with the description and examples that a body or response has beside them."""
-    keywords = get_facts(part)
+    keywords = get_keywords(part)
     if isinstance(part, Body | Response):
         return replace(keywords, description=part.description, examples=part.examples + keywords.examples)
     return keywords
@@ -305,12 +305,14 @@ def _accepts_old_text(parameter: Parameter, old: SchemaNode, new: SchemaNode) ->
         # In the exploded form style, `shop=1` is also a list of one item.
         fewest, most = new.size_range
         allows_one_item = fewest <= 1 <= most
-        if not allows_one_item or new.facts.enum or new.facts.other_rules:
+        if not allows_one_item or new.keywords.enum or new.keywords.other_rules:
             return False
         new = new.item
-        if old.scalar and new.type == old.type and new.inline_facts() == Facts():
+        if old.scalar and new.type == old.type and new.inline_keywords() == Keywords():
             return True
-    is_restricted = new.facts.enum or new.facts.pattern or new.facts.other_rules or new.size_range != (0, math.inf)
+    is_restricted = (
+        new.keywords.enum or new.keywords.pattern or new.keywords.other_rules or new.size_range != (0, math.inf)
+    )
     return _is_single_value(old) and new.type == Scalar("string") and not is_restricted
 
 
@@ -346,7 +348,7 @@ PARAMETER: tuple[Comparison, ...] = (
     (("style", "explode"), _compare_serialization),
     (("key", "name", "location", "type", "allow_reserved"), None),
 )
-"""The attributes that a parameter adds to `Facts`."""
+"""The attributes that a parameter adds to `Keywords`."""
 
 OPERATION: tuple[Comparison, ...] = (
     value_row("id", "operation-id-changed"),

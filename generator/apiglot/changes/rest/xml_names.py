@@ -19,7 +19,7 @@ from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.schemas.discriminators import list_subtypes
 from apiglot.changes.schemas.nodes import SchemaNode
-from apiglot.model.api import Definition, Facts, Xml
+from apiglot.model.api import Definition, Keywords, Xml
 from apiglot.model.resolution import merge_xml
 from apiglot.model.types import Array, Map, OneOf, Type
 
@@ -124,7 +124,7 @@ class XmlComparer:
 
 def iter_hints(definition: Definition) -> Iterator[Xml]:
     """Yield each `xml` that a definition states for itself, its fields and their items."""
-    pending: list[Facts | None] = [definition, *definition.fields]
+    pending: list[Keywords | None] = [definition, *definition.fields]
     while pending:
         if keywords := pending.pop():
             pending.append(keywords.items)
@@ -191,7 +191,7 @@ def _iter_elements(node: SchemaNode, name: str, outer_types: set[Type]) -> Itera
             yield _Element(node, (wrapper,), 1, is_named_by_type)
     elif isinstance(node.type, OneOf):
         for option in node.type.options:
-            alternative = SchemaNode(option, Facts(xml=hints), node.definitions)
+            alternative = SchemaNode(option, Keywords(xml=hints), node.definitions)
             yield from _iter_elements(alternative, name, outer_types | {node.type})
         if node.fields:  # All alternatives have these.
             yield _Element(node, (step,), 0, is_named_by_type)
@@ -211,7 +211,7 @@ def _has_unknown_name(element: _Element) -> bool:
 
 def _find_renaming_type(old: SchemaNode, new: SchemaNode) -> str:
     """Return the type whose `xml` changed, or "" if the cause is in the place that uses it."""
-    if merge_xml([old.declared_facts]) == merge_xml([new.declared_facts]):
+    if merge_xml([old.declared_keywords]) == merge_xml([new.declared_keywords]):
         for name in new.names:
             if name in old.names and old.definitions[name].xml != new.definitions[name].xml:
                 return name

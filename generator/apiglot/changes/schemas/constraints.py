@@ -1,4 +1,4 @@
-"""Compare the constraints and texts of one value. `FACTS` has a row for each attribute of `Facts`."""
+"""Compare the constraints and texts of one value. `KEYWORD_COMPARISONS` has a row for each attribute of `Keywords`."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from apiglot.changes.schemas.pairing import compare_choices, compare_validations
 from apiglot.changes.schemas.raw_rules import judge_raw_rules
 from apiglot.changes.tables import Comparison, compare_records, flag_row, format_value, optional_row, value_row
 from apiglot.changes.verdicts.effects import find_refused_string
-from apiglot.model.api import Facts, Number
+from apiglot.model.api import Keywords, Number
 from apiglot.model.types import Json
 from apiglot.text.blocks import EnumTable
 from apiglot.text.description import parse_description
 
 
-def _compare_enums(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_enums(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Report each added or removed value, or the enum as a whole if only one side has one."""
     if not base.enum:
         rule = "enum-published" if location.enums_unpublished else "enum-added"
@@ -43,7 +43,7 @@ def _find_field_description(location: Location) -> str:
     context = location.context
     while not context.name and context.parent:
         context = context.parent
-    return context.old.facts.description
+    return context.old.keywords.description
 
 
 def _escalate(change: Change) -> Change:
@@ -66,13 +66,13 @@ def _bound_row(attribute: str, keyword: str, *, is_upper: bool) -> Comparison:
     """Return the row for a limit such as `max_items` (keyword `maxItems`), and its exclusive flag if it has one."""
     flag = f"exclusive_{attribute}"
 
-    def read_bound(keywords: Facts) -> _Bound | None:
+    def read_bound(keywords: Keywords) -> _Bound | None:
         limit = getattr(keywords, attribute)
         if limit is None:
             return None
         return _Bound(limit, is_exclusive=getattr(keywords, flag, False))
 
-    def compare(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+    def compare(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
         old, new = read_bound(base), read_bound(revision)
         if old != new:
             old_text, new_text = _format_bound(keyword, old), _format_bound(keyword, new)
@@ -82,7 +82,7 @@ def _bound_row(attribute: str, keyword: str, *, is_upper: bool) -> Comparison:
             old_flag, new_flag = Json(getattr(base, flag)), Json(getattr(revision, flag))
             yield location.extend(f" {flag}").create_change("unclassified", old_flag, new_flag, adjustment="equivalent")
 
-    if flag in Facts.__struct_fields__:
+    if flag in Keywords.__struct_fields__:
         return (attribute, flag), compare
     return (attribute,), compare
 
@@ -135,7 +135,7 @@ def _locate_bound(location: Location, keyword: str) -> Location:
     return replace(location, path=f"{location.path} {keyword}")
 
 
-def _compare_multiples(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_multiples(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Report `multipleOf` as a bound: 2 to 4 tightens it, 4 to 2 loosens it, and 2 to 3 does both."""
     old, new = base.multiple_of, revision.multiple_of
     old_text, new_text = _format_step(old), _format_step(new)
@@ -156,7 +156,7 @@ def _is_multiple(number: Number, *, of: Number) -> bool:
     return of != 0 and Fraction(str(number)) % Fraction(str(of)) == 0
 
 
-def _compare_uniqueness(_base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_uniqueness(_base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Report `uniqueItems` as a bound."""
     if revision.unique_items:
         yield _bound_change(location, "uniqueItems", "", "uniqueItems", is_tighter=True)
@@ -164,7 +164,7 @@ def _compare_uniqueness(_base: Facts, revision: Facts, location: Location) -> It
         yield _bound_change(location, "uniqueItems", "uniqueItems", "", is_tighter=False)
 
 
-def _compare_patterns(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_patterns(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Report a changed pattern, if possible with a string that a REST request can no longer send.
 
     A CRD gets a whole manifest as its proof instead, from `counterexamples`.
@@ -183,7 +183,7 @@ def _compare_patterns(base: Facts, revision: Facts, location: Location) -> Itera
     yield change
 
 
-def _compare_other_rules(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_other_rules(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Compare raw JSON Schema. `writeOnly` restricts responses, unlike every other keyword."""
     old, new = set(base.other_rules), set(revision.other_rules)
     changes = list(location.compare_sets("schema-rule", old - {WRITE_ONLY}, new - {WRITE_ONLY}))
@@ -198,21 +198,21 @@ def _compare_other_rules(base: Facts, revision: Facts, location: Location) -> It
         yield location.compare_optional("schema-rule", None, WRITE_ONLY, variant="write-only")
 
 
-def _compare_documented_values(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_documented_values(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Compare the meanings of values as one description. `enum` decides which values are valid."""
     old, new = _describe_values(base), _describe_values(revision)
     if old != new:
-        yield from compare_descriptions(Facts(description=old), Facts(description=new), location)
+        yield from compare_descriptions(Keywords(description=old), Keywords(description=new), location)
     else:  # A row that yields nothing would be reported as `unclassified`.
         yield replace(location.create_change("description-changed"), level="hidden")
 
 
-def _describe_values(keywords: Facts) -> str:
+def _describe_values(keywords: Keywords) -> str:
     paragraphs = [f"{value.value}: {value.title} {value.description}" for value in keywords.values]
     return "\n\n".join(sorted(paragraphs))
 
 
-def _compare_read_only(_base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_read_only(_base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Report `readOnly`. Once a required field of a REST API loses it, clients must send that field."""
     if revision.read_only:
         yield location.create_change("read-only-added")
@@ -221,19 +221,21 @@ def _compare_read_only(_base: Facts, revision: Facts, location: Location) -> Ite
         yield location.create_change("read-only-removed", variant="required" if is_required else "")
 
 
-def _compare_examples(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_examples(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     yield location.create_change("example-changed", format_value(base.examples), format_value(revision.examples))
 
 
-def _compare_items(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_items(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Compare the constraints on list items or map values."""
-    yield from compare_records(base.items or Facts(), revision.items or Facts(), location.enter_items(), FACTS)
+    yield from compare_records(
+        base.items or Keywords(), revision.items or Keywords(), location.enter_items(), KEYWORD_COMPARISONS
+    )
 
 
 _DEFAULT_MAP_TYPE = "granular"
 
 
-def _compare_list_types(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_list_types(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Report a new list type and its keys as one change."""
     if base.list_type == revision.list_type:
         yield location.create_change("map-keys-changed", _format_keys(base), _format_keys(revision))
@@ -248,18 +250,18 @@ def _compare_list_types(base: Facts, revision: Facts, location: Location) -> Ite
     yield location.create_change(rule, _format_list_type(base), _format_list_type(revision))
 
 
-def _format_keys(keywords: Facts) -> str:
+def _format_keys(keywords: Keywords) -> str:
     return ", ".join(sorted(keywords.list_map_keys))
 
 
-def _format_list_type(keywords: Facts) -> str:
+def _format_list_type(keywords: Keywords) -> str:
     """Format a list type with its keys: `atomic`, `map (name, port)`."""
     list_type = keywords.list_type or ""
     keys = _format_keys(keywords)
     return f"{list_type} ({keys})".lstrip() if keys else list_type
 
 
-def _compare_map_types(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def _compare_map_types(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """An absent map type means `granular`."""
     old, new = base.map_type or "", revision.map_type or ""
     is_same = (old or _DEFAULT_MAP_TYPE) == (new or _DEFAULT_MAP_TYPE)
@@ -296,7 +298,7 @@ def _is_open_set(description: str) -> bool:
     return any(isinstance(block, EnumTable) and block.open for block in parse_description(description).blocks)
 
 
-FACTS: tuple[Comparison, ...] = (
+KEYWORD_COMPARISONS: tuple[Comparison, ...] = (
     value_row("title", "title-changed"),
     (("description",), compare_descriptions),
     value_row("example", "example-changed"),
@@ -333,4 +335,4 @@ FACTS: tuple[Comparison, ...] = (
     (("badges", "any_of", "go_type", "internal"), None),
     (("items",), _compare_items),
 )
-"""How each attribute of `Facts` is compared. A row's function runs only if one of its attributes differs."""
+"""How each attribute of `Keywords` is compared. A row's function runs only if one of its attributes differs."""

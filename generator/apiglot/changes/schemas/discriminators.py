@@ -70,10 +70,10 @@ def list_subtypes(node: SchemaNode) -> set[str]:
 
 
 def _find_discriminator(node: SchemaNode) -> Discriminator | None:
-    if node.facts.discriminator:
-        return node.facts.discriminator
+    if node.keywords.discriminator:
+        return node.keywords.discriminator
     # On the page of a Kubernetes kind, a model of format 1 or 2 still has the discriminator as a raw rule.
-    for rule in node.facts.other_rules:
+    for rule in node.keywords.other_rules:
         if rule.text.startswith('{"discriminator":'):
             return read_discriminator(rule.value["discriminator"])
     return None
@@ -93,7 +93,7 @@ def _list_members(node: SchemaNode) -> list[SchemaNode]:
 def _list_enum_values(member: SchemaNode, field: str) -> list[str]:
     if field not in member.fields:
         return []
-    return [str(option.value) for option in member.get_child(field).facts.enum]
+    return [str(option.value) for option in member.get_child(field).keywords.enum]
 
 
 def _members_identify_themselves(node: SchemaNode) -> bool:

@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.model.api import OBJECT_FACTS, Definition, Facts, Field
+from apiglot.model.api import OBJECT_KEYWORDS, Definition, Field, Keywords
 from apiglot.model.types import Array, Map, Ref, Type
 
 _Holder = TypeVar("_Holder", Field, Definition)
@@ -69,15 +69,15 @@ def _replace_leaf(type_: Type, leaf: Type) -> Type:
             return leaf
 
 
-_Record = TypeVar("_Record", bound=Facts)
+_Record = TypeVar("_Record", bound=Keywords)
 
 
 def _split_object_keywords(holder: _Record, depth: int) -> tuple[_Record, dict[str, Any]]:
     """Separate the constraints of an object, `depth` lists or maps down, from those of its holder."""
-    defaults = Facts()
+    defaults = Keywords()
     if depth == 0:
-        keywords = {name: getattr(holder, name) for name in OBJECT_FACTS}
-        cleared = {name: getattr(defaults, name) for name in OBJECT_FACTS}
+        keywords = {name: getattr(holder, name) for name in OBJECT_KEYWORDS}
+        cleared = {name: getattr(defaults, name) for name in OBJECT_KEYWORDS}
         return replace(holder, **cleared), keywords
 
     items, keywords = _split_object_keywords(holder.items or defaults, depth - 1)

@@ -14,8 +14,8 @@ from typing import Any
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from apiglot.kubernetes.schema import NO_FACTS
-from apiglot.model.api import Definition, Facts
+from apiglot.kubernetes.schema import NO_KEYWORDS
+from apiglot.model.api import Definition, Keywords
 from apiglot.model.resolution import ResolvedType
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
 
@@ -34,14 +34,14 @@ class SchemaNode(ResolvedType):
 
     Attributes:
         declared_type: The type as written.
-        declared_facts: The constraints written beside it.
-        facts: The declared constraints plus those of the referenced definitions.
+        declared_keywords: The constraints written beside it.
+        keywords: The declared constraints plus those of the referenced definitions.
     """
 
-    def __init__(self, type_: Type, facts: Facts | None, definitions: Mapping[str, Definition]) -> None:
+    def __init__(self, type_: Type, keywords: Keywords | None, definitions: Mapping[str, Definition]) -> None:
         self.declared_type = type_
-        self.declared_facts = facts or NO_FACTS
-        super().__init__(type_, self.declared_facts, definitions)
+        self.declared_keywords = keywords or NO_KEYWORDS
+        super().__init__(type_, self.declared_keywords, definitions)
         self._children: dict[str, SchemaNode] = {}
         self._normalize_open_choice()
         if isinstance(self.type, OneOf | AnyType):
@@ -86,29 +86,29 @@ class SchemaNode(ResolvedType):
             enum = tuple(values)
         if enum and all(isinstance(member.value, str) for member in enum):
             self.type = Scalar("string")
-            self.layers.append(Facts(enum=enum))
+            self.layers.append(Keywords(enum=enum))
 
     @cached_property
-    def facts(self) -> Facts:
+    def keywords(self) -> Keywords:
         """The merged constraints. Texts are not inherited."""
         merged: dict[str, Any] = {}
         for layer in self.layers:
-            for name in Facts.__struct_fields__:
+            for name in Keywords.__struct_fields__:
                 value = getattr(layer, name)
                 if name in _CUMULATIVE:
                     merged[name] = merged.get(name, ()) + value
-                elif name in _TEXTS or value != getattr(NO_FACTS, name):
+                elif name in _TEXTS or value != getattr(NO_KEYWORDS, name):
                     merged.setdefault(name, value)
         merged["other_rules"] = tuple(rule for rule in merged["other_rules"] if not self.has_applied(rule))
-        return Facts(**merged)
+        return Keywords(**merged)
 
     @cached_property
     def item(self) -> SchemaNode:
         """The schema of list items or map values."""
         match self.type:
             case Array(inner) | Map(inner):
-                return SchemaNode(inner, self.facts.items, self.definitions)
-        return SchemaNode(AnyType(), self.facts.items, self.definitions)
+                return SchemaNode(inner, self.keywords.items, self.definitions)
+        return SchemaNode(AnyType(), self.keywords.items, self.definitions)
 
     def get_child(self, name: str) -> SchemaNode:
         """Return the schema of a field."""
@@ -125,12 +125,12 @@ class SchemaNode(ResolvedType):
             node = node.item if step is None else node.get_child(step)
         return node
 
-    def inline_facts(self, depth: int = 4) -> Facts:
+    def inline_keywords(self, depth: int = 4) -> Keywords:
         """Return the constraints, with those of referenced item types inlined too."""
         if depth and isinstance(self.type, Array | Map):
-            items = self.item.inline_facts(depth - 1)
-            return replace(self.facts, items=None if items == NO_FACTS else items)
-        return self.facts
+            items = self.item.inline_keywords(depth - 1)
+            return replace(self.keywords, items=None if items == NO_KEYWORDS else items)
+        return self.keywords
 
     @property
     def scalar(self) -> str:
@@ -145,12 +145,12 @@ class SchemaNode(ResolvedType):
     @property
     def has_default(self) -> bool:
         """Whether the schema has a default."""
-        return self.facts.default is not UNSET
+        return self.keywords.default is not UNSET
 
     @property
     def prunes(self) -> bool:
         """Whether an API server drops this object's unknown fields."""
-        return isinstance(self.type, Object) and not self.facts.preserve_unknown_fields
+        return isinstance(self.type, Object) and not self.keywords.preserve_unknown_fields
 
     def is_always_set(self, name: str) -> bool:
         """Return whether every valid custom resource has the field after defaulting."""
@@ -159,7 +159,7 @@ class SchemaNode(ResolvedType):
     @property
     def value_range(self) -> tuple[float, float]:
         """The lowest and highest allowed number, both inclusive."""
-        keywords = self.facts
+        keywords = self.keywords
         # Negating the minimum turns it into a maximum, so one function rounds both.
         negated_minimum = None if keywords.minimum is None else -keywords.minimum
         low = -self._make_inclusive(negated_minimum, exclusive=keywords.exclusive_minimum)
@@ -177,7 +177,7 @@ class SchemaNode(ResolvedType):
     @property
     def size_range(self) -> tuple[int, float]:
         """The declared limits on the number of items, properties or characters."""
-        keywords = self.facts
+        keywords = self.keywords
         low, high = keywords.min_length, keywords.max_length
         if isinstance(self.type, Array):
             low, high = keywords.min_items, keywords.max_items
@@ -187,8 +187,8 @@ class SchemaNode(ResolvedType):
 
     def list_all_values(self) -> list[Any]:
         """Return a short list that contains every valid value except null, or [] if there is no such list."""
-        if self.facts.enum:
-            return [member.value for member in self.facts.enum if member.value is not None]
+        if self.keywords.enum:
+            return [member.value for member in self.keywords.enum if member.value is not None]
         low, high = self.value_range
         if self.scalar == "integer" and high - low < _MAX_LISTED_INTEGERS:
             return list(range(int(low), int(high) + 1))
@@ -199,8 +199,8 @@ def _is_plain_enum(definition: Definition) -> bool:
     """Return whether a definition is a list of values and has no other constraint."""
     if not definition.enum or definition.type not in (AnyType(), Scalar("string")):
         return False
-    constraints = set(Facts.__struct_fields__) - {"enum", *_TEXTS}
-    return all(getattr(definition, name) == getattr(NO_FACTS, name) for name in constraints)
+    constraints = set(Keywords.__struct_fields__) - {"enum", *_TEXTS}
+    return all(getattr(definition, name) == getattr(NO_KEYWORDS, name) for name in constraints)
 
 
 def iter_json_leaves(value: Any) -> Iterator[Any]:

@@ -19,7 +19,7 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.verdicts.effects import judge_required_set, judge_validation
-from apiglot.model.api import Facts, RequiredSet, Validation
+from apiglot.model.api import Keywords, RequiredSet, Validation
 
 _WORD = re.compile(r"\w+|[^\w\s]")
 """A word or one punctuation character: `self.a` has three."""
@@ -89,7 +89,7 @@ def _list_candidate_pairs(old: list[T], new: list[T], keys: Iterable[Callable[[T
     return pairs
 
 
-def compare_validations(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def compare_validations(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Yield the added, removed and edited CEL rules."""
     keys = attrgetter("rule"), attrgetter("message")
     for old, new in _pair_by_similarity(base.validations, revision.validations, _rule_similarity, keys):
@@ -164,7 +164,7 @@ class _Choice(NamedTuple):
     """A discriminator field identifies the union, whatever its members are."""
 
 
-def _iter_choices(keywords: Facts) -> Iterator[_Choice]:
+def _iter_choices(keywords: Keywords) -> Iterator[_Choice]:
     for union in keywords.unions:
         members = {f"{field} ({value})" if value else field for field, value in union.fields}
         yield _Choice(f" union {union.discriminator}".rstrip(), tuple(sorted(members)), bool(union.discriminator))
@@ -177,7 +177,7 @@ def _convert_required_set(choice: RequiredSet) -> _Choice:
     return _Choice(f" {choice.rule}", tuple(sorted(members)))
 
 
-def compare_choices(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+def compare_choices(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Yield the added and removed choices, and the changes to the members of the others."""
     enforced = {_convert_required_set(choice): choice for choice in revision.required_sets}
     for old, new in _pair_by_similarity(_iter_choices(base), _iter_choices(revision), _choice_similarity):

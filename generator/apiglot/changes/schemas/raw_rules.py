@@ -105,7 +105,7 @@ def _find_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -
     """Return a few values that `source` accepts and `target` refuses, unless the changed `rules` allow none."""
     keywords: set[str] = set()
     for rule in rules:
-        is_new_restriction = rule in target.facts.other_rules and not is_implied(rule.value, source)
+        is_new_restriction = rule in target.keywords.other_rules and not is_implied(rule.value, source)
         if is_new_restriction or _exempts_values(rule):
             keywords.update(_list_keywords(rule.text))
     witnesses = (witness for witness in _iter_witnesses(source, target, rules) if witness.keywords & keywords)
@@ -131,7 +131,7 @@ def _iter_valid_values(source: SchemaNode, target: SchemaNode, rules: Iterable[J
     accepting = _convert(source).json
     hints = []
     for rule in rules:
-        owner = source if rule in source.facts.other_rules else target
+        owner = source if rule in source.keywords.other_rules else target
         hints.append(_convert(owner).convert_rule(rule))
     seen: set[Json] = set()
     with suppress(BudgetError):
@@ -160,7 +160,7 @@ def _is_unproven(change: Change, location: Location) -> bool:
     if change.rule.startswith("field-became-") and context.parent:
         context = context.parent
     old, new = context.old, context.new
-    has_raw_rules = any(rule != WRITE_ONLY for rule in (*old.facts.other_rules, *new.facts.other_rules))
+    has_raw_rules = any(rule != WRITE_ONLY for rule in (*old.keywords.other_rules, *new.keywords.other_rules))
     if not has_raw_rules:
         return False
     are_both_lists = isinstance(old.type, Array) and isinstance(new.type, Array)
@@ -175,7 +175,7 @@ def _is_unproven(change: Change, location: Location) -> bool:
 @lru_cache(maxsize=16)
 def _accepts_all_samples(source: SchemaNode, target: SchemaNode) -> bool:
     """Return whether `target` accepts every value drawn for `source`. False if sampling cannot tell."""
-    changed = sorted(set(source.facts.other_rules) ^ set(target.facts.other_rules), key=str)
+    changed = sorted(set(source.keywords.other_rules) ^ set(target.keywords.other_rules), key=str)
     has_samples = False
     try:
         if exceeds_sampled_sizes(_convert(target).json):
@@ -191,7 +191,7 @@ def _accepts_all_samples(source: SchemaNode, target: SchemaNode) -> bool:
 
 @lru_cache(maxsize=1024)
 def _convert(node: SchemaNode) -> Subschema:
-    return Converter(node.definitions).refer(node.declared_type, node.declared_facts)
+    return Converter(node.definitions).refer(node.declared_type, node.declared_keywords)
 
 
 def _create_witness(violation: Violation, value: Any) -> Witness:

@@ -123,7 +123,7 @@ def _expand_alternatives(trees: Iterable[Any]) -> list[str]:
 
 def iter_strings(node: SchemaNode, literals: Iterable[str], lengths: Iterable[int]) -> Iterator[str]:
     """Yield candidate strings, simplest first. Many of them are invalid."""
-    pattern = node.facts.pattern or ""
+    pattern = node.keywords.pattern or ""
     seed = SAMPLES.get(node.format) or sample_string(pattern) or "a"
     words = re.findall(r"\w+", pattern)
     literals = list(literals)

@@ -17,13 +17,13 @@ from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
 from apiglot.changes.rules import TEXT_RULES
-from apiglot.changes.schemas.constraints import FACTS
+from apiglot.changes.schemas.constraints import KEYWORD_COMPARISONS
 from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
 from apiglot.changes.schemas.nodes import INTEGER_LIMITS, SchemaNode
 from apiglot.changes.schemas.raw_rules import doubt_unproven_breaks
 from apiglot.changes.schemas.summaries import summarize_differences
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.schema.formats import matches_format
 from apiglot.text.inference import infer_status
@@ -34,7 +34,7 @@ FIELD: tuple[Comparison, ...] = (
 )
 _IMPLIED_FORMATS = {"integer": "int64", "number": "double", "string": "password"}
 """For each scalar type, the format that allows all of its values."""
-_IGNORED_KEYWORDS: tuple[Comparison, ...] = tuple((attributes, None) for attributes, _ in FACTS)
+_IGNORED_KEYWORDS: tuple[Comparison, ...] = tuple((attributes, None) for attributes, _ in KEYWORD_COMPARISONS)
 _LOST_LIMITS = ("bound-loosened", "enum-removed", "pattern-removed")
 """A choice has its limits in its alternatives, so it only seems to lose them."""
 _MALFORMED_STRING = "% %"
@@ -52,9 +52,9 @@ def compare_definitions(base: Definition, revision: Definition, models: ModelPai
     if old.names != new.names and isinstance(old.type, Object) and isinstance(new.type, Object):
         # The parent types changed, so inherited fields and constraints count as the definition's own.
         field_names = old.fields.keys() | new.fields.keys()
-        old_keywords = _with_own_texts(old.facts, base)
-        new_keywords = _with_own_texts(new.facts, revision)
-        yield from compare_records(old_keywords, new_keywords, location, FACTS)
+        old_keywords = _with_own_texts(old.keywords, base)
+        new_keywords = _with_own_texts(new.keywords, revision)
+        yield from compare_records(old_keywords, new_keywords, location, KEYWORD_COMPARISONS)
         yield from models.compare_registrations(base, revision, location)
     else:
         field_names = {field.name for field in (*base.fields, *revision.fields)}
@@ -67,7 +67,7 @@ def compare_definitions(base: Definition, revision: Definition, models: ModelPai
     yield from comparer.compare_fields(field_names, location)
 
 
-def _with_own_texts(keywords: Facts, definition: Definition) -> Facts:
+def _with_own_texts(keywords: Keywords, definition: Definition) -> Keywords:
     return replace(
         keywords,
         title=definition.title,
@@ -97,7 +97,7 @@ class SchemaComparer:
                 yield from self.compare_values(base, revision, location, FIELD)
             elif base:
                 change = location.compare_optional("field", base.type, None)
-                sunset = location.context.old.facts.sunset
+                sunset = location.context.old.keywords.sunset
                 yield replace(change, deprecated=_is_deprecated(base, location), sunset=sunset)
             elif revision:
                 variant = "required" if revision.required else ""
@@ -111,14 +111,16 @@ class SchemaComparer:
         A replaced type is one `type-changed`, which holds the differences inside it.
 
         Args:
-            base: The old record: `Facts`, or a subclass such as `Field` or `Definition`.
+            base: The old record: `Keywords`, or a subclass such as `Field` or `Definition`.
             revision: The new record, of the same class.
             location: Its context must hold the resolved schemas of the two records.
-            rows: The comparisons for the attributes that the class adds to `Facts`.
+            rows: The comparisons for the attributes that the class adds to `Keywords`.
         """
         old, new = location.context.old, location.context.new
         old_type, new_type = _get_written_type(base, old), _get_written_type(revision, new)
-        written = doubt_unproven_breaks(compare_records(base, revision, location, (*FACTS, *rows)), location)
+        written = doubt_unproven_breaks(
+            compare_records(base, revision, location, (*KEYWORD_COMPARISONS, *rows)), location
+        )
         selections = list(self._compare_selections(base, revision, location))
         if normalize_type(old_type) == normalize_type(new_type):
             return [*written, *selections]
@@ -130,7 +132,7 @@ class SchemaComparer:
         confirmed = [*structural, *doubt_unproven_breaks(other_attributes, location)]
         if written:
             # `compare_structure` leaves out notes.
-            resolved = compare_records(old.inline_facts(), new.inline_facts(), location, FACTS)
+            resolved = compare_records(old.inline_keywords(), new.inline_keywords(), location, KEYWORD_COMPARISONS)
             confirmed += [change for change in resolved if change.level == "note"]
         reported = [change for change in written if change in confirmed or change.rule in TEXT_RULES]
 
@@ -142,7 +144,9 @@ class SchemaComparer:
             summary = replace(summary, differences=summarize_differences(location, "", "", at_this_path).differences)
         return [*reported, *selections, summary]
 
-    def _compare_selections(self, base: Facts | None, revision: Facts | None, location: Location) -> Iterator[Change]:
+    def _compare_selections(
+        self, base: Keywords | None, revision: Keywords | None, location: Location
+    ) -> Iterator[Change]:
         """Yield the changes to the discriminator of a value or its items. A shared definition reports its own."""
         old, new = location.context.old, location.context.new
         has_discriminator = (base and base.discriminator) or (revision and revision.discriminator)
@@ -175,7 +179,7 @@ class SchemaComparer:
         old, new = location.context.old, location.context.new
         differences = [
             *self._compare_types(location),
-            *compare_records(old.inline_facts(), new.inline_facts(), location, FACTS),
+            *compare_records(old.inline_keywords(), new.inline_keywords(), location, KEYWORD_COMPARISONS),
         ]
         if location.direction == "request" and _becomes_choice(location):
             differences = [change for change in differences if change.rule not in _LOST_LIMITS]
@@ -250,7 +254,7 @@ def _locate_field(owner: Location, name: str) -> Location:
     after = new.get_child(name) if name in new.fields else before
     owner_name = old.names[-1] if old.names else ""
     location = owner.enter_field(name, before, after)
-    if owner.stages.is_behind_gate(owner_name, name, before.facts.description):
+    if owner.stages.is_behind_gate(owner_name, name, before.keywords.description):
         return replace(location, stage=owner.stage + 1)
     return location
 
@@ -261,8 +265,8 @@ def _is_deprecated(field: Field, location: Location) -> bool:
     return field.deprecated or bool(is_kubernetes and infer_status(field.description).deprecated)
 
 
-def _get_written_type(record: Facts | None, node: SchemaNode) -> Type:
-    """Return the type of a field or definition. Plain `Facts` have none, so their node supplies it."""
+def _get_written_type(record: Keywords | None, node: SchemaNode) -> Type:
+    """Return the type of a field or definition. Plain `Keywords` have none, so their node supplies it."""
     return getattr(record, "type", node.declared_type)
 
 
@@ -294,7 +298,7 @@ def _includes(outer: SchemaNode, inner: SchemaNode, *, is_crd: bool) -> bool:
         return is_free_form or outer.type == Map(AnyType())
     if not inner.scalar or outer.scalar != inner.scalar:
         is_integer_in_number = inner.scalar == "integer" and outer.scalar == "number"
-        is_whole_number = inner.scalar == "number" and isinstance(inner.facts.multiple_of, int) and not is_crd
+        is_whole_number = inner.scalar == "number" and isinstance(inner.keywords.multiple_of, int) and not is_crd
         return is_integer_in_number or (is_whole_number and outer.type == Scalar("integer"))
     if outer.format in ("", _IMPLIED_FORMATS.get(outer.scalar)):
         return True

@@ -131,7 +131,7 @@ def _find_causes_by_group_version(kind_changes: list[Change], side: ComparisonHa
                 by_group_path.setdefault(f"/apis/{change.gvk.group}", change)
 
     causes: _Causes = {}
-    for operation in index.discovery:
+    for operation in index.standalone_operations:
         cause = by_version.get(parse_group_version(operation)) or by_group_path.get(operation.path.rstrip("/"))
         if cause:
             causes[f"operation-{verb}", operation.request] = cause

@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.kubernetes.cel.syntax import COMPARISONS, parse_literal, parse_operation, tokenize, unescape_field
-from apiglot.model.api import Facts, Validation
+from apiglot.model.api import Keywords, Validation
 from apiglot.model.types import Array, Json, Map
 
 _PATH = r"\w+(?: \. \w+)*"
@@ -95,7 +95,7 @@ def _select_premises(node: SchemaNode, goal: str) -> list[Validation]:
 
 @lru_cache(maxsize=8)
 def _sort_rules(node: SchemaNode) -> list[Validation]:
-    return sorted(node.facts.validations, key=lambda validation: validation.rule)
+    return sorted(node.keywords.validations, key=lambda validation: validation.rule)
 
 
 @lru_cache(maxsize=1024)
@@ -273,9 +273,9 @@ class _Scope(NamedTuple):
         if name in parent.old.fields:
             return _Schemas(parent.old.get_child(name), new)
         # In an old manifest, a new field can only have its default.
-        default = new.facts.default
+        default = new.keywords.default
         if new.scalar and isinstance(default, Json):
-            only_default = SchemaNode(new.type, Facts(enum=(default,)), {})
+            only_default = SchemaNode(new.type, Keywords(enum=(default,)), {})
             return _Schemas(only_default, new)
         return None
 

@@ -26,7 +26,7 @@ from apiglot.changes.verdicts.strictness import is_stricter
 from apiglot.kubernetes.cel.syntax import parse_operation, tokenize, unescape_field
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation.validator import Result, Validator
-from apiglot.model.api import Facts, RequiredSet, Validation
+from apiglot.model.api import Keywords, RequiredSet, Validation
 from apiglot.model.types import AnyType, Array, Json, Map
 from apiglot.schema.patterns import matches
 
@@ -79,13 +79,13 @@ def _accepts_all_old_values(old: SchemaNode, new: SchemaNode) -> bool:
     """Try every old value against the new schema. Return False also if the values cannot be listed."""
     values = old.list_all_values()
     if not values and old.scalar == "string":
-        values = list_matches(old.facts.pattern or "")
-    rule_count = len(old.facts.validations) + len(new.facts.validations)
+        values = list_matches(old.keywords.pattern or "")
+    rule_count = len(old.keywords.validations) + len(new.keywords.validations)
     if not values or len(values) * rule_count > _MAX_EVALUATIONS:
         return False
 
     # A rule about updates cannot be decided from a single value.
-    added_validations = set(new.facts.validations) - set(old.facts.validations)
+    added_validations = set(new.keywords.validations) - set(old.keywords.validations)
     if any("oldSelf" in validation.rule for validation in added_validations):
         return False
 
@@ -93,7 +93,7 @@ def _accepts_all_old_values(old: SchemaNode, new: SchemaNode) -> bool:
     if not valid_values:
         return False
     valid_texts = (normalize_json(Json(value)) for value in valid_values)
-    if new.facts.enum and not _normalize_enum(new).issuperset(valid_texts):
+    if new.keywords.enum and not _normalize_enum(new).issuperset(valid_texts):
         return False
     return all(_validate_beside_enum(new, value).is_valid for value in valid_values)
 
@@ -101,19 +101,19 @@ def _accepts_all_old_values(old: SchemaNode, new: SchemaNode) -> bool:
 def _validate_beside_enum(node: SchemaNode, value: Any) -> Result:
     """Check all constraints but the enum, so that the cost does not depend on its length."""
     definitions = {} if node.scalar else node.definitions
-    return Validator(definitions).validate_value(node.type, replace(node.facts, enum=()), value)
+    return Validator(definitions).validate_value(node.type, replace(node.keywords, enum=()), value)
 
 
 @lru_cache(maxsize=8)
 def _normalize_enum(node: SchemaNode) -> frozenset[str]:
-    return frozenset(map(normalize_json, node.facts.enum))
+    return frozenset(map(normalize_json, node.keywords.enum))
 
 
 @lru_cache(maxsize=8)
 def list_removed_rules(old: SchemaNode, new: SchemaNode) -> list[str]:
     """Return the CEL expressions that only the old schema has."""
-    kept = {validation.rule for validation in new.facts.validations}
-    return [validation.rule for validation in old.facts.validations if validation.rule not in kept]
+    kept = {validation.rule for validation in new.keywords.validations}
+    return [validation.rule for validation in old.keywords.validations if validation.rule not in kept]
 
 
 def _judge_added_field(change: Change, context: SurroundingSchemas) -> str:
@@ -133,8 +133,8 @@ def _judge_added_field(change: Change, context: SurroundingSchemas) -> str:
 
 
 def _accepts_anything(node: SchemaNode) -> bool:
-    keywords = replace(node.facts, description="", title="", nullable=False, preserve_unknown_fields=False)
-    return isinstance(node.type, AnyType) and keywords == Facts()
+    keywords = replace(node.keywords, description="", title="", nullable=False, preserve_unknown_fields=False)
+    return isinstance(node.type, AnyType) and keywords == Keywords()
 
 
 def _judge_removed_field(_change: Change, context: SurroundingSchemas) -> str:
@@ -166,7 +166,7 @@ def _is_kind(node: SchemaNode) -> bool:
 
 
 def _judge_default(change: Change, context: SurroundingSchemas) -> str:
-    old, new = context.old.facts.default, context.new.facts.default
+    old, new = context.old.keywords.default, context.new.keywords.default
     if isinstance(old, Json) and isinstance(new, Json) and normalize_json(old) == normalize_json(new):
         return "equivalent"
     if old in _NO_DEFAULT and new in _NO_DEFAULT:
@@ -176,7 +176,7 @@ def _judge_default(change: Change, context: SurroundingSchemas) -> str:
         return "equivalent"  # Only some Kubernetes documents state Go's zero values.
 
     # Clients always sent a required field, unless the API server filled it in for them.
-    was_required = getattr(context.old.declared_facts, "required", False)
+    was_required = getattr(context.old.declared_keywords, "required", False)
     was_defaulted = context.is_crd and context.old.has_default
     if was_required and not was_defaulted:
         return "implied"
@@ -210,7 +210,7 @@ def _judge_null(_change: Change, context: SurroundingSchemas) -> str:
         return "null-ignored"
     if isinstance(parent.type, Array) or parent.is_always_set(context.name):
         return ""
-    may_need_field = parent.facts.required_sets or parent.facts.min_properties
+    may_need_field = parent.keywords.required_sets or parent.keywords.min_properties
     return "undecided" if may_need_field else "null-ignored"
 
 
@@ -218,15 +218,15 @@ def _judge_nullable(change: Change, context: SurroundingSchemas) -> str:
     """A null that used to be dropped now reaches validation: it must be in the enum, and its field counts as set."""
     if context.parent is None or not _judge_null(change, context):
         return ""
-    enum = context.new.facts.enum
+    enum = context.new.keywords.enum
     if enum and Json(None) not in enum:
         return "null-refused"
-    if _can_forbid_field(context.parent.new.facts, context.name) and not context.old.has_default:
+    if _can_forbid_field(context.parent.new.keywords, context.name) and not context.old.has_default:
         return "undecided"
     return ""
 
 
-def _can_forbid_field(parent: Facts, name: str) -> bool:
+def _can_forbid_field(parent: Keywords, name: str) -> bool:
     """Return whether an object can be invalid because a field is set, whatever its value."""
     if parent.max_properties is not None:
         return True
@@ -243,17 +243,17 @@ def _judge_bound(change: Change, context: SurroundingSchemas) -> str:
     if change.direction and not (_is_limited_by(old, keyword) or _is_limited_by(new, keyword)):
         return "equivalent"
     if keyword == "multipleOf":
-        allows_every_integer = {old.facts.multiple_of, new.facts.multiple_of} <= {None, 1}
+        allows_every_integer = {old.keywords.multiple_of, new.keywords.multiple_of} <= {None, 1}
         return "equivalent" if old.scalar == "integer" and allows_every_integer else ""
     if keyword == "uniqueItems":
         _, max_items = old.size_range
-        return "implied" if new.facts.unique_items and max_items <= 1 else ""
+        return "implied" if new.keywords.unique_items and max_items <= 1 else ""
 
     old_limit = _find_effective_bound(old, keyword, is_crd=context.is_crd)
     new_limit = _find_effective_bound(new, keyword, is_crd=context.is_crd)
     if old_limit == new_limit:
         return "equivalent"
-    if change.rule == "bound-loosened" or not old.facts.validations:
+    if change.rule == "bound-loosened" or not old.keywords.validations:
         return ""
     return "implied" if always_holds(_express_in_cel(keyword, new_limit), old, new) else ""
 
@@ -283,12 +283,12 @@ def _find_effective_bound(node: SchemaNode, keyword: str, *, is_crd: bool) -> fl
     if keyword in ("minimum", "maximum"):
         low, high = _find_number_range(node)
     elif keyword.endswith("Length"):
-        low, high = measure_pattern(node.facts.pattern or "")
+        low, high = measure_pattern(node.keywords.pattern or "")
     elif keyword.endswith("Properties"):
         low, high = _find_property_range(node, is_crd=is_crd)
 
     attribute = re.sub("([A-Z])", r"_\1", keyword).lower()  # `max_items` for `maxItems`
-    stated: float | None = getattr(node.facts, attribute)
+    stated: float | None = getattr(node.keywords, attribute)
     if keyword.startswith("min"):
         return low if stated is None else max(low, stated)
     return high if stated is None else min(high, stated)
@@ -297,7 +297,7 @@ def _find_effective_bound(node: SchemaNode, keyword: str, *, is_crd: bool) -> fl
 def _find_number_range(node: SchemaNode) -> tuple[float, float]:
     """Return the lowest and highest allowed number, each rounded inward to a multiple of `multipleOf`."""
     low, high = node.value_range
-    step = node.facts.multiple_of
+    step = node.keywords.multiple_of
     if isinstance(step, int) and step > 0:
         return -_round_down(-low, step), _round_down(high, step)
     return low, high
@@ -309,7 +309,7 @@ def _round_down(number: float, step: int) -> float:
 
 def _find_property_range(node: SchemaNode, *, is_crd: bool) -> tuple[float, float]:
     """Return the fewest and most properties that the fields of an object allow."""
-    keywords = node.facts
+    keywords = node.keywords
     if is_crd:
         fewest = sum(map(node.is_always_set, node.fields))
     else:
@@ -324,7 +324,7 @@ def _find_property_range(node: SchemaNode, *, is_crd: bool) -> tuple[float, floa
 
 
 def _judge_pattern(_change: Change, context: SurroundingSchemas) -> str:
-    pattern = context.new.facts.pattern or ""
+    pattern = context.new.keywords.pattern or ""
     # Patterns are searched for, so one that can match an empty prefix or suffix accepts every string.
     is_anchored = ("^" in pattern and "$" in pattern) or re.search(r"\\[AzbB]", pattern)
     return "implied" if not is_anchored and matches(pattern, "") else ""
@@ -332,7 +332,7 @@ def _judge_pattern(_change: Change, context: SurroundingSchemas) -> str:
 
 def find_refused_string(context: SurroundingSchemas) -> str | None:
     """Return a string that was valid and does not match the new pattern, or None if none is found."""
-    old, pattern = context.old, context.new.facts.pattern or ""
+    old, pattern = context.old, context.new.keywords.pattern or ""
     # A number in the pattern may be a count, as in `{3,8}`, so the lengths next to it are worth trying.
     lengths = []
     for number in re.findall(r"\d{1,4}", pattern):
@@ -341,14 +341,14 @@ def find_refused_string(context: SurroundingSchemas) -> str | None:
     validator = Validator(old.definitions)
     candidates = iter_strings(old, map(str, old.list_all_values()), lengths)
     for text in islice(candidates, _MAX_STRINGS):
-        if matches(pattern, text) is False and validator.validate_value(old.type, old.facts, text).is_valid:
+        if matches(pattern, text) is False and validator.validate_value(old.type, old.keywords, text).is_valid:
             return text
     return None
 
 
 def _judge_list_type(_change: Change, context: SurroundingSchemas) -> str:
     """A list without a type is atomic, unless its patch strategy merges. A CRD's `set` or `map` refuses duplicates."""
-    old, new = context.old.facts, context.new.facts
+    old, new = context.old.keywords, context.new.keywords
     if (old.list_type or "atomic") == (new.list_type or "atomic") and "merge" not in new.patch_strategy:
         return "equivalent"
     return "enforced" if context.is_crd and old.list_type is None else ""
@@ -395,7 +395,7 @@ def _was_rule_of_list(rule: Validation, context: SurroundingSchemas) -> bool:
     """Return whether the old list required the same of each item: `self.all(n, n > 0)` for `self > 0`."""
     if context.parent is None or not isinstance(context.parent.old.type, Array):
         return False
-    for validation in context.parent.old.facts.validations:
+    for validation in context.parent.old.keywords.validations:
         match parse_operation(tokenize(validation.rule)):
             case "call", (["self", ".", "all"], [variable, ",", *condition]):
                 refers_to_list = "self" in condition or "oldSelf" in condition
@@ -439,7 +439,7 @@ def judge_required_set(choice: RequiredSet, context: SurroundingSchemas) -> str:
         defaulted = set()
 
     mentioned: set[str] = set()
-    for required_set in (choice, *old.facts.required_sets):
+    for required_set in (choice, *old.keywords.required_sets):
         mentioned.update(*required_set.members)
     if old.prunes:  # No old object can have a new field.
         mentioned -= new.fields.keys() - old.fields.keys()
@@ -447,7 +447,7 @@ def judge_required_set(choice: RequiredSet, context: SurroundingSchemas) -> str:
     optional = sorted(mentioned - always_set)
     for subset in islice(iter_subsets(optional), _MAX_COMBINATIONS):
         present = always_set.union(subset)
-        was_valid = all(_is_satisfied(old_choice, present) for old_choice in old.facts.required_sets)
+        was_valid = all(_is_satisfied(old_choice, present) for old_choice in old.keywords.required_sets)
         if was_valid and not _is_satisfied(choice, present | defaulted):
             return "excludes"
     return "implied" if 2 ** len(optional) <= _MAX_COMBINATIONS else "undecided"
@@ -482,7 +482,7 @@ def _judge_schema_rule(change: Change, context: SurroundingSchemas) -> str:
     if not change.revision:
         return ""
 
-    removed = set(context.old.facts.other_rules) - set(context.new.facts.other_rules)
+    removed = set(context.old.keywords.other_rules) - set(context.new.keywords.other_rules)
     removed_objects = [fragment.value for fragment in removed if isinstance(fragment.value, dict)]
     replaced = [old_rule for old_rule in removed_objects if old_rule.keys() == rule.keys()]
 

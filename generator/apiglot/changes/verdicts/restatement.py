@@ -69,14 +69,14 @@ def _may_restate_own_schema(change: Change, node: SchemaNode) -> bool:
         return False
     if change.rule.startswith(_FREE_FORM_RULES) or _narrows_type(change):
         return True
-    if node.facts.validations or node.facts.other_rules:
+    if node.keywords.validations or node.keywords.other_rules:
         return True
     return _has_indirect_limits(change, node)
 
 
 def _has_indirect_limits(change: Change, node: SchemaNode) -> bool:
     """Return whether a keyword of another kind limits the value, as `format: date` limits the length of a string."""
-    keywords = node.facts
+    keywords = node.keywords
     if node.scalar == "string":
         return bool(keywords.pattern or node.format)
     if isinstance(node.type, Array | Map):
@@ -110,7 +110,7 @@ def _tightens_the_only_limit(change: Change, root: SchemaNode, route: Route) -> 
 
 def _may_run_out_of_items(node: SchemaNode) -> bool:
     """Return whether the possible items, keys or declared fields may be too few to reach a limit on their number."""
-    return bool(node.item.list_all_values() or node.facts.list_type == "map" or node.fields)
+    return bool(node.item.list_all_values() or node.keywords.list_type == "map" or node.fields)
 
 
 def _could_state_limit(number: int, limit: int) -> bool:
@@ -149,7 +149,7 @@ def _iter_words_from_above(root: SchemaNode, route: Route) -> Iterator[frozenset
 @lru_cache(maxsize=256)
 def _collect_words(node: SchemaNode) -> frozenset[str]:
     """Return the tokens of a schema's CEL rules and raw JSON Schema rules, and the fields that its choices require."""
-    keywords = node.facts
+    keywords = node.keywords
     rule_texts = [validation.rule for validation in keywords.validations]
     rule_texts += [rule.text for rule in keywords.other_rules]
 

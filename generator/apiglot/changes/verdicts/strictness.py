@@ -29,7 +29,7 @@ _SUBSCHEMAS = frozenset({"items", "additionalProperties", "propertyNames", "then
 def is_implied(rule: Any, node: SchemaNode) -> bool:
     """Return whether the raw rules of a schema guarantee another rule."""
     accepts_everything = is_stricter(True, rule)
-    return accepts_everything or any(is_stricter(existing.value, rule) for existing in node.facts.other_rules)
+    return accepts_everything or any(is_stricter(existing.value, rule) for existing in node.keywords.other_rules)
 
 
 def is_stricter(first: Any, second: Any) -> bool:

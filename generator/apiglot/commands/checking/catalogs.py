@@ -150,5 +150,5 @@ def _check_user_pages(
             name = path.removeprefix(f"{docs}/{context.locale}/")
             original = project.root / docs / project.config.source_locale / name
             source = original.read_text(encoding="utf-8", errors="replace") if original.is_file() else ""
-            page = WrittenPage(where=path, text=content.decode(errors="replace"), english=source)
+            page = WrittenPage(where=path, text=content.decode(errors="replace"), original=source)
             yield from check_written_page(page, context, translate_label, recall)

@@ -12,7 +12,7 @@ from itertools import pairwise
 from apiglot.commands.checking.written_files import SchemaPart, WrittenFile
 from apiglot.document.fields.constraints import format_value
 from apiglot.i18n.checks.finding import Finding
-from apiglot.model.api import Facts, Resource
+from apiglot.model.api import Keywords, Resource
 from apiglot.model.overlays.overlay import EntryPath, Overlay
 from apiglot.model.overlays.overrides import find_overrides, list_overridden_keys
 from apiglot.model.storage.yaml_reader import index_lines
@@ -64,7 +64,7 @@ def check_contradictions(file: WrittenFile) -> Iterator[Finding]:
 
 def _compare_values(part: SchemaPart) -> Iterator[tuple[EntryPath, str]]:
     """Compare `enum` with `values` and with the description. For a list, the enum may be that of its items."""
-    schemas: list[Facts] = [part]
+    schemas: list[Keywords] = [part]
     while not schemas[-1].enum and schemas[-1].items:
         schemas.append(schemas[-1].items)
     innermost = schemas[-1]

@@ -113,7 +113,7 @@ def check_written_examples(project: ProjectState, files: list[WrittenFile]) -> I
         return
     validator = _ExampleValidator(project)
     rest_types = {page.definitions[0].name for page in find_rest_pages(project.imported)}
-    rest_operations = [operation for operation in project.imported.discovery if operation.is_rest]
+    rest_operations = [operation for operation in project.imported.standalone_operations if operation.is_rest]
     rest_keys = {key for operation in rest_operations for key in operation.parameters}
     findings: list[Finding] = []
     for file in files:

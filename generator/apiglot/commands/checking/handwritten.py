@@ -14,7 +14,7 @@ from apiglot.commands.checking.operations import check_operations
 from apiglot.commands.checking.written_files import WrittenFile, list_written_files
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.validation.validator import Validator
-from apiglot.model.api import Definition, Facts, Resource
+from apiglot.model.api import Definition, Keywords, Resource
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.short_forms.implied import OBJECT_FIELDS
 from apiglot.model.short_forms.placeholders import compute_built_in_values
@@ -114,7 +114,7 @@ def _check_enums(file: WrittenFile, validator: Validator) -> Iterator[tuple[Entr
         if not isinstance(type_, Scalar | Ref):
             continue
         for entry in part.enum:
-            errors = validator.validate_value(type_, Facts(), entry.value).errors
+            errors = validator.validate_value(type_, Keywords(), entry.value).errors
             if entry.value is None or not any(error.keyword == "type" for error in errors):
                 continue
             if isinstance(entry.value, dict):

@@ -81,7 +81,7 @@ def _find_mismatches(api: Api, stems: Stems) -> Iterator[_Mismatch]:
     samples = BodySamples(definitions)
     values = ValueExamples(definitions)
     parameters = {parameter.key: parameter for parameter in api.parameters}
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         if not operation.is_rest:
             continue
         if operation.body:

@@ -76,7 +76,7 @@ def list_written_files(project: ProjectState) -> list[WrittenFile]:
     contents["parameters"] = ParametersFile(parameters=_list_own_parameters(project))
     # After an import of format 1, an operation without a source need not be hand-written.
     if not api.may_have_first_import:
-        operations = tuple(operation for operation in api.discovery if not operation.source)
+        operations = tuple(operation for operation in api.standalone_operations if not operation.source)
         contents["discovery"] = DiscoveryFile(operations=operations)
 
     files = []

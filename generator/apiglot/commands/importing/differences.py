@@ -127,11 +127,11 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
     written_types = {definition.name for definition in handwritten.definitions()}
     shared_types = written_types & {definition.name for definition in imported.definitions()}
     shared_kinds = {page.gvk for page in handwritten.resources} & {page.gvk for page in imported.resources}
-    written_requests = {operation.request for operation in handwritten.discovery}
+    written_requests = {operation.request for operation in handwritten.standalone_operations}
     operations = tuple(operation for operation in imported.operations() if operation.request in written_requests)
     compared_requests = {operation.request for operation in operations}.union(shadowed)
     written_operations = tuple(
-        operation for operation in handwritten.discovery if operation.request in compared_requests
+        operation for operation in handwritten.standalone_operations if operation.request in compared_requests
     )
 
     # An author need not say which version is stored.
@@ -155,23 +155,23 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
         others = [CommonDefinition(definitions=page.definitions) for page in pages if page not in kinds]
         return Api(resources=tuple(map(drop_unstated_parts, kinds)), common=tuple(others))
 
-    written = replace(select_pages(handwritten), discovery=written_operations, parameters=model.parameters)
-    source = replace(select_pages(imported), discovery=operations, parameters=imported.parameters)
+    written = replace(select_pages(handwritten), standalone_operations=written_operations, parameters=model.parameters)
+    source = replace(select_pages(imported), standalone_operations=operations, parameters=imported.parameters)
     return _add_rest_users(written, imported), _add_rest_users(source, imported)
 
 
 def _add_rest_users(side: Api, imported: Api) -> Api:
     """Add the other operations and types of a REST API. What breaks a type depends on who sends and who reads it."""
-    operations = [operation for operation in imported.discovery if operation.is_rest]
+    operations = [operation for operation in imported.standalone_operations if operation.is_rest]
     if not operations:
         return side
-    requests = {operation.request for operation in side.discovery}
+    requests = {operation.request for operation in side.standalone_operations}
     # Each side has its own keys for parameters.
     users = [replace(operation, parameters=()) for operation in operations if operation.request not in requests]
     names = {definition.name for definition in side.definitions()}
     missing = [definition for definition in imported.definitions() if definition.name not in names]
     types = [CommonDefinition(definitions=(definition,)) for definition in missing]
-    return replace(side, discovery=(*side.discovery, *users), common=(*side.common, *types))
+    return replace(side, standalone_operations=(*side.standalone_operations, *users), common=(*side.common, *types))
 
 
 def _list_server_types(imported: Api) -> set[str]:
@@ -220,7 +220,7 @@ class _HandwrittenFiles:
         self._parameters = {parameter.key: parameter for parameter in handwritten.parameters}
         self._operations = {operation.request: operation for operation in handwritten.operations()}
         self._stems_of_types: dict[str, str] = {}
-        self._stems_of_requests = {operation.request: "discovery" for operation in handwritten.discovery}
+        self._stems_of_requests = {operation.request: "discovery" for operation in handwritten.standalone_operations}
         for stem, page in Stems(project.imported).pages(handwritten):
             self._stems_of_types |= {definition.name: stem for definition in page.definitions}
             if isinstance(page, Resource):

@@ -247,7 +247,7 @@ class EditGuard:
         """Return the parameters that no imported document states. A CRD takes them from the model, with any edits."""
         imported = self._merged.imported
         crds = {source.name for source in imported.sources if source.format == "crd"}
-        operations = list(imported.discovery)
+        operations = list(imported.standalone_operations)
         for page in imported.resources:
             if page.source not in crds:
                 operations += page.operations

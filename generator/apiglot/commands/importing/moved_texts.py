@@ -15,7 +15,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.contexts import format_harvested_contexts
-from apiglot.i18n.extraction.texts import Path, iter_descriptions, iter_parameter_uses
+from apiglot.i18n.extraction.texts import TextPath, iter_descriptions, iter_parameter_uses
 from apiglot.model.api import Api, Definition, Operation
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS
 from apiglot.model.types import Array, Map, OneOf, Ref, Scalar, Type
@@ -25,7 +25,7 @@ from apiglot.workspace.state import ProjectState
 class _StableKey(NamedTuple):
     """Identifies a text in a list, whatever its position is."""
 
-    path: Path
+    path: TextPath
     """The text's path without that position."""
     identity: tuple[str, ...]
     """The names of its item, such as the URL of a server."""
@@ -41,7 +41,7 @@ def follow_moved_texts(project: ProjectState, imported: Api) -> dict[str, str]:
     old_keys = {path: key for key, path in _index_numbered_texts(old).items()}
     new_paths = _index_numbered_texts(new)
 
-    def follow(path: Path) -> Path | None:
+    def follow(path: TextPath) -> TextPath | None:
         # The old owner has no successor, and its name now belongs to another one.
         if path.owner in successor_names and path.owner not in successors:
             return None
@@ -57,10 +57,10 @@ def follow_moved_texts(project: ProjectState, imported: Api) -> dict[str, str]:
     return {HARVESTED_CONTEXTS: format_harvested_contexts(contexts, project.model_texts[HARVESTED_CONTEXTS])}
 
 
-def _index_numbered_texts(api: Api) -> dict[_StableKey, Path]:
+def _index_numbered_texts(api: Api) -> dict[_StableKey, TextPath]:
     """Return the paths that contain a position in a list."""
     texts = [(described, described.path) for described in iter_descriptions(api)]
-    paths: dict[_StableKey, Path] = {}
+    paths: dict[_StableKey, TextPath] = {}
     for described, path in (*texts, *iter_parameter_uses(api)):
         if any(described.identity):
             # The first of several namesakes stands for the name; the others keep their positions.
@@ -68,7 +68,7 @@ def _index_numbered_texts(api: Api) -> dict[_StableKey, Path]:
     return paths
 
 
-def _drop_number(path: Path) -> Path:
+def _drop_number(path: TextPath) -> TextPath:
     """Remove the last number from the dotted part of a path."""
     steps = path.part.split(".")
     last = max(index for index, step in enumerate(steps) if step.isdecimal())
@@ -79,7 +79,7 @@ class _OwnerPairing:
     """Pairs the operations and types of two models. A renamed type is recognized by the field or body that has it.
 
     Attributes:
-        successors: The new `Path.owner` of each old one that has a certain counterpart.
+        successors: The new `TextPath.owner` of each old one that has a certain counterpart.
     """
 
     def __init__(self, old: Api, new: Api) -> None:

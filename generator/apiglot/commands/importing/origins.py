@@ -157,7 +157,7 @@ def _is_next_version(name: str, current: Api, imported: Api) -> bool:
     if describe_difference(current, name, imported, name):
         return False
     # More than half of its operations must remain, or of its types if it has no operations.
-    old = {operation.request for operation in current.discovery if operation.source == name}
+    old = {operation.request for operation in current.standalone_operations if operation.source == name}
     new = {operation.request for operation in imported.operations()}
     if not old:
         old = {page.definitions[0].name for page in current.common if page.source == name}

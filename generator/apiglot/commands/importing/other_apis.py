@@ -84,7 +84,7 @@ def _advise_replacing(project: ProjectState, old: str, new: str) -> str:
 def _select_source(api: Api, name: str) -> Api:
     return Api(
         common=tuple(page for page in api.common if page.source == name),
-        discovery=tuple(operation for operation in api.discovery if operation.source == name),
+        standalone_operations=tuple(operation for operation in api.standalone_operations if operation.source == name),
     )
 
 

@@ -46,7 +46,7 @@ def mark_own_files(project: ProjectState, baseline: ImportBaseline, imported: Ap
         overlaps = any(page.definitions[0].name in imported_types for page in unrecorded.values())
         if overlaps and _were_never_imported(project, unrecorded):
             files |= {path: _SOURCE_LINE.sub(b"", project.model_files[path], count=1) for path in unrecorded}
-            has_operations = any(operation.source == source.name for operation in current.discovery)
+            has_operations = any(operation.source == source.name for operation in current.standalone_operations)
             if len(unrecorded) == len(pages) and not has_operations:
                 emptied_sources.add(source.name)
     if emptied_sources:
@@ -102,7 +102,7 @@ def forget_borrowed_parameters(baseline: ImportBaseline, api: Api) -> ImportBase
             handwritten_keys |= keys
         elif page.source in openapi_sources:
             imported_keys |= keys
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         imported_keys.update(operation.parameters)
     forgotten = {("parameters", key) for key in handwritten_keys - imported_keys}
     digests = {location: digest for location, digest in baseline.digests.items() if location not in forgotten}

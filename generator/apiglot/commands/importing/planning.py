@@ -302,7 +302,7 @@ def _plan_shadowed_import(
 
 def _supplies_nothing(merged: MergedModel, current: Api) -> bool:
     """Return whether the project has written everything itself, so that the model needs no record of the source."""
-    is_empty = not (merged.imported.pages() or merged.imported.discovery)
+    is_empty = not (merged.imported.pages() or merged.imported.standalone_operations)
     is_known = any(source.name in merged.replaced_sources for source in current.sources)
     return is_empty and not is_known
 

@@ -25,7 +25,7 @@ _Page = TypeVar("_Page", Resource, CommonDefinition)
 def index_parts(api: Api) -> dict[str, str]:
     """Map each kind and each operation without a kind to its source: `apps/v1 Deployment`, `GET /books`."""
     kinds = {str(page.gvk): page.source for page in api.resources}
-    return kinds | {operation.request: operation.source for operation in api.discovery}
+    return kinds | {operation.request: operation.source for operation in api.standalone_operations}
 
 
 def list_shadowed_parts(
@@ -51,7 +51,7 @@ def list_shadowing_files(current: Api, handwritten: Api, imported: Api) -> list[
     for stem, page in Stems(current).pages(handwritten):
         if any(definition.name in shared_types for definition in page.definitions):
             stems.append(stem)
-    if any(operation.request in requests for operation in handwritten.discovery):
+    if any(operation.request in requests for operation in handwritten.standalone_operations):
         stems.append("discovery")
     return sorted(stems)
 
@@ -80,10 +80,14 @@ def hand_over_to_import(current: Api, imported: Api) -> Api:
         remaining = [definition for definition in page.definitions if definition.name not in sources_of_types]
         return replace(page, definitions=sort_for_reading(remaining))
 
-    operations = [operation for operation in current.discovery if operation.source or operation.request not in requests]
+    operations = [
+        operation
+        for operation in current.standalone_operations
+        if operation.source or operation.request not in requests
+    ]
     return replace(
         current,
         resources=tuple(hand_over(page, sources_of_kinds.get(page.gvk, "")) for page in current.resources),
         common=tuple(map(hand_over, current.common)),
-        discovery=tuple(operations),
+        standalone_operations=tuple(operations),
     )

@@ -161,7 +161,7 @@ def _keep_unambiguous(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
 
 def _describe_content(api: Api, source: str) -> _Content:
     kinds = [page.gvk for page in api.resources if page.source == source]
-    requests = [operation.request for operation in api.discovery if operation.source == source]
+    requests = [operation.request for operation in api.standalone_operations if operation.source == source]
     specific = [request for request in requests if not PROBE.search(request)]
     types = [page.definitions[0].name for page in api.common if page.source == source]
     return _Content(

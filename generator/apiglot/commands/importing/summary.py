@@ -16,7 +16,7 @@ from apiglot.commands.importing.language_hint import suggest_source_locale
 from apiglot.commands.importing.missing_descriptions import warn_of_missing_descriptions
 from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
-from apiglot.model.api import Api, Definition, Facts, Page, Resource
+from apiglot.model.api import Api, Definition, Keywords, Page, Resource
 from apiglot.model.handwritten import match_types
 from apiglot.model.merging import MergedModel
 from apiglot.model.parameter_identity import list_schema_differences
@@ -105,7 +105,9 @@ def describe_kept_parts(imported: Api, merged: MergedModel) -> str:
     parts: dict[str, Collection[str]] = {
         "kind": [page.kind for page in kept_kinds],
         "type": [name.rpartition(".")[2] for name in kept_types],
-        "operation": [operation.request for operation in handwritten.discovery if operation.request in requests],
+        "operation": [
+            operation.request for operation in handwritten.standalone_operations if operation.request in requests
+        ],
         "parameter": merged.replaced_parameters if has_parameters else (),
     }
     counts = [_count_and_name(names, noun) for noun, names in parts.items() if names]
@@ -142,7 +144,7 @@ def describe_unlisted_sources(api: Api, config: ConfigFile, imported: frozenset[
     """After an import of the `sources` setting, name the other sources, whose pages stay."""
     for source in api.sources:
         pages = [page.definitions[0].short_name for page in api.pages() if page.source == source.name]
-        requests = [operation.request for operation in api.discovery if operation.source == source.name]
+        requests = [operation.request for operation in api.standalone_operations if operation.source == source.name]
         names = [*dict.fromkeys(pages), *requests]
         if names and source.name not in imported and source.name not in config.sources:
             yield (
@@ -170,12 +172,12 @@ def list_removals(current: Api, api: Api, source: str = "") -> Removals:
 
     resources = current.resources
     common = current.common
-    operations_without_kind = current.discovery
+    operations_without_kind = current.standalone_operations
     if source:
         resources = tuple(page for page in resources if page.source == source)
         common = tuple(page for page in common if page.source == source)
         operations_without_kind = tuple(
-            operation for operation in current.discovery if operation.source in {"", source}
+            operation for operation in current.standalone_operations if operation.source in {"", source}
         )
     staying = [page for page in resources if page.gvk in new_kinds]
     operations = [operation for page in staying for operation in page.operations]
@@ -225,7 +227,7 @@ def find_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> dict
             has_kinds = page.source in sources_of_kinds
             names = [old.short_name for old in shared if _is_other_type(old, types[old.name], only_fields=has_kinds)]
         taken.setdefault(page.source, []).extend(names)
-    for operation in current.discovery:
+    for operation in current.standalone_operations:
         # The operations without a tag are an API server's discovery endpoints.
         if operation.request in requests and operation.tag:
             taken.setdefault(operation.source, []).append(operation.request)
@@ -268,7 +270,7 @@ def _iter_descriptions(api: Api) -> Iterator[str]:
             yield from _iter_nested_descriptions(schema)
 
 
-def _iter_nested_descriptions(schema: Facts) -> Iterator[str]:
+def _iter_nested_descriptions(schema: Keywords) -> Iterator[str]:
     yield schema.description
     if schema.items:
         yield from _iter_nested_descriptions(schema.items)
@@ -277,7 +279,9 @@ def _iter_nested_descriptions(schema: Facts) -> Iterator[str]:
 def _explain_missing_kinds(result: ImportResult) -> str:
     """Explain which pages an import without Kubernetes kinds creates."""
     if not result.unplaced:
-        operations = "operations are grouped by tag or first path segment, and " if result.api.discovery else ""
+        operations = (
+            "operations are grouped by tag or first path segment, and " if result.api.standalone_operations else ""
+        )
         return f"no kinds: {operations}types get their own pages"
     return (
         f"no kinds: no path serves {format_list(result.unplaced, _NAMED_KINDS)}, listed under common definitions; "
@@ -328,6 +332,6 @@ def _describe_kept_sources(
 
 def _count_pages(api: Api, sources: Collection[str]) -> int:
     type_pages = [page for page in api.pages() if page.source in sources]
-    operations = [operation for operation in api.discovery if operation.source in sources]
+    operations = [operation for operation in api.standalone_operations if operation.source in sources]
     operation_pages = {(operation.source, operation_stem(operation)) for operation in operations}
     return len(type_pages) + len(operation_pages)

@@ -142,7 +142,7 @@ def _list_stems(project: ProjectState) -> set[str]:
 def _iter_stems(api: Api) -> Iterator[str]:
     yield from (stem for stem, _ in Stems(api).pages(api))
     yield from (page.stem for page in api.former)
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         yield from (stem for stem, _ in iter_tag_stems(operation))
         yield former_operation_stem(operation)
     for src_uri, operations in group_operations_by_page(api).items():

@@ -176,7 +176,7 @@ def find_settled_files(languages: ProjectLanguages, result: Merged) -> Iterator[
 def _refuse_translated_pots(pots: Sequence[Catalog]) -> None:
     for pot in pots:
         for entry in pot.entries:
-            if entry.has_text and not entry.has_english:
+            if entry.has_text and not entry.is_source_copy:
                 raise CatalogError(
                     "has a translation, but a POT file keeps none; move the text to the PO file of its language. "
                     "If a Git merge put it here, it may translate an earlier msgid",

@@ -22,7 +22,7 @@ from apiglot.errors import ConfigError, SourceError
 from apiglot.files.ownership import read_record
 from apiglot.files.ownership.records import Listing, Records
 from apiglot.files.plan import read_files, relative_path
-from apiglot.harvest.documents import English
+from apiglot.harvest.documents import CurrentText
 from apiglot.harvest.results import Candidate
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.sources.prose.files import FileSet
@@ -137,14 +137,14 @@ class EditedDocuments:
         """Return whether Apiglot wrote a block, perhaps from an earlier translation."""
         return bool(block) and self._generated_words.issuperset(map(_keep_words, split_passages(block)))
 
-    def list_published(self, english: English) -> list[str]:
+    def list_published(self, current: CurrentText) -> list[str]:
         """Return the current translation of each block of a text, or else its source text."""
         translations = self._project.languages.translations(self._locale)
-        return [translations.lookup(text, context).text for context, text in english.blocks]
+        return [translations.lookup(text, context).text for context, text in current.blocks]
 
-    def knows_english(self, english: English) -> bool:
+    def knows_source(self, current: CurrentText) -> bool:
         """Return whether the catalogs have a source text. If not, an edit may translate its earlier wording."""
-        return all(text in self._msgids for _, text in english.blocks)
+        return all(text in self._msgids for _, text in current.blocks)
 
     def is_new(self, candidate: Candidate) -> bool:
         """Return whether a translation is not the published one, a former one or an untranslated text."""

@@ -96,7 +96,7 @@ def _compare(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> Iterato
 
 
 def _is_untranslated(entry: PoEntry) -> bool:
-    return entry.has_english or not entry.has_text
+    return entry.is_source_copy or not entry.has_text
 
 
 def _compare_with_archive(catalogs: Sequence[Catalog], contents: Mapping[str, bytes]) -> Iterator[_Loss]:

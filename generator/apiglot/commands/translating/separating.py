@@ -196,7 +196,7 @@ class Separation:
     def _get_stored_translation(self, key: MessageKey) -> str:
         """Return the translator's text in the catalog, in the form of a reading."""
         entry = self._entries.get(key)
-        if entry and has_own_text(entry) and not entry.has_english:
+        if entry and has_own_text(entry) and not entry.is_source_copy:
             return reduce_text(entry.msgstr)
         return UNTRANSLATED
 

@@ -15,14 +15,14 @@ from apiglot.commands.translating.edited_documents import EditedDocuments
 from apiglot.errors import ConfigError, SourceError
 from apiglot.harvest.dividing import Occurrence
 from apiglot.harvest.document_files import choose_counterpart, load_documents, require_original
-from apiglot.harvest.documents import DocumentHarvester, English
+from apiglot.harvest.documents import CurrentText, DocumentHarvester
 from apiglot.harvest.pages.files import HarvestedPage
 from apiglot.harvest.record import digest_page
 from apiglot.i18n.extraction.contexts import list_spots
 from apiglot.i18n.extraction.messages import list_msgids
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.sources.prose.places import ProseDocument
-from apiglot.workspace.source_prose import EnglishProse, SourceProse, name_document
+from apiglot.workspace.source_prose import PlacedProse, SourceProse, name_document
 from apiglot.workspace.state import ProjectState
 
 
@@ -71,7 +71,7 @@ class Twins:
                 sources = project.languages.source_prose
                 self._sources_by_document = dict.fromkeys(sources.documents, sources)
 
-    def index_kinds(self) -> dict[tuple[str, ...], English]:
+    def index_kinds(self) -> dict[tuple[str, ...], CurrentText]:
         """Return the descriptions in the exported CRDs, by the kind's type and the keys inside its schema."""
         descriptions = {}
         for document, sources in self._sources_by_document.items():
@@ -87,7 +87,7 @@ class Twins:
         for document, sources in self._sources_by_document.items():
             for prose in sources.list_prose(document):
                 source_text = _describe(prose, document, sources)
-                msgids = list_msgids(prose.english)
+                msgids = list_msgids(prose.source_text)
                 linked_texts = [list_spots(path, msgids) for path in sources.list_links(prose)]
                 for index, spot in enumerate(source_text.list_spots()):
                     context, _ = source_text.blocks[index]
@@ -151,11 +151,11 @@ class Twins:
         return names
 
 
-def _describe(prose: EnglishProse, document: ProseDocument, sources: SourceProse) -> English:
-    return English(prose.english, prose.list_blocks(), sources.locate(prose, document))
+def _describe(prose: PlacedProse, document: ProseDocument, sources: SourceProse) -> CurrentText:
+    return CurrentText(prose.source_text, prose.list_blocks(), sources.locate(prose, document))
 
 
-def _name_place(prose: EnglishProse, document: ProseDocument) -> str:
+def _name_place(prose: PlacedProse, document: ProseDocument) -> str:
     """Return a short name for a place: `GET /pets summary`, `Pet.name` or `widgets v1 spec.size`."""
     label = prose.place.label.removesuffix(".description").removesuffix(" description")
     label = label.removeprefix("components.schemas.").replace(".properties.", ".")

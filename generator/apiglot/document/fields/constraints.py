@@ -14,11 +14,11 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase, Rule
-from apiglot.model.api import Definition, Facts, Number, Parameter, RequiredSet, Union, Validation
+from apiglot.model.api import Definition, Keywords, Number, Parameter, RequiredSet, Union, Validation
 from apiglot.model.storage.yaml_writer import needs_quotes
 from apiglot.model.types import Json
 from apiglot.sources.prose.public_keys import remove_notes
-from apiglot.sources.schemas.keywords import FACTS
+from apiglot.sources.schemas.keywords import READERS
 from apiglot.text.blocks import Block, EnumTable, EnumValue
 from apiglot.text.description import parse_description
 
@@ -31,11 +31,11 @@ _REQUIRED_SET_PHRASES = {
 }
 _COMBINATION_HEADINGS = {"allOf": (), "oneOf": (phrases.ONE_ALTERNATIVE,), "anyOf": (phrases.ANY_ALTERNATIVE,)}
 _KEYWORDS_WITHOUT_PHRASE = frozenset({"description", "title", "readOnly", "deprecated", "x-kubernetes-validations"})
-"""`Facts` can hold these, but `list_constraints` does not show them."""
+"""`Keywords` can hold these, but `list_constraints` does not show them."""
 _ANY_IP_ADDRESS = {"anyOf": [{"format": "ipv4"}, {"format": "ipv6"}]}
 
 
-def list_constraints(keywords: Facts, *, listed: bool = True) -> tuple[Phrase, ...]:
+def list_constraints(keywords: Keywords, *, listed: bool = True) -> tuple[Phrase, ...]:
     """Return the constraints of a schema in page order, without those of its list items or map values.
 
     Pass `listed=False` to leave out the enum, if the page shows it as a table of values.
@@ -53,7 +53,7 @@ def list_constraints(keywords: Facts, *, listed: bool = True) -> tuple[Phrase, .
     return tuple(constraints)
 
 
-def list_rules(keywords: Facts, *, marked: bool) -> tuple[Rule, ...]:
+def list_rules(keywords: Keywords, *, marked: bool) -> tuple[Rule, ...]:
     """Return the CEL rules, then the JSON Schema fragments that no constraint expresses.
 
     `marked` says that the value has the immutable badge. A rule that only repeats that badge is then left out.
@@ -130,10 +130,10 @@ def _describe_branch(schema: dict[str, Any], path: str) -> Iterator[Phrase]:
     for keyword in schema.keys() - {"properties", "required", "format"}:
         if keyword in _KEYWORDS_WITHOUT_PHRASE:
             raise KeyError(keyword)
-        attribute, convert = FACTS[keyword]
+        attribute, convert = READERS[keyword]
         attributes[attribute] = convert(schema[keyword])
 
-    constraints = list(list_constraints(Facts(**attributes)))
+    constraints = list(list_constraints(Keywords(**attributes)))
     if "format" in schema:
         constraints.append(phrases.FORMATS.filled(formats=str(schema["format"])))
     if schema.get("required"):
@@ -191,7 +191,7 @@ def _is_plain_immutability_rule(validation: Validation) -> bool:
     return validation.rule.strip() in IMMUTABLE_RULES and not has_message
 
 
-def split_values(blocks: tuple[Block, ...], keywords: Facts) -> tuple[tuple[Block, ...], EnumTable | None]:
+def split_values(blocks: tuple[Block, ...], keywords: Keywords) -> tuple[tuple[Block, ...], EnumTable | None]:
     """Separate a description from its table of values, and add the enum values that the table lacks.
 
     If the description has no such table, the result has none: the enum is shown as a constraint.
@@ -212,7 +212,7 @@ def split_values(blocks: tuple[Block, ...], keywords: Facts) -> tuple[tuple[Bloc
     return prose, EnumTable(values=tuple(rows), open=is_open)
 
 
-def _enum(keywords: Facts) -> tuple[Json, ...]:
+def _enum(keywords: Keywords) -> tuple[Json, ...]:
     """Return the enum of a value or of its items, which descriptions do not distinguish."""
     return keywords.enum or (keywords.items.enum if keywords.items else ())
 
@@ -248,7 +248,7 @@ def value_phrase(phrase: Phrase, value: Json) -> Phrase:
     return phrase.filled(value=format_value(value))
 
 
-def _describe_values(keywords: Facts) -> Iterator[Phrase]:
+def _describe_values(keywords: Keywords) -> Iterator[Phrase]:
     if keywords.default is not UNSET:
         formatter = format_value if isinstance(keywords, Parameter) else format_default
         yield phrases.DEFAULT.filled(value=formatter(keywords.default))
@@ -272,7 +272,7 @@ def _describe_serialization(parameter: Parameter) -> Iterator[Phrase]:
         yield phrases.SERIALIZATION.filled(style=(style, f"explode: {Json(parameter.explode)}"))
 
 
-def _describe_bounds(keywords: Facts) -> Iterator[Phrase]:
+def _describe_bounds(keywords: Keywords) -> Iterator[Phrase]:
     if keywords.minimum is not None:
         phrase = phrases.ABOVE if keywords.exclusive_minimum else phrases.MINIMUM
         yield phrase.filled(value=_format_number(keywords.minimum))
@@ -287,7 +287,7 @@ def _format_number(value: Number) -> str:
     return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
 
 
-def _describe_sizes(keywords: Facts) -> Iterator[Phrase]:
+def _describe_sizes(keywords: Keywords) -> Iterator[Phrase]:
     sizes = (
         (phrases.MIN_LENGTH, keywords.min_length),
         (phrases.MAX_LENGTH, keywords.max_length),
@@ -305,7 +305,7 @@ def _describe_sizes(keywords: Facts) -> Iterator[Phrase]:
         yield phrases.PATTERN.filled(value=format_value(Json(keywords.pattern)))
 
 
-def _describe_merging(keywords: Facts) -> Iterator[Phrase]:
+def _describe_merging(keywords: Keywords) -> Iterator[Phrase]:
     """Yield how server-side apply, and then a strategic merge patch, treat the value."""
     if keywords.list_type == "map" and keywords.list_map_keys:
         yield phrases.LIST_MAP.filled(type="map", keys=keywords.list_map_keys)
@@ -323,7 +323,7 @@ def _describe_merging(keywords: Facts) -> Iterator[Phrase]:
     yield from _describe_patching(keywords)
 
 
-def _describe_patching(keywords: Facts) -> Iterator[Phrase]:
+def _describe_patching(keywords: Keywords) -> Iterator[Phrase]:
     """Yield how a strategic merge patch treats the value. The strategy can be a list: `merge,retainKeys`."""
     if not (keywords.patch_strategy or keywords.patch_merge_key):
         return
@@ -341,7 +341,7 @@ def _describe_patching(keywords: Facts) -> Iterator[Phrase]:
         yield phrases.PATCH_MERGE_KEY.filled(key=keywords.patch_merge_key)
 
 
-def _describe_object(keywords: Facts) -> Iterator[Phrase]:
+def _describe_object(keywords: Keywords) -> Iterator[Phrase]:
     if keywords.preserve_unknown_fields:
         yield phrases.PRESERVE_UNKNOWN
     if keywords.embedded_resource:

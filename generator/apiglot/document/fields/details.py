@@ -21,7 +21,7 @@ from apiglot.document.fields.badges import (
 from apiglot.document.fields.constraints import format_value, list_constraints, list_rules, split_values
 from apiglot.document.nodes import Badge, Details, Phrase
 from apiglot.kubernetes.badges.deciding import BadgeFact
-from apiglot.model.api import Definition, DocumentedValue, Example, Facts, Field, Parameter
+from apiglot.model.api import Definition, DocumentedValue, Example, Field, Keywords, Parameter
 from apiglot.model.types import Map
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Paragraph
 from apiglot.text.description import parse_description
@@ -101,8 +101,8 @@ def _build_badges(subject: Field | Definition | Parameter, resolved: tuple[Badge
 
 
 def _split_description(
-    subject: Field | Definition | Parameter, item_schemas: tuple[Facts, ...]
-) -> tuple[tuple[Block, ...], EnumTable | None, tuple[Facts | None, ...]]:
+    subject: Field | Definition | Parameter, item_schemas: tuple[Keywords, ...]
+) -> tuple[tuple[Block, ...], EnumTable | None, tuple[Keywords | None, ...]]:
     """Return the blocks of the description, the table of valid values, and the schemas whose enum that table shows.
 
     The table comes from the `values` of a schema, or else from the description, where Kubernetes lists them.
@@ -127,7 +127,7 @@ def _find_default_json(resolved: tuple[BadgeFact, ...]) -> str:
     return ""
 
 
-def _iter_annotations(schema: Facts) -> Iterator[Phrase]:
+def _iter_annotations(schema: Keywords) -> Iterator[Phrase]:
     """Yield the notes that follow the constraints: the discriminator, short examples and the Go type."""
     yield from describe_discriminator(schema)
     yield from plain_examples(schema)
@@ -135,14 +135,14 @@ def _iter_annotations(schema: Facts) -> Iterator[Phrase]:
         yield phrases.GO_TYPE.filled(name=schema.go_type)
 
 
-def _iter_item_schemas(schema: Facts) -> Iterator[Facts]:
+def _iter_item_schemas(schema: Keywords) -> Iterator[Keywords]:
     """Yield the schema of the items, then of their items, for nested lists and maps."""
     while schema.items is not None:
         schema = schema.items
         yield schema
 
 
-def tabulate_values(schema: Facts) -> EnumTable | None:
+def tabulate_values(schema: Keywords) -> EnumTable | None:
     """Return every valid value with its meaning, or None if no value has one."""
     if not schema.values:
         return None
@@ -165,7 +165,7 @@ def _build_row(documented: DocumentedValue) -> EnumValue:
     return EnumValue(value=value, blocks=blocks)
 
 
-def describe_discriminator(schema: Facts) -> Iterator[Phrase]:
+def describe_discriminator(schema: Keywords) -> Iterator[Phrase]:
     """Yield the field that selects the type, then the type that each value selects."""
     if not schema.discriminator:
         return
@@ -191,7 +191,7 @@ def example_blocks(example: Example) -> Iterator[Block]:
         yield CodeBlock(text=example.url)
 
 
-def described_examples(schema: Facts) -> tuple[Block, ...]:
+def described_examples(schema: Keywords) -> tuple[Block, ...]:
     """Return the examples that need more than a line. They follow the description."""
     blocks: list[Block] = []
     for example in schema.examples:
@@ -200,7 +200,7 @@ def described_examples(schema: Facts) -> tuple[Block, ...]:
     return tuple(blocks)
 
 
-def plain_examples(schema: Facts) -> tuple[Phrase, ...]:
+def plain_examples(schema: Keywords) -> tuple[Phrase, ...]:
     """Return the examples that are only a value, together as one constraint."""
     values = [example.value for example in schema.examples if not _needs_blocks(example)]
     texts = tuple(format_value(value) for value in values if value is not UNSET)

@@ -14,7 +14,7 @@ from apiglot.document.nodes import (
     LegendRow,
     Page,
     Partial,
-    PathFacts,
+    PathDetails,
     ResourcePage,
     Section,
 )
@@ -71,7 +71,7 @@ def _iter_page_badges(node: object) -> Iterator[str]:
 
 def _iter_tree_badges(node: object) -> Iterator[str]:
     """Yield the names of the badges in a node's field tree, which adds short defaults and the badges of each path."""
-    rows: Iterable[Details | PathFacts] = ()
+    rows: Iterable[Details | PathDetails] = ()
     if isinstance(node, Section):
         rows = (entry.details for entry in node.fields)
     elif isinstance(node, BodyFields):

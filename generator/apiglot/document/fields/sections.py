@@ -18,7 +18,7 @@ from apiglot.document.fields.constraints import fixed_values
 from apiglot.document.fields.details import build_details
 from apiglot.document.fields.field_paths import find_field_paths
 from apiglot.document.fields.object_references import ObjectReferences
-from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Phrase, Section, Shape, TypeText, Uses
+from apiglot.document.nodes import Badge, Details, Entry, Link, PathDetails, Phrase, Section, Shape, TypeText, Uses
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.structure.releases import find_changed_fields, find_removed_fields
 from apiglot.document.structure.sitemap import SiteMap
@@ -140,7 +140,7 @@ class TypeSections:
     def _describe_type(self, type_: Type, owner: Definition) -> TypeText:
         return self._sitemap.speller.type_text(type_, is_rest=owner.name in self._rest_types)
 
-    def path_facts(self, resource: Resource) -> Iterator[PathFacts]:
+    def path_facts(self, resource: Resource) -> Iterator[PathDetails]:
         """Yield the badges and constraints of a kind's fields that depend on their path.
 
         `Container.env` is immutable at `spec.containers.env` in a Pod, but not in the template of a Deployment.
@@ -156,7 +156,7 @@ class TypeSections:
             details = self._path_details[key]
 
             stated = self._badges.stated_in_description(field, owner)
-            yield PathFacts(
+            yield PathDetails(
                 path=path,
                 definition=owner.name,
                 badges=details.badges,

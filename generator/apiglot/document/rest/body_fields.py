@@ -17,7 +17,7 @@ from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import BodyFields, Details, Entry, Section
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, read_short_title
-from apiglot.model.api import Definition, Discriminator, Facts, Parameter
+from apiglot.model.api import Definition, Discriminator, Keywords, Parameter
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.record import Record
@@ -72,7 +72,7 @@ class BodyFieldFinder:
         return replace(details, constraints=tuple(constraints))
 
     def find(
-        self, type_: Type, keywords: Facts | None, side: Side, anchor: str, *, is_open: bool = True
+        self, type_: Type, keywords: Keywords | None, side: Side, anchor: str, *, is_open: bool = True
     ) -> tuple[BodyFields, ...]:
         """Return the fields that a body always has, then those of each alternative.
 
@@ -160,7 +160,7 @@ class BodyFieldFinder:
             return ()
         return (replace(fields, title=phrases.VERBATIM.filled(text=parameter.name)),)
 
-    def list_alternatives(self, type_: Type, keywords: Facts | None) -> tuple[AlternativeFields, ...]:
+    def list_alternatives(self, type_: Type, keywords: Keywords | None) -> tuple[AlternativeFields, ...]:
         """Return the types with fields that a body can have: those of its `oneOf`, or else its subtypes."""
         owners, options = self._resolve(type_)
         type_names = options or self._list_subtypes(owners, keywords)
@@ -177,7 +177,7 @@ class BodyFieldFinder:
                 alternatives[index] = replace(alternative, name=label, title="")
         return tuple(alternatives)
 
-    def _list_subtypes(self, owners: list[str], keywords: Facts | None) -> list[str]:
+    def _list_subtypes(self, owners: list[str], keywords: Keywords | None) -> list[str]:
         """Return the subtypes of a body's type, or of its items if it is a named list or map."""
         for parent in owners:
             if not isinstance(self._definitions[parent].type, Array | Map):
@@ -185,7 +185,7 @@ class BodyFieldFinder:
                 return [name for name in subtypes if name != parent]
         return []
 
-    def _find_discriminator(self, owners: list[str], keywords: Facts | None) -> Discriminator | None:
+    def _find_discriminator(self, owners: list[str], keywords: Keywords | None) -> Discriminator | None:
         if keywords and keywords.discriminator:
             return keywords.discriminator
         for name in owners:

@@ -17,13 +17,13 @@ _CALLBACK_PATH = re.compile(r"(?P<name>.+) \((?P<caller>[A-Z]+ /.*)\)")
 """The model has a callback as a webhook with a name such as `onDelay (POST /bookings)`."""
 
 
-class CallbackFacts:
+class CallbackNotes:
     """Says which operation causes a callback, and which callbacks an operation has."""
 
     def __init__(self, api: Api) -> None:
-        self._links = _link_operations(api) if any(map(_parse_callback, api.discovery)) else {}
+        self._links = _link_operations(api) if any(map(_parse_callback, api.standalone_operations)) else {}
         self._callbacks: defaultdict[str, list[Phrase]] = defaultdict(list)
-        for operation in api.discovery:
+        for operation in api.standalone_operations:
             if callback := _parse_callback(operation):
                 link = replace(self._links[operation.request], text=callback["name"])
                 fact = phrases.HAS_CALLBACK.filled(name=link.text)

@@ -42,7 +42,7 @@ def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
     sizes: Counter[str] = Counter()
     by_stem: dict[str, SharedPage] = {}
     by_type = {}
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         if not operation.is_rest:
             continue
         stem = shared_page_stem(operation_stem(operation))

@@ -18,7 +18,6 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.nodes import (
     Details,
-    DiscoveryPage,
     Link,
     OperationPage,
     OperationSection,
@@ -26,6 +25,7 @@ from apiglot.document.nodes import (
     Phrase,
     Redirect,
     Section,
+    TagPage,
 )
 from apiglot.document.rest.overflow import divide_operation, link_topics
 from apiglot.document.rest.page_sizes import SizeEstimator, measure_records
@@ -73,12 +73,12 @@ class TagSplitter:
         """Return the pages with their subpages, and with links that lead straight to the moved operations."""
         divided: list[Page] = []
         for page in pages:
-            divided += self._split_page(page) if isinstance(page, DiscoveryPage) else [page]
+            divided += self._split_page(page) if isinstance(page, TagPage) else [page]
         if not self._subpages:
             return tuple(divided)
         return tuple(map(self._relink_page, divided))
 
-    def _split_page(self, page: DiscoveryPage) -> list[Page]:
+    def _split_page(self, page: TagPage) -> list[Page]:
         if not page.operations or not all(section.is_rest for section in page.operations):
             return [page]
         size = FRAME_SIZE + self._sizes.measure_introduction(page)
@@ -99,7 +99,7 @@ class TagSplitter:
             pages += self._build_subpages(operation, src_uris[operation.anchor], page)
         return pages
 
-    def _build_subpages(self, operation: OperationSection, src_uri: str, tag: DiscoveryPage) -> Iterator[OperationPage]:
+    def _build_subpages(self, operation: OperationSection, src_uri: str, tag: TagPage) -> Iterator[OperationPage]:
         limit = max(self._max_page_size - FRAME_SIZE - _SIDEBAR_SIZE, FRAME_SIZE)
         kept, further = divide_operation(operation, self._sizes, limit)
         first = OperationPage(
@@ -120,7 +120,7 @@ class TagSplitter:
 
     def _relink_page(self, page: Page) -> Page:
         """Update a page's links to moved operations: the users of a type, callbacks, and other tags' operations."""
-        if isinstance(page, DiscoveryPage):
+        if isinstance(page, TagPage):
             linked = tuple(replace(row, link=self._relink(row.link)) for row in page.linked)
             operations = map(self._relink_operation, page.operations)
             return replace(page, linked=linked, operations=tuple(operations))

@@ -22,7 +22,7 @@ from urllib.parse import unquote
 from msgspec.structs import replace
 
 from apiglot.document.anchors import anchor_id, claim_anchor
-from apiglot.document.nodes import DefinitionPage, DiscoveryPage, OperationPage, Page
+from apiglot.document.nodes import DefinitionPage, OperationPage, Page, TagPage
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.model.api import Api
 from apiglot.model.paths import iter_tag_stems
@@ -73,7 +73,7 @@ def mark_headings(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
 
 def find_link_targets(api: Api, pages: Iterable[Page]) -> dict[str, str]:
     """Return the places that descriptions can link to. A name that several places share leads to none."""
-    tags = {operation.request: operation.tag for operation in api.discovery if operation.is_rest}
+    tags = {operation.request: operation.tag for operation in api.standalone_operations if operation.is_rest}
     if not tags:
         return {}
     candidates: defaultdict[str, set[str]] = defaultdict(set)
@@ -81,7 +81,7 @@ def find_link_targets(api: Api, pages: Iterable[Page]) -> dict[str, str]:
         for key, anchor in _list_places(page, tags):
             candidates[key].add(page_target(page.src_uri, anchor))
     # `_list_places` knows only the first tag of each operation. Its further tags have pages too.
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         for stem, tag in tuple(iter_tag_stems(operation))[1:]:
             candidates[_make_key("tag", tag)] = {page_target(f"{ROOT}/{stem}.md", "")}
     return {key: min(targets) for key, targets in candidates.items() if len(targets) == 1}
@@ -113,7 +113,7 @@ def _list_places(page: Page, tags: Mapping[str, str]) -> Iterator[tuple[str, str
     """Yield the key and the anchor of each place on a page. `tags` has the tag of each method and path."""
     if isinstance(page, DefinitionPage):
         yield _make_key("schema", page.sections[0].definition), page.sections[0].anchor
-    if not isinstance(page, DiscoveryPage):
+    if not isinstance(page, TagPage):
         return
     yield from _index_headings(page).items()
     yield from _list_tag_places(page, tags)
@@ -124,7 +124,7 @@ def _list_places(page: Page, tags: Mapping[str, str]) -> Iterator[tuple[str, str
             yield _make_key("request", operation.path, operation.method), operation.anchor
 
 
-def _index_headings(page: DiscoveryPage) -> dict[str, str]:
+def _index_headings(page: TagPage) -> dict[str, str]:
     """Return the anchor of each heading by its key. The author's first heading of a name wins."""
     anchors: dict[str, str] = {}
     for block in page.blocks:
@@ -136,7 +136,7 @@ def _index_headings(page: DiscoveryPage) -> dict[str, str]:
     return anchors
 
 
-def _list_tag_places(page: DiscoveryPage, tags: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+def _list_tag_places(page: TagPage, tags: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     """Yield the key and the anchor of each tag that a page is about, or that an overview describes."""
     if not isinstance(page, OperationPage):
         moved = [linked.operation for linked in page.subpages]

@@ -12,7 +12,7 @@ from apiglot.document.nodes import Connection, Details, Link, OperationSection, 
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
-from apiglot.document.rest.callbacks import CallbackFacts
+from apiglot.document.rest.callbacks import CallbackNotes
 from apiglot.document.rest.code_samples import list_code_samples
 from apiglot.document.rest.connections import build_connection
 from apiglot.document.rest.curl import format_command
@@ -35,7 +35,7 @@ class RestSections:
     def __init__(self, api: Api, sitemap: SiteMap, badges: BadgeResolver, types: TypeSections) -> None:
         self._sources = {source.name: source for source in api.sources}
         self._overviews = locate_overviews(api)
-        self._callbacks = CallbackFacts(api)
+        self._callbacks = CallbackNotes(api)
         self._titles = OperationTitles(list_tagged_operations(api).values())
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
         definitions = {definition.name: definition for definition in api.definitions()}

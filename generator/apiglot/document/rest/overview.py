@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
-from apiglot.document.nodes import Details, DiscoveryPage, Entry, Link, Phrase, Property, Topic, TypeText, Value
+from apiglot.document.nodes import Details, Entry, Link, Phrase, Property, TagPage, Topic, TypeText, Value
 from apiglot.document.rest.links import mark_headings
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.model.api import Api, Operation, SecurityScheme, Source
@@ -22,7 +22,7 @@ _KEY_LOCATIONS = {"header": phrases.KEY_IN_HEADER, "query": phrases.KEY_IN_QUERY
 
 def locate_overviews(api: Api) -> dict[str, str]:
     """Return the `src_uri` of each source's overview page, by source name. A source with nothing to show has none."""
-    taken = {stem for operation in api.discovery for stem, _ in iter_tag_stems(operation)}
+    taken = {stem for operation in api.standalone_operations for stem, _ in iter_tag_stems(operation)}
     pages = {}
     for source in api.sources:
         if _needs_overview(source):
@@ -59,7 +59,7 @@ def describe_tags(api: Api, operations: Iterable[Operation]) -> tuple[Block, ...
     return mark_headings(tuple(blocks))
 
 
-def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
+def build_overviews(api: Api) -> Iterator[TagPage]:
     """Yield the overview pages."""
     pages = locate_overviews(api)
     for source in api.sources:
@@ -79,7 +79,7 @@ def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
         if source.version:
             version = Value(text=source.version, style="code")
             properties.insert(0, Property(id="version", label=phrases.API_VERSION, values=(version,)))
-        yield DiscoveryPage(
+        yield TagPage(
             src_uri=pages[source.name],
             template="overview.md.j2",
             title=" ".join(source.title.split()) or source.name,
@@ -92,7 +92,7 @@ def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
 
 def _list_other_tags(api: Api, source: Source) -> Iterator[Entry]:
     """Yield the described tags that are no operation's first tag. Those with a page link to it."""
-    operations = [operation for operation in api.discovery if operation.source == source.name]
+    operations = [operation for operation in api.standalone_operations if operation.source == source.name]
     first_tags = {operation.tag for operation in operations}
     stems = {tag: stem for operation in operations for stem, tag in iter_tag_stems(operation)}
     for tag in source.tags:

@@ -19,12 +19,12 @@ from msgspec import to_builtins
 from apiglot.document.nodes import (
     Connection,
     Details,
-    DiscoveryPage,
     Entry,
     OperationSection,
     ParameterGroup,
     Phrase,
     Sample,
+    TagPage,
 )
 from apiglot.document.requests import RequestBody
 from apiglot.document.rest.curl import list_body_options
@@ -58,7 +58,7 @@ class SizeEstimator:
         self._partials = partials
 
     @staticmethod
-    def measure_introduction(page: DiscoveryPage) -> int:
+    def measure_introduction(page: TagPage) -> int:
         """Return the size of a tag's description, and of its links to operations under other tags."""
         return _measure_blocks(page.blocks) + _SAMPLE * len(page.linked)
 

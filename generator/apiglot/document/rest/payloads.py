@@ -26,7 +26,7 @@ from apiglot.document.structure.operation_titles import response_anchor
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, count_alternatives, join_words
 from apiglot.kubernetes.badges.deciding import BadgeResolver
-from apiglot.model.api import Body, Definition, Example, Facts, Field, Operation, Response
+from apiglot.model.api import Body, Definition, Example, Field, Keywords, Operation, Response
 from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType, Type
 from apiglot.model.views.withholding import is_withheld_body
@@ -43,7 +43,7 @@ class _Format(NamedTuple):
     """One schema of a body, with the media types that share it."""
 
     type: Type
-    keywords: Facts | None
+    keywords: Keywords | None
     """The keywords beside the type, such as a `description` beside a `$ref`."""
     media_types: tuple[str, ...] = ()
     is_stream: bool = False
@@ -81,7 +81,7 @@ class PayloadGroups:
         yield from self._build_headers(operation, anchor)
         yield from self._build_response_samples(operation, anchor)
 
-    def describe_schema(self, type_: Type | None, keywords: Facts | None) -> Details:
+    def describe_schema(self, type_: Type | None, keywords: Keywords | None) -> Details:
         """Return the constraints and the description that a body's schema has in addition to its type."""
         if not keywords:
             return Details()

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from apiglot.document.requests import ExpectedResponse
 from apiglot.document.rest.bodies.choices import is_success
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.kubernetes.schema import NO_FACTS
+from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import MediaType, Operation
 from apiglot.model.media_types import find_syntax
 
@@ -47,7 +47,7 @@ def list_expected_responses(operation: Operation, samples: BodySamples) -> dict[
 
     expected: dict[str, ExpectedResponse | None] = {}
     for media in formats:
-        has_binary_schema = media.type is not None and samples.is_file(media.type, media.facts or NO_FACTS)
+        has_binary_schema = media.type is not None and samples.is_file(media.type, media.facts or NO_KEYWORDS)
         expected.setdefault(media.name, _classify(media, has_binary_schema=has_binary_schema))
     return expected
 

@@ -16,7 +16,7 @@ from apiglot.document.rest.bodies.forms import encode_name
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.parameter_styles import clean_header, percent_encode
 from apiglot.document.rest.variables import VariableNames
-from apiglot.kubernetes.schema import NO_FACTS
+from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import Body, Operation
 from apiglot.model.media_types import find_syntax, is_form
 
@@ -60,7 +60,7 @@ class RequestBodyBuilder:
         if "*" not in media_type:
             return media_type
         guessed = _FOR_WILDCARD.get(find_syntax(media_type))
-        if guessed and not self._samples.is_file(body.type, NO_FACTS):
+        if guessed and not self._samples.is_file(body.type, NO_KEYWORDS):
             return guessed
         return "application/octet-stream"
 

@@ -22,7 +22,7 @@ def list_tagged_operations(api: Api) -> dict[str, list[Operation]]:
     tag.
     """
     pages = {src_uri: list(operations) for src_uri, operations in group_operations_by_page(api).items()}
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         # Tags that differ only in spelling share a page.
         _, *others = dict(iter_tag_stems(operation)).items()
         for stem, tag in others:

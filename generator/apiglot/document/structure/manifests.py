@@ -19,12 +19,12 @@ from apiglot.document.type_words import join_words
 from apiglot.kubernetes.examples.choosing import COMMENT_CONTEXT, Manifest, choose_example
 from apiglot.kubernetes.examples.manifest_yaml import list_comments
 from apiglot.kubernetes.examples.skeleton import build_skeleton
-from apiglot.model.api import Api, Definition, Facts, Resource
+from apiglot.model.api import Api, Definition, Keywords, Resource
 from apiglot.model.types import Ref, Type, iter_references
 from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.hiding import apply_hide_rules, include_inherited
 
-_Keywords = TypeVar("_Keywords", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Keywords)
 _Words = tuple[Link | TypeWord, ...]
 _NO_LINK = Link(text="")
 _GENERATED_COMMENTS = {phrase.msgid: phrase for phrase in (*phrases.SCALAR_TYPES.values(), phrases.INTEGER_OR_STRING)}
@@ -58,7 +58,7 @@ def _filter_example(keywords: _Keywords, type_: Type, values: ValueFilter) -> _K
     Validation needs the real default and enum. A default with a hidden field therefore stays, and its filtered copy
     serves as the example, which is tried first.
     """
-    filtered = values.filter_facts(type_, keywords)
+    filtered = values.filter_keywords(type_, keywords)
     has_hidden_default = filtered.default != keywords.default
     example = filtered.default if has_hidden_default and filtered.example is UNSET else filtered.example
     return replace(filtered, example=example, default=keywords.default, enum=keywords.enum)

@@ -26,7 +26,6 @@ from apiglot.document.nodes import (
     Column,
     DefinitionPage,
     DefinitionsPage,
-    DiscoveryPage,
     GroupPage,
     GroupRow,
     KindRow,
@@ -40,6 +39,7 @@ from apiglot.document.nodes import (
     Section,
     SplitPage,
     TagGroupRow,
+    TagPage,
     VersionLink,
 )
 from apiglot.document.rest.inline_types import SharedPage, nest_sections
@@ -159,7 +159,7 @@ class _OutlineBuilder:
             *self._resource_pages(),
             *self._type_pages(),
             *self._overviews,
-            *self._discovery_pages(),
+            *self._tag_pages(),
             *self._releases.pages(),
         )
         partials = tuple(sorted(self._operations.parameters.build_partials(pages), key=lambda partial: partial.name))
@@ -345,7 +345,7 @@ class _OutlineBuilder:
                 sections=tuple(types),
             )
 
-    def _discovery_pages(self) -> Iterator[DiscoveryPage]:
+    def _tag_pages(self) -> Iterator[TagPage]:
         """Yield the pages of the operations that belong to no kind: Kubernetes' discovery page, and each REST tag.
 
         An operation with several tags is described on the page of its first tag. The other pages link to it.
@@ -370,7 +370,7 @@ class _OutlineBuilder:
             linked = sorted(operations[described_count:], key=self._tags.rank_operation)
             sources = {operation.source for operation in operations}
             first = operations[0]
-            yield DiscoveryPage(
+            yield TagPage(
                 src_uri=src_uri,
                 template=template,
                 title=self._tags.find_title(first) or "Discovery",

@@ -93,7 +93,7 @@ def _from_old_meta_urls(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]
 
 
 def _from_old_tag_urls(api: Api, _: SiteMap) -> Iterator[tuple[str, str]]:
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         yield f"{ROOT}/{former_operation_stem(operation)}/", f"{ROOT}/{operation_stem(operation)}.md"
 
 
@@ -113,7 +113,7 @@ def _from_removed_pages(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]
     by_type = {strip_version(page.definitions[0].name): page for page in pages}
     by_type |= {page.definitions[0].name: page for page in pages}
     requests = {operation.request: sitemap.page(page) for page in api.resources for operation in page.operations}
-    requests |= {operation.request: f"{ROOT}/{operation_stem(operation)}.md" for operation in api.discovery}
+    requests |= {operation.request: f"{ROOT}/{operation_stem(operation)}.md" for operation in api.standalone_operations}
     for former in api.former:
         # A removed page of operations is identified by a request, such as `GET /pets`, in place of a type.
         if former.type in requests:

@@ -16,7 +16,6 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.nodes import (
     CommonParameter,
-    DiscoveryPage,
     Entry,
     KindOperation,
     Link,
@@ -29,6 +28,7 @@ from apiglot.document.nodes import (
     ReferencePage,
     ResourcePage,
     SharedParameter,
+    TagPage,
 )
 from apiglot.document.rest.tags import link_operation
 from apiglot.document.structure.sitemap import ROOT
@@ -41,7 +41,7 @@ PARAMETERS = f"{ROOT}/query-parameters.md"
 class _Use(NamedTuple):
     """An operation on its page."""
 
-    page: ResourcePage | DiscoveryPage
+    page: ResourcePage | TagPage
     section: OperationSection
 
 
@@ -62,7 +62,7 @@ def find_common_keys(api: Api) -> set[str]:
 
     rest_uses: Counter[Parameter] = Counter()
     kubernetes_wordings = set(kinds_by_wording)
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         used = [wordings[key] for key in operation.parameters if key in wordings]
         if not operation.is_rest:
             kubernetes_wordings.update(used)
@@ -153,9 +153,9 @@ def _index_uses(api: Api, pages: Iterable[Page]) -> tuple[defaultdict[str, list[
 def _locate_operations(api: Api, pages: Iterable[Page]) -> Iterator[tuple[Operation, _Use]]:
     """Yield the operations that a reader can call, in the order of the pages."""
     of_kinds = {(page.gvk, operation.request): operation for page in api.resources for operation in page.operations}
-    others = {operation.request: operation for operation in api.discovery}
+    others = {operation.request: operation for operation in api.standalone_operations}
     for page in pages:
-        if not isinstance(page, ResourcePage | DiscoveryPage):
+        if not isinstance(page, ResourcePage | TagPage):
             continue
         for section in page.operations:
             request = f"{section.method} {section.path}"

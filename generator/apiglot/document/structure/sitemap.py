@@ -212,4 +212,4 @@ def group_operations_by_page(api: Api) -> dict[str, tuple[Operation, ...]]:
     def page(operation: Operation) -> str:
         return f"{ROOT}/{operation_stem(operation)}.md"
 
-    return {src_uri: tuple(rows) for src_uri, rows in groupby(sorted(api.discovery, key=page), key=page)}
+    return {src_uri: tuple(rows) for src_uri, rows in groupby(sorted(api.standalone_operations, key=page), key=page)}

@@ -44,7 +44,7 @@ class Owners:
                 self._imported[definition.name] = page.definitions[0].name
         self._kinds = {resource.definitions[0].name for resource in api.resources}
         # `import --only` drops the discovery endpoints, and the kinds that might be closer to a type.
-        self._has_all_kinds = bool(api.discovery)
+        self._has_all_kinds = bool(api.standalone_operations)
         self._superseded = _find_superseded(self._built_in_names)
         self._hosts = _find_hosts(self._built_in_names)
         listable = {resource.definitions[0].name for resource in api.resources if is_listable(resource)}

@@ -16,11 +16,11 @@ from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.matching import fingerprint
 from apiglot.harvest.pages.layouts import original_file_name, read_page
 from apiglot.harvest.record import digest_page, is_reference_page
-from apiglot.i18n.extraction.texts import Path as MessagePath
+from apiglot.i18n.extraction.texts import TextPath
 
 _SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
 _MAX_BYTES = 64 * 1024 * 1024
-_Place = MessagePath | tuple[str, ...]
+_Place = TextPath | tuple[str, ...]
 
 
 class HarvestedPage(NamedTuple):
@@ -50,15 +50,15 @@ def load_pages(
     files = [(name, file) for name, file in _find_files(paths) if file.resolve() not in documents]
     source_files = [(name, file) for name, file in _find_files(source_paths) if file.resolve() not in documents]
     sources = _index_source_texts(source_files, index)
-    if source_paths and not documents and not any(isinstance(place, MessagePath) for place in sources):
+    if source_paths and not documents and not any(isinstance(place, TextPath) for place in sources):
         message = "no description of this API was found; --source-pages needs the originals of the pages"
         raise ConfigError(message, where=str(source_paths[0]))
     for name, file in files:
         page = _load(name, file, index)
         texts = []
         for text in page.texts:
-            original = text.english or _choose_source(sources.get(_locate(text), {}), file)
-            texts.append(replace(text, english=original))
+            original = text.original or _choose_source(sources.get(_locate(text), {}), file)
+            texts.append(replace(text, original=original))
         yield _identify(page._replace(texts=texts), file)
 
 

@@ -25,7 +25,7 @@ from msgspec.structs import replace
 
 from apiglot.harvest.api_index import IMPORT, REQUEST, ApiIndex, PageText
 from apiglot.harvest.html_text import Node, extract_comments, extract_text, is_html, is_skipped, iter_nodes, parse_page
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.model.api import Definition, Operation
 
 # A line of the front matter: `kind: "Lease"`, `import: "k8s.io/api/core/v1"`.
@@ -70,18 +70,18 @@ def read_kubernetes_page(text: str, index: ApiIndex) -> Iterator[PageText]:
         yield from _PageReader(settings, index).read(body)
         return
     # The list layout is read twice: first its comments, for the English, and then the rest.
-    comments: dict[tuple[str, Path | None], list[str]] = {}
+    comments: dict[tuple[str, TextPath | None], list[str]] = {}
     if "<!--" in body:
-        english_page = _flatten_fields(_rebuild_english_page(body))
-        for comment in _PageReader(settings, index).read(english_page):
+        source_page = _flatten_fields(_rebuild_source_page(body))
+        for comment in _PageReader(settings, index).read(source_page):
             comments.setdefault((comment.label, comment.path), []).append(comment.text)
     translated_page = _flatten_fields(_COMMENT.sub("", body))
     for description in _PageReader(settings, index).read(translated_page):
         distinct_comments = dict.fromkeys(comments.get((description.label, description.path), ()))
-        yield replace(description, english="\n\n".join(distinct_comments).strip())
+        yield replace(description, original="\n\n".join(distinct_comments).strip())
 
 
-def _rebuild_english_page(body: str) -> str:
+def _rebuild_source_page(body: str) -> str:
     """Return the comments of a page, between its headings and field names.
 
     A comment can hold one paragraph or several whole fields, so it has to be read as part of a page.
@@ -185,14 +185,16 @@ class _PageReader:
         """Yield the text below a heading as the description of its type or shared parameter."""
         intro, self._intro = self._intro, []
         text = _extract_description(intro)
-        english = "\n\n".join(filter(None, map(extract_comments, intro)))
+        original = "\n\n".join(filter(None, map(extract_comments, intro)))
         if self._type is not None:
-            yield PageText(label=self._type.short_name, path=Path(owner=self._type.name), text=text, english=english)
+            yield PageText(
+                label=self._type.short_name, path=TextPath(owner=self._type.name), text=text, original=original
+            )
         elif text and _NAME.fullmatch(self._other_name):
             name = self._other_name
-            yield PageText(label=name, path=self._index.find_parameter(name), text=text, english=english)
+            yield PageText(label=name, path=self._index.find_parameter(name), text=text, original=original)
 
-    def _resolve(self, name: str) -> tuple[str, Path | None]:
+    def _resolve(self, name: str) -> tuple[str, TextPath | None]:
         """Return the label and path of a field or parameter in the current section."""
         if self._operation is not None:
             return f"{self._operation.request} {name}", self._index.find_parameter(name, self._operation)
@@ -216,7 +218,7 @@ class _PageReader:
             is_header = number == 0 and not path and code is None
             if not is_header:
                 text = _extract_description(list(iter_nodes(cells[-1])))
-                yield PageText(label=label, path=path, text=text, english=extract_comments(cells[-1]))
+                yield PageText(label=label, path=path, text=text, original=extract_comments(cells[-1]))
 
     def _find_field_name(self, item: HtmlElement) -> str:
         """Return the bold name that starts a list item, unless the item is an ordinary bullet."""
@@ -274,7 +276,7 @@ class _PageReader:
         if text != name:
             yield PageText(label=label, path=path, text=text)
         if type_name:
-            path = Path(owner=type_.name) if type_ and type_.name.endswith(f".{type_name}") else None
+            path = TextPath(owner=type_.name) if type_ and type_.name.endswith(f".{type_name}") else None
             yield PageText(label=type_name, path=path, text=_strip_emphasis(type_text))
         yield from nested
 

@@ -15,7 +15,7 @@ from apiglot.errors import SourceError
 from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.pages.kubernetes_pages import read_kubernetes_page
 from apiglot.harvest.pages.print_view import read_print_view
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.model.api import Definition
 from apiglot.model.storage.limits import Limits
 from apiglot.model.storage.yaml_reader import parse_source_yaml
@@ -72,7 +72,7 @@ def _read_crd(translated: dict[str, Any], file: str, definition: Any, index: Api
         schema = _mapping(_mapping(version.get("schema")).get("openAPIV3Schema"))
         trail = (root.name,) if root else ()
         if text := _description(schema):
-            path = Path(owner=root.name) if root else None
+            path = TextPath(owner=root.name) if root else None
             yield PageText(label=f"{plural} {name}", path=path, text=text, trail=trail)
         yield from _read_properties(schema, root, "", index, trail)
         yield from _read_columns(version.get("additionalPrinterColumns"), root)
@@ -83,7 +83,7 @@ def _read_columns(columns: Any, root: Definition | None) -> Iterator[PageText]:
         return
     for column in map(_mapping, columns):
         if text := _description(column):
-            path = Path(owner=root.name, part=f"column.{column.get('name')}") if root else None
+            path = TextPath(owner=root.name, part=f"column.{column.get('name')}") if root else None
             yield PageText(label=f"column {column.get('name')}", path=path, text=text)
 
 

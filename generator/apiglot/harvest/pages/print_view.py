@@ -21,7 +21,7 @@ from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from apiglot.harvest.api_index import IMPORT, REQUEST, ApiIndex, PageText
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.model.api import Definition, Operation
 
 # The heading of an operation or of a chapter: `get Read`, `2 - Buoy`.
@@ -133,7 +133,7 @@ def _read_fields(definition: Definition, lines: list[str], index: ApiIndex) -> I
         intro = _drop_titles(intro, count=len(header_rows))
     # A tab means a table that was not recognized. Its rows are reported as missing.
     intro = list(takewhile(lambda line: "\t" not in line.strip(), intro))
-    yield PageText(label=definition.short_name, path=Path(owner=definition.name), text=_join_lines(intro))
+    yield PageText(label=definition.short_name, path=TextPath(owner=definition.name), text=_join_lines(intro))
     for start, end in pairwise([*rows, len(lines)]):
         name = rows[start]
         rest = lines[start + 1 : end]

@@ -85,8 +85,8 @@ def settle_copies(
 
     def settle(entry: PoEntry) -> PoEntry:
         # The first pass has cleared this copy.
-        if entry.repeats_english:
-            return entry.with_english() if is_intended(entry) else entry
+        if entry.repeats_source:
+            return entry.as_source_copy() if is_intended(entry) else entry
         if catalog.domain in {UI, ARCHIVE} or not _is_unmarked_copy(entry):
             return entry
         written_in = find_language(entry.msgid)
@@ -96,24 +96,24 @@ def settle_copies(
             is_translatable = is_prose_of(entry.msgid, written_in, catalog.locale)
         return _clear_copy(entry) if is_translatable and not is_intended(entry) else entry
 
-    has_copies = any(entry.repeats_english or entry.has_english for entry in catalog.entries)
+    has_copies = any(entry.repeats_source or entry.is_source_copy for entry in catalog.entries)
     return catalog.mapped(settle) if has_copies else catalog
 
 
 def _is_unmarked_copy(entry: PoEntry) -> bool:
     """Return whether an entry would be published with its msgid as the translation, and is not marked as intended."""
-    if not (entry.translated and entry.has_english):
+    if not (entry.translated and entry.is_source_copy):
         return False
     return _INTENDED_FLAGS.isdisjoint(entry.flags) and not _INTENDED_COMMENT.search(entry.notes)
 
 
 def _clear_copy(entry: PoEntry) -> PoEntry:
-    return replace(entry.without_text(), repeats_english=True)
+    return replace(entry.without_text(), repeats_source=True)
 
 
 def _is_translatable(label: PoEntry, locale: str) -> bool:
     """Return whether a label has another text in a language, going by the built-in one or else by the script."""
     built_in = load_built_in_labels(locale).by_key.get(label.key)
     if built_in is not None and built_in.translated:
-        return not built_in.has_english
+        return not built_in.is_source_copy
     return bool(list_plain_words(label.msgid)) and not uses_latin_script(locale)

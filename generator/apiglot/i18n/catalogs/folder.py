@@ -14,7 +14,7 @@ from apiglot.files.plan import is_leftover
 from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE, read_model_written, restore_model_written
 from apiglot.i18n.catalogs.own_catalogs import CatalogFile, FindKeys, find_copies, select_own_files
 from apiglot.i18n.catalogs.round_trips import interpret_catalogs, is_rebuilt_by_tool
-from apiglot.i18n.extraction.messages import FLAG, Message
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
 from apiglot.i18n.po.entries import Header
@@ -23,14 +23,14 @@ from apiglot.i18n.po.headers import make_header, merge_header
 from apiglot.i18n.po.stored_entries import interpret_notes
 from apiglot.record import Record
 
-PLACEHOLDER_FLAG = r'placeholders:r"\{[a-z_]+"'
+WEBLATE_FLAG = r'placeholders:r"\{[a-z_]+"'
 """Makes Weblate check placeholders. Its `python-brace-format` would reject `{kind:gen}` and `{kind|이가}`."""
 
 
 def message_flags(message: Message) -> tuple[str, ...]:
     """Return the flags that Apiglot writes for a message."""
-    needs_flag = FLAG in message.flags and PLACEHOLDER_FLAG not in message.flags
-    return (*message.flags, PLACEHOLDER_FLAG) if needs_flag else message.flags
+    needs_flag = PLACEHOLDER_FLAG in message.flags and WEBLATE_FLAG not in message.flags
+    return (*message.flags, WEBLATE_FLAG) if needs_flag else message.flags
 
 
 class Catalogs(Record, frozen=True, kw_only=True):

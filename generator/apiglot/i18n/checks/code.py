@@ -43,11 +43,11 @@ _WIKIPEDIA = "wikipedia"
 
 def check_code(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report code spans that were replaced, dropped or added."""
-    if not pair.english.codes and not pair.translation.codes:
+    if not pair.source.codes and not pair.translation.codes:
         return
     msgid = _normalize_code(pair.entry.msgid, pair)
     msgstr = _normalize_code(pair.entry.msgstr, pair)
-    source_codes = _index_codes(pair.english.codes, pair)
+    source_codes = _index_codes(pair.source.codes, pair)
     translated_codes = _index_codes(pair.translation.codes, pair)
     missing = _find_unmatched_codes(source_codes, translated_codes, msgstr)
     added = _find_unmatched_codes(translated_codes, source_codes, msgid)
@@ -114,7 +114,7 @@ def _check_backticks(codes: Iterable[str], pair: Pair) -> Iterator[Hit]:
         if not _NAME.fullmatch(code):
             continue
         bare = _find_word(code, pair.translation.prose)
-        if bare and not _find_word(code, pair.english.prose):
+        if bare and not _find_word(code, pair.source.prose):
             yield hit("code-different", *bare.span(), what=f"{code} has no backticks; add them").as_warning()
 
 
@@ -160,16 +160,16 @@ def _report_difference(check: str, missing: list[str], added: list[str], pair: P
 
 def check_markup(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report different URLs and angle brackets, and markers left by translation tools."""
-    if pair.english.urls != pair.translation.urls:
+    if pair.source.urls != pair.translation.urls:
         yield from _check_urls(pair, context)
-    if pair.english.tags != pair.translation.tags:
+    if pair.source.tags != pair.translation.tags:
         yield from _check_angle_brackets(pair, context)
     yield from _check_tool_markers(pair)
 
 
 def _check_urls(pair: Pair, context: CheckContext) -> Iterator[Hit]:
-    languages = _match_languages(pair.english.urls, context.language)
-    source = {_normalize_url(url, languages): url for url in sorted(pair.english.urls)}
+    languages = _match_languages(pair.source.urls, context.language)
+    source = {_normalize_url(url, languages): url for url in sorted(pair.source.urls)}
     translated = {_normalize_url(url, languages): url for url in sorted(pair.translation.urls)}
     missing = [url for key, url in source.items() if key not in translated]
     added = [url for key, url in translated.items() if key not in source]
@@ -177,7 +177,7 @@ def _check_urls(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         yield from _report_difference("link-different", _show_urls(missing), _show_urls(added), pair)
         return
     # Any article of Wikipedia is accepted, so one that is cut or takes in the next word would pass.
-    for url in sorted(pair.translation.urls - pair.english.urls):
+    for url in sorted(pair.translation.urls - pair.source.urls):
         if _normalize_url(url, languages) == _WIKIPEDIA and has_unclear_end(url, pair.entry.msgstr):
             what = f"the page links to {url}, but its end is unclear; put the URL between < and >"
             yield hit("link-different", *_locate(url, pair), what=what)
@@ -194,7 +194,7 @@ def _show_urls(urls: list[str]) -> list[str]:
 
 def _check_angle_brackets(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Compare texts such as `<name>`. Without the house style they may be translated, so only their number counts."""
-    source = set(_find_angle_brackets(pair.english.raw))
+    source = set(_find_angle_brackets(pair.source.raw))
     translated = set(_find_angle_brackets(pair.translation.raw))
     if any(map(_LINE_BREAK.fullmatch, source)):
         # Where a line wraps depends on the language.
@@ -239,7 +239,7 @@ def _normalize_url(url: str, languages: str) -> str:
 def check_identifiers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report API names outside backticks that only one of the texts has. A translator may correct a misspelled one."""
     names, msgid = context.names, pair.entry.msgid
-    in_source = names.find_in_english(msgid)
+    in_source = names.find_in_source(msgid)
     in_translation = names.find_in_prose(pair.translation)
     if in_source == in_translation:
         return

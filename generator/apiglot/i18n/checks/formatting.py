@@ -89,14 +89,14 @@ def _check_untranslated(pair: Pair, context: CheckContext) -> Iterator[Hit]:
 
 def _check_copy(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a translation that equals its English, if that has ordinary words."""
-    prose = pair.english.prose
+    prose = pair.source.prose
     english_words = split_english_words(pair.entry.msgid).words
     # A text such as `a.b['size'] = 1` has nothing to translate.
     is_formula = "=" in prose and FUNCTION_WORDS.isdisjoint(english_words)
     if is_formula or _is_literal(pair, context):
         return
     # Quotations and names such as `<the signer name>` may stay in English. A short text without tags is judged whole.
-    if len(english_words) > _MIN_WORDS or pair.english.tags:
+    if len(english_words) > _MIN_WORDS or pair.source.tags:
         prose = _BRACKETED.sub(" ", prose)
     words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in PRODUCTS]
     # In the Latin script, a short phrase may be a loan.

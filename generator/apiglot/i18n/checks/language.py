@@ -59,7 +59,7 @@ def _is_reworded_english(pair: Pair, context: CheckContext) -> bool:
     if context.language == "en" or not uses_latin_script(context.locale):
         return False
     is_copy = pair.entry.msgstr.strip() == pair.entry.msgid.strip()
-    return not is_copy and is_english_prose(pair.translation.prose, pair.english.prose)
+    return not is_copy and is_english_prose(pair.translation.prose, pair.source.prose)
 
 
 def _find_remark(pair: Pair, language: str) -> re.Match[str] | None:
@@ -69,7 +69,7 @@ def _find_remark(pair: Pair, language: str) -> re.Match[str] | None:
         return None
     for code in sorted({language, "en"} & COMMENTARY.keys()):
         remark = re.search(COMMENTARY[code], pair.translation.lower)
-        if remark and not _ABOUT_ITSELF.search(pair.entry.msgid) and remark[0] not in pair.english.lower:
+        if remark and not _ABOUT_ITSELF.search(pair.entry.msgid) and remark[0] not in pair.source.lower:
             return remark
     return None
 
@@ -77,7 +77,7 @@ def _find_remark(pair: Pair, language: str) -> re.Match[str] | None:
 def _find_lead_in(pair: Pair) -> re.Match[str] | None:
     """Find an added introduction: a few words and a colon, followed by the start of a new sentence."""
     lead_in = _LEAD_IN.match(pair.translation.prose)
-    if pair.ui or lead_in is None or _ENGLISH_LEAD_IN.match(pair.english.prose):
+    if pair.ui or lead_in is None or _ENGLISH_LEAD_IN.match(pair.source.prose):
         return None
     rest = pair.entry.msgstr[lead_in.end() :].lstrip()
     first_word = rest.partition(" ")[0]

@@ -99,13 +99,13 @@ class LengthLimits:
 
 def _find_band(pair: Pair) -> int:
     """Return the band of a pair's source length, or 0 if the text is too short to check."""
-    length = weighted_length(pair.english.prose)
+    length = weighted_length(pair.source.prose)
     return next((band for band in _BANDS if length >= band), 0)
 
 
 def _log_ratio(pair: Pair) -> float:
     """Return the logarithm of the translated length divided by the source length."""
-    source, translation = pair.english, pair.translation
+    source, translation = pair.source, pair.translation
     source_length = weighted_length(source.prose) - measure_dropped_subject(pair)
     source_length = max(source_length, source.length / 2)  # A dropped opening excuses at most half of the text.
     translated_length = weighted_length(translation.prose)

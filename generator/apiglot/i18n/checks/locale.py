@@ -123,7 +123,7 @@ def _check_status(entry: PoEntry) -> Iterator[Hit]:
     keeps_url = entry.msgctxt == URL and state == "untranslated"
     if state in _ADVICE_BY_STATE and not entry.is_published and not keeps_url:
         yield hit("message-untranslated", what=_ADVICE_BY_STATE[state])
-    if entry.repeats_english:
+    if entry.repeats_source:
         yield Hit("english-left", "warning", _COPY_ADVICE, 0, 0)
     if entry.notes:
         yield from check_dismissals(entry)

@@ -47,7 +47,7 @@ def drop_unrepeated_opening(pair: Pair, context: CheckContext) -> Pair:
     # Some comments have the name twice: "secretRef is Optional: SecretRef is the secret".
     if match["first"] and _fold(match["first_name"]) == _fold(match["name"]):
         label = label.removeprefix(match["first"])
-    return pair.with_english(label + msgid[match.end("opening") :])
+    return pair.with_msgid(label + msgid[match.end("opening") :])
 
 
 def _is_own_name(opening: re.Match[str], pair: Pair, context: CheckContext) -> bool:

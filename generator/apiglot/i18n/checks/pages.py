@@ -107,7 +107,7 @@ class WrittenPage(Record, frozen=True, kw_only=True):
 
     where: str
     text: str
-    english: str = ""
+    original: str = ""
     """The English page of the same name, if there is one."""
 
 
@@ -119,7 +119,7 @@ def check_written_page(
     Each paragraph is compared with the whole English page, because a guide need not follow it sentence by sentence.
     """
     prose = _keep_prose(page.text)
-    original = _keep_prose(page.english)
+    original = _keep_prose(page.original)
 
     def check() -> Hits:
         from apiglot.i18n.checks.text_checks import check_paragraphs  # noqa: PLC0415 - slow to load

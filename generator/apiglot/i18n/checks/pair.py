@@ -14,13 +14,13 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG
 from apiglot.i18n.po.files import PoEntry
 from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.text.inline import MASK, iter_nested_spans
 from apiglot.text.literals import LiteralText, find_literals, mask_literals
-from apiglot.text.translated.reading import read_english, read_translation
+from apiglot.text.translated.reading import read_source_text, read_translation
 
 _SPAN_HINT = re.compile(r"[`<\]]|://")
 """A quick test for a text that may have code, a tag or a link."""
@@ -92,21 +92,21 @@ class EnglishWords(NamedTuple):
 @lru_cache(maxsize=65536)
 def split_english_words(msgid: str) -> EnglishWords:
     """Split a msgid into words. The result is shared by all locales."""
-    text = mask_english(msgid)
+    text = mask_source(msgid)
     words = tuple([word.strip(_PUNCTUATION) for word in text.lower.split()])
     return EnglishWords(words, tuple([word.strip(_PUNCTUATION) for word in text.prose.split()]))
 
 
 @lru_cache(maxsize=65536)
-def mask_english(msgid: str, *, is_markdown: bool = False) -> MaskedText:
+def mask_source(msgid: str, *, is_markdown: bool = False) -> MaskedText:
     """Return a msgid with its code and URLs masked. The result is shared by all locales."""
-    return MaskedText(msgid, read_english(msgid, is_markdown=is_markdown))
+    return MaskedText(msgid, read_source_text(msgid, is_markdown=is_markdown))
 
 
 class Pair:
     """One translated message."""
 
-    __slots__ = ("english", "entry", "has_placeholders", "implies_count", "is_markdown", "key", "translation", "ui")
+    __slots__ = ("entry", "has_placeholders", "implies_count", "is_markdown", "key", "source", "translation", "ui")
 
     def __init__(
         self, entry: PoEntry, *, ui: bool = False, implies_count: bool = False, is_markdown: bool = False
@@ -117,17 +117,17 @@ class Pair:
         self.is_markdown = is_markdown
         """Whether pages read the message as CommonMark."""
         # `lru_cache` would store a call with `is_markdown=False` apart from the other callers' plain one.
-        self.english = mask_english(entry.msgid, is_markdown=True) if is_markdown else mask_english(entry.msgid)
+        self.source = mask_source(entry.msgid, is_markdown=True) if is_markdown else mask_source(entry.msgid)
         self.translation = MaskedText(
             entry.msgstr, read_translation(entry.msgstr, entry.msgid, is_markdown=is_markdown)
         )
         self.ui = ui
         self.implies_count = implies_count
         """Whether this plural form is used for a single number, and so need not show it."""
-        self.has_placeholders = ui or FLAG in entry.flags or "python-format" in entry.flags
+        self.has_placeholders = ui or PLACEHOLDER_FLAG in entry.flags or "python-format" in entry.flags
         """Whether braces are placeholders; elsewhere they are text."""
 
-    def with_english(self, msgid: str) -> Pair:
+    def with_msgid(self, msgid: str) -> Pair:
         """Return the same message with another English text to compare its translation with."""
         entry = replace(self.entry, msgid=msgid)
         pair = Pair(entry, ui=self.ui, implies_count=self.implies_count, is_markdown=self.is_markdown)
@@ -216,7 +216,7 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
     def _identifiers_by_msgid(self) -> dict[str, frozenset[str]]:
         return {}
 
-    def find_in_english(self, msgid: str) -> frozenset[str]:
+    def find_in_source(self, msgid: str) -> frozenset[str]:
         """Return the identifiers in a msgid. The result is shared by all locales."""
         identifiers = self._identifiers_by_msgid.get(msgid)
         if identifiers is None:

@@ -30,7 +30,7 @@ def check_raw_markup(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
     """Report the first kind of mark that the translation shows more often than the English."""
     if not _HINT.search(pair.entry.msgstr):
         return
-    shown_source = show_prose(pair.english.shown)
+    shown_source = show_prose(pair.source.shown)
     shown_translation = show_prose(pair.translation.shown)
 
     for pattern in _MARKS:

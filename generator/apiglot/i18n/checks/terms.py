@@ -191,13 +191,13 @@ def _is_always_translated(name: str, pair: Pair, index: TermIndex) -> bool:
     translations = 0
     for stems in index.rules[name].stems:
         translations += len(compile_stems(stems).findall(pair.translation.prose))
-    mentions = pair.english.lower.count(name.removesuffix("y"))  # "polic" also counts "policies".
+    mentions = pair.source.lower.count(name.removesuffix("y"))  # "polic" also counts "policies".
     return translations >= max(mentions, 1)
 
 
 def _is_excused(row: Term, pair: Pair) -> bool:
     """Return whether the English has one of the words that lift a row's ban."""
-    return any(re.search(rf"\b{re.escape(word)}\w*", pair.english.prose, re.IGNORECASE) for word in row.unless)
+    return any(re.search(rf"\b{re.escape(word)}\w*", pair.source.prose, re.IGNORECASE) for word in row.unless)
 
 
 def check_phrases(pair: Pair, context: CheckContext) -> Iterator[Hit]:

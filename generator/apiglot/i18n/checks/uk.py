@@ -49,7 +49,7 @@ def check_spelling(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
     for match in _APOSTROPHE.finditer(prose):
         start, end = _expand_to_word(prose, match)
         yield hit("apostrophe-wrong", start, end, word=prose[start:end])
-    yield from _check_scripts(prose, pair.english.prose)
+    yield from _check_scripts(prose, pair.source.prose)
     for match in _RUSSIAN.finditer(prose):
         yield hit("letter-russian", *match.span(), word=match[0], letter=match[1])
     if "\N{COMBINING ACUTE ACCENT}" in prose:

@@ -11,7 +11,9 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 def check_unread_copies(catalogs: Catalogs) -> Iterator[Finding]:
     """Yield a finding for each copy that translates a message differently from the project's catalog."""
     for copy in catalogs.copies:
-        texts = {key: entry.forms for key, entry in copy.by_key.items() if entry.is_published and not entry.has_english}
+        texts = {
+            key: entry.forms for key, entry in copy.by_key.items() if entry.is_published and not entry.is_source_copy
+        }
         for catalog in catalogs.of(copy.locale):
             shared_keys = texts.keys() & catalog.by_key.keys()
             if any(catalog.by_key[key].forms != texts[key] for key in shared_keys):

@@ -19,7 +19,7 @@ from typing import NamedTuple
 import msgspec
 
 from apiglot.errors import ModelError
-from apiglot.i18n.extraction.texts import Path, parse_reference
+from apiglot.i18n.extraction.texts import TextPath, parse_reference
 from apiglot.i18n.merging.addresses import mask_addresses
 from apiglot.i18n.merging.cosmetic import normalize_wording
 from apiglot.model.storage.comments import copy_comments
@@ -44,7 +44,7 @@ Splits = Mapping[str, str]
 """The `message_contexts` setting: the msgctxt of a block, or of a whole description, by its path."""
 
 
-def find_context(splits: Splits, path: Path) -> str:
+def find_context(splits: Splits, path: TextPath) -> str:
     """Return the configured msgctxt of a block. A rule for the block overrides one for the whole description."""
     if not splits:
         return ""
@@ -62,12 +62,12 @@ class Spot(NamedTuple):
     """The msgid, without what a cosmetic change alters."""
 
 
-def format_place(path: Path) -> str:
+def format_place(path: TextPath) -> str:
     """Return the path of a description as in a POT reference, but without the block number."""
     return str(path.at(1)).rpartition(":")[0]
 
 
-def list_spots(path: Path, msgids: Sequence[str]) -> list[Spot]:
+def list_spots(path: TextPath, msgids: Sequence[str]) -> list[Spot]:
     """Return the spot of each block of the description at a path."""
     place = format_place(path)
     counts: Counter[str] = Counter()
@@ -118,7 +118,7 @@ class Contexts:
         wordings = (mask_addresses(normalize_wording(msgid)) for msgid in msgids)
         return bool(self._wordings) and not self._wordings.isdisjoint(wordings)
 
-    def list_harvested(self, paths: Iterable[Path], msgids: Sequence[str]) -> tuple[str, ...]:
+    def list_harvested(self, paths: Iterable[TextPath], msgids: Sequence[str]) -> tuple[str, ...]:
         """Return the harvested msgctxt of each block of a description, from the first of its paths that has one."""
         contexts = [""] * len(msgids)
         if not self.has_harvested(msgids):
@@ -135,7 +135,7 @@ class Contexts:
                     contexts[index] = entry.context
         return tuple(contexts)
 
-    def list_for(self, path: Path, msgids: Sequence[str], use: Path | None = None) -> tuple[str, ...]:
+    def list_for(self, path: TextPath, msgids: Sequence[str], use: TextPath | None = None) -> tuple[str, ...]:
         """Return the msgctxt of each block of a description. `use` is a parameter's path in one operation."""
         harvested = self.list_harvested([use, path] if use else [path], msgids)
         contexts = []
@@ -156,7 +156,7 @@ class Contexts:
         )
         return Contexts(self.splits, entries)
 
-    def change_paths(self, follow: Callable[[Path], Path | None]) -> Contexts:
+    def change_paths(self, follow: Callable[[TextPath], TextPath | None]) -> Contexts:
         """Return the contexts at new paths, or `self` if none changes. `follow` gives None for a text that is gone."""
         cleared: dict[Spot, tuple[str, str]] = {}
         assigned: dict[Spot, tuple[str, str]] = {}

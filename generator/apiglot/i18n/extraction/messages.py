@@ -22,7 +22,7 @@ from msgspec.structs import replace
 from apiglot.errors import RenderError, explain_template_syntax
 from apiglot.i18n.extraction.contexts import HARVESTED, Contexts, Splits
 from apiglot.i18n.extraction.shared_texts import is_shared_text, label_shared_text, locate_shared_text
-from apiglot.i18n.extraction.texts import UI, Described, Path, TextPlace, iter_descriptions, iter_parameter_uses
+from apiglot.i18n.extraction.texts import UI, Described, TextPath, TextPlace, iter_descriptions, iter_parameter_uses
 from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.i18n.po.entries import CONTINUES_VALUE, SEVERAL_ENTRIES
 from apiglot.i18n.po.files import MessageKey
@@ -54,7 +54,7 @@ class Message(Record, frozen=True, kw_only=True):
 
     A hint may follow on a second line.
     """
-    paths: tuple[Path, ...] = ()
+    paths: tuple[TextPath, ...] = ()
     """Every path that has this text, in model order; the first one defines the message."""
     file: str = ""
     """The model file that defines it, or the template: POSIX, relative to the project. A shared text has a folder."""
@@ -94,7 +94,7 @@ def iter_placed_descriptions(api: Api, contexts: Contexts, *, every_use: bool = 
     Suppose that three operations use `limit`, and one has its own translation. The text is then yielded twice: at the
     path of the parameter for the two that share a translation, and at the path of the third use.
     """
-    uses_by_path: dict[Path, list[tuple[Described, Path]]] = {}
+    uses_by_path: dict[TextPath, list[tuple[Described, TextPath]]] = {}
     if every_use or contexts.harvested:
         for described, use_path in iter_parameter_uses(api):
             uses_by_path.setdefault(described.path, []).append((described, use_path))
@@ -179,7 +179,7 @@ def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
         comment=comment,
         paths=tuple(paths),
         file=locate_shared_text(texts) if is_shared else first.place.file,
-        flags=(FLAG,) if is_pattern else (),
+        flags=(PLACEHOLDER_FLAG,) if is_pattern else (),
         is_optional=is_optional,
         is_shared=is_shared,
     )
@@ -220,7 +220,7 @@ def unused_splits(api: Api, splits: Splits) -> tuple[str, ...]:
     return tuple(sorted(splits.keys() - block_paths - description_paths))
 
 
-FLAG = "apiglot-format"
+PLACEHOLDER_FLAG = "apiglot-format"
 """The flag of a message whose braces are placeholders; elsewhere braces are text."""
 
 _DEPRECATED_WATCH = "deprecated: use the 'watch' parameter with a list operation instead."
@@ -382,7 +382,7 @@ NamedText = tuple[str, str]
 _UiString = tuple[MessageKey, str, str]
 """The key, the English plural and the translators' comment of one occurrence of a UI string."""
 
-_FORMATS = {FLAG: PLACEHOLDER, "python-format": re.compile(r"%\(\w+\)s")}
+_FORMATS = {PLACEHOLDER_FLAG: PLACEHOLDER, "python-format": re.compile(r"%\(\w+\)s")}
 """The flag for each placeholder syntax; `{% trans %}` blocks yield the second."""
 _TAGS = ("Translators:",)
 # Babel's notation for the arguments of each function: `((1, "c"), 2)` means a context and then a msgid.
@@ -440,7 +440,7 @@ def _make_ui_message(key: MessageKey, uses: _UiStringUses) -> Message:
         msgid_plural=uses.plural,
         domain=UI,
         comment=" ".join(uses.comments),
-        paths=tuple(Path(owner=file) for file in uses.files),
+        paths=tuple(TextPath(owner=file) for file in uses.files),
         file=uses.files[0],
         flags=tuple(flags),
     )
@@ -487,7 +487,7 @@ def extract_group_titles(titles: Iterable[str]) -> tuple[Message, ...]:
     """Return a message for each title of an API group. Titles are navigation labels, so their domain is `ui`."""
     file = "apiglot.yml"
     return tuple(
-        Message(msgid=title, domain=UI, comment="The title of an API group", paths=(Path(owner=file),), file=file)
+        Message(msgid=title, domain=UI, comment="The title of an API group", paths=(TextPath(owner=file),), file=file)
         for title in sorted(set(titles) - {""})
     )
 
@@ -509,7 +509,7 @@ def extract_link_titles(descriptions: Iterable[Message], url_map: Mapping[str, s
                     msgctxt=title.host,
                     domain=UI,
                     comment=f"The title of a link. Name the page or section that it opens: {url}",
-                    paths=(Path(owner=description.file),),
+                    paths=(TextPath(owner=description.file),),
                     file=description.file,
                 )
     return tuple(titles[title] for title in sorted(titles))

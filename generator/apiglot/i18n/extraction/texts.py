@@ -26,7 +26,7 @@ from apiglot.model.api import (
     CommonDefinition,
     Definition,
     Example,
-    Facts,
+    Keywords,
     Operation,
     Page,
     Parameter,
@@ -53,7 +53,7 @@ _UNSAFE = re.compile(r"[\s/:%\x00-\x1f\x7f\u2066-\u2069]")
 """The characters to percent-encode in a reference: its separators, white space and control characters."""
 
 
-class Path(Record, frozen=True, kw_only=True, order=True, gc=False):
+class TextPath(Record, frozen=True, kw_only=True, order=True, gc=False):
     """The location of a text in the API. `str()` gives the POT reference, which gettext tools read as file:line."""
 
     owner: str
@@ -65,9 +65,9 @@ class Path(Record, frozen=True, kw_only=True, order=True, gc=False):
     block: int = 0
     """The position among the texts of the part, counted from 1; 0 for a UI string."""
 
-    def at(self, block: int) -> Path:
+    def at(self, block: int) -> TextPath:
         """Return the path of one block of this text."""
-        return Path(owner=self.owner, field=self.field, part=self.part, block=block)
+        return TextPath(owner=self.owner, field=self.field, part=self.part, block=block)
 
     def __str__(self) -> str:
         if not self.block:
@@ -78,17 +78,17 @@ class Path(Record, frozen=True, kw_only=True, order=True, gc=False):
         return f"{place}:{self.block}"
 
 
-def parse_reference(reference: str) -> Path:
+def parse_reference(reference: str) -> TextPath:
     """Parse a POT reference; the inverse of `str(path)`."""
     place, colon, block = reference.rpartition(":")
     if not colon or not block.isdecimal():
-        return Path(owner=reference)
+        return TextPath(owner=reference)
     owner, *names = map(unquote, place.split("/"))
     if owner in _FOLDERS and names:
         owner = f"{owner}/{names.pop(0)}"
     field = names[0] if names else ""
     part = names[1] if len(names) > 1 else ""
-    return Path(owner=owner, field=field, part=part, block=int(block))
+    return TextPath(owner=owner, field=field, part=part, block=int(block))
 
 
 def _quote_segment(name: str) -> str:
@@ -146,7 +146,7 @@ class Described(NamedTuple):
     """One occurrence of a description, or of one of its blocks."""
 
     text: str
-    path: Path
+    path: TextPath
     place: TextPlace
     label: str
     """What it describes, for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean)`."""
@@ -161,23 +161,23 @@ def iter_descriptions(api: Api) -> Iterator[Described]:
     return (described for described in iter_api_texts(api) if described.text)
 
 
-def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
+def find_untrimmed_descriptions(api: Api) -> dict[TextPath, str]:
     """Return the full text of each description that `iter_descriptions` yields without its boilerplate."""
     descriptions = {}
     for owner in api.definitions():
         for field in owner.fields:
             if trim_field_description(field, owner) != field.description:
-                descriptions[Path(owner=owner.name, field=field.name)] = field.description
+                descriptions[TextPath(owner=owner.name, field=field.name)] = field.description
     for operation in api.operations():
         if trim_operation_description(operation) != operation.description:
-            descriptions[Path(owner=f"operations/{operation.id}")] = operation.description
+            descriptions[TextPath(owner=f"operations/{operation.id}")] = operation.description
     return descriptions
 
 
 def collect_rest_owners(api: Api) -> set[str]:
     """Return the `owner` of each path whose text the authors of a REST API wrote."""
     sources = list_rest_sources(api)
-    operations = [operation for operation in api.discovery if operation.is_rest]
+    operations = [operation for operation in api.standalone_operations if operation.is_rest]
     owners = {f"sources/{name}" for name in sources}
     owners.update(f"operations/{operation.id}" for operation in operations)
     owners.update(f"parameters/{key}" for operation in operations for key in operation.parameters)
@@ -187,9 +187,9 @@ def collect_rest_owners(api: Api) -> set[str]:
     return owners
 
 
-def iter_parameter_use(parameter: Parameter, operation: Operation) -> Iterator[tuple[Described, Path]]:
+def iter_parameter_use(parameter: Parameter, operation: Operation) -> Iterator[tuple[Described, TextPath]]:
     """Yield each text of a parameter, with the path that it has in one of the operations that use it."""
-    use = Path(owner=f"operations/{operation.id}", part=f"parameter.{parameter.location}.{parameter.name}")
+    use = TextPath(owner=f"operations/{operation.id}", part=f"parameter.{parameter.location}.{parameter.name}")
     for described in iter_parameter_texts(parameter):
         if described.text:
             labelled = described._replace(label=f"{operation.request}, {described.label}")
@@ -197,16 +197,16 @@ def iter_parameter_use(parameter: Parameter, operation: Operation) -> Iterator[t
             yield labelled, path
 
 
-def iter_parameter_uses(api: Api) -> Iterator[tuple[Described, Path]]:
+def iter_parameter_uses(api: Api) -> Iterator[tuple[Described, TextPath]]:
     """Yield the results of `iter_parameter_use` for all REST operations, whose pages show each use in full."""
     parameters = {parameter.key: parameter for parameter in api.parameters}
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         if operation.is_rest:
             for key in operation.parameters:
                 yield from iter_parameter_use(parameters[key], operation)
 
 
-def is_tag_title(path: Path) -> bool:
+def is_tag_title(path: TextPath) -> bool:
     """Return whether a path is that of the title of a tag, or of a group of tags."""
     is_title = path.part.startswith("tag-group.") or (path.part.startswith("tag.") and path.part.endswith(".title"))
     return is_title and path.owner.startswith("sources/")
@@ -230,11 +230,11 @@ def iter_api_texts(api: Api) -> Iterator[Described]:
         place = places.of(resource)
         for operation in resource.operations:
             yield from _iter_operation_texts(operation, place)
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         yield from _iter_operation_texts(operation, places.discovery)
     for source in api.sources:
         place = places.sources if source.name else places.discovery
-        yield from _iter_source_texts(source, api.discovery, place)
+        yield from _iter_source_texts(source, api.standalone_operations, place)
 
 
 def _iter_source_texts(source: Source, operations: tuple[Operation, ...], place: TextPlace) -> Iterator[Described]:
@@ -242,7 +242,7 @@ def _iter_source_texts(source: Source, operations: tuple[Operation, ...], place:
     source_title = source.title or source.name or "API"
 
     def describe(text: str, part: str, identity: tuple[str, ...] = ()) -> Described:
-        path = Path(owner=f"sources/{source.name}", part=part)
+        path = TextPath(owner=f"sources/{source.name}", part=part)
         return Described(text, path, place, f"{source_title}, {part or 'overview'}", identity=identity)
 
     yield describe(source.description, part="")
@@ -275,7 +275,7 @@ def _list_used_tags(source: Source, operations: tuple[Operation, ...]) -> list[s
 
 
 def _iter_example_texts(
-    examples: tuple[Example, ...], where: Path, place: TextPlace, label: str
+    examples: tuple[Example, ...], where: TextPath, place: TextPlace, label: str
 ) -> Iterator[Described]:
     for number, example in enumerate(examples, 1):
         path = _append_part(where, f"example.{number}")
@@ -283,9 +283,9 @@ def _iter_example_texts(
         yield Described(example.description, path, place, f"{label}, example", identity=identity)
 
 
-def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
+def _iter_payload_texts(payload: Body | Response, where: TextPath, place: TextPlace, label: str) -> Iterator[Described]:
     operation_id = where.owner.removeprefix("operations/")
-    schemas: dict[str, Facts] = {"schema": payload.facts} if payload.facts else {}
+    schemas: dict[str, Keywords] = {"schema": payload.facts} if payload.facts else {}
     schemas.update((f"schema.{media.name}", media.facts) for media in payload.content if media.facts)
     if isinstance(payload, Response):
         schemas.update((f"header.{header.name}", header) for header in payload.headers)
@@ -302,11 +302,11 @@ def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace,
 
 def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str) -> Iterator[Described]:
     label = f"{prefix} {definition.short_name}".strip()
-    yield Described(definition.description, Path(owner=definition.name), place, label)
+    yield Described(definition.description, TextPath(owner=definition.name), place, label)
     is_name = _has_generated_title(definition)
-    yield from _iter_schema_texts(definition, Path(owner=definition.name), place, label, is_name=is_name)
+    yield from _iter_schema_texts(definition, TextPath(owner=definition.name), place, label, is_name=is_name)
     for field in definition.documented_fields:
-        where = Path(owner=definition.name, field=field.name)
+        where = TextPath(owner=definition.name, field=field.name)
         field_label = f"{label}.{field.name} ({_type_label(field.type)})"
         yield Described(trim_field_description(field, definition), where, place, field_label)
         is_field_name = repeats_field_name(field.title, field.name)
@@ -326,10 +326,10 @@ def _has_generated_title(definition: Definition) -> bool:
 
 def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> Iterator[Described]:
     owner = resource.definitions[0].name
-    warning = Path(owner=owner, part="warning")
+    warning = TextPath(owner=owner, part="warning")
     yield Described(resource.deprecation_warning, warning, place, f"{label}, deprecation warning")
     for column in resource.printer_columns:
-        where = Path(owner=owner, part=f"column.{column.name}")
+        where = TextPath(owner=owner, part=f"column.{column.name}")
         yield Described(column.description, where, place, f"{label}, column {column.name} of kubectl get")
 
 
@@ -337,11 +337,13 @@ def _iter_link_texts(page: Page, place: TextPlace, prefix: str) -> Iterator[Desc
     for number, link in enumerate(page.links, 1):
         owner = page.definitions[0]
         label = f"{prefix} {owner.short_name}, title of the link to {link.url}".strip()
-        yield Described(link.text, Path(owner=owner.name, part=f"link.{number}"), place, label, identity=(link.url,))
+        yield Described(
+            link.text, TextPath(owner=owner.name, part=f"link.{number}"), place, label, identity=(link.url,)
+        )
 
 
 def _iter_schema_texts(
-    keywords: Facts, where: Path, place: TextPlace, label: str, *, is_name: bool = False
+    keywords: Keywords, where: TextPath, place: TextPlace, label: str, *, is_name: bool = False
 ) -> Iterator[Described]:
     """Yield the texts of a schema other than its description. `is_name` says that the title only repeats a name."""
     yield Described(keywords.title, _append_part(where, "title"), place, f"{label}, title", is_name)
@@ -360,13 +362,13 @@ def _iter_schema_texts(
         yield from _iter_schema_texts(keywords.items, part, place, f"{label}, each item")
 
 
-def _append_part(where: Path, part: str) -> Path:
-    return Path(owner=where.owner, field=where.field, part=f"{where.part}.{part}" if where.part else part)
+def _append_part(where: TextPath, part: str) -> TextPath:
+    return TextPath(owner=where.owner, field=where.field, part=f"{where.part}.{part}" if where.part else part)
 
 
 def iter_parameter_texts(parameter: Parameter) -> Iterator[Described]:
     """Yield the texts of a parameter, including the empty ones."""
-    where = Path(owner=f"parameters/{parameter.key}")
+    where = TextPath(owner=f"parameters/{parameter.key}")
     place = _PARAMETERS
     label = f"{parameter.location} parameter {parameter.name} ({_type_label(parameter.type)})"
     yield Described(parameter.description, where, place, label)
@@ -377,16 +379,16 @@ def iter_parameter_texts(parameter: Parameter) -> Iterator[Described]:
 def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[Described]:
     owner = f"operations/{operation.id}"
     label = operation.request
-    yield Described(operation.summary, Path(owner=owner, part="summary"), place, f"{label}, heading")
-    yield Described(trim_operation_description(operation), Path(owner=owner), place, label)
+    yield Described(operation.summary, TextPath(owner=owner, part="summary"), place, f"{label}, heading")
+    yield Described(trim_operation_description(operation), TextPath(owner=owner), place, label)
     code_samples = operation.code_samples if operation.is_rest else ()
     for number, sample in enumerate(code_samples, 1):
-        where = Path(owner=owner, part=f"code-sample.{number}")
+        where = TextPath(owner=owner, part=f"code-sample.{number}")
         yield Described(sample.label, where, place, f"{label}, tab of a code sample", identity=(sample.language,))
     if operation.body is not None:
-        yield from _iter_payload_texts(operation.body, Path(owner=owner, part="body"), place, f"{label}, body")
+        yield from _iter_payload_texts(operation.body, TextPath(owner=owner, part="body"), place, f"{label}, body")
     for response in operation.responses:
-        where = Path(owner=owner, part=f"response.{response.code}")
+        where = TextPath(owner=owner, part=f"response.{response.code}")
         yield from _iter_payload_texts(response, where, place, f"{label}, response {response.code}")
 
 

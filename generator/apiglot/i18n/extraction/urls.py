@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from apiglot.config import FILE_NAME
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.texts import UI, Path
+from apiglot.i18n.extraction.texts import UI, TextPath
 from apiglot.model.api import Api
 from apiglot.text.inline import locate_links
 from apiglot.text.urls import is_web_url
@@ -41,7 +41,7 @@ def extract_urls(urls: Iterable[str]) -> tuple[Message, ...]:
             msgctxt=URL,
             domain=UI,
             comment="Optional: the URL that this link opens in your language.",
-            paths=(Path(owner=URL),),
+            paths=(TextPath(owner=URL),),
             file=FILE_NAME,
             is_optional=True,
         )

@@ -15,7 +15,7 @@ from textwrap import dedent
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.texts import COMMON, Described, Path, parse_reference
+from apiglot.i18n.extraction.texts import COMMON, Described, TextPath, parse_reference
 from apiglot.i18n.po.entries import WHOLE, Catalog, MessageKey, is_whole
 from apiglot.text.contexts import read_contexts
 
@@ -64,7 +64,7 @@ def iter_recorded_wholes(pots: Iterable[Catalog]) -> Iterator[Message]:
                 yield _create_message(entry.key, entry.comment, paths)
 
 
-def _create_message(key: MessageKey, comment: str, paths: Iterable[Path]) -> Message:
+def _create_message(key: MessageKey, comment: str, paths: Iterable[TextPath]) -> Message:
     msgctxt, msgid = key
     unique_paths = tuple(dict.fromkeys(paths))
     return Message(
@@ -72,7 +72,7 @@ def _create_message(key: MessageKey, comment: str, paths: Iterable[Path]) -> Mes
     )
 
 
-def _locate_whole(path: Path) -> Path:
+def _locate_whole(path: TextPath) -> TextPath:
     """Return the path of the whole description that has a block.
 
     When a text changes, the new message at the same path inherits its translation. A whole description has a path of
@@ -116,7 +116,7 @@ def add_wholes(
         has_text: Whether a locale has a text for a message.
     """
     translated_wholes = _select_translated_wholes(wholes, recorded, locales, has_text)
-    locales_by_path: dict[Path, tuple[str, ...]] = {}
+    locales_by_path: dict[TextPath, tuple[str, ...]] = {}
     for whole in translated_wholes:
         for path in whole.paths:
             locales_by_path[path] = whole.locales or ()
@@ -151,7 +151,7 @@ def _select_translated_wholes(
 ) -> list[Message]:
     """Return the whole descriptions that some locale has a text for, each limited to those locales."""
     recorded_keys = {message.key for message in recorded}
-    recorded_key_at: dict[Path, MessageKey] = {}
+    recorded_key_at: dict[TextPath, MessageKey] = {}
     for message in recorded:
         for path in message.paths:
             recorded_key_at[path] = message.key

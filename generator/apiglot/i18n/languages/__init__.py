@@ -8,5 +8,5 @@
     prose.py            tells prose from the names and commands that no language translates
 
 A locale never borrows text in another script; it falls back to the source text. Only `SourceLanguage` knows a text's
-language. Names such as `english` in code and JSON mean the source text, whatever its language.
+language. In JSON, CSS and templates, the released name `english` means the source text, whatever its language.
 """

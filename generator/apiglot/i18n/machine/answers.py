@@ -19,7 +19,7 @@ from apiglot.config import ENGLISH, language_of
 from apiglot.i18n.checks.finding import CheckContext, Finding
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.checks.pair import MaskedText, mask_english
+from apiglot.i18n.checks.pair import MaskedText, mask_source
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.languages.prose import (
     FUNCTION_WORDS,
@@ -121,7 +121,7 @@ class AnswerChecker:
         self._context = context
         self._limits = limits
         self._memory = memory
-        self._vocabulary = collect_vocabulary(mask_english(msgid).prose for _, msgid in context.paths)
+        self._vocabulary = collect_vocabulary(mask_source(msgid).prose for _, msgid in context.paths)
         self._doubts = _DOUBTS - {"english-left"} if context.language == "en" else _DOUBTS
 
     def check(self, value: Any, entry: PoEntry, chat: Chat) -> MachineDraft:
@@ -208,15 +208,15 @@ def _is_copy(form: str, msgid: str) -> bool:
     return re.findall(r"\w+", form.lower()) == re.findall(r"\w+", msgid.lower())
 
 
-def _judge_copy(english: str) -> list[Doubt]:
+def _judge_copy(msgid: str) -> list[Doubt]:
     """Judge an unchanged text: one name is right, a sentence is wrong, and any other phrase is doubtful.
 
     Raises:
         RejectedError: The text is a sentence.
     """
-    text = MaskedText(english)
+    text = MaskedText(msgid)
     words = list_prose_words(text.prose)
-    is_written_as_prose = (english[0].isupper() or english.endswith(".")) and not _SHELL.search(text.prose)
+    is_written_as_prose = (msgid[0].isupper() or msgid.endswith(".")) and not _SHELL.search(text.prose)
     if is_written_as_prose and len(words) >= _MIN_SENTENCE_WORDS and not FUNCTION_WORDS.isdisjoint(words):
         raise RejectedError("the text is still English")
     # A title such as "Create Order" cannot be told from a name.

@@ -152,7 +152,7 @@ def mark_draft(answer: PoEntry, task: Task, model: str) -> PoEntry:
     answer = answer.without_notes(_KEEP_ENGLISH)
     notes = [f"{DRAFT} by {model}."]
     [as_read_back] = clear_english_copies(replace(catalog, entries=(answer,))).entries
-    if as_read_back.repeats_english:
+    if as_read_back.repeats_source:
         # Without the mark, the text would count as untranslated once it is approved, and be sent again.
         notes += [DOUBTFUL + SAME_AS_ENGLISH, _KEEP_ENGLISH]
     previous = original.previous

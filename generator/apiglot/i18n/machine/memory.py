@@ -23,7 +23,7 @@ class MemoryMatch(NamedTuple):
     """A translated source text, with its similarity from 0 to 1."""
 
     similarity: float
-    english: str
+    msgid: str
 
 
 class TranslationMemory:

@@ -138,7 +138,7 @@ class Prompter:
             matches += sorted((match for match in same_rank if match), reverse=True)
         examples = []
         words = 0
-        for msgid in dict.fromkeys(match.english for match in matches):
+        for msgid in dict.fromkeys(match.msgid for match in matches):
             if words >= _EXAMPLE_WORDS:
                 break
             examples.append({"english": msgid, "translation": self._memory.get(msgid)})
@@ -151,7 +151,7 @@ class Prompter:
         is_outdated = entry.state == "outdated" and entry.previous
         message = {
             "context": describe_context(entry),
-            "known": [{"english": sentence.english, "translation": sentence.translation} for sentence in known],
+            "known": [{"english": sentence.original, "translation": sentence.translation} for sentence in known],
             "before": self._describe_neighbour(entry.key, -1, batch),
             "after": self._describe_neighbour(entry.key, 1, batch),
             "previous": {"english": entry.previous, "translation": entry.msgstr} if is_outdated else None,

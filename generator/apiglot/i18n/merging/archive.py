@@ -12,13 +12,13 @@ from collections.abc import Container, Iterable
 
 from msgspec.structs import replace
 
-from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
-from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.catalogs.folder import WEBLATE_FLAG
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG
 from apiglot.i18n.merging.provenance import restore_original
 from apiglot.i18n.merging.supplied import clear_supplied, has_own_text
 from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, MessageKey, PoEntry
 
-MANAGED_FLAGS = frozenset({FLAG, PLACEHOLDER_FLAG, AWAITS_REVIEW, "python-format"})
+MANAGED_FLAGS = frozenset({PLACEHOLDER_FLAG, WEBLATE_FLAG, AWAITS_REVIEW, "python-format"})
 """The flags that Apiglot derives. All others belong to translators and their tools."""
 
 

@@ -18,7 +18,7 @@ from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.merging.addresses import pair_addresses, replace_addresses
 from apiglot.i18n.merging.cosmetic import carry_translation
 from apiglot.i18n.merging.predecessors import Predecessor
-from apiglot.i18n.merging.provenance import carry_record, forget_english, mark_outdated, record_text
+from apiglot.i18n.merging.provenance import carry_record, forget_source, mark_outdated, record_text
 from apiglot.i18n.merging.supplied import has_own_text, is_unedited_copy
 from apiglot.i18n.po.entries import DOUBTFUL, WHOLE, WRITTEN_FOR, MessageKey, PoEntry, is_whole
 from apiglot.i18n.review.built_in_review import make_copy
@@ -131,7 +131,7 @@ def _inherit_as_outdated(entries: list[PoEntry], message: Message) -> Inheritanc
 
 def _make_inheritance(old: PoEntry, new: PoEntry, message: Message, *, is_carried: bool) -> Inheritance:
     if old.msgctxt != message.msgctxt:
-        new = forget_english(new)
+        new = forget_source(new)
     return Inheritance(new, old.msgid, origin=old, is_carried=is_carried)
 
 

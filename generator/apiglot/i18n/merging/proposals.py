@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.merging.predecessors import Blocks, index_blocks
 from apiglot.i18n.merging.provenance import record_text
@@ -129,7 +129,7 @@ def _fill_entry(entry: PoEntry, paths: _Paths, translations: Mapping[MessageKey,
         return entry
     proposal = _find_proposal(entry.key, paths, translations)
     # A sentence with placeholders is no proposal for one without: the braces would be text there.
-    if proposal is None or (FLAG in proposal.flags) != (FLAG in entry.flags):
+    if proposal is None or (PLACEHOLDER_FLAG in proposal.flags) != (PLACEHOLDER_FLAG in entry.flags):
         return entry
     if not takes_proposal(entry, proposal.msgstr, proposal.msgid):
         return entry
@@ -162,7 +162,7 @@ def _find_by_path(reference: str, paths: _Paths, translations: Mapping[MessageKe
     parts = []
     for _, key in sorted(theirs.items()):
         part = translations.get(key)
-        if part is None or FLAG in part.flags:
+        if part is None or PLACEHOLDER_FLAG in part.flags:
             return None
         parts.append(part)
     return PoEntry(msgid=" ".join(part.msgid for part in parts), msgstr=" ".join(part.msgstr for part in parts))

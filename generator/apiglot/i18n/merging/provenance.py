@@ -50,7 +50,7 @@ _TAG = re.compile(r"\s?\[(?P<author>reviewer|person|model):(?P<source>\w{8}):(?P
 class Provenance(NamedTuple):
     """The recorded origin of a text that has not been edited since."""
 
-    english: str
+    msgid: str
     """The source text that it was written for; empty if the entry no longer quotes it."""
     author: Author
     """`reviewer` if it was a reviewed translation of that source text."""
@@ -101,7 +101,7 @@ def read_provenance(entry: PoEntry) -> Provenance | None:
     return None
 
 
-def records_other_english(entry: PoEntry) -> bool:
+def records_other_source(entry: PoEntry) -> bool:
     """Return whether an entry's record names another source text than its msgid, even if its text was edited since."""
     record = _RECORD.search(entry.notes)
     return record is not None and record["source"] != checksum_text(entry.msgid)
@@ -153,15 +153,15 @@ def mark_outdated(entry: PoEntry) -> PoEntry:
 def carry_record(entry: PoEntry, carried: PoEntry) -> PoEntry:
     """Copy the provenance of `entry` to `carried`, the same entry after a cosmetic change of its msgid or text."""
     provenance = read_provenance(entry)
-    if provenance is None or not provenance.english:
+    if provenance is None or not provenance.msgid:
         return carried
-    if provenance.english == entry.msgid:
+    if provenance.msgid == entry.msgid:
         return record_text(carried, carried.msgid, provenance.author)
     # The respelled text of an outdated entry is no longer the one that was written for the earlier msgid.
     return carried
 
 
-def forget_english(entry: PoEntry) -> PoEntry:
+def forget_source(entry: PoEntry) -> PoEntry:
     """Return an outdated entry whose record names only its author, for a message with another msgctxt.
 
     The record has no msgctxt, so the text would be restored for other places than it was written for.
@@ -173,9 +173,9 @@ def forget_english(entry: PoEntry) -> PoEntry:
 def restore_original(entry: PoEntry) -> PoEntry:
     """Return an outdated entry as it was before its msgid changed, if its record proves that; else unchanged."""
     provenance = read_provenance(entry) if entry.state == "outdated" else None
-    if provenance is None or not provenance.english:
+    if provenance is None or not provenance.msgid:
         return entry
-    original = replace(entry, msgid=provenance.english)
+    original = replace(entry, msgid=provenance.msgid)
     if original.has_note(MODEL_WRITTEN):
         original = replace(original, previous="")
     return original.as_reviewed() if provenance.author == "reviewer" else original.without_notes(OUTDATED)

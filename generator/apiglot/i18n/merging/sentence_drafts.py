@@ -17,7 +17,7 @@ from msgspec.structs import replace
 
 from apiglot.i18n.built_in.passages import BuiltInMatch, Finder, describe_case, digest_text, find_match
 from apiglot.i18n.built_in.sentences import join_sentences, pair_sentences
-from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.merging.supplied import checksum_text, clear_supplied, is_unedited_sentence_draft
 from apiglot.i18n.po.entries import (
@@ -40,7 +40,7 @@ _MIN_KNOWN_WORDS = 3
 class Sentence(NamedTuple):
     """One sentence of a message."""
 
-    english: str
+    original: str
     translation: str = ""
     """Empty if the sentence is not known."""
     is_built_in: bool = False
@@ -107,7 +107,7 @@ def _list_words(text: str) -> set[str]:
 
 def _is_plain_description(entry: PoEntry, catalog: Catalog) -> bool:
     """Labels, templates and texts with a context of their own say nothing about the same words elsewhere."""
-    return catalog.domain != UI and not (entry.msgctxt or entry.msgid_plural or FLAG in entry.flags)
+    return catalog.domain != UI and not (entry.msgctxt or entry.msgid_plural or PLACEHOLDER_FLAG in entry.flags)
 
 
 def add_sentence_drafts(
@@ -137,7 +137,7 @@ def add_sentence_drafts(
 def _compose_draft(entry: PoEntry, sentences: Sequence[Sentence]) -> PoEntry:
     known = [sentence for sentence in sentences if sentence.translation]
     is_complete = len(known) == len(sentences)
-    known_words = sum(len(sentence.english.split()) for sentence in known)
+    known_words = sum(len(sentence.original.split()) for sentence in known)
     if not known or (not is_complete and known_words < _MIN_KNOWN_WORDS):
         return entry
     msgstr = join_sentences([_end_like_source(sentence) for sentence in sentences])
@@ -149,8 +149,8 @@ def _compose_draft(entry: PoEntry, sentences: Sequence[Sentence]) -> PoEntry:
 
 def _end_like_source(sentence: Sentence) -> str:
     """Return a sentence's text, with the full stop that it lacks if it was the end of its message."""
-    text = sentence.translation or sentence.english
-    needs_stop = sentence.english.endswith(".") and (text[-1].isalnum() or text[-1] in '`"»)')
+    text = sentence.translation or sentence.original
+    needs_stop = sentence.original.endswith(".") and (text[-1].isalnum() or text[-1] in '`"»)')
     return f"{text}." if needs_stop else text
 
 
@@ -164,7 +164,7 @@ def annotate_known_sentences(catalog: Catalog, memory: SentenceMemory, built_in:
         if entry.state != "outdated" or entry.key in built_in or not _is_plain_description(entry, catalog):
             return entry
         earlier = set(map(digest_text, split_sentences(entry.previous)))
-        gained = [sentence for sentence in memory.split(entry.msgid) if digest_text(sentence.english) not in earlier]
+        gained = [sentence for sentence in memory.split(entry.msgid) if digest_text(sentence.original) not in earlier]
         hints = [f"{KNOWN_SENTENCE}{original} → {translation}" for original, translation, _ in gained if translation]
         return replace(entry, comment="\n".join((entry.comment, *hints)))
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.contexts import Splits, find_context
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
@@ -25,7 +25,7 @@ class MigratedEntry(NamedTuple):
     """The catalog to put it in, if no file has the new or the old key."""
 
 
-def list_keys(description: str, path: Path, splits: Splits) -> tuple[MessageKey, ...]:
+def list_keys(description: str, path: TextPath, splits: Splits) -> tuple[MessageKey, ...]:
     """Return the message of each block of a description. A plain `str` is parsed as a Go comment."""
     texts = iter_texts(parse_description(description).blocks)
     return tuple((find_context(splits, path.at(number)), text) for number, text in enumerate(texts, 1))

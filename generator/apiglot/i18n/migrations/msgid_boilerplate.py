@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from apiglot.i18n.extraction.contexts import Splits
-from apiglot.i18n.extraction.texts import Path, iter_descriptions
+from apiglot.i18n.extraction.texts import TextPath, iter_descriptions
 from apiglot.i18n.migrations.carrying import MigratedEntry, list_keys, move_entry, note_untranslated
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
@@ -66,16 +66,16 @@ def find_restored_messages(api: Api, splits: Splits) -> Iterator[RestoredMessage
                 yield RestoredMessage(old, new, described.place.domain)
 
 
-def _iter_cut_texts(api: Api) -> Iterator[tuple[Path, str]]:
+def _iter_cut_texts(api: Api) -> Iterator[tuple[TextPath, str]]:
     """Yield the descriptions that the earlier formats shortened, as they left them."""
     for operation in api.operations():
         if operation.action and (title := _TITLE.match(operation.description)):
-            yield Path(owner=f"operations/{operation.id}"), operation.description[title.end() :]
+            yield TextPath(owner=f"operations/{operation.id}"), operation.description[title.end() :]
     for owner in api.definitions():
         for field in owner.fields:
             if field.name == "metadata" and len(owner.kinds) == 1:
                 rest = _METADATA.sub("", field.description, count=1)
-                yield Path(owner=owner.name, field=field.name), remove_conventions_link(rest)
+                yield TextPath(owner=owner.name, field=field.name), remove_conventions_link(rest)
 
 
 def restore_sentences(

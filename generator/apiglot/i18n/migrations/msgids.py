@@ -25,7 +25,7 @@ from msgspec.structs import replace
 
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.extraction.contexts import Splits
-from apiglot.i18n.extraction.messages import FLAG, find_msgid, match_pattern
+from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, find_msgid, match_pattern
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.grammar import fill_placeholders
@@ -303,7 +303,7 @@ class _FirstFormatMigration:
             msgstr = drop_operation_title(entry.msgstr)
         else:
             msgstr = fill_placeholders(entry.msgstr, values, self._locale, self._glossary)
-        return replace(entry, msgstr=msgstr, flags=tuple(flag for flag in entry.flags if flag != FLAG))
+        return replace(entry, msgstr=msgstr, flags=tuple(flag for flag in entry.flags if flag != PLACEHOLDER_FLAG))
 
     def _rewrite(self, old: PoEntry, change: MsgidChange) -> Iterator[PoEntry]:
         """Yield an entry for each new msgid: the old translation, extended, unchanged or split."""

@@ -123,7 +123,7 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
     """`#~`: commented out by an editor."""
     lineno: int = 0
     """The line of the msgid, from 1; 0 if the entry is obsolete or was not read from a file."""
-    repeats_english: bool = False
+    repeats_source: bool = False
     """Whether the file has the English as the translation. That counts as none, so `msgstr` is empty here."""
 
     @property
@@ -257,13 +257,13 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
         """Return an untranslated copy that keeps the remarks."""
         return replace(self.as_reviewed(), msgstr="", plurals=("",) * len(self.plurals))
 
-    def with_english(self) -> PoEntry:
-        """Return a copy that has the English in every form."""
-        return replace(self, msgstr=self.msgid, plurals=(self.msgid_plural,) * len(self.plurals), repeats_english=False)
+    def as_source_copy(self) -> PoEntry:
+        """Return a copy that has the source text in every form."""
+        return replace(self, msgstr=self.msgid, plurals=(self.msgid_plural,) * len(self.plurals), repeats_source=False)
 
     @property
-    def has_english(self) -> bool:
-        """Whether every form is the English, apart from surrounding white space."""
+    def is_source_copy(self) -> bool:
+        """Whether every form is the source text, apart from surrounding white space."""
         if not self.msgid_plural:
             return bool(self.msgstr) and self.msgstr.strip() == self.msgid.strip()
         return all(form.strip() in {self.msgid.strip(), self.msgid_plural.strip()} for form in self.forms)

@@ -20,7 +20,7 @@ from apiglot.i18n.merging.provenance import (
     abbreviate_record,
     end_doubts_if_edited,
     expand_record,
-    records_other_english,
+    records_other_source,
 )
 from apiglot.i18n.merging.supplied import checksum_text
 from apiglot.i18n.migrations.model_written import migrate_model_written
@@ -76,7 +76,7 @@ def interpret_entry(stored: PoEntry) -> PoEntry:
     # A text that took the place of a stand-in but left its flag may be a branch's translation of the earlier source.
     is_unconfirmed = had_stand_in and entry.fuzzy
     # msgmerge copies a text with its comments to a similar msgid, and replaces the references.
-    is_guessed = not checksums and entry.is_published_draft and records_other_english(entry)
+    is_guessed = not checksums and entry.is_published_draft and records_other_source(entry)
     if (is_misplaced or is_unconfirmed or is_guessed) and entry.has_text:
         entry = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
     if had_stand_in:
@@ -114,7 +114,7 @@ def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
 
 def _keep_tool_changes(entry: PoEntry, stored: PoEntry) -> PoEntry:
     """Keep a platform's copy of the source, and an editor's removal of flags. The next save would repeat them."""
-    if not entry.has_text and stored.translated and stored.has_english:
+    if not entry.has_text and stored.translated and stored.is_source_copy:
         entry = replace(entry, msgstr=stored.msgstr, plurals=stored.plurals)
     if entry.flags != stored.flags and has_checksum(stored):
         entry = _drop_placeholder_flags(entry, kept=stored.flags)
@@ -161,7 +161,7 @@ def has_checksum(stored: PoEntry) -> bool:
 
 def _is_stand_in(entry: PoEntry) -> bool:
     # Some tools drop comments, so a fuzzy copy of the msgid without any comment counts too.
-    return entry.fuzzy and (entry.has_note(STAND_IN) or not entry.notes) and entry.has_english
+    return entry.fuzzy and (entry.has_note(STAND_IN) or not entry.notes) and entry.is_source_copy
 
 
 def _has_dots(entry: PoEntry) -> bool:

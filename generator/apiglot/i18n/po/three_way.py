@@ -59,7 +59,7 @@ def _clear_rival_copies(catalog: Catalog, other: Catalog) -> Catalog:
 
     def clear(entry: PoEntry) -> PoEntry:
         rival = other.by_key.get(entry.key)
-        has_rival = rival is not None and rival.has_text and not rival.has_english
+        has_rival = rival is not None and rival.has_text and not rival.is_source_copy
         return cleared[entry.key] if has_rival and not entry.obsolete else entry
 
     return catalog.mapped(clear)
@@ -107,8 +107,8 @@ def merge_entry(base: PoEntry | None, ours: PoEntry, theirs: PoEntry) -> PoEntry
 
 def _is_worth_quoting(base: PoEntry | None, loser: PoEntry) -> bool:
     """Return whether a person wrote or approved the losing text after the base."""
-    is_source_copy = loser.fuzzy and loser.has_english
-    if is_source_copy or not may_be_persons_text(loser):
+    is_fuzzy_copy = loser.fuzzy and loser.is_source_copy
+    if is_fuzzy_copy or not may_be_persons_text(loser):
         return False
     return base is None or loser.forms != base.forms or _is_new_approval(base, loser)
 
@@ -180,16 +180,16 @@ def _rank(base: PoEntry | None, entry: PoEntry) -> _Rank:
         changes_text_or_state=_describe_text(entry) != _describe_text(base),
         is_approved=entry.translated,
         has_new_wording=_has_new_wording(base, entry),
-        is_persons_work=(is_edited or entry.is_deleted_draft) and not entry.has_english,
+        is_persons_work=(is_edited or entry.is_deleted_draft) and not entry.is_source_copy,
         is_published=entry.is_published,
-        has_own_translation=has_own_text(entry) and not entry.has_english,
+        has_own_translation=has_own_text(entry) and not entry.is_source_copy,
         has_text=entry.has_text,
     )
 
 
 def _has_new_wording(base: PoEntry | None, entry: PoEntry) -> bool:
     """Return whether a person wrote an entry's text for this message, and after the base."""
-    if not may_be_persons_text(entry) or needs_draft(entry) or entry.has_english:
+    if not may_be_persons_text(entry) or needs_draft(entry) or entry.is_source_copy:
         return False
     return base is None or entry.forms != base.forms
 

@@ -34,7 +34,7 @@ from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.kubernetes.stages.maturity import list_unusable_releases
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES, KUBERNETES_PREFIXES
 from apiglot.kubernetes.stages.tables import format_release
-from apiglot.model.api import Api, BadgeOverrides, Definition, Facts, Field, Operation, Parameter, Resource
+from apiglot.model.api import Api, BadgeOverrides, Definition, Field, Keywords, Operation, Parameter, Resource
 from apiglot.model.types import Json, Ref, iter_references
 from apiglot.model.views.boilerplate import trim_field_description
 from apiglot.text.defaults import find_stated_default
@@ -48,10 +48,10 @@ Badge = BadgeFact
 FieldPath = tuple[str, ...]
 
 _ORDER: tuple[BadgeName, ...] = get_args(BadgeName)
-_FLAGS = {name.replace("_", "-"): name for name, value in asdict(Facts()).items() if value is False}
-"""The boolean attributes of `Facts`, by the name that their badge would have: `{"read-only": "read_only"}`."""
+_FLAGS = {name.replace("_", "-"): name for name, value in asdict(Keywords()).items() if value is False}
+"""The boolean attributes of `Keywords`, by the name that their badge would have: `{"read-only": "read_only"}`."""
 _FLAGS_OF_BADGES = {name: _FLAGS[name] for name in _ORDER if name in _FLAGS}
-"""The attribute of `Facts` that sets a badge, if one has the badge's name."""
+"""The attribute of `Keywords` that sets a badge, if one has the badge's name."""
 _BADGES_OF_KINDS = frozenset({"deprecated", "off-by-default", *STAGES})
 _NOT_INFERRED: dict[Embedding, tuple[BadgeName, ...]] = {
     Embedding.NONE: (),
@@ -456,7 +456,7 @@ def _corrects_gates(overlay: BadgeOverrides | None) -> bool:
     return overlay is not None and (overlay.stage == "stable" or overlay.feature_gate is not None)
 
 
-def _has_immutability_rule(keywords: Facts) -> bool:
+def _has_immutability_rule(keywords: Keywords) -> bool:
     for validation in keywords.validations:
         without_spaces = "".join(validation.rule.split())
         if without_spaces in {"self==oldSelf", "oldSelf==self"}:

@@ -24,7 +24,7 @@ BadgeName = Literal[
     "feature-gate",
     "outdated-status",
 ]
-"""Every badge, in display order. A flag of `Facts` sets the badge of the same name: `read_only` sets `read-only`.
+"""Every badge, in display order. A flag of `Keywords` sets the badge of the same name: `read_only` sets `read-only`.
 
 `document/fields/badges.py` gives each badge its label, and shows those after `since` among the constraints.
 `ungated` takes the place of `stable` in an API version that is not stable itself.

@@ -20,9 +20,9 @@ from apiglot.kubernetes.examples.main_fields import FieldRanking, is_poor_value,
 from apiglot.kubernetes.examples.manifest_yaml import PLACEHOLDER, format_manifest, strip_comments
 from apiglot.kubernetes.examples.object_names import DEFAULT_NAME, derive_names, list_allowed_names
 from apiglot.kubernetes.examples.value_search import SAMPLE_WORD, ValueSearch, has_metadata
-from apiglot.kubernetes.schema import NO_FACTS, RESOURCE_FIELDS
+from apiglot.kubernetes.schema import NO_KEYWORDS, RESOURCE_FIELDS
 from apiglot.kubernetes.validation.metadata import is_custom_resource
-from apiglot.model.api import Definition, Facts, Field, Resource
+from apiglot.model.api import Definition, Field, Keywords, Resource
 from apiglot.model.types import Array, Map, Ref, Type
 
 _MAIN_FIELDS = 3
@@ -128,7 +128,7 @@ class _Generator:
             added.append(field)
         return value
 
-    def _create_sample(self, type_: Type, keywords: Facts, parents: tuple[str, ...], count: int) -> Any:
+    def _create_sample(self, type_: Type, keywords: Keywords, parents: tuple[str, ...], count: int) -> Any:
         """Return a value for a main field, or UNSET. An object that would be empty gets up to `count` fields."""
         inferred = infer_default(keywords, self._definitions) if isinstance(keywords, Field) else None
         if inferred and inferred.value and keywords.default is UNSET:
@@ -141,9 +141,9 @@ class _Generator:
                 accepts = partial(self._search.accepts, type_, keywords)
                 return self._add_main_fields(self._definitions[name], value, parents, count, accepts)
             case Array(items):
-                return [self._create_sample(items, keywords.items or NO_FACTS, parents, count)]
+                return [self._create_sample(items, keywords.items or NO_KEYWORDS, parents, count)]
             case Map(values):
-                return {SAMPLE_WORD: self._create_sample(values, keywords.items or NO_FACTS, parents, count)}
+                return {SAMPLE_WORD: self._create_sample(values, keywords.items or NO_KEYWORDS, parents, count)}
         return value
 
 

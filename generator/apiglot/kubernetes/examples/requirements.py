@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from apiglot.kubernetes.cel.clauses import Clause, Condition, parse_allowed_values, parse_clauses, require_any
 from apiglot.kubernetes.schema import RESOURCE_FIELDS, is_built_in
 from apiglot.kubernetes.validation.rules import is_transition_rule
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.storage.yaml_writer import needs_quotes
 from apiglot.model.types import Json, iter_references
 from apiglot.record import Record
@@ -138,7 +138,7 @@ def _list_values(field: Field, known: _KnownType | None, definitions: Mapping[st
 
 def _list_allowed_values(field: Field, definitions: Mapping[str, Definition]) -> tuple[Json, ...]:
     """Return the enum of a field, of its items or of its type, or else the values that its CEL rules allow."""
-    layers: list[Facts | None] = [field, field.items, *map(definitions.get, iter_references(field.type))]
+    layers: list[Keywords | None] = [field, field.items, *map(definitions.get, iter_references(field.type))]
     for layer in layers:
         if layer and layer.enum:
             return layer.enum

@@ -19,9 +19,9 @@ from apiglot.kubernetes.cel.named_formats import list_format_samples
 from apiglot.kubernetes.crossplane import choose_sample_parameters, find_parameter_types
 from apiglot.kubernetes.examples.main_fields import is_discouraged, is_poor_value, is_risky
 from apiglot.kubernetes.examples.manifest_yaml import Commented, strip_comments
-from apiglot.kubernetes.schema import NO_FACTS
+from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.kubernetes.validation.validator import Validator
-from apiglot.model.api import Definition, Facts, Field, Number
+from apiglot.model.api import Definition, Field, Keywords, Number
 from apiglot.model.order import used_types
 from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, iter_references
 from apiglot.schema.patterns import sample_string
@@ -64,23 +64,23 @@ class ValueSearch:
         top_level_types = [definitions[name] for name in used_types(kind) if name in definitions]
         self._crossplane_parameters = find_parameter_types(top_level_types)
 
-    def accepts(self, type_: Type, keywords: Facts, value: Any) -> bool:
+    def accepts(self, type_: Type, keywords: Keywords, value: Any) -> bool:
         """Return whether a value is certainly valid. This counts as an attempt."""
         self._attempts += 1
         result = self.validator.validate_value(type_, keywords, strip_comments(value))
         return result.is_valid and not result.unknown_fields
 
-    def find_value(self, type_: Type, keywords: Facts, parents: tuple[str, ...]) -> Any:
+    def find_value(self, type_: Type, keywords: Keywords, parents: tuple[str, ...]) -> Any:
         """Return the first valid candidate, or UNSET."""
         return next(self._iter_values(type_, keywords, parents), UNSET)
 
-    def _iter_values(self, type_: Type, keywords: Facts, parents: tuple[str, ...]) -> Iterator[Any]:
+    def _iter_values(self, type_: Type, keywords: Keywords, parents: tuple[str, ...]) -> Iterator[Any]:
         if self._attempts < _MAX_ATTEMPTS and len(parents) < _MAX_DEPTH:
             for candidate in chain(_iter_stated_values(keywords), self._iter_candidates(type_, keywords, parents)):
                 if self.accepts(type_, keywords, candidate):
                     yield candidate
 
-    def _list_distinct_items(self, items: Type, keywords: Facts, parents: tuple[str, ...], count: int) -> list[Any]:
+    def _list_distinct_items(self, items: Type, keywords: Keywords, parents: tuple[str, ...], count: int) -> list[Any]:
         """Return up to `count` items of a list that differ in their value, or in their keys if the list has some."""
         distinct: dict[str, Any] = {}
         for item in self._iter_varied_items(items, keywords, parents):
@@ -92,10 +92,10 @@ class ValueSearch:
                 break
         return list(distinct.values())
 
-    def _iter_varied_items(self, items: Type, keywords: Facts, parents: tuple[str, ...]) -> Iterator[Any]:
+    def _iter_varied_items(self, items: Type, keywords: Keywords, parents: tuple[str, ...]) -> Iterator[Any]:
         """Yield valid items. Each object is followed by copies in which one field has another value."""
         owner = self._definitions.get(items.name) if isinstance(items, Ref) else None
-        for item in self._iter_values(items, keywords.items or NO_FACTS, parents):
+        for item in self._iter_values(items, keywords.items or NO_KEYWORDS, parents):
             yield item
             if owner is None or not isinstance(item, dict):
                 continue
@@ -105,7 +105,7 @@ class ValueSearch:
                     for value in self._iter_values(field.type, field, (*parents, owner.name)):
                         yield item | {field.name: value}
 
-    def _iter_candidates(self, type_: Type, keywords: Facts, parents: tuple[str, ...]) -> Iterator[Any]:
+    def _iter_candidates(self, type_: Type, keywords: Keywords, parents: tuple[str, ...]) -> Iterator[Any]:
         """Yield unvalidated values of a type."""
         match type_:
             case Ref(name) if name in self._definitions:
@@ -125,7 +125,7 @@ class ValueSearch:
             case _:
                 yield _EMBEDDED_RESOURCE if keywords.embedded_resource else {}
 
-    def _iter_strings(self, format_: str, keywords: Facts) -> Iterator[str | Commented]:
+    def _iter_strings(self, format_: str, keywords: Keywords) -> Iterator[str | Commented]:
         yield SAMPLES.get(format_, self._free_text)
         for validation in keywords.validations:
             yield from list_format_samples(validation.rule)
@@ -134,8 +134,8 @@ class ValueSearch:
             for derived in chain(_derive_strings(keywords), _vary_last_character(keywords, format_)):
                 yield Commented(derived, "string")
 
-    def _iter_lists(self, items: Type, keywords: Facts, parents: tuple[str, ...]) -> Iterator[list[Any]]:
-        item = self.find_value(items, keywords.items or NO_FACTS, parents)
+    def _iter_lists(self, items: Type, keywords: Keywords, parents: tuple[str, ...]) -> Iterator[list[Any]]:
+        item = self.find_value(items, keywords.items or NO_KEYWORDS, parents)
         count = min(keywords.min_items or 1, _MAX_ITEMS)
         self._charge_copies(item, count)
         if item is UNSET or self._attempts > _MAX_ATTEMPTS:
@@ -145,9 +145,9 @@ class ValueSearch:
         if count > 1:
             yield self._list_distinct_items(items, keywords, parents, count)
 
-    def _iter_maps(self, values: Type, keywords: Facts, parents: tuple[str, ...]) -> Iterator[dict[str, Any]]:
+    def _iter_maps(self, values: Type, keywords: Keywords, parents: tuple[str, ...]) -> Iterator[dict[str, Any]]:
         """Yield an empty map unless its values have an example, then one with one entry, then `minProperties`."""
-        value_keywords = keywords.items or NO_FACTS
+        value_keywords = keywords.items or NO_KEYWORDS
         if not self._has_example(values, value_keywords):
             yield {}
         value = self.find_value(values, value_keywords, parents)
@@ -226,7 +226,7 @@ class ValueSearch:
         is_settable = not (field.read_only or field.deprecated or field.name in {"status", "metadata"})
         return is_settable and self._has_example(field.type, field)
 
-    def _has_example(self, type_: Type, keywords: Facts) -> bool:
+    def _has_example(self, type_: Type, keywords: Keywords) -> bool:
         """Return whether the author gave an example for a value or for anything inside it."""
         if keywords.example is not UNSET or (keywords.items and keywords.items.example is not UNSET):
             return True
@@ -251,7 +251,7 @@ class ValueSearch:
             selector = _LABELS
         labelled = {"metadata": {"labels": _LABELS}, **template}
         # A CRD can declare the template's `metadata` without `labels`, which the server would then prune.
-        if self.validator.validate_value(template_type, NO_FACTS, labelled).unknown_fields:
+        if self.validator.validate_value(template_type, NO_KEYWORDS, labelled).unknown_fields:
             return {}
         return {"selector": selector, "template": labelled}
 
@@ -261,7 +261,7 @@ def has_metadata(definition: Definition) -> bool:
     return any(field.name == "metadata" for field in definition.fields)
 
 
-def _iter_stated_values(keywords: Facts) -> Iterator[Any]:
+def _iter_stated_values(keywords: Keywords) -> Iterator[Any]:
     """Yield the author's example, the default and the enum values. An empty default illustrates nothing."""
     if keywords.example is not UNSET:
         yield keywords.example.value
@@ -292,7 +292,7 @@ def _iter_discriminators(owner: Definition, candidate: Mapping[str, Any]) -> Ite
             yield from ((union.discriminator, value) for name, value in union.fields if name in candidate)
 
 
-def _derive_strings(keywords: Facts) -> Iterator[str]:
+def _derive_strings(keywords: Keywords) -> Iterator[str]:
     """Yield strings that may fit a pattern and the limits on length, then numbered ones for lists of distinct items."""
     seeds = [SAMPLE_WORD]
     if matching := sample_string(keywords.pattern or ""):
@@ -309,7 +309,7 @@ def _derive_strings(keywords: Facts) -> Iterator[str]:
             yield padded[:-1] + str(number)
 
 
-def _vary_last_character(keywords: Facts, format_: str) -> Iterator[str]:
+def _vary_last_character(keywords: Keywords, format_: str) -> Iterator[str]:
     """Yield more strings of a format or pattern, for lists of distinct items: `192.0.2.2`, `AB`."""
     for seed in filter(None, (SAMPLES.get(format_), sample_string(keywords.pattern or ""))):
         for character in ascii_letters + digits:
@@ -318,7 +318,7 @@ def _vary_last_character(keywords: Facts, format_: str) -> Iterator[str]:
                 yield seed[:-1] + character
 
 
-def _iter_invented_scalars(type_: Scalar | IntOrString, keywords: Facts) -> Iterator[Commented]:
+def _iter_invented_scalars(type_: Scalar | IntOrString, keywords: Keywords) -> Iterator[Commented]:
     """Yield booleans or numbers, each with its type as a YAML comment."""
     values: Iterable[object]
     if isinstance(type_, IntOrString):
@@ -336,7 +336,7 @@ def _iter_invented_scalars(type_: Scalar | IntOrString, keywords: Facts) -> Iter
         yield Commented(value, comment)
 
 
-def _propose_numbers(keywords: Facts) -> Iterator[Number]:
+def _propose_numbers(keywords: Keywords) -> Iterator[Number]:
     """Yield 1 and 0, then numbers next to the bounds, then more for lists of distinct items."""
     yield from (1, 0, keywords.multiple_of or 1)
     yield from iter_numbers((keywords.minimum, keywords.maximum), keywords.multiple_of)

@@ -14,7 +14,7 @@ from msgspec import UNSET
 from apiglot.kubernetes.schema import QUANTITY, Schema
 from apiglot.kubernetes.validation.problem import Problem
 from apiglot.kubernetes.validation.raw_schemas import check_name_rules, check_raw_schema
-from apiglot.model.api import Facts, RequiredSet
+from apiglot.model.api import Keywords, RequiredSet
 from apiglot.model.types import Array, IntOrString, Json, Map, Object, Scalar
 from apiglot.schema.cel_support import find_library_fault
 from apiglot.schema.formats import matches_format, parse_quantity
@@ -73,7 +73,7 @@ def same_value(left: Any, right: Any) -> bool:
     return right is not UNSET and left == right and isinstance(left, bool) == isinstance(right, bool)
 
 
-def _check_enum(keywords: Facts, value: Any) -> Iterator[Problem]:
+def _check_enum(keywords: Keywords, value: Any) -> Iterator[Problem]:
     # The diff validates many manifests against one enum, which can have thousands of values.
     allowed = json.loads(f"[{','.join([member.text for member in keywords.enum])}]")
     if not any(same_value(value, member) for member in allowed if member == value):
@@ -110,7 +110,7 @@ def _test_format(schema: Schema, value: Any) -> tuple[str, bool | None]:
     return name, True
 
 
-def _check_bounds(keywords: Facts, value: Any) -> Iterator[Problem]:
+def _check_bounds(keywords: Keywords, value: Any) -> Iterator[Problem]:
     match value:
         case str():
             yield from _check_size(len(value), keywords.min_length, keywords.max_length, "Length", "characters")
@@ -146,7 +146,7 @@ def _check_size(size: int, low: int | None, high: int | None, keyword: str, unit
         yield Problem(keyword=f"max{keyword}", message=f"too many {unit}: {size}, the maximum is {high}")
 
 
-def _check_number(keywords: Facts, value: float) -> Iterator[Problem]:
+def _check_number(keywords: Keywords, value: float) -> Iterator[Problem]:
     low, high, step = keywords.minimum, keywords.maximum, keywords.multiple_of
     if low is not None and (value < low or (keywords.exclusive_minimum and value == low)):
         relation = "greater than" if keywords.exclusive_minimum else "at least"

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from apiglot.kubernetes.schema import Schema
 from apiglot.kubernetes.validation import rules
 from apiglot.kubernetes.validation.problem import Problem
-from apiglot.model.api import Facts, Validation
+from apiglot.model.api import Keywords, Validation
 from apiglot.model.types import Json, Scalar
 from apiglot.schema.formats import matches_format
 from apiglot.schema.patterns import matches
@@ -55,7 +55,7 @@ def check_name_rules(fragment: Json, value: Any) -> Iterator[Problem]:
     """Evaluate the CEL rules on `name` in a fragment. The model keeps a CRD's schema of `metadata` as one."""
     match fragment.value, value:
         case {"properties": {"name": dict(name_schema)}}, {"name": str(name)}:
-            schema = Schema(Scalar("string"), Facts(validations=tuple(iter_nested_rules(name_schema))), {})
+            schema = Schema(Scalar("string"), Keywords(validations=tuple(iter_nested_rules(name_schema))), {})
             for problem in rules.check_rules(schema, name, UNSET):
                 yield replace(problem, path=("name",), rule=fragment.text)
 

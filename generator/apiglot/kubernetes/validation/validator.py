@@ -18,14 +18,14 @@ from apiglot.kubernetes.validation.constraints import check_constraints, check_t
 from apiglot.kubernetes.validation.defaulting import Normalizer
 from apiglot.kubernetes.validation.metadata import OBJECT_META, check_metadata, is_custom_resource
 from apiglot.kubernetes.validation.problem import Problem
-from apiglot.model.api import Definition, Facts, Resource
+from apiglot.model.api import Definition, Keywords, Resource
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json, OneOf, Ref, Type
 from apiglot.record import Record
 
 __all__ = ["Problem", "Result", "Validator"]
 
-_ROOT = Facts(embedded_resource=True)
+_ROOT = Keywords(embedded_resource=True)
 
 
 class Result(Record, frozen=True, kw_only=True):
@@ -86,9 +86,9 @@ class Validator:
                 value["status"] = previous["status"]
         return _result(value, [*check_metadata(resource, value), *_check(schema, value, previous, ())], normalizer)
 
-    def validate_value(self, type_: Type, facts: Facts, value: Any, old: Any = UNSET) -> Result:
+    def validate_value(self, type_: Type, keywords: Keywords, value: Any, old: Any = UNSET) -> Result:
         """Validate the value of one field or type. `old` is its previous value in an update."""
-        schema = Schema(type_, facts, self._definitions)
+        schema = Schema(type_, keywords, self._definitions)
         normalizer = Normalizer(custom_resource=False)
         value = normalizer.normalize(schema, value)
         previous = Normalizer(custom_resource=False).normalize(schema, old)

@@ -23,7 +23,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.errors import ModelError
-from apiglot.model.api import Api, CommonDefinition, Definition, DocumentedValue, Facts, Field, Resource
+from apiglot.model.api import Api, CommonDefinition, Definition, DocumentedValue, Field, Keywords, Resource
 from apiglot.model.field_paths import FieldPathResolver, PathTarget, parse_field_path
 from apiglot.model.storage.files import read_format
 from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
@@ -43,7 +43,7 @@ _PAGE = re.compile(r"(?:\w[\w. -]*/)*\w[\w. -]*\.md")
 """A relative path such as `api/spec.md`, in which no segment starts with a dot."""
 _EXAMPLE = "such as lights.example.org/v1/Lamp.spec.tls"
 
-_Keywords = TypeVar("_Keywords", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Keywords)
 _Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
@@ -187,7 +187,7 @@ def _describe_scalar(keywords: _Keywords, type_: Type, name: str, adopted: Adopt
     """Add a type's name and values to a field, or to its items if it is a list or a map."""
     match type_:
         case Array(inner) | Map(inner):
-            return replace(keywords, items=_describe_scalar(keywords.items or Facts(), inner, name, adopted))
+            return replace(keywords, items=_describe_scalar(keywords.items or Keywords(), inner, name, adopted))
     already_documented = {documented.value for documented in keywords.values}
     added = []
     for key, text in adopted.values.items():

@@ -138,7 +138,7 @@ def split_model(api: Api) -> dict[str, Content]:
     return {
         **dict(Stems(api).pages(api)),
         "api": SourceList(sources=api.sources),
-        "discovery": DiscoveryFile(operations=api.discovery),
+        "discovery": DiscoveryFile(operations=api.standalone_operations),
         "parameters": ParametersFile(parameters=api.parameters),
     }
 
@@ -212,7 +212,7 @@ def _join_model(api: Api, contents: Iterable[Content]) -> Api:
             case SourceList():
                 api = replace(api, sources=content.sources)
             case DiscoveryFile():
-                api = replace(api, discovery=content.operations)
+                api = replace(api, standalone_operations=content.operations)
             case ParametersFile():
                 api = replace(api, parameters=content.parameters)
     return replace(api, resources=tuple(resources), common=tuple(common))

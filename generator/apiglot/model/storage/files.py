@@ -107,13 +107,13 @@ _Page = TypeVar("_Page", Resource, CommonDefinition)
 def split_into_files(api: Api) -> dict[str, Record]:
     """Return the record of each file of a model, by stem."""
     header = ApiFile(format=FORMAT, title=api.title, sources=api.sources, groups=api.groups, former=api.former)
-    if api.sorts_operations and any(map(is_handwritten_rest, api.discovery)):
+    if api.sorts_operations and any(map(is_handwritten_rest, api.standalone_operations)):
         header = msgspec.structs.replace(header, operation_order="path")
 
     files: dict[str, Record] = {"api": header}
     if api.parameters:
         files["parameters"] = ParametersFile(parameters=api.parameters)
-    if api.discovery:
+    if api.standalone_operations:
         files["discovery"] = DiscoveryFile(operations=_order_for_storage(api))
     if api.releases:
         files["changes"] = ChangesFile(releases=api.releases)
@@ -124,7 +124,7 @@ def split_into_files(api: Api) -> dict[str, Record]:
 def _order_for_storage(api: Api) -> tuple[Operation, ...]:
     """Return the operations without a kind: the hand-written ones in the order of their pages, then the others."""
     if api.own_source is None:
-        return api.discovery
+        return api.standalone_operations
     places = []
     for tag in api.own_source.tags:
         places += [(tag.name, request) for request in tag.operations]
@@ -133,7 +133,7 @@ def _order_for_storage(api: Api) -> tuple[Operation, ...]:
     def find_rank(operation: Operation) -> int:
         return ranks.get((operation.tag, operation.request), len(ranks))
 
-    return tuple(sorted(api.discovery, key=find_rank))
+    return tuple(sorted(api.standalone_operations, key=find_rank))
 
 
 def format_file(file: Record, path: str) -> str:
@@ -216,16 +216,16 @@ class _ModelLoader:
         header = self._read_header()
         files = self._read_files()
         parameters = files["parameters"].parameters if "parameters" in files else ()
-        discovery = files["discovery"].operations if "discovery" in files else ()
+        standalone_operations = files["discovery"].operations if "discovery" in files else ()
         releases = files["changes"].releases if "changes" in files else ()
         pages: dict[str, Page] = {stem: file for stem, file in files.items() if isinstance(file, Page)}
 
         self._check_distinct("parameters", "/parameters", [parameter.key for parameter in parameters])
         # Only api.yaml describes the sources. A hand-written model has nothing to lose without it.
-        has_imported_parts = any(part.source for part in (*pages.values(), *discovery))
+        has_imported_parts = any(part.source for part in (*pages.values(), *standalone_operations))
         if has_imported_parts and "api" not in self._paths:
             raise ModelError(f"there is no api.yaml; create it with the line `format: {FORMAT}`", where=self._folder)
-        self._check_operations("discovery", discovery)
+        self._check_operations("discovery", standalone_operations)
         handwritten_pages = {stem: page for stem, page in pages.items() if not page.source}
         self._check_type_chains(handwritten_pages)
 
@@ -241,7 +241,7 @@ class _ModelLoader:
                 pages[stem] = common_page
                 common.append(common_page)
 
-        own_source, sorts_operations = self._describe_own_api(header, discovery)
+        own_source, sorts_operations = self._describe_own_api(header, standalone_operations)
         all_parameters = self._set_parameters | self._parameters
         api = Api(
             title=header.title,
@@ -250,7 +250,7 @@ class _ModelLoader:
             former=header.former,
             resources=tuple(resources),
             common=tuple(common),
-            discovery=discovery,
+            standalone_operations=standalone_operations,
             parameters=tuple(all_parameters.values()),
             releases=releases,
             own_source=own_source,
@@ -441,7 +441,7 @@ def sort_model(api: Api) -> Api:
         former=tuple(sorted(api.former, key=lambda page: page.stem)),
         resources=tuple(resources),
         common=tuple(sorted(api.common, key=lambda page: page.definitions[0].name)),
-        discovery=_sorted_operations(api.discovery),
+        standalone_operations=_sorted_operations(api.standalone_operations),
         parameters=tuple(sorted(api.parameters, key=lambda parameter: parameter.key)),
     )
 

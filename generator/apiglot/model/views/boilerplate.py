@@ -68,7 +68,7 @@ _TITLES = (
 
 def strip_internal_texts(api: Api) -> Api:
     """Return the model without notes to the API's own developers, such as TODO lines."""
-    parts = ("resources", "common", "discovery", "parameters")
+    parts = ("resources", "common", "standalone_operations", "parameters")
     return msgspec.structs.replace(api, **{part: _strip_internal(getattr(api, part)) for part in parts})
 
 

@@ -18,13 +18,13 @@ from typing import Any, TypeVar
 from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
-from apiglot.model.api import Definition, Example, Facts, Field
+from apiglot.model.api import Definition, Example, Field, Keywords
 from apiglot.model.types import Array, Json, Map, OneOf, Ref, Type
 
-_Keywords = TypeVar("_Keywords", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Keywords)
 
 
-def _list_tuple_types(keywords: Facts) -> Iterator[Type]:
+def _list_tuple_types(keywords: Keywords) -> Iterator[Type]:
     """Yield `[]Order` for a tuple such as `prefixItems: [{$ref: Order}]`, which the model keeps as a raw rule."""
     for rule in keywords.other_rules:
         match rule.value:
@@ -79,11 +79,11 @@ class ValueFilter:
         self._hidden = hidden
         self.changes: dict[Json, Json | UnsetType] = {}
 
-    def filter_facts(self, type_: Type, keywords: _Keywords) -> _Keywords:
+    def filter_keywords(self, type_: Type, keywords: _Keywords) -> _Keywords:
         """Return the keywords of a value, with its examples, default and enum filtered."""
         items = keywords.items
         if items and isinstance(type_, Array | Map):
-            items = self.filter_facts(_get_element_type(type_), items)
+            items = self.filter_keywords(_get_element_type(type_), items)
         value_type = Ref(keywords.name) if isinstance(keywords, Definition) else type_
         return replace(
             keywords,
@@ -96,8 +96,8 @@ class ValueFilter:
 
     def filter_definition(self, definition: Definition) -> Definition:
         """Return a definition with its own keywords and those of its fields filtered."""
-        fields = tuple(self.filter_facts(field.type, field) for field in definition.fields)
-        return replace(self.filter_facts(definition.type, definition), fields=fields)
+        fields = tuple(self.filter_keywords(field.type, field) for field in definition.fields)
+        return replace(self.filter_keywords(definition.type, definition), fields=fields)
 
     def list_hidden_fields(self, type_: Type) -> set[str]:
         """Return the names of the hidden fields that a value can have, at any depth."""

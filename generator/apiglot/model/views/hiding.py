@@ -93,7 +93,7 @@ def strip_request_details(api: Api) -> Api:
 
     Recorded changes to operations stay, because they may break clients.
     """
-    kept = {key for operation in api.discovery for key in operation.parameters}
+    kept = {key for operation in api.standalone_operations for key in operation.parameters}
     return msgspec.structs.replace(
         api,
         resources=tuple(

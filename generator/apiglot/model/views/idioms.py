@@ -19,8 +19,8 @@ from apiglot.model.api import (
     Definition,
     Discriminator,
     DocumentedValue,
-    Facts,
     Field,
+    Keywords,
     MediaType,
     Operation,
     Parameter,
@@ -33,12 +33,12 @@ from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, S
 from apiglot.model.views.labels import label_alternatives
 from apiglot.text.origins import copy_origins
 
-_Keywords = TypeVar("_Keywords", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Keywords)
 _Value = TypeVar("_Value", Field, Parameter, Definition)
 _Payload = TypeVar("_Payload", Body, Response, MediaType)
 
 _NULL = Json(None)
-_NO_KEYWORDS = Facts()
+_NO_KEYWORDS = Keywords()
 _DEFAULTS = asdict(_NO_KEYWORDS)
 _ABOUT_CONSTANT = frozenset({"enum", "title", "description", "example", "nullable", "xml"})
 """The keywords that a null or constant alternative may state. With any other, it stays an alternative."""
@@ -48,7 +48,7 @@ _SCALAR_NAMES = {str: "string", bool: "boolean", int: "integer", float: "number"
 def resolve_idioms(api: Api) -> Api:
     """Return the model with its idioms resolved and its inline alternatives labelled. This is idempotent."""
     rest_pages = find_rest_pages(api)
-    if not rest_pages and not any(operation.is_rest for operation in api.discovery):
+    if not rest_pages and not any(operation.is_rest for operation in api.standalone_operations):
         return api
 
     # The first definition of a page is the named type. The others were written inline in it.
@@ -62,9 +62,9 @@ def resolve_idioms(api: Api) -> Api:
 
     # Only a page drops the types that were merged into it, so this resolver's `merged_types` are not needed.
     resolver = _Resolver(inline_types)
-    operations = tuple(map(resolver.resolve_operation, api.discovery))
+    operations = tuple(map(resolver.resolve_operation, api.standalone_operations))
     parameters = tuple(map(resolver.resolve_value, api.parameters))
-    return replace(api, common=common, discovery=operations, parameters=parameters)
+    return replace(api, common=common, standalone_operations=operations, parameters=parameters)
 
 
 def read_discriminator(value: Any) -> Discriminator | None:
@@ -279,7 +279,7 @@ class _Resolver:
         return self._resolve(option.type, replace(keywords, **option_keywords))
 
 
-def _omit_if_empty(keywords: Facts) -> Facts | None:
+def _omit_if_empty(keywords: Keywords) -> Keywords | None:
     return None if keywords == _NO_KEYWORDS else keywords
 
 
@@ -304,7 +304,7 @@ def _move_discriminator(keywords: _Keywords) -> _Keywords:
     return keywords
 
 
-def _collect_stated_keywords(keywords: Facts) -> dict[str, Any]:
+def _collect_stated_keywords(keywords: Keywords) -> dict[str, Any]:
     """Return the keywords that differ from their defaults, by name."""
     return {name: getattr(keywords, name) for name, unset in _DEFAULTS.items() if getattr(keywords, name) != unset}
 

@@ -10,13 +10,13 @@ from typing import TypeVar
 
 from msgspec.structs import asdict, replace
 
-from apiglot.model.api import Api, Definition, Facts, Field, Operation, Parameter
+from apiglot.model.api import Api, Definition, Field, Keywords, Operation, Parameter
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import AnyType, Array, IntOrString, Map, OneOf, Ref, Scalar, Type
 
-_Keywords = TypeVar("_Keywords", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Keywords)
 _Value = TypeVar("_Value", Field, Parameter)
-_DEFAULTS = asdict(Facts())
+_DEFAULTS = asdict(Keywords())
 _NOT_COPIED = ("title", "badges", "any_of")
 _BELONG_TOGETHER = {"exclusive_minimum": "minimum", "exclusive_maximum": "maximum", "values": "enum"}
 
@@ -47,7 +47,7 @@ def copy_named_values(api: Api) -> Api:
     return replace(
         api,
         common=tuple(completed.get(id(page), page) for page in api.common),
-        discovery=tuple(map(complete_operation, api.discovery)),
+        standalone_operations=tuple(map(complete_operation, api.standalone_operations)),
         parameters=tuple(map(complete, api.parameters)),
     )
 
@@ -81,12 +81,12 @@ def _copy_keywords(keywords: _Keywords, type_: Type, scalars: Mapping[str, Defin
             copied = {key: getattr(source, key) for key in _DEFAULTS if _may_copy(keywords, key)}
             return _copy_keywords(replace(keywords, **copied), source.type, scalars)
         case Array(inner) | Map(inner):
-            items = _copy_keywords(keywords.items or Facts(), inner, scalars)
-            return keywords if items == Facts() else replace(keywords, items=items)
+            items = _copy_keywords(keywords.items or Keywords(), inner, scalars)
+            return keywords if items == Keywords() else replace(keywords, items=items)
     return keywords
 
 
-def _may_copy(keywords: Facts, key: str) -> bool:
+def _may_copy(keywords: Keywords, key: str) -> bool:
     if key in _NOT_COPIED or getattr(keywords, key) != _DEFAULTS[key]:
         return False
     # An exclusive flag or the meanings of values must not be attached to the value's own bound or enum.

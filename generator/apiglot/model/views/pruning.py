@@ -89,7 +89,7 @@ class _Usage(NamedTuple):
 
 def _collect_usage(api: Api, source: Source) -> _Usage:
     usage = _Usage(tags=set(), server_urls=set(), schemes=set())
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         if operation.source == source.name:
             usage.tags.update(operation.tags)
             usage.server_urls.update(operation.servers)
@@ -167,7 +167,7 @@ def _withhold_from_source(api: Api, source: Source) -> Api:
     return replace(
         api,
         sources=tuple(public_source if other is source else other for other in api.sources),
-        discovery=tuple(map(filter_operation, api.discovery)),
+        standalone_operations=tuple(map(filter_operation, api.standalone_operations)),
     )
 
 
@@ -178,7 +178,7 @@ def _find_removable_schemes(api: Api, source: Source) -> set[str]:
     """
     internal = {scheme.name for scheme in source.security_schemes if scheme.internal}
     needed: set[str] = set()
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         if operation.source != source.name:
             continue
         alternatives = [_name_schemes(credentials) for credentials in operation.security]

@@ -28,7 +28,7 @@ def resolve_servers(api: Api, get_configured: Callable[[str], tuple[str, ...]]) 
         servers = [replace(server, url=add_scheme(server.url)) for server in source.servers]
         source = replace(source, servers=tuple(servers))
         operations = []
-        for operation in api.discovery:
+        for operation in api.standalone_operations:
             if _is_callable(operation) and operation.source == name:
                 operations.append(replace(operation, servers=order_urls(operation.servers)))
         if urls := get_configured(name):
@@ -40,13 +40,15 @@ def resolve_servers(api: Api, get_configured: Callable[[str], tuple[str, ...]]) 
     return replace(
         api,
         sources=tuple(sources[source.name] for source in api.sources),
-        discovery=tuple(resolved[old.request] if _is_callable(old) else old for old in api.discovery),
+        standalone_operations=tuple(
+            resolved[old.request] if _is_callable(old) else old for old in api.standalone_operations
+        ),
     )
 
 
 def list_callable_sources(api: Api) -> list[str]:
     """Return the sorted names of the sources that have REST operations other than webhooks."""
-    return sorted({operation.source for operation in api.discovery if _is_callable(operation)})
+    return sorted({operation.source for operation in api.standalone_operations if _is_callable(operation)})
 
 
 def add_scheme(url: str) -> str:

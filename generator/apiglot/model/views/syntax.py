@@ -19,7 +19,7 @@ _T = TypeVar("_T")
 
 def list_rest_sources(api: Api) -> frozenset[str]:
     """Return the sources that have REST operations and no kinds."""
-    with_operations = {operation.source for operation in api.discovery if operation.is_rest}
+    with_operations = {operation.source for operation in api.standalone_operations if operation.is_rest}
     return frozenset(with_operations - {page.source for page in api.resources})
 
 
@@ -30,7 +30,7 @@ def is_commonmark_page(page: CommonDefinition, rest_sources: frozenset[str]) -> 
 
 def mark_commonmark(api: Api, rest_sources: frozenset[str]) -> Api:
     """Return an equal model whose REST descriptions are `CommonMark`. Titles and summaries stay plain text."""
-    rest_operations = [operation for operation in api.discovery if operation.is_rest]
+    rest_operations = [operation for operation in api.standalone_operations if operation.is_rest]
     if not rest_sources and not rest_operations:
         return api
     keys = {key for operation in rest_operations for key in operation.parameters}
@@ -38,7 +38,9 @@ def mark_commonmark(api: Api, rest_sources: frozenset[str]) -> Api:
         api,
         sources=_mark(api.sources),
         common=tuple(_mark(page) if is_commonmark_page(page, rest_sources) else page for page in api.common),
-        discovery=tuple(_mark(operation) if operation.is_rest else operation for operation in api.discovery),
+        standalone_operations=tuple(
+            _mark(operation) if operation.is_rest else operation for operation in api.standalone_operations
+        ),
         parameters=tuple(_mark(parameter) if parameter.key in keys else parameter for parameter in api.parameters),
     )
 

@@ -23,8 +23,8 @@ from apiglot.model.api import (
     Body,
     Definition,
     Example,
-    Facts,
     Field,
+    Keywords,
     MediaType,
     Operation,
     Parameter,
@@ -57,13 +57,13 @@ from apiglot.model.views.retargeting import rewrite_definitions
 from apiglot.record import Record
 
 _Value = TypeVar("_Value", Field, Parameter, Definition)
-_Keywords = TypeVar("_Keywords", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Keywords)
 _Payload = TypeVar("_Payload", Body, Response)
 _SchemaOwner = TypeVar("_SchemaOwner", Body, Response, MediaType)
 
 ShowInternal = bool | Literal["used-types"]
 
-_UNDOCUMENTED = Facts(internal=True)
+_UNDOCUMENTED = Keywords(internal=True)
 """The schema keywords of a published body whose own schema is internal."""
 _PARAMETER_LABEL = re.compile(r"(?:^| )(?:query|header|path|cookie) (?=(\S+))(?=([\w-]*))")
 """Finds the name in `GET /plots query filter.size`: all of it, and its first word."""
@@ -121,7 +121,7 @@ def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
     definitions = {definition.name: definition for definition in api.definitions()}
     shown = apply_hide_rules(api, is_hidden)
     hides_requests = any(map(is_hidden, iter_request_names(api)))
-    has_rest = any(operation.is_rest for operation in api.discovery)
+    has_rest = any(operation.is_rest for operation in api.standalone_operations)
 
     withheld = Withheld(api=api)
     if hides_requests or (shown.hidden and has_rest):
@@ -139,7 +139,7 @@ def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
     return replace(withheld, api=shown.api, types=tuple(sorted(types)), fields=fields)
 
 
-def is_withheld_body(type_: Type | None, keywords: Facts | None) -> bool:
+def is_withheld_body(type_: Type | None, keywords: Keywords | None) -> bool:
     """Return whether the schema of a published body was withheld. It then allows anything, but keeps the mark."""
     return isinstance(type_, AnyType) and keywords == _UNDOCUMENTED
 
@@ -196,7 +196,7 @@ def _list_payloads(operation: Operation) -> list[Body | Response]:
 def iter_request_names(api: Api) -> Iterator[str]:
     """Yield every name by which `hide` knows a REST operation or parameter."""
     parameters = {parameter.key: parameter for parameter in api.parameters}
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         if not operation.is_rest:
             continue
         yield from (operation.request, operation.id)
@@ -209,13 +209,13 @@ def _name_parameter(operation: Operation, parameter: Parameter) -> tuple[str, ..
     return f"{operation.request} {parameter.name}", f"{operation.id} {parameter.name}", f"parameters/{parameter.name}"
 
 
-def iter_parts(api: Api) -> Iterator[Facts | Operation | Body | Response | Example | Server | SecurityScheme | Tag]:
+def iter_parts(api: Api) -> Iterator[Keywords | Operation | Body | Response | Example | Server | SecurityScheme | Tag]:
     """Yield each part of a model that can be marked as internal, which includes the keywords of every value."""
     for source in api.sources:
         yield from source.tags
         yield from source.servers
         yield from source.security_schemes
-    values: list[Facts | None] = [*api.parameters]
+    values: list[Keywords | None] = [*api.parameters]
     for definition in api.definitions():
         values += (definition, *definition.documented_fields)
     for operation in api.operations():
@@ -306,7 +306,7 @@ class _Withholder:
         requests = {operation.request for operation in self._api.operations() if self._is_operation_hidden(operation)}
         # A callback goes with its operation, which ends its name: `onPaid (POST /orders)`.
         suffixes = tuple(f" ({request})" for request in requests)
-        for operation in self._api.discovery:
+        for operation in self._api.standalone_operations:
             if operation.webhook and operation.path.endswith(suffixes):
                 requests.add(operation.request)
         return requests
@@ -325,10 +325,10 @@ class _Withholder:
         is_alias = not definition.documented_fields and not definition.bases
         return is_alias and self._is_internal(definition.type, definition)
 
-    def _is_marked(self, part: Facts | Operation | Body | Response) -> bool:
+    def _is_marked(self, part: Keywords | Operation | Body | Response) -> bool:
         return self._obeys_marks and part.internal
 
-    def _is_internal(self, type_: Type, keywords: Facts | None = None) -> bool:
+    def _is_internal(self, type_: Type, keywords: Keywords | None = None) -> bool:
         """Return whether a value is marked, or can only be an internal type or a list or map of one."""
         if keywords and self._is_marked(keywords):
             return True
@@ -358,7 +358,9 @@ class _Withholder:
 
         api = self._api
         resources = [replace(resource, operations=filter_operations(resource.operations)) for resource in api.resources]
-        api = replace(api, resources=tuple(resources), discovery=filter_operations(api.discovery))
+        api = replace(
+            api, resources=tuple(resources), standalone_operations=filter_operations(api.standalone_operations)
+        )
         api = rewrite_definitions(api, removed=self._internal_types, rewrite=self._filter_definition)
         used_keys = {key for operation in api.operations() for key in operation.parameters}
         parameters = [self._filter_value(parameter) for parameter in api.parameters if parameter.key in used_keys]
@@ -416,7 +418,7 @@ class _Withholder:
 
     def _filter_value(self, value: _Value, *other_types: Type) -> _Value:
         """Filter the keywords and the type of a value. Its rules can also name the fields of `other_types`."""
-        filtered = self._values.filter_facts(value.type, value)
+        filtered = self._values.filter_keywords(value.type, value)
         filtered = self._remove_mentions(filtered, value.type, *other_types)
         # A definition that extends an internal type stays, as a plain object.
         type_ = Object() if self._is_internal(value.type) else self._filter_type(value.type)
@@ -498,7 +500,7 @@ class _Withholder:
         if self._is_internal(owner.type, keywords):
             return replace(owner, type=AnyType(), facts=_UNDOCUMENTED)
         if keywords:
-            keywords = self._values.filter_facts(owner.type, keywords)
+            keywords = self._values.filter_keywords(owner.type, keywords)
             keywords = self._remove_mentions(keywords, owner.type)
         return replace(owner, type=self._filter_type(owner.type), facts=keywords)
 

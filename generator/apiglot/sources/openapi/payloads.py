@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Body, Definition, Encoding, Example, Facts, Field, MediaType, Parameter, Response
+from apiglot.model.api import Body, Definition, Encoding, Example, Field, Keywords, MediaType, Parameter, Response
 from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType, Array, Json, OneOf, Ref, Type
 from apiglot.sources.openapi.examples import EXAMPLE_KEYS, read_example
@@ -45,7 +45,7 @@ class _Content(NamedTuple):
     """The schema and examples of a body or response, over all its media types."""
 
     type: Type | None
-    keywords: Facts | None
+    keywords: Keywords | None
     description: str
     examples: tuple[Example, ...]
     media_types: tuple[MediaType, ...]
@@ -80,8 +80,8 @@ def _create_media_type(name: str, formats: _Formats) -> MediaType:
     return MediaType(name=name, stream=isinstance(schema, _ItemSchema) and find_syntax(name) != "json")
 
 
-def _to_record(attributes: Attributes) -> Facts | None:
-    return Facts(**attributes) if attributes else None
+def _to_record(attributes: Attributes) -> Keywords | None:
+    return Keywords(**attributes) if attributes else None
 
 
 def name_xml_root(media: MediaType, body_type: Type | None) -> MediaType:
@@ -348,7 +348,7 @@ class PayloadReader:
         elif whole is not None:
             self._context.omit("operation-keyword", "schema", "`itemSchema` is used instead", at.child("schema"))
         if item_attributes:
-            attributes["items"] = Facts(**item_attributes)
+            attributes["items"] = Keywords(**item_attributes)
         return Array(item_type), attributes
 
     def _read_schema(self, schema: Any, at: Position, *labels: str) -> tuple[Type, Attributes]:

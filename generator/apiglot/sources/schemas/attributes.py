@@ -1,8 +1,8 @@
-"""Read the keywords of one flat schema as attributes of `Facts`. conversion.py reads its type and fields.
+"""Read the keywords of one flat schema as attributes of `Keywords`. conversion.py reads its type and fields.
 
 Each keyword has one of three outcomes:
 
-    maxLength: 5               the attribute `max_length`; see `keywords.FACTS`
+    maxLength: 5               the attribute `max_length`; see `keywords.READERS`
     contains: {enum: [a]}      a raw rule in `other_rules`, because it restricts the value but has no attribute
     x-owner: billing           an omission in the import's report
 """
@@ -22,7 +22,7 @@ from apiglot.sources.schemas import keywords
 from apiglot.text.lines import split_internal_lines
 
 Attributes = dict[str, Any]
-"""Keyword arguments for `Facts` or one of its subclasses."""
+"""Keyword arguments for `Keywords` or one of its subclasses."""
 
 _COMMENT = re.compile(
     r"\n"  # Several lines.
@@ -81,8 +81,8 @@ class AttributeReader:
                 attributes["example"] = Json(value, keep_order=True)
             elif self._is_rest and key == "xml" and isinstance(value, dict):
                 attributes["xml"] = _read_xml(schema, path.at.child(key))
-            elif key in keywords.FACTS:
-                attribute, convert = keywords.FACTS[key]
+            elif key in keywords.READERS:
+                attribute, convert = keywords.READERS[key]
                 attributes[attribute] = path.at.read(schema, key, convert)
             elif key in _VALUE_DESCRIPTIONS and (values := _read_value_descriptions(value, schema.get("enum"))):
                 attributes["values"] = values

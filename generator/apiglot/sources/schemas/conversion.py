@@ -19,7 +19,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.model.api import OBJECT_FACTS, Definition, Facts, Field
+from apiglot.model.api import OBJECT_KEYWORDS, Definition, Field, Keywords
 from apiglot.model.storage.limits import suggest_limit
 from apiglot.model.types import (
     SCALARS,
@@ -296,7 +296,7 @@ class SchemaReader:
             # No field can carry the description, so it goes to the definition that `_read_value` has just added.
             self._nested[-1] = replace(self._nested[-1], description=item_attributes.pop("description", ""))
         if item_attributes:
-            attributes["items"] = Facts(**item_attributes)
+            attributes["items"] = Keywords(**item_attributes)
         return type_
 
     def _read_object(self, combined: Combined, path: SchemaPath, attributes: Attributes) -> Definition:
@@ -366,7 +366,7 @@ class SchemaReader:
 
 def _pop_object_constraints(attributes: Attributes) -> Attributes:
     """Remove and return the attributes that belong to an object's definition, and not to the field that contains it."""
-    return {name: attributes.pop(name) for name in OBJECT_FACTS if name in attributes}
+    return {name: attributes.pop(name) for name in OBJECT_KEYWORDS if name in attributes}
 
 
 def _make_unique(label: str, taken: Container[str]) -> str:

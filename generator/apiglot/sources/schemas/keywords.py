@@ -1,4 +1,4 @@
-"""Convert the schema keywords that map directly to an attribute of `Facts`."""
+"""Convert the schema keywords that map directly to an attribute of `Keywords`."""
 
 from __future__ import annotations
 
@@ -147,7 +147,7 @@ def _is_union(item: Any) -> bool:
     return isinstance(item, dict) and isinstance(item.get("fields-to-discriminateBy", {}), dict)
 
 
-FACTS: dict[str, tuple[str, Callable[[Any], Any]]] = {
+READERS: dict[str, tuple[str, Callable[[Any], Any]]] = {
     "description": ("description", read_description),
     "title": ("title", read_description),
     "default": ("default", Json),

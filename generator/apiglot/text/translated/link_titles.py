@@ -32,20 +32,20 @@ TitleTranslator = Callable[[LinkTitle], tuple[str, str]]
 """Returns the text to show for a title, and its language if that is not the page's."""
 
 
-def iter_link_titles(english: str) -> Iterator[tuple[LinkTitle, str]]:
+def iter_link_titles(msgid: str) -> Iterator[tuple[LinkTitle, str]]:
     """Yield each title that a source text shows in place of a URL, with that URL."""
-    if "://" not in english:
+    if "://" not in msgid:
         return
-    for span in iter_leaf_spans(english):
+    for span in iter_leaf_spans(msgid):
         if span.is_bare_url and span.text != span.href:
             yield _identify(span.href), span.href
 
 
-def present_links(translation: str, english: str, translate: TitleTranslator) -> str:
+def present_links(translation: str, msgid: str, translate: TitleTranslator) -> str:
     """Return a translation in which each URL has a title if, and only if, it has one in the source."""
     if "://" not in translation:
         return translation
-    titled, untitled = _classify_urls(english)
+    titled, untitled = _classify_urls(msgid)
     parts: list[str] = []
     done = 0
     for start, span in locate_links(translation):

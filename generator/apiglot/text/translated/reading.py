@@ -22,7 +22,7 @@ _HINT = re.compile(r"[*_\\]|://|^[#>]")
 
 def read_translation(
     translation: str,
-    english: str,
+    msgid: str,
     *,
     is_markdown: bool = False,
     resolve: LinkResolver = keep_target,
@@ -35,33 +35,33 @@ def read_translation(
 
     Args:
         translation: The msgstr.
-        english: The msgid.
+        msgid: The msgid.
         is_markdown: Whether the msgid is known to be CommonMark.
         resolve: Finds the pages that the relative links of a CommonMark text lead to.
         shows_images: Whether the images from the hosts of the msgid's images are shown. Any other is a link.
     """
     if not is_markdown and not _HINT.search(translation):
         return translation
-    images = SourceImages(list_images(english) if is_markdown and shows_images else ())
-    english = read_english(english, is_markdown=is_markdown)
-    text = end_known_urls(translation, list_urls(english)) if "://" in translation else translation
-    text = settle_marks(text, english, is_markdown=is_markdown)
+    images = SourceImages(list_images(msgid) if is_markdown and shows_images else ())
+    msgid = read_source_text(msgid, is_markdown=is_markdown)
+    text = end_known_urls(translation, list_urls(msgid)) if "://" in translation else translation
+    text = settle_marks(text, msgid, is_markdown=is_markdown)
     # `# of nodes` is no heading, and `> 0` no quotation.
-    if text.startswith(("#", ">")) and show_prose(english).startswith(text[0]):
+    if text.startswith(("#", ">")) and show_prose(msgid).startswith(text[0]):
         text = make_literal(text[0]) + text[1:]
     if is_markdown:
         text = read_inline(text, resolve, images)
     if "\\" in text:
-        deciding_text = english if "\\" in english else translation
+        deciding_text = msgid if "\\" in msgid else translation
         text = _settle_escapes(text, is_escaped=resolves_escapes(deciding_text))
     return text
 
 
 @lru_cache(maxsize=4096)
-def read_english(english: str, *, is_markdown: bool = False) -> str:
+def read_source_text(msgid: str, *, is_markdown: bool = False) -> str:
     """Return a msgid in the form that `read_translation` gives to its translation."""
-    english = settle_unspaced_bold(english)
-    return read_inline(english, keep_target) if is_markdown else english
+    msgid = settle_unspaced_bold(msgid)
+    return read_inline(msgid, keep_target) if is_markdown else msgid
 
 
 def _settle_escapes(text: str, *, is_escaped: bool) -> str:

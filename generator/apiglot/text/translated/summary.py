@@ -17,13 +17,13 @@ _MIN_SHARE = 0.6
 
 
 @lru_cache(maxsize=16_384)
-def split_summary(text: str, english: str = "") -> tuple[str, str]:
-    """Return the summary of a text and what follows it. `english` is the source of a translated text.
+def split_summary(text: str, original: str = "") -> tuple[str, str]:
+    """Return the summary of a text and what follows it. `original` is the source of a translated text.
 
     The summary is the first sentence, unless the translator made several of it: "Mode is optional: the mode bits"
     must not be summarized as "Mode is optional."
     """
-    summary, rest = _find_summary(strip_harmless_tags(text) if "<" in text else text, english)
+    summary, rest = _find_summary(strip_harmless_tags(text) if "<" in text else text, original)
     # A part can read differently on its own: in "Matches *a*. Or *b*.", only the first word makes `*b*` a pattern.
     if not rest or _list_characters(summary, rest) != _list_characters(text):
         return text, ""

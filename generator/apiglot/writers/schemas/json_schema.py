@@ -19,8 +19,8 @@ from msgspec import UNSET
 from apiglot.document.briefs import Brief, TypeBrief
 from apiglot.document.fields.constraints import fixed_values, format_value
 from apiglot.document.phrases import SEPARATOR
-from apiglot.kubernetes.schema import NO_FACTS, QUANTITY, is_built_in
-from apiglot.model.api import Api, Definition, Facts, Field, Resource
+from apiglot.kubernetes.schema import NO_KEYWORDS, QUANTITY, is_built_in
+from apiglot.model.api import Api, Definition, Field, Keywords, Resource
 from apiglot.model.order import used_types
 from apiglot.model.types import (
     Array,
@@ -199,11 +199,13 @@ class JsonSchemaWriter:
             case Map(inner):
                 self._filter_defaults(schema["additionalProperties"], inner, is_hidden=is_hidden)
 
-    def _value(self, type_: Type, keywords: Facts, brief: Brief | None, *, nullable: bool) -> JsonSchema:
+    def _value(self, type_: Type, keywords: Keywords, brief: Brief | None, *, nullable: bool) -> JsonSchema:
         schema = self._constrained(type_, keywords, brief.values if brief else None, nullable=nullable)
         return _annotate(schema, brief) if brief else schema
 
-    def _constrained(self, type_: Type, keywords: Facts, meanings: EnumTable | None, *, nullable: bool) -> JsonSchema:
+    def _constrained(
+        self, type_: Type, keywords: Keywords, meanings: EnumTable | None, *, nullable: bool
+    ) -> JsonSchema:
         """Return the schema of a value without its description. `meanings` describes the values of its enum."""
         schema = self._type(type_, keywords, meanings) | constraint_keywords(keywords) | _enum(keywords, meanings)
         if nullable or keywords.nullable:
@@ -219,9 +221,9 @@ class JsonSchemaWriter:
     def _refuses_null(self, name: str) -> bool:
         return not is_built_in(name) and not self._definitions[name].nullable
 
-    def _type(self, type_: Type, keywords: Facts = NO_FACTS, meanings: EnumTable | None = None) -> JsonSchema:
+    def _type(self, type_: Type, keywords: Keywords = NO_KEYWORDS, meanings: EnumTable | None = None) -> JsonSchema:
         schema: JsonSchema = {}
-        item_keywords = keywords.items or NO_FACTS
+        item_keywords = keywords.items or NO_KEYWORDS
         default = {} if item_keywords.default is UNSET else {"default": item_keywords.default.value}
         match type_:
             case Ref(name) if name in self._definitions:
@@ -333,7 +335,7 @@ def _format_hover(brief: Brief, *, has_enum: bool) -> str:
     return "\n\n".join(filter(None, (heading, body, link)))
 
 
-def _enum(keywords: Facts, meanings: EnumTable | None) -> JsonSchema:
+def _enum(keywords: Keywords, meanings: EnumTable | None) -> JsonSchema:
     if not keywords.enum:
         return {}
     schema: JsonSchema = {"enum": [value.value for value in keywords.enum]}

@@ -3,7 +3,7 @@
 An editor validates a manifest as written, while the server first drops nulls and applies defaults. The keywords are
 relaxed accordingly, so that an editor accepts what the server accepts.
 
-For example, a required field with a default is left out of `required`. `Facts` are the model's form of the keywords.
+For example, a required field with a default is left out of `required`. `Keywords` are the model's form of the keywords.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from msgspec import UNSET
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation import rules
 from apiglot.kubernetes.validation.raw_schemas import is_draft_7
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.writers.schemas.patterns import translate_pattern
 
 JsonSchema = dict[str, Any]
@@ -53,7 +53,7 @@ def defaulted_fields(owner: Definition) -> set[str]:
     return defaulted
 
 
-def constraint_keywords(keywords: Facts) -> JsonSchema:
+def constraint_keywords(keywords: Keywords) -> JsonSchema:
     """Return the keywords for everything but a value's type, enum and default."""
     schema = dict(_simple_keywords(keywords))
     fields: dict[str, Field] = {}
@@ -75,7 +75,7 @@ def constraint_keywords(keywords: Facts) -> JsonSchema:
     return schema
 
 
-def _simple_keywords(keywords: Facts) -> Iterator[tuple[str, Any]]:
+def _simple_keywords(keywords: Keywords) -> Iterator[tuple[str, Any]]:
     if keywords.minimum is not None:
         yield ("exclusiveMinimum" if keywords.exclusive_minimum else "minimum"), keywords.minimum
     if keywords.maximum is not None:
@@ -91,7 +91,7 @@ def _simple_keywords(keywords: Facts) -> Iterator[tuple[str, Any]]:
         yield rules.KEYWORD, [{"rule": check.rule, "message": check.message} for check in keywords.validations]
 
 
-def _required_sets(keywords: Facts) -> Iterator[JsonSchema]:
+def _required_sets(keywords: Keywords) -> Iterator[JsonSchema]:
     """Yield the rules such as "exactly one of these fields". "At most one" forbids every pair."""
     for choice in keywords.required_sets:
         sets = [{"required": list(member)} for member in choice.members]

@@ -24,7 +24,7 @@ from apiglot.commands.comparing.sides.loading import Side
 from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import ConfigFile, Diff
 from apiglot.errors import ApiglotError, ConfigError
-from apiglot.model.api import Api, Facts, Omission
+from apiglot.model.api import Api, Keywords, Omission
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.views.withholding import has_internal_parts, iter_parts
 from apiglot.schema.cel_support import watch_demand
@@ -176,7 +176,7 @@ def _collect_omissions(api: Api) -> set[Omission]:
 def _iter_raw_keywords_with_references(api: Api) -> Iterator[str]:
     """Yield `not` for a raw rule such as `{"not": {"$ref": "#/components/schemas/Cat"}}`."""
     for part in iter_parts(api):
-        if isinstance(part, Facts):
+        if isinstance(part, Keywords):
             for rule in part.other_rules:
                 if '"$ref": "' in rule.text:
                     yield min(rule.value)

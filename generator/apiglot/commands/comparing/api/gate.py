@@ -73,7 +73,7 @@ def lacks_stable_version(apis: Iterable[Api], policy: Diff, fail_on: FailOn) -> 
     stages: set[int] = set()
     for api in apis:
         stages.update(get_stage(resource.version) for resource in api.resources)
-        for operation in api.discovery:
+        for operation in api.standalone_operations:
             _, version = parse_group_version(operation)
             stages.add(get_stage(version))
     if not stages or policy.stability == "stable" or fail_on == "none":

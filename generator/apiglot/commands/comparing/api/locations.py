@@ -211,7 +211,7 @@ class ModelLines:
             is_changed = is_at_or_below(change.path, f"{parameter.location} {parameter.name}")
             if is_changed and parameter.key in operation.parameters:
                 yield "parameters.yaml", ("parameters", f"{parameter.key} {parameter.name}")
-        if operation in api.discovery:
+        if operation in api.standalone_operations:
             yield "discovery.yaml", ("operations", operation.request)
         for path, page in self._pages.values():
             if isinstance(page, Resource) and operation in page.operations:

@@ -161,7 +161,7 @@ def _has_successor(path: Path, inputs: Inputs, new_subjects: set[object]) -> boo
 def _list_subjects(api: Api) -> set[object]:
     """Return the kinds of an API and its other operations. Of a document that has neither, return the types."""
     kinds = {(page.gvk.group, page.gvk.kind) for page in api.resources}
-    subjects: set[object] = {*kinds, *(operation.request for operation in api.discovery)}
+    subjects: set[object] = {*kinds, *(operation.request for operation in api.standalone_operations)}
     return subjects or {definition.name for definition in api.definitions()}
 
 

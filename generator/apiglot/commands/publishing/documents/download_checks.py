@@ -38,7 +38,7 @@ def _describe_structure(api: Api, source: str) -> Any:
     """Return a value that is equal for two models if a source differs only in `_FREE_ATTRIBUTES`."""
     selected = _select_source(api, source)
     types = tuple(page.definitions for page in selected.common)
-    return _omit_texts((selected.discovery, selected.parameters, types, selected.sources))
+    return _omit_texts((selected.standalone_operations, selected.parameters, types, selected.sources))
 
 
 def _omit_texts(value: Any) -> Any:
@@ -63,12 +63,12 @@ def require_placed_corrections(project: ProjectState, sources: SourceProse, show
 
 
 def _select_source(api: Api, source: str) -> Api:
-    operations = tuple(operation for operation in api.discovery if operation.source == source)
+    operations = tuple(operation for operation in api.standalone_operations if operation.source == source)
     keys = {key for operation in operations for key in operation.parameters}
     return Api(
         sources=tuple(candidate for candidate in api.sources if candidate.name == source),
         common=tuple(page for page in api.common if page.source == source),
-        discovery=operations,
+        standalone_operations=operations,
         parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
     )
 
@@ -89,7 +89,7 @@ def require_only_shown_parts(project: ProjectState, copy: InputFile, shown: Api)
 def _iter_parts(api: Api) -> Iterator[tuple[str | Collection[str], str]]:
     """Yield each part with its name. A type is known by its fields, since one from another file may be renamed."""
     parameters = {parameter.key: parameter for parameter in api.parameters}
-    for operation in api.discovery:
+    for operation in api.standalone_operations:
         used = [parameters[key] for key in operation.parameters]
         names = [parameter.name for parameter in used if parameter.location != "path"]
         for part in (operation.request, *(f"{operation.request} {name}" for name in names)):

@@ -111,7 +111,7 @@ class _SourceCopier:
     @cached_property
     def _operations(self) -> list[Operation]:
         """The operations that readers can call, as pages show them."""
-        operations = self._project.visible.api.discovery
+        operations = self._project.visible.api.standalone_operations
         return [operation for operation in operations if operation.source == self.name and not operation.webhook]
 
     def _iter_other_files(self) -> Iterator[InputFile]:

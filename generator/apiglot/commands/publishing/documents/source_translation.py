@@ -33,7 +33,7 @@ from apiglot.text.translated.escaping import escape_markup
 from apiglot.text.translated.heading_links import HeadingCounterparts, list_headings
 from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
 from apiglot.text.translated.rendered_markup import SourceMarkup
-from apiglot.workspace.source_prose import EnglishProse, SourceProse
+from apiglot.workspace.source_prose import PlacedProse, SourceProse
 from apiglot.workspace.state import ProjectState
 
 _CRD_LIMITS = (
@@ -91,15 +91,15 @@ class SourceTranslation:
                 self.edits[place.file][place.pointer] = translation.text
                 used.append(translation)
 
-    def _translate(self, prose: EnglishProse, syntax: Syntax, used: list[Localized]) -> str:
+    def _translate(self, prose: PlacedProse, syntax: Syntax, used: list[Localized]) -> str:
         """Return a text in this language, and add the translations that it has to `used`."""
         locale, source = self._translations.locale, self._translations.source.locale
         if not self._translations.has_messages:
-            return prose.english
+            return prose.source_text
         if is_localized_path(prose.place, source):
-            return localize_path(prose.english, source, locale)
+            return localize_path(prose.source_text, source, locale)
         # A translation of the whole description wins over those of its paragraphs.
-        context, msgid = create_whole_key(prose.english, prose.contexts[0] if prose.contexts else "")
+        context, msgid = create_whole_key(prose.source_text, prose.contexts[0] if prose.contexts else "")
         whole = self._translations.lookup(msgid, context)
         if whole.origin:
             blocks = [whole]
@@ -108,13 +108,13 @@ class SourceTranslation:
         # None leaves a block as it is.
         texts = tuple(block.text if block.text != block.source else None for block in blocks)
         if not any(texts):
-            return prose.english
+            return prose.source_text
 
         languages = primary_language(source), primary_language(locale)
         if whole.origin:
-            insertion = insert_whole(prose.english, whole.text, syntax, languages)
+            insertion = insert_whole(prose.source_text, whole.text, syntax, languages)
         else:
-            insertion = insert_translations(prose.english, texts, syntax, languages)
+            insertion = insert_translations(prose.source_text, texts, syntax, languages)
         for index, block in enumerate(blocks):
             if index in insertion.withheld:
                 self.withheld.setdefault(block, prose.place)
@@ -190,20 +190,20 @@ class SourceTranslation:
                 yield root.file, f"{name} grows to {after:,} bytes, more than the {limit:,} that {advice}"
 
 
-def _relink_headings(texts: Sequence[EnglishProse], translated: Sequence[str]) -> list[str]:
+def _relink_headings(texts: Sequence[PlacedProse], translated: Sequence[str]) -> list[str]:
     """Return the translated texts of a document, with the addresses that its headings now have in their links."""
     headings = HeadingCounterparts()
     for prose, translation in zip(texts, translated, strict=True):
         tag = find_heading_scope(prose.place)
-        if tag is None or translation == prose.english:
+        if tag is None or translation == prose.source_text:
             continue
-        old = list_headings(prose.english)
-        new = list_headings(copy_syntax(prose.english, translation))
+        old = list_headings(prose.source_text)
+        new = list_headings(copy_syntax(prose.source_text, translation))
         # Headings are paired by position, which needs the same number in both texts.
         heading_pairs = zip(old, new, strict=True) if len(old) == len(new) else ()
         headings.add(heading_pairs, (tag, tag))
     pairs = zip(texts, translated, strict=True)
-    return [headings.translate(text) if isinstance(prose.english, CommonMark) else text for prose, text in pairs]
+    return [headings.translate(text) if isinstance(prose.source_text, CommonMark) else text for prose, text in pairs]
 
 
 def list_possible_notices(project: ProjectState, locale: str) -> list[str]:

@@ -20,7 +20,7 @@ from apiglot.document.rest.bodies.composed import Composed, count_lines, join_fi
 from apiglot.document.rest.bodies.placeholders import iter_placeholders
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
 from apiglot.document.rest.bodies.values import ValueComposer
-from apiglot.model.api import Facts, Field
+from apiglot.model.api import Field, Keywords
 from apiglot.model.types import AnyType, Array, Map, Object, Ref, Type
 from apiglot.schema.conversion import Converter
 from apiglot.schema.patterns import sample_string
@@ -82,12 +82,12 @@ class Abridger:
     def __init__(self, finder: ShapeFinder, converter: Converter) -> None:
         self._finder = finder
         self._converter = converter
-        self._values: dict[tuple[Type, int, bool], tuple[Composed | None, Facts]] = {}
+        self._values: dict[tuple[Type, int, bool], tuple[Composed | None, Keywords]] = {}
         # The layout and the budget of the current attempt.
         self._widths: tuple[int, ...] = ()
         self._lines_left = 0.0
 
-    def compose_body(self, type_: Type, keywords: Facts, alternative: Shape | None = None) -> Composed:
+    def compose_body(self, type_: Type, keywords: Keywords, alternative: Shape | None = None) -> Composed:
         """Return the fullest sample that fits. `MORE` marks where something is left out.
 
         Args:
@@ -104,7 +104,7 @@ class Abridger:
         self._lines_left = float("inf")
         return self._compose_top(type_, keywords, alternative)
 
-    def _compose_top(self, type_: Type, keywords: Facts, alternative: Shape | None) -> Composed:
+    def _compose_top(self, type_: Type, keywords: Keywords, alternative: Shape | None) -> Composed:
         if alternative is None:
             return self._compose(type_, keywords, _Position())
         stated = ValueComposer(self._finder, self._converter).find_stated_alternative(alternative)
@@ -115,7 +115,7 @@ class Abridger:
         # An alternative that is no shape of the body is one of its items, and needs the list around it.
         return composed if alternative in self._finder.list_shapes(type_, keywords) else join_items([composed])
 
-    def _compose(self, type_: Type, keywords: Facts, position: _Position) -> Composed:
+    def _compose(self, type_: Type, keywords: Keywords, position: _Position) -> Composed:
         shapes = self._finder.list_shapes(type_, keywords)
         if not shapes or position.is_too_deep:
             return _LEFT_OUT
@@ -160,7 +160,7 @@ class Abridger:
                 return key.value
         return "key"
 
-    def _compose_map(self, key: str, value_type: Type, keywords: Facts, value_position: _Position) -> Composed:
+    def _compose_map(self, key: str, value_type: Type, keywords: Keywords, value_position: _Position) -> Composed:
         """Return a map with one invented key."""
         self._spend(2)  # The entry and the closing brace.
         value = self._compose(value_type, keywords, value_position)
@@ -254,7 +254,7 @@ class Abridger:
             return False
         return any(item.fields for item in self._finder.list_item_shapes(shapes[0]))
 
-    def _find_value(self, type_: Type, keywords: Facts, *, is_stated: bool) -> Composed | None:
+    def _find_value(self, type_: Type, keywords: Keywords, *, is_stated: bool) -> Composed | None:
         """Return a valid value: one that the document states, or without `is_stated` also an invented one."""
         # The keywords are kept, so that their id stays unique.
         key = (type_, id(keywords), is_stated)

@@ -17,14 +17,14 @@ from apiglot.document.rest.bodies.adaptation import ExampleAdapter
 from apiglot.document.rest.bodies.choices import BodySample
 from apiglot.document.rest.bodies.serializer import Serializer
 from apiglot.document.rest.bodies.shapes import FILE, ShapeFinder
-from apiglot.model.api import Example, Facts
+from apiglot.model.api import Example, Keywords
 from apiglot.model.types import AnyType, Scalar
 from apiglot.schema.conversion import Converter
 from apiglot.schema.validation import ExampleBudget
 from apiglot.schema.verdicts import Violation
 
 
-def list_schema_examples(keywords: Facts) -> list[Example]:
+def list_schema_examples(keywords: Keywords) -> list[Example]:
     """Return the `example` and the `examples` of a schema."""
     if keywords.example is UNSET:
         return list(keywords.examples)
@@ -94,7 +94,7 @@ class ExampleReader:
         return replace(sample, text=text, language=language, value=text, violation=violation)
 
     def _find_violation(self, value: Any, serializer: Serializer) -> Violation | None:
-        schema = self._converter.refer(serializer.type, serializer.facts)
+        schema = self._converter.refer(serializer.type, serializer.keywords)
         violation = self._budget.find_violation(schema, value)
         if violation and serializer.syntax == "json-lines" and isinstance(value, list):
             # The schema may describe one line.

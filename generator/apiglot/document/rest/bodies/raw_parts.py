@@ -2,8 +2,8 @@
 
 The results only guide the choice of candidates. The validator checks those against the raw rules themselves.
 
-For example, `{"prefixItems": [{"type": "integer", "minimum": 1}]}` gives one position: the type `integer`, and `Facts`
-with that minimum.
+For example, `{"prefixItems": [{"type": "integer", "minimum": 1}]}` gives one position: the type `integer`, and
+`Keywords` with that minimum.
 """
 
 from __future__ import annotations
@@ -11,10 +11,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.types import AnyType, Array, Json, Object, Ref, Scalar, Type
 
-RawPart = tuple[Type, Facts]
+RawPart = tuple[Type, Keywords]
 
 _SCALARS = ("string", "integer", "number", "boolean")
 _LIMITS: dict[str, tuple[str, tuple[type, ...]]] = {
@@ -28,7 +28,7 @@ _LIMITS: dict[str, tuple[str, tuple[type, ...]]] = {
 """The attribute for each keyword, and the types that its value may have."""
 
 
-def read_positions(layers: Iterable[Facts]) -> tuple[RawPart, ...]:
+def read_positions(layers: Iterable[Keywords]) -> tuple[RawPart, ...]:
     """Return the type of each position of a tuple. Any other list has none."""
     for rule in _iter_raw_rules(layers):
         match rule:
@@ -37,7 +37,7 @@ def read_positions(layers: Iterable[Facts]) -> tuple[RawPart, ...]:
     return ()
 
 
-def read_rule(layers: Iterable[Facts], keyword: str) -> RawPart | None:
+def read_rule(layers: Iterable[Keywords], keyword: str) -> RawPart | None:
     """Return the type that a keyword such as `propertyNames` states, if a value has that keyword."""
     for rule in _iter_raw_rules(layers):
         if isinstance(rule, dict) and isinstance(rule.get(keyword), dict):
@@ -45,7 +45,7 @@ def read_rule(layers: Iterable[Facts], keyword: str) -> RawPart | None:
     return None
 
 
-def _iter_raw_rules(layers: Iterable[Facts]) -> Iterator[Any]:
+def _iter_raw_rules(layers: Iterable[Keywords]) -> Iterator[Any]:
     for layer in layers:
         for rule in layer.other_rules:
             yield rule.value
@@ -53,15 +53,15 @@ def _iter_raw_rules(layers: Iterable[Facts]) -> Iterator[Any]:
 
 def _read_schema(schema: Any) -> RawPart:
     if not isinstance(schema, dict):
-        return AnyType(), Facts()
+        return AnyType(), Keywords()
     keywords = _read_keywords(schema)
     match schema:
         case {"$ref": str(reference)}:
-            return Ref(reference.rpartition("/")[2]), Facts(**keywords)
+            return Ref(reference.rpartition("/")[2]), Keywords(**keywords)
         case {"properties": dict(properties)}:
             fields = tuple(_read_field(name, inner) for name, inner in properties.items())
             return Object(), Definition(name="", fields=fields, **keywords)
-    return _read_type(schema), Facts(**keywords)
+    return _read_type(schema), Keywords(**keywords)
 
 
 def _read_field(name: str, schema: Any) -> Field:

@@ -34,7 +34,7 @@ from apiglot.document.rest.bodies.patches import PatchComposer
 from apiglot.document.rest.bodies.serializer import Serializer, Written
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.values import MAX_LINES, ValueComposer
-from apiglot.model.api import Body, Definition, Facts, Field, MediaType, Operation, Response
+from apiglot.model.api import Body, Definition, Field, Keywords, MediaType, Operation, Response
 from apiglot.model.media_types import rank_media_type
 from apiglot.model.types import AnyType, Array, Type
 from apiglot.schema.conversion import Converter, Side
@@ -114,7 +114,7 @@ class BodySamples:
             examples += self._read_examples(payload, serializer, side)
         return examples
 
-    def find_stated_value(self, type_: Type, keywords: Facts) -> Any:
+    def find_stated_value(self, type_: Type, keywords: Keywords) -> Any:
         """Return a valid value for a request that has no invented parts, or UNSET."""
         composer = ValueComposer(self._finder, self._converters["request"])
         composed = composer.compose_parameter(type_, keywords)
@@ -122,7 +122,7 @@ class BodySamples:
             return UNSET
         return composed.value
 
-    def list_needed_fields(self, type_: Type, keywords: Facts) -> list[Field]:
+    def list_needed_fields(self, type_: Type, keywords: Keywords) -> list[Field]:
         """Return the fields that a request must set in the first alternative of an object, or else its first field."""
         shapes = self._finder.list_shapes(type_, keywords)
         if not shapes:
@@ -136,13 +136,13 @@ class BodySamples:
         """Return the parts that a form needs, for a command whose values the reader supplies."""
         serializers = self._list_serializers(operation, body)
         serializer = next(candidate for candidate in serializers if candidate.media.name == media_type)
-        needed_fields = self.list_needed_fields(serializer.type, serializer.facts)
+        needed_fields = self.list_needed_fields(serializer.type, serializer.keywords)
         blank_form = {field.name: "" for field in needed_fields}
         form_with_files = serializer.add_files(blank_form)
         written = serializer.write(form_with_files, invented=blank_form)
         return written.parts if written else ()
 
-    def is_file(self, type_: Type, keywords: Facts) -> bool:
+    def is_file(self, type_: Type, keywords: Keywords) -> bool:
         """Return whether a value is a file or a list of files."""
         return self._finder.is_file(type_, keywords)
 
@@ -201,7 +201,7 @@ class BodySamples:
         reader = ExampleReader(self._finder, converter, self._budget)
         # An example without a media type applies to all of them.
         examples = [example for example in payload.examples if example.media_type in (serializer.media.name, "")]
-        examples += list_schema_examples(serializer.facts)
+        examples += list_schema_examples(serializer.keywords)
         samples = [reader.read(example, serializer) for example in examples]
 
         type_name = getattr(serializer.type, "name", "")
@@ -281,7 +281,7 @@ class _SampleGenerator:
         A request has to be valid, because the reader sends it. A response is only read, and so may be abridged.
         """
         alternative_type = alternative.type if alternative else None
-        key = _ValueKey(side, serializer.type, id(serializer.facts), alternative_type)
+        key = _ValueKey(side, serializer.type, id(serializer.keywords), alternative_type)
         if key in self._values:
             return self._values[key]
 
@@ -289,11 +289,11 @@ class _SampleGenerator:
         composed: Composed | None
         if side == "response":
             first_shape = shapes[0] if shapes else None
-            composed = self._abridger.compose_body(serializer.type, serializer.facts, first_shape)
+            composed = self._abridger.compose_body(serializer.type, serializer.keywords, first_shape)
         else:
             composer_class = PatchComposer if self._is_patch else ValueComposer
             composer = composer_class(self._finder, self._converters[side])
-            composed = composer.compose_body(serializer.type, serializer.facts, shapes)
+            composed = composer.compose_body(serializer.type, serializer.keywords, shapes)
         self._values[key] = composed
         return composed
 

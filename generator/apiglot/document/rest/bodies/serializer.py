@@ -15,7 +15,7 @@ from apiglot.document.rest.bodies.forms import Form, UnwritableError, format_pla
 from apiglot.document.rest.bodies.shapes import ShapeFinder
 from apiglot.document.rest.bodies.streams import format_records, is_event_stream
 from apiglot.document.rest.bodies.xml_text import format_unnamed_xml, format_xml, name_component
-from apiglot.kubernetes.schema import NO_FACTS
+from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import Encoding, MediaType
 from apiglot.model.media_types import find_syntax
 from apiglot.model.storage.yaml_writer import dump_data
@@ -41,7 +41,7 @@ class Serializer:
     Attributes:
         media: The format.
         type: Its type.
-        facts: The constraints beside that type.
+        keywords: The constraints beside that type.
         shapes: The shapes that its values can have.
         syntax: The syntax of its media type.
         language: The name of that syntax for highlighting, or an empty string.
@@ -50,8 +50,8 @@ class Serializer:
     def __init__(self, finder: ShapeFinder, media: MediaType, encodings: Collection[Encoding] = ()) -> None:
         self.media = media
         self.type = media.type or AnyType()
-        self.facts = media.facts or NO_FACTS
-        self.shapes = finder.list_shapes(self.type, self.facts)
+        self.keywords = media.facts or NO_KEYWORDS
+        self.shapes = finder.list_shapes(self.type, self.keywords)
         self.syntax = "json-lines" if is_event_stream(media) else find_syntax(media.name)
         self.language = self.syntax if self.syntax in _HIGHLIGHTED else ""
         self._finder = finder

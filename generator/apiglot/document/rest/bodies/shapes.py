@@ -14,8 +14,8 @@ from itertools import islice
 from typing import Any
 
 from apiglot.document.rest.bodies.raw_parts import RawPart, read_positions, read_rule
-from apiglot.kubernetes.schema import NO_FACTS
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.kubernetes.schema import NO_KEYWORDS
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Ref, Scalar, Type
 
@@ -30,7 +30,7 @@ class Shape:
     """A type without references or alternatives, with everything that constrains it."""
 
     type: Type
-    layers: tuple[Facts, ...]
+    layers: tuple[Keywords, ...]
     """The constraints of the value itself, then the definitions that apply to it."""
     options: tuple[Type, ...] = ()
     """The alternatives that lead to this shape, the outermost first."""
@@ -66,9 +66,9 @@ class Shape:
         return frozenset(names)
 
     @property
-    def items(self) -> Facts:
+    def items(self) -> Keywords:
         """The constraints on each item of a list or each value of a map."""
-        return next((layer.items for layer in self.layers if layer.items), NO_FACTS)
+        return next((layer.items for layer in self.layers if layer.items), NO_KEYWORDS)
 
     @cached_property
     def positions(self) -> tuple[RawPart, ...]:
@@ -131,9 +131,9 @@ class ShapeFinder:
     def __init__(self, definitions: Mapping[str, Definition]) -> None:
         self._definitions = definitions
         self._subtypes = Subtypes(definitions)
-        self._shapes: dict[tuple[Type, int], tuple[tuple[Shape, ...], Facts]] = {}
+        self._shapes: dict[tuple[Type, int], tuple[tuple[Shape, ...], Keywords]] = {}
 
-    def list_shapes(self, type_: Type, keywords: Facts) -> tuple[Shape, ...]:
+    def list_shapes(self, type_: Type, keywords: Keywords) -> tuple[Shape, ...]:
         """Return the shapes of a value in the order of its alternatives. Their number is limited."""
         # Hashing the keywords would visit all their parts. They are kept, so that their id stays unique.
         key = (type_, id(keywords))
@@ -167,14 +167,14 @@ class ShapeFinder:
         best = max(map(rate, objects), default=None)
         return [shape for shape in objects if rate(shape) == best]
 
-    def is_file(self, type_: Type, keywords: Facts) -> bool:
+    def is_file(self, type_: Type, keywords: Keywords) -> bool:
         """Return whether a value is a file or a list of files."""
         shapes = self.list_shapes(type_, keywords)
         if shapes and isinstance(shapes[0].type, Array):
             shapes = self.list_item_shapes(shapes[0])
         return bool(shapes) and shapes[0].type == FILE
 
-    def _choose_subtypes(self, type_: Type, keywords: Facts) -> Type:
+    def _choose_subtypes(self, type_: Type, keywords: Keywords) -> Type:
         """Replace a parent type that has a discriminator with its subtypes, since it is seldom sent itself."""
         names = self._subtypes.find(type_.name, keywords.discriminator) if isinstance(type_, Ref) else ()
         return OneOf(tuple(map(Ref, names))) if names else type_
@@ -211,12 +211,12 @@ def _narrows(new: Type, current: Type) -> bool:
     return isinstance(current, AnyType | Object) and not isinstance(new, AnyType)
 
 
-def _list_sendable_names(layers: tuple[Facts, ...]) -> list[str]:
+def _list_sendable_names(layers: tuple[Keywords, ...]) -> list[str]:
     """Return the type names that a discriminator can have as its value. An inline type has only a `heading`."""
     return [layer.name for layer in layers if isinstance(layer, Definition) and not layer.heading]
 
 
-def _list_raw_types(keywords: Facts) -> Iterator[Type]:
+def _list_raw_types(keywords: Keywords) -> Iterator[Type]:
     """Yield the choices between named types that the model keeps as raw JSON Schema, such as a second `oneOf`."""
     for rule in keywords.other_rules:
         match rule.value:

@@ -19,7 +19,7 @@ from apiglot.document.rest.bodies.adaptation import ExampleAdapter
 from apiglot.document.rest.bodies.author_examples import list_schema_examples
 from apiglot.document.rest.bodies.labels import label_wrong_example
 from apiglot.document.rest.bodies.shapes import FILE, ShapeFinder
-from apiglot.model.api import Definition, Example, Facts, Field, Parameter
+from apiglot.model.api import Definition, Example, Field, Keywords, Parameter
 from apiglot.model.types import Array, Map, Scalar, Type
 from apiglot.schema.conversion import Converter
 from apiglot.schema.validation import ExampleBudget
@@ -44,7 +44,7 @@ class ValueExamples:
             is_text: Whether the value is sent as text, so that `5` equals `"5"` and a list can be written `a,b`.
         """
         type_: Type = of.type
-        keywords: Facts = of
+        keywords: Keywords = of
         # Check the value itself, then its items, and so on through nested lists and maps.
         while True:
             for example in list_schema_examples(keywords):
@@ -62,7 +62,7 @@ class ValueExamples:
         labels = dict.fromkeys(label_wrong_example(violation) for _, violation in self.find_wrong(of, is_text=is_text))
         return replace(details, constraints=(*details.constraints, *labels)) if labels else details
 
-    def _check(self, type_: Type, keywords: Facts, value: Any, *, is_text: bool) -> Violation | None:
+    def _check(self, type_: Type, keywords: Keywords, value: Any, *, is_text: bool) -> Violation | None:
         shapes = self._finder.list_shapes(type_, keywords)
         is_scalar = all(isinstance(shape.type, Scalar) for shape in shapes)
         if any(shape.type == FILE for shape in shapes):

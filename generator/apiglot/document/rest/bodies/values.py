@@ -29,8 +29,8 @@ from apiglot.document.rest.bodies.suggestions import (
     suggest_body_fields,
     suggest_inner_field,
 )
-from apiglot.kubernetes.schema import NO_FACTS
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.kubernetes.schema import NO_KEYWORDS
+from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.types import AnyType, Array, Json, Map, Object, Ref, Type, iter_references
 from apiglot.schema.conversion import Converter
 from apiglot.schema.patterns import matches, sample_string
@@ -72,7 +72,7 @@ class ValueComposer:
         self._top_levels = 0
         """The `levels` of the whole body in the current attempt."""
 
-    def compose_body(self, type_: Type, keywords: Facts, shapes: tuple[Shape, ...] = ()) -> Composed | None:
+    def compose_body(self, type_: Type, keywords: Keywords, shapes: tuple[Shape, ...] = ()) -> Composed | None:
         """Return the fullest value that fits the budget, or None if no valid one was found.
 
         Args:
@@ -98,14 +98,14 @@ class ValueComposer:
                     break
         return best
 
-    def compose_parameter(self, type_: Type, keywords: Facts) -> Composed | None:
+    def compose_parameter(self, type_: Type, keywords: Keywords) -> Composed | None:
         """Return the first example that is not wrong, else a value without optional fields, else None."""
         with suppress(_BudgetError, RecursionError):
             example = self._choose(type_, keywords, self._iter_text_examples(type_, keywords))
             return example or self._compose(type_, keywords, levels=0)
         return None
 
-    def find_stated(self, type_: Type, keywords: Facts) -> Composed | None:
+    def find_stated(self, type_: Type, keywords: Keywords) -> Composed | None:
         """Return the first example, default or enum value that is not wrong."""
         shapes = self._finder.list_shapes(type_, keywords)
         with suppress(_BudgetError, RecursionError):
@@ -117,10 +117,10 @@ class ValueComposer:
         """Return the first example of an alternative's own type that is not wrong."""
         if shape.alternative is None:
             return None
-        stated = self.find_stated(Ref(shape.alternative.name), NO_FACTS)
+        stated = self.find_stated(Ref(shape.alternative.name), NO_KEYWORDS)
         return stated if stated and _is_selected(shape, stated) else None
 
-    def _iter_text_examples(self, type_: Type, keywords: Facts) -> Iterator[Composed]:
+    def _iter_text_examples(self, type_: Type, keywords: Keywords) -> Iterator[Composed]:
         """Yield the examples of a parameter as a server reads them. Its named ones override that of its schema."""
         shapes = self._finder.list_shapes(type_, keywords)
         for stated in (*(example.value for example in keywords.examples), keywords.example):
@@ -129,7 +129,7 @@ class ValueComposer:
                 yield Composed(stated.value)
                 yield Composed(as_text)
 
-    def _compose(self, type_: Type, keywords: Facts, levels: int) -> Composed | None:
+    def _compose(self, type_: Type, keywords: Keywords, levels: int) -> Composed | None:
         """Return a valid value of a type, or None. Results are memoized, and a type inside itself gives None."""
         key = (type_, id(keywords), levels)
         if key in self._composed:
@@ -148,7 +148,7 @@ class ValueComposer:
             self._composed[key] = composed
         return composed
 
-    def _choose(self, type_: Type, keywords: Facts, candidates: Iterable[Composed]) -> Composed | None:
+    def _choose(self, type_: Type, keywords: Keywords, candidates: Iterable[Composed]) -> Composed | None:
         """Return the first candidate that is not proved wrong. A placeholder that was checked in full is preferred."""
         schema = self._converter.refer(type_, keywords)
         unchecked = None
@@ -169,21 +169,21 @@ class ValueComposer:
             return unchecked._replace(is_unchecked=self._has_unchecked_pattern(type_, keywords, unchecked.value))
         return unchecked
 
-    def _has_unchecked_pattern(self, type_: Type, keywords: Facts, text: str) -> bool:
+    def _has_unchecked_pattern(self, type_: Type, keywords: Keywords, text: str) -> bool:
         for shape in self._finder.list_shapes(type_, keywords):
             for layer in shape.layers:
                 if layer.pattern and matches(layer.pattern, text) is None:
                     return True
         return False
 
-    def _iter_candidates(self, type_: Type, keywords: Facts, levels: int) -> Iterator[Composed]:
+    def _iter_candidates(self, type_: Type, keywords: Keywords, levels: int) -> Iterator[Composed]:
         shapes = self._finder.list_shapes(type_, keywords)
         yield from self._iter_all_stated(shapes)
         for shape in shapes:
             yield from self._iter_generated(shape, levels)
 
     def _iter_alternative(
-        self, type_: Type, keywords: Facts, shapes: tuple[Shape, ...], levels: int
+        self, type_: Type, keywords: Keywords, shapes: tuple[Shape, ...], levels: int
     ) -> Iterator[Composed]:
         """Yield candidates for one alternative of a body. An alternative of its items is wrapped in a list."""
         body_shapes = self._finder.list_shapes(type_, keywords)
@@ -200,7 +200,7 @@ class ValueComposer:
         for shape in shapes:
             yield from self._iter_stated(shape, shape.layers, shapes)
 
-    def _iter_stated(self, shape: Shape, layers: Iterable[Facts], shapes: tuple[Shape, ...]) -> Iterator[Composed]:
+    def _iter_stated(self, shape: Shape, layers: Iterable[Keywords], shapes: tuple[Shape, ...]) -> Iterator[Composed]:
         """Yield the values that the document itself provides: examples, then defaults, then enum values."""
         examples: list[Json | UnsetType] = []
         defaults: list[Json | UnsetType] = []
@@ -257,7 +257,7 @@ class ValueComposer:
             return None
         return join_items(valid_items)
 
-    def _list_distinct(self, type_: Type, keywords: Facts, first: Composed, count: int) -> list[Composed]:
+    def _list_distinct(self, type_: Type, keywords: Keywords, first: Composed, count: int) -> list[Composed]:
         """Return up to `count` different values: the first, others that the document states, then variations."""
         shapes = self._finder.list_shapes(type_, keywords)
         items = [first]
@@ -275,7 +275,7 @@ class ValueComposer:
 
     def _iter_maps(self, shape: Shape, levels: int) -> Iterator[Composed]:
         """Yield objects with one invented key."""
-        entries: list[tuple[str, Type, Facts]] = []
+        entries: list[tuple[str, Type, Keywords]] = []
         for field in shape.pattern_fields:
             entries.append((sample_string(field.name) or "key", field.type, field))
         if isinstance(shape.type, Map):
@@ -404,7 +404,7 @@ class ValueComposer:
 
         # Only the first alternative counts, and the first alternative of its items.
         item_shapes = self._finder.list_item_shapes(shapes[0])
-        schemas: list[Facts] = []
+        schemas: list[Keywords] = []
         for shape in shapes[:1] + item_shapes[:1]:
             schemas += shape.layers
             if looks_inside:

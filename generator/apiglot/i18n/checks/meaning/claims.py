@@ -30,7 +30,7 @@ def check_claims(pair: Pair, context: CheckContext, alignment: Alignment) -> Ite
 
     yield from check_placement(pair, passages, context)
 
-    matched = [passage for passage in passages if passage.english.raw and passage.translation.raw]
+    matched = [passage for passage in passages if passage.source.raw and passage.translation.raw]
     hits = list(_check_passages(pair, matched, context))
     if hits and any(passage.is_regrouped for passage in passages):
         # A translator who regroups sentences may move a claim to another passage, so the whole text has to agree.
@@ -42,7 +42,7 @@ def check_claims(pair: Pair, context: CheckContext, alignment: Alignment) -> Ite
 def _check_required(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a lost "Required.", which is too short to show in the length of a text."""
     words = WORDS.get(context.language)
-    if words and _REQUIRED.search(pair.english.prose) and not re.search(words.required, pair.translation.lower):
+    if words and _REQUIRED.search(pair.source.prose) and not re.search(words.required, pair.translation.lower):
         yield hit("sentence-missing", sentence="Required.")
 
 

@@ -155,5 +155,5 @@ def _needs_word_for_default(passage: AlignedSentences, context: CheckContext) ->
     # In "the Default value is used", the word is the name of a field.
     is_name = "Default" in passage.translation.raw
     # "If it is not set, X is used" needs no word for "default".
-    is_conditional = passage.english.lower.startswith(("if ", "when "))
+    is_conditional = passage.source.lower.startswith(("if ", "when "))
     return not (is_term or is_name or is_conditional)

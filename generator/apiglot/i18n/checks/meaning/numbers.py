@@ -99,8 +99,8 @@ class _Side(NamedTuple):
 
 def check_numbers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a replaced number as an error, and a missing or added number or version as a warning."""
-    source = _read_source(pair.english)
-    has_digits = _DIGIT.search(pair.english.prose) or _DIGIT.search(pair.translation.prose)
+    source = _read_source(pair.source)
+    has_digits = _DIGIT.search(pair.source.prose) or _DIGIT.search(pair.translation.prose)
     if not has_digits and source.words.keys() <= _OFTEN_WORDS:
         return
     translation = _read_side(pair.translation, may_be_english=context.language == "en")

@@ -78,29 +78,29 @@ class _LabelComparison(NamedTuple):
     (False, True, False)
     """
 
-    english: _Labels
+    source: _Labels
     translated: _Labels
 
     def are_exchanged(self, first: str, second: str) -> bool:
         """Return whether two numbers have different labels, and each has the other's in the translation."""
-        first_labels = self.english.get(first)
-        second_labels = self.english.get(second)
+        first_labels = self.source.get(first)
+        second_labels = self.source.get(second)
         if first_labels is None or second_labels is None or first_labels == second_labels:
             return False
         return self.translated.get(second) == first_labels and self.translated.get(first) == second_labels
 
     def is_kept(self, number: str) -> bool:
         """Return whether a number has the same label in both texts, and no other number has it in the English."""
-        labels = self.english.get(number)
+        labels = self.source.get(number)
         if labels is None or labels != self.translated.get(number):
             return False
-        return list(self.english.values()).count(labels) == 1
+        return list(self.source.values()).count(labels) == 1
 
 
 def check_placement(pair: Pair, passages: Sequence[AlignedSentences], context: CheckContext) -> Iterator[Hit]:
     """Report a lost or added minus sign, and two numbers that changed places."""
     whole = whole_passage(pair)
-    english, translation = whole.english, whole.translation
+    english, translation = whole.source, whole.translation
     if not _NUMBER.search(english.raw + english.prose):
         return
     yield from _check_lost_signs(english, translation, context.language)
@@ -150,17 +150,17 @@ def _find_exchanged(
         passages: The same texts, sentence by sentence.
         language: The language of the translation.
     """
-    shared_numbers = sorted(_collect_numbers(whole.english) & _collect_numbers(whole.translation))
+    shared_numbers = sorted(_collect_numbers(whole.source) & _collect_numbers(whole.translation))
     if len(shared_numbers) <= 1:
         return None
 
     def compare(label: _Labeller) -> _LabelComparison:
-        return _LabelComparison(english=label(whole.english, "en"), translated=label(whole.translation, language))
+        return _LabelComparison(source=label(whole.source, "en"), translated=label(whole.translation, language))
 
     by_words = [compare(_label_units), compare(_label_bounds), compare(_label_names), compare(_label_notations)]
     by_ranges = [compare(_label_range_ends), compare(_label_other_ends)]
     by_sentence = _LabelComparison(
-        english=_label_passages(passage.english for passage in passages),
+        source=_label_passages(passage.source for passage in passages),
         translated=_label_passages(passage.translation for passage in passages),
     )
 

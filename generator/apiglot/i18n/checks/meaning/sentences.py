@@ -81,7 +81,7 @@ class SentenceRange(NamedTuple):
 class AlignedSentences(NamedTuple):
     """Source sentences and their translation. One side is empty if a sentence was dropped or added."""
 
-    english: SentenceRange
+    source: SentenceRange
     translation: SentenceRange
     is_regrouped: bool = False
     """Whether the sides have different numbers of sentences."""
@@ -116,7 +116,7 @@ def align_pair(pair: Pair, limits: LengthLimits) -> Alignment:
 
 def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[AlignedSentences, ...]:
     """Split both texts into passages. `ratio` is the usual length of a translation relative to its source."""
-    source = _split_source(pair.english)
+    source = _split_source(pair.source)
     parts = _split_text(pair.translation.raw)
     is_trivial = not source or not parts or len(source) == len(parts) == 1
     if is_trivial or abs(len(parts) - len(source)) > _MAX_SURPLUS:
@@ -132,12 +132,12 @@ def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[AlignedSentences, .
 def _make_passage(pair: Pair, group: _Group) -> AlignedSentences:
     source, translated = group
     is_regrouped = len(source) != len(translated)
-    return AlignedSentences(_cut(pair.english, source), _cut(pair.translation, translated), is_regrouped)
+    return AlignedSentences(_cut(pair.source, source), _cut(pair.translation, translated), is_regrouped)
 
 
 def whole_passage(pair: Pair) -> AlignedSentences:
     """Return both texts as one passage."""
-    source, translation = pair.english, pair.translation
+    source, translation = pair.source, pair.translation
     return AlignedSentences(
         SentenceRange(0, source.raw, source.prose, source.lower),
         SentenceRange(0, translation.raw, translation.prose, translation.lower),

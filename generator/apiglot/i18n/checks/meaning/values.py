@@ -31,7 +31,7 @@ def check_values(pair: Pair, passages: Sequence[AlignedSentences], context: Chec
     schema = context.schemas.get(pair.key, _NO_SCHEMA)
     values_by_passage = []
     for passage in passages:
-        mentioned = find_mentioned_values(passage.english, schema)
+        mentioned = find_mentioned_values(passage.source, schema)
         values_by_passage.append([value for value in mentioned if not _is_field(value, pair, schema, context)])
     all_values = schema.values.union(*values_by_passage)
 
@@ -75,7 +75,7 @@ def _report_lost_value(
 def _find_substitute(value: str, all_values: frozenset[str], passage: AlignedSentences) -> re.Match[str] | None:
     """Find another value of the same field that only the translation has."""
     for alternative in list_alternatives(value, all_values):
-        if find_value(alternative, passage.english.raw):
+        if find_value(alternative, passage.source.raw):
             continue
         if match := find_value(alternative, passage.translation.raw):
             return match
@@ -84,7 +84,7 @@ def _find_substitute(value: str, all_values: frozenset[str], passage: AlignedSen
 
 def _has_lost_label(value: str, passage: AlignedSentences) -> bool:
     """Return whether "Failed: it has Failed" lost the value that it explains, and kept only a later mention."""
-    english, translation = passage.english.raw, passage.translation.raw
+    english, translation = passage.source.raw, passage.translation.raw
     if not english.startswith((f"{value}:", f"{value} means")):
         return False
     if translation.lstrip(QUOTES + "«").startswith(value):
@@ -104,5 +104,5 @@ def _is_reported_elsewhere(value: str, pair: Pair, context: CheckContext) -> boo
     # If the translation has the value in another case or another passage, those checks may accept it.
     if value.lower() in pair.entry.msgstr.lower():
         return False
-    is_identifier = value in context.names.find_in_english(msgid) and must_keep_name(value, msgid, context)
-    return is_identifier or any(value == code.strip(QUOTES) for code in pair.english.codes)
+    is_identifier = value in context.names.find_in_source(msgid) and must_keep_name(value, msgid, context)
+    return is_identifier or any(value == code.strip(QUOTES) for code in pair.source.codes)

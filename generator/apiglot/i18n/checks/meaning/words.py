@@ -39,13 +39,13 @@ def _check_stages(pair: Pair, words: MeaningWords | None) -> Iterator[Hit]:
         in_msgid = name in pair.entry.msgid.lower()
         if in_translation and not in_msgid:
             yield hit("stage-different", what=f"the English does not mention {name}; the translation may be outdated")
-        elif words and in_msgid and not in_translation and re.search(rf"\b{name}\b", pair.english.lower):
+        elif words and in_msgid and not in_translation and re.search(rf"\b{name}\b", pair.source.lower):
             yield hit("stage-different", what=f"the English mentions {name}; add it to the translation")
 
 
 def _check_requirement(pair: Pair, words: MeaningWords) -> Iterator[Hit]:
     """Report a "must" that became a recommendation."""
-    english, lower = pair.english.lower, pair.translation.lower
+    english, lower = pair.source.lower, pair.translation.lower
     if _MUST.search(english) and not _RECOMMENDS.search(english):
         recommends = re.search(words.recommends, lower)
         if recommends and not re.search(words.demands, lower):
@@ -54,7 +54,7 @@ def _check_requirement(pair: Pair, words: MeaningWords) -> Iterator[Hit]:
 
 def _check_opposites(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a word that became its opposite, as "minimum" does "maximum", unless the English has both."""
-    english, lower = pair.english.lower, pair.translation.lower
+    english, lower = pair.source.lower, pair.translation.lower
     for opposites in OPPOSITES.get(context.language, ()):
         # Try both directions. Each English word comes with a pattern for its translation.
         for (word, pattern), (other_word, other_pattern) in permutations(opposites):
