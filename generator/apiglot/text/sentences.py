@@ -76,20 +76,26 @@ def split_sentences(text: str) -> list[str]:
     # Most texts are one sentence, with no stop before their last character.
     if text.strip() and not any(stop in text[:-1] for stop in ".!?…。！？"):  # noqa: RUF001
         return [text.strip()]
-    masked = _CODE.sub(lambda match: "x" * len(match[0]), text)
+    masked = _mask_code(text)
     # `_ends_sentence` overlooks the stop in `Defaults to "TCP". Next`. It cannot change, because msgids depend on it.
     masked = re.sub(r"[\"'/](?=\. )", "x", masked)
-    if not masked.isascii():
+    if _FULL_WIDTH_STOP.search(masked):
         masked = _move_stops_after_brackets(masked)
     ends = [match.end() for match in _STOP.finditer(masked) if _ends_sentence(masked, match)]
     sentences = [text[start:end].strip() for start, end in pairwise([0, *ends, len(text)])]
     return list(filter(None, sentences))
 
 
+def _mask_code(text: str) -> str:
+    if "`" not in text and "**" not in text:
+        return text
+    return _CODE.sub(lambda match: "x" * len(match[0]), text)
+
+
 @lru_cache(maxsize=16_384)
 def _find_sentence_end(text: str, *, nested: bool) -> int:
     """Return where the first sentence ends, or 0. Full stops in brackets count only if `nested`."""
-    masked = _CODE.sub(lambda match: "x" * len(match[0]), text) if "`" in text or "**" in text else text
+    masked = _mask_code(text)
     depth = start = 0
     for match in _STOP.finditer(masked):
         if not nested:

@@ -57,10 +57,10 @@ def _is_own_name(opening: re.Match[str], pair: Pair, context: CheckContext) -> b
         return pair.has_placeholders
 
     paths = [parse_reference(reference) for reference in context.paths.get(pair.key, ())]
-    for path in paths:
-        own_name = path.field or _shorten_owner(path.owner)
-        if _fold(own_name) in {_fold(name), _EMBEDDED_FIELDS.get(name)}:
-            return True
+    own_names = {path.field or _shorten_owner(path.owner) for path in paths}
+    spellings = {_fold(name), _EMBEDDED_FIELDS.get(name)}
+    if any(_fold(own_name) in spellings for own_name in own_names):
+        return True
 
     # In "SlowBoil is the default.", the first word is a value of the field, and has to stay.
     schema = context.schemas.get(pair.key)

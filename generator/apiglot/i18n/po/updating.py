@@ -167,7 +167,7 @@ class Wrapping:
                 self._lines[keyword, value] = lines
                 if len(lines) > 1:
                     wrapped += 1
-            elif lines != _wrap(keyword, value):
+            elif _would_wrap(keyword, value, lines):
                 self._lines[keyword, value] = lines
                 unwrapped += 1
         self._is_wrapped = wrapped > unwrapped
@@ -184,6 +184,13 @@ def _parse_string(quoted: str) -> str:
         return parse_entries(f'msgid {quoted}\nmsgstr ""\n', "")[0].msgid
     except CatalogError:
         return ""
+
+
+def _would_wrap(keyword: str, text: str, canonical_lines: list[str]) -> bool:
+    """Return whether wrapping changes a string's lines. For a single line, its width tells."""
+    if len(canonical_lines) == 1:
+        return _width(canonical_lines[0]) > WIDTH
+    return canonical_lines != _wrap(keyword, text)
 
 
 def _wrap(keyword: str, text: str) -> list[str]:
