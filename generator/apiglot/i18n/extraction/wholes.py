@@ -78,7 +78,7 @@ def _locate_whole(path: TextPath) -> TextPath:
     When a text changes, the new message at the same path inherits its translation. A whole description has a path of
     its own, so that it never inherits from a block, or a block from it.
 
-    >>> str(_locate_whole(Path(owner="Ferry", field="fare", block=2)))
+    >>> str(_locate_whole(TextPath(owner="Ferry", field="fare", block=2)))
     'Ferry/fare/whole:1'
     """
     part = f"whole.{path.part}".rstrip(".")
@@ -96,7 +96,7 @@ def add_wholes(
 
     Here German has a text for a whole description, so only Ukrainian is asked to translate its two paragraphs:
 
-    >>> fare = Path(owner="Ferry", field="fare")
+    >>> fare = TextPath(owner="Ferry", field="fare")
     >>> first = Message(msgid="The fare.", domain=COMMON, paths=(fare.at(1),))
     >>> second = Message(msgid="In euros.", domain=COMMON, paths=(fare.at(2),))
     >>> whole = _create_message((WHOLE, "The fare.\n\nIn euros."), "", [_locate_whole(fare)])
