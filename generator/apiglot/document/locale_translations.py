@@ -106,39 +106,40 @@ class LocaleTranslations:
             return source
         shows_images = has_images and self.shows_images
         if self.translations.stays_as_written(source.text, source.context):
-            text = self._prepare_markup(source, None, resolve, shows_images=shows_images)
+            text = self._prepare_source(source, resolve, shows_images=shows_images)
             return replace(source, text=text)
 
         result = self.translations.lookup(source.text, source.context)
         if result.state == "fallback":
             # The page marks the language of an untranslated text, for screen readers and for its notice.
-            translation, lang = None, language_tag(result.language)
+            lang = language_tag(result.language)
+            text = self._prepare_source(source, resolve, shows_images=shows_images)
         else:
-            translation, lang = result.text, ""
-        text = self._prepare_markup(source, translation, resolve, shows_images=shows_images)
+            lang = ""
+            text = self._prepare_translation(source, result.text, resolve, shows_images=shows_images)
         return replace(source, text=text, lang=lang, msgid=source.text, state=result.state, origin=result.origin)
 
-    def _prepare_markup(
-        self, source: Text, translation: str | None, resolve: LinkResolver | None, *, shows_images: bool
-    ) -> str:
-        """Return a translation, or else the source text, with its markup ready for writers and its URLs replaced."""
-        text = source.text if translation is None else translation
-        if resolve and isinstance(source, Paragraph) and source.level:
-            # A CommonMark heading. The writer adds its `#` signs, so drop any that the text has.
-            text = text.strip("# ")
-
-        if translation is not None:
-            text = read_translation(
-                text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target, shows_images=shows_images
-            )
-            return rewrite_urls(text, self.url_map)
-
+    def _prepare_source(self, source: Text, resolve: LinkResolver | None, *, shows_images: bool) -> str:
+        """Return an untranslated text with its markup ready for writers and its URLs replaced."""
+        is_commonmark = resolve is not None
+        text = _strip_heading_signs(source.text, source) if is_commonmark else source.text
         text = rewrite_urls(text, self.url_map)
         text = settle_unspaced_bold(text)
-        if not resolve:
+        if resolve is None:
             return text
         allowed_images = None if shows_images else ()  # None allows all.
         return read_inline(text, resolve, allowed_images)
+
+    def _prepare_translation(
+        self, source: Text, translation: str, resolve: LinkResolver | None, *, shows_images: bool
+    ) -> str:
+        """Return a translation with its markup ready for writers and its URLs replaced."""
+        is_commonmark = resolve is not None
+        text = _strip_heading_signs(translation, source) if is_commonmark else translation
+        text = read_translation(
+            text, source.text, is_markdown=is_commonmark, resolve=resolve or keep_target, shows_images=shows_images
+        )
+        return rewrite_urls(text, self.url_map)
 
     def label_title(self, title: str, *, is_draft: bool) -> str:
         """Return a title, with the draft label if it needs one. It is plain text, so that it reaches the navigation."""
@@ -176,7 +177,8 @@ class LocaleTranslations:
 
     def title_links(self, text: Text) -> Text:
         """Return a translated text with the link titles that its source has, in this language."""
-        if not text.msgid or text.state == "fallback" or "://" not in text.text:
+        is_translated = text.msgid and text.state != "fallback"
+        if not is_translated or "://" not in text.text:
             return text
         source_text = rewrite_urls(text.msgid, self.url_map)
         return replace(text, text=present_links(text.text, source_text, self._translate_link_title))
@@ -187,3 +189,9 @@ class LocaleTranslations:
         shown = self.label_title(result.text, is_draft=result.state == "draft")
         lang = language_tag(result.language) if result.state == "fallback" else ""
         return shown, lang
+
+
+def _strip_heading_signs(text: str, source: Text) -> str:
+    """Drop the `#` signs of a text whose CommonMark source is a heading. The writer adds its own."""
+    is_heading = isinstance(source, Paragraph) and source.level
+    return text.strip("# ") if is_heading else text

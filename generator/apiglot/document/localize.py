@@ -75,7 +75,7 @@ class Document:
     def __init__(self, outline: Outline, locale: LocaleTranslations) -> None:
         self.outline = outline
         self.locale = locale
-        self._sources = {page.src_uri: page for page in outline.pages}
+        self._source_pages = {page.src_uri: page for page in outline.pages}
         self._kinds = {kind.word: kind for kind in outline.kinds}
         self._link_targets = dict(outline.link_targets)
         self._pages: dict[str, Page] = {}
@@ -87,11 +87,11 @@ class Document:
     @property
     def pages(self) -> tuple[Page, ...]:
         """Every page, sorted by `src_uri`."""
-        return tuple(map(self.page, self._sources))
+        return tuple(map(self.page, self._source_pages))
 
     def has_page(self, src_uri: str) -> bool:
         """Return whether the reference has a page."""
-        return src_uri in self._sources
+        return src_uri in self._source_pages
 
     def page(self, src_uri: str) -> Page:
         """Return one page.
@@ -101,7 +101,7 @@ class Document:
         """
         page = self._pages.get(src_uri)
         if page is None:
-            page = self.localize_node(self._sources[src_uri])
+            page = self.localize_node(self._source_pages[src_uri])
             if page.label:
                 page = replace(page, title=self.locale.phrase(page.label))
             self._pages[src_uri] = page
@@ -134,7 +134,8 @@ class Document:
         A description that is translated as one message can have other headings than its source; see wholes.py.
         """
         wholes = self.locale.wholes
-        if not wholes.by_opening:
+        has_whole_translations = bool(wholes.by_opening)
+        if not has_whole_translations:
             return {}
         targets = {}
         for page in self.outline.pages:
@@ -150,7 +151,7 @@ class Document:
 
         A partial gets None: it is included from several folders, so it cannot have relative links.
         """
-        if not self._kinds or src_uri not in self._sources:
+        if not self._kinds or src_uri not in self._source_pages:
             return None
         return Mentions(self._kinds, src_uri, self.locale.translations.kind_names)
 
@@ -225,7 +226,7 @@ class Document:
             if child:
                 changes[name] = self._localize(child)
         changes |= self._translate_choices(node)
-        changes |= self._translate_titles(node, changes)
+        changes |= self._translate_titles(node, children=changes)
         return replace(node, **changes) if changes else node
 
     def _translate_titles(self, node: Any, children: Mapping[str, Any]) -> _Changes:
@@ -247,11 +248,12 @@ class Document:
         elif isinstance(node, OperationSection) and children.get("summary"):
             changes = self._title_operation(node, children["summary"])
         elif isinstance(node, Entry) and node.title:
-            changes = {"name": self._name_alternative(node.title)}
+            changes = {"name": self._translate_plain_title(node.title)}
         elif isinstance(node, Topic) and node.alternative:
-            name = self._name_alternative(node.alternative)
+            name = self._translate_plain_title(node.alternative)
             changes = {"title": node.title.filled(name=name)}
         elif isinstance(node, BodyFields) and node.summary and node.summary.title:
+            # The summary row of an alternative is an `Entry`, which has its translated name already.
             name = children["summary"].name
             changes = {"name": name, "title": phrases.BODY_ALTERNATIVE.filled(name=name)}
         elif isinstance(node, Section) and node.qualifiers:
@@ -274,24 +276,24 @@ class Document:
     def _translate_choices(self, node: Any) -> _Changes:
         """Return the attributes of a node that list alternative types or servers, with their titles translated."""
         if isinstance(node, Section) and node.subtypes:
-            return {"subtypes": tuple(map(self._translate_options, node.subtypes))}
+            return {"subtypes": tuple(map(self._translate_type_titles, node.subtypes))}
         if isinstance(node, (Entry, Section)) and node.type and node.type.options:
-            return {"type": self._translate_options(node.type)}
+            return {"type": self._translate_type_titles(node.type)}
         if isinstance(node, (OperationSection, Topic)) and node.connection:
             servers = []
             for server in node.connection.servers:
-                title = self._name_alternative(server.source_title)
+                title = self._translate_plain_title(server.source_title)
                 servers.append(replace(server, title=title))
             return {"connection": replace(node.connection, servers=tuple(servers))}
         return {}
 
-    def _translate_options(self, type_text: TypeText) -> TypeText:
-        title = self._name_alternative(type_text.source_title) if type_text.source_title else ""
-        options = tuple(map(self._translate_options, type_text.options))
+    def _translate_type_titles(self, type_text: TypeText) -> TypeText:
+        title = self._translate_plain_title(type_text.source_title) if type_text.source_title else ""
+        options = tuple(map(self._translate_type_titles, type_text.options))
         return replace(type_text, title=title, options=options)
 
-    def _name_alternative(self, title: str) -> str:
-        """Return the translation of an alternative's title as one line without markup."""
+    def _translate_plain_title(self, title: str) -> str:
+        """Return the translation of an alternative's or server's title as one line without markup."""
         translated = self.locale.translate_title(title)
         return " ".join(plain_text(translated).split())
 
@@ -335,8 +337,9 @@ class Document:
         changes: _Changes = {"summary": ()}
         if sentence:
             changes = self._show_as_title(node, sentence, format_title(sentence))
-        if not node.blocks and not is_only_title(blocks):
-            # The source text fits into the title, but its translation does not.
+        source_fits_title = not node.blocks
+        if source_fits_title and not is_only_title(blocks):
+            # The translation is longer, so it is also shown in full.
             changes["blocks"] = blocks
         return changes
 
@@ -344,7 +347,8 @@ class Document:
         """Return the attributes of an operation with this summary. `text` is the summary as a plain title."""
         title = self.locale.label_title(text, is_draft=summary.state == "draft")
         lang = ""
-        if summary.lang:
+        is_untranslated = bool(summary.lang)
+        if is_untranslated:
             source_title = add_contexts(summary.msgid, (summary.context,))
             lang = self.locale.find_title_lang(source_title)
         return {"summary": (summary,), "title": node.title.filled(text=title), "title_lang": lang}
@@ -385,7 +389,7 @@ class Document:
     def _sort_groups(self, rows: tuple[GroupRow, ...]) -> tuple[GroupRow, ...]:
         """Sort translated titles alphabetically, within the order that the project sets."""
         locale = self.locale.translations.locale
-        is_translated = any(row.title != self._sources[row.src_uri].title for row in rows)
+        is_translated = any(row.title != self._source_pages[row.src_uri].title for row in rows)
         if not is_translated or not has_alphabet(locale):
             return rows
         return tuple(sorted(rows, key=lambda row: (row.order, collation_key(row.title, locale))))
@@ -417,7 +421,7 @@ class Document:
             return self.locale.translate_title(group_titles.get(title, title))
 
         def translate_link(link: Link) -> Link:
-            target = self._sources[link.src_uri]
+            target = self._source_pages[link.src_uri]
             if isinstance(target, TagPage) and target.has_tag_title:
                 return replace(link, text=translate_tag(link.text))
             return link

@@ -14,9 +14,12 @@ from itertools import chain
 from apiglot.document.nodes import KindWord, Link
 from apiglot.i18n.glossary.kind_names import KindNames
 
-# A placeholder in braces is matched so that the words in it are skipped.
-_NAME = re.compile(r"\{[^}]{0,1000}\}|(?<![\w./@:-])[A-Z][A-Za-z0-9]+(?![A-Za-z0-9_/@-]|\.[A-Za-z])")
-"""A capitalized word such as `StorageClass`, but not in `v1/StorageClass` or `StorageClass.parameters`."""
+_NAME = re.compile(
+    r"\{[^}]{0,1000}\}"  # `{StorageClass}`: a placeholder matches whole, so the words in it are skipped.
+    r"|(?<![\w./@:-])"  # Not the end of a longer name: `v1/StorageClass`.
+    r"[A-Z][A-Za-z0-9]+"  # `StorageClass`
+    r"(?![A-Za-z0-9_/@-]|\.[A-Za-z])"  # Not the start of one: `StorageClass-1`, `StorageClass.parameters`.
+)
 _CAPITALIZED = re.compile(r"[A-Z][A-Za-z0-9]+")
 
 
@@ -49,11 +52,11 @@ class Mentions:
         """Yield the start, end and target of each word to link in a run of text without code or links."""
         names = [(match[0], match) for match in _NAME.finditer(prose)]
         names += self._find_local_names(prose)
-        done = 0
+        last_link_end = 0
         for name, match in sorted(names, key=_rank_match):
-            if match.start() >= done and (kind := self._lookup(name)):
+            if match.start() >= last_link_end and (kind := self._lookup(name)):
                 self._seen.add(kind.word)
-                done = match.end()
+                last_link_end = match.end()
                 yield match.start(), match.end(), kind.link
 
     def _find_local_names(self, text: str) -> Iterable[tuple[str, re.Match[str]]]:

@@ -172,13 +172,14 @@ def list_fields(reference: Reference, answer: Answer, *, recursive: bool = False
         path = (*parent_path, field.name)
         brief = overrides.get(path, field)
         if path not in expanded:
-            return NestedField(brief, None)
+            return NestedField(brief, children=None)
         return NestedField(brief, tuple(expand(child, path) for child in reference.types[field.target].fields))
 
     return tuple(expand(field, answer.path) for field in answer.type.fields)
 
 
 def _choose_expanded_paths(reference: Reference, root: TypeBrief, start: _Path) -> set[_Path]:
+    """Return every path to a nested type or, if that lists too many fields, only the shortest path to each."""
     paths = set()
     for path, field_count in _iter_nested_types(reference, root, start, once=False):
         if field_count > _MAX_REPEATING_FIELDS:
@@ -194,6 +195,7 @@ def _iter_nested_types(
 
     The search is breadth first. It skips a type that is already on the path or, with `once`, was seen anywhere.
     """
+    # The root counts as seen. It may be a copy from `_at_path`, which shares only `itself` with the original.
     seen = {name for name, type_ in reference.types.items() if type_.itself is root.itself}
     waiting: deque[tuple[TypeBrief, _Path, tuple[str, ...]]] = deque([(root, start, ())])
     count = 0
@@ -239,8 +241,8 @@ def _find_kind(reference: Reference, names: list[str], api_version: str) -> _Sta
         candidates = _select_version(candidates, api_version, name)
 
     # In `events.events.k8s.io.note`, the kind whose group accounts for the most names is meant.
-    qualifiers = max(_count_qualifiers(kind, later_names) for kind in candidates)
-    candidates = [kind for kind in candidates if _count_qualifiers(kind, later_names) == qualifiers]
+    qualifier_count = max(_count_qualifiers(kind, later_names) for kind in candidates)
+    candidates = [kind for kind in candidates if _count_qualifiers(kind, later_names) == qualifier_count]
     if len({kind.group for kind in candidates}) > 1:
         full_names = ", ".join(f"{kind.api_version}/{kind.plural}" for kind in candidates)
         raise QueryError(f"The name is ambiguous. Use one of: {full_names}", where=name)
@@ -249,7 +251,7 @@ def _find_kind(reference: Reference, names: list[str], api_version: str) -> _Sta
     type_ = reference.types[kind.definition]
     versions = tuple(_iter_other_versions(reference, kind))
     answer = Answer(kind=kind, start=kind.kind, brief=type_.itself, type=type_, versions=versions)
-    return _Start(answer, later_names[qualifiers:])
+    return _Start(answer, later_names[qualifier_count:])
 
 
 def _select_version(kinds: list[NamedKind], api_version: str, name: str) -> list[NamedKind]:

@@ -66,9 +66,9 @@ def list_rules(keywords: Keywords, *, marked: bool) -> tuple[Rule, ...]:
     for fragment in keywords.other_rules:
         if _describe_fragment(fragment):
             continue
-        # The keyword itself was kept because it restricts the value, even if it is an extension.
         kept = fragment.value
         if isinstance(kept, dict):
+            # Only nested notes go. The top-level keyword restricts the value, even if it is an extension.
             kept |= remove_notes(kept)
         rules.append(Rule(code=str(Json(kept, keep_order=True)), language="json"))
     return tuple(rules)
@@ -83,6 +83,7 @@ def _describe_fragment(fragment: Json) -> tuple[Phrase, ...]:
 
 
 def _describe_keyword(keyword: str, content: Any) -> Iterator[Phrase]:
+    """Yield the phrases for one raw keyword, or nothing if its content has none of these forms."""
     match keyword, content:
         case "required", [*names]:
             yield phrases.ALSO_REQUIRED.filled(fields=tuple(map(str, names)))
@@ -114,7 +115,7 @@ def _describe_combination(keyword: str, branches: Any) -> tuple[Phrase, ...]:
         for number, branch in enumerate(branches, 1):
             if keyword != "allOf":
                 constraints.append(phrases.ALTERNATIVE.filled(number=str(number)))
-            constraints += _describe_branch(branch, "")
+            constraints += _describe_branch(branch, path="")
     except (KeyError, ValueError, TypeError, AttributeError):  # Raw JSON can have any shape.
         return ()
     return tuple(constraints)
@@ -240,7 +241,8 @@ def format_value(value: Json) -> str:
 def format_default(value: Json) -> str:
     """Format a value so that it can be pasted into a manifest: a string that YAML would misread gets quotes."""
     text = format_value(value)
-    return str(value) if text == value.value and needs_quotes(text) else text
+    is_bare_string = text == value.value
+    return str(value) if is_bare_string and needs_quotes(text) else text
 
 
 def value_phrase(phrase: Phrase, value: Json) -> Phrase:
@@ -250,6 +252,7 @@ def value_phrase(phrase: Phrase, value: Json) -> Phrase:
 
 def _describe_values(keywords: Keywords) -> Iterator[Phrase]:
     if keywords.default is not UNSET:
+        # A parameter is not written in YAML, so its default needs no quotes.
         formatter = format_value if isinstance(keywords, Parameter) else format_default
         yield phrases.DEFAULT.filled(value=formatter(keywords.default))
     if keywords.example is not UNSET:
@@ -354,8 +357,9 @@ def _describe_union(union: Union) -> Phrase | None:
     """Return None for one field without a discriminator, which restricts nothing."""
     fields = tuple(name for name, _ in union.fields)
     if len(fields) == 1:
-        phrase = phrases.UNION_OF_ONE.filled(field=fields, discriminator=union.discriminator)
-        return phrase if union.discriminator else None
+        if not union.discriminator:
+            return None
+        return phrases.UNION_OF_ONE.filled(field=fields, discriminator=union.discriminator)
     if union.discriminator:
         return phrases.UNION_BY.filled(fields=fields, discriminator=union.discriminator)
     return phrases.UNION.filled(fields=fields)
@@ -364,6 +368,8 @@ def _describe_union(union: Union) -> Phrase | None:
 def _describe_required_set(choice: RequiredSet) -> Phrase | None:
     alternatives = tuple(" + ".join(field_names) for field_names in choice.members)
     if len(alternatives) == 1:
+        if choice.rule == "at-most-one":
+            return None  # At most one of one restricts nothing.
         phrase = phrases.MUST_NOT_BE_SET if choice.rule == "none" else phrases.MUST_BE_SET
-        return None if choice.rule == "at-most-one" else phrase.filled(field=alternatives)
+        return phrase.filled(field=alternatives)
     return _REQUIRED_SET_PHRASES[choice.rule].filled(fields=alternatives)

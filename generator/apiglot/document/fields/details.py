@@ -38,21 +38,22 @@ def build_details(
 
     Results are cached, because CRDs repeat the same fields in each version and in each embedded type.
     """
-    # An overlay or built-in knowledge can replace or remove the schema's default.
-    if subject.default is not UNSET and not any(map(is_schema_default, resolved)):
-        subject = replace(subject, default=UNSET)
-
     badges = _build_badges(subject, resolved)
     default_json = _find_default_json(resolved)
     if default_as_badge:
         badges = add_short_default(badges, default_json)
-        if any(badge.id == "default" for badge in badges):
-            subject = replace(subject, default=UNSET)
+    if subject.default is not UNSET:
+        # An overlay or built-in knowledge can replace or remove the schema's default.
+        is_overridden = not any(map(is_schema_default, resolved))
+        is_shown_as_badge = default_as_badge and any(badge.id == "default" for badge in badges)
+        if is_overridden or is_shown_as_badge:
+            subject = replace(subject, default=UNSET)  # Keep it out of the constraints.
+
     item_schemas = tuple(_iter_item_schemas(subject))
-    blocks, values, tabulated = _split_description(subject, item_schemas)
+    blocks, values, schemas_in_table = _split_description(subject, item_schemas)
 
     constraints = (
-        *list_constraints(subject, listed=subject not in tabulated),
+        *list_constraints(subject, listed=subject not in schemas_in_table),
         *_iter_annotations(subject),
         *describe_feature_gate(resolved),
     )
@@ -65,7 +66,7 @@ def build_details(
     for schema in item_schemas:
         item_blocks += parse_description(schema.title).blocks
         item_blocks += parse_description(schema.description).blocks
-        item_constraints += list_constraints(schema, listed=schema not in tabulated)
+        item_constraints += list_constraints(schema, listed=schema not in schemas_in_table)
         rules += list_rules(schema, marked=False)
     for schema in item_schemas:
         item_constraints += tuple(_iter_annotations(schema))

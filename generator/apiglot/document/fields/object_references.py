@@ -30,7 +30,8 @@ class ObjectReferences:
     def __init__(self, api: Api, sitemap: SiteMap, rules: Mapping[str, str]) -> None:
         """`rules` are the project's additions and removals: a word, or a pattern of full field names, to a kind."""
         self._sitemap = sitemap
-        self._rules = rules
+        self._field_rules = {pattern: kind for pattern, kind in rules.items() if "." in pattern}
+        self._word_rules = {word: kind for word, kind in rules.items() if "." not in word}
         self._definitions = {definition.name: definition for definition in api.definitions()}
         by_name: dict[str, list[Family]] = {}
         for family in sitemap.families:
@@ -74,16 +75,16 @@ class ObjectReferences:
     def words(self) -> Iterator[KindWord]:
         """Yield the words that link to a kind when a description contains them, sorted."""
         kinds = {kind: kind for kind in self._kinds if _CAMEL_CASE.fullmatch(kind)}
-        # A rule with a dot is a pattern of field names, which `_referenced_kind` applies.
-        kinds |= {word: kind for word, kind in self._rules.items() if "." not in word}
+        kinds |= self._word_rules
         for word, kind in sorted(kinds.items()):
             if kind in self._kinds:
                 links = [self._sitemap.link(resource.definitions[0].name) for resource in self._kinds[kind]]
                 yield KindWord(word=word, link=links[0], own=tuple(link.src_uri for link in links))
 
     def _referenced_kind(self, definition: Definition, field: Field) -> str:
-        for pattern, kind in self._rules.items():
-            if "." in pattern and fnmatchcase(f"{definition.name}.{field.name}", pattern):
+        """Return the name of the kind that a field refers to, or "". The project's first matching rule decides."""
+        for pattern, kind in self._field_rules.items():
+            if fnmatchcase(f"{definition.name}.{field.name}", pattern):
                 return kind if kind in self._kinds else ""
         kind = core_kind_selected_by(field, self._definitions)
         # A selector such as `secretKeyRef` means the core kind, and not a custom kind of the same name.

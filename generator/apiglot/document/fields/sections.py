@@ -57,10 +57,11 @@ class TypeSections:
         self._rest_types: set[str] = set()
         for page in find_rest_pages(api):
             self._rest_types.update(definition.name for definition in page.definitions)
-        self._types_of_written_kinds: set[str] = set()
+        self._handwritten_types: set[str] = set()
         for resource in api.resources:
-            if not resource.source:
-                self._types_of_written_kinds.update(definition.name for definition in resource.definitions)
+            is_handwritten = not resource.source
+            if is_handwritten:
+                self._handwritten_types.update(definition.name for definition in resource.definitions)
         self._parameter_types = find_parameter_types(api.definitions())
         self._examples = ValueExamples(self._definitions)
         self._subtypes = Subtypes(self._definitions)
@@ -165,23 +166,24 @@ class TypeSections:
                 notes=tuple(explain_missing_badges(stated, badges)),
             )
 
-    def _find_fields(self, type_names: list[str], path: tuple[str, ...]) -> Iterator[tuple[Field, Definition]]:
+    def _find_fields(self, type_names: Iterable[str], path: tuple[str, ...]) -> Iterator[tuple[Field, Definition]]:
         """Yield each field at a path below the named types, with its owner. Aliases are followed."""
         field_name, rest_of_path = path[0], path[1:]
+        queue = list(type_names)
         # The loop also visits the names that it appends.
-        for type_name in type_names:
+        for type_name in queue:
             owner = self._definitions.get(type_name)
             if owner is None:
                 continue
             for aliased in iter_references(owner.type):
-                if aliased not in type_names:
-                    type_names.append(aliased)
+                if aliased not in queue:
+                    queue.append(aliased)
 
             for field in owner.fields:
                 if field.name != field_name:
                     continue
                 if rest_of_path:
-                    yield from self._find_fields(list(iter_references(field.type)), rest_of_path)
+                    yield from self._find_fields(iter_references(field.type), rest_of_path)
                 else:
                     yield field, owner
 
@@ -202,13 +204,13 @@ class TypeSections:
         for base in definition.bases:
             link = self._sitemap.link(base)
             constraints.append(replace(phrases.EXTENDS.filled(type=link.text), link=link))
-        constraints += self._refer_to_fields(definition)
+        constraints += self._describe_same_fields(definition)
         constraints += details.constraints
         constraints += self._removed.get(definition.name, ())
         details = replace(details, constraints=tuple(constraints))
-        return self._label_examples(details, definition, definition)
+        return self._label_examples(details, definition, owner=definition)
 
-    def _refer_to_fields(self, definition: Definition) -> Iterator[Phrase]:
+    def _describe_same_fields(self, definition: Definition) -> Iterator[Phrase]:
         """Yield the sentence that takes the place of a type's fields, if another type describes them."""
         subset = self._subsets.get(definition.name)
         if not subset:
@@ -232,7 +234,7 @@ class TypeSections:
             field = replace(field, since="")
         trimmed = replace(field, description=trim_field_description(field, owner))
         # A default that an author states looks the same in the kind's file as in an overlay.
-        details = build_details(trimmed, badges, default_as_badge=owner.name in self._types_of_written_kinds)
+        details = build_details(trimmed, badges, default_as_badge=owner.name in self._handwritten_types)
         details = self._label_examples(details, field, owner)
 
         if not field.description and isinstance(field.type, Ref) and field.type.name in self._rest_types:
@@ -269,7 +271,7 @@ class TypeSections:
 
         for field in owner.pattern_fields:
             anchor = claim_anchor(used_anchors, f"{type_anchor}-{anchor_id(field.name)}")
-            entry = self._build_entry(field, owner, anchor, None)
+            entry = self._build_entry(field, owner, anchor, requirements=None)
             constraints = (phrases.PATTERN_FIELD, *entry.details.constraints)
             details = replace(entry.details, constraints=constraints)
             yield replace(entry, details=details)

@@ -53,7 +53,10 @@ class _Resolved(NamedTuple):
 
 
 class BodyFieldFinder:
-    """Takes the fields of bodies from the sections of their types."""
+    """Takes the fields of bodies from the sections of their types.
+
+    A method that takes `used_anchors` adds the anchors of its entries to that set.
+    """
 
     def __init__(
         self, definitions: Mapping[str, Definition], sitemap: SiteMap, build_section: Callable[[Definition], Section]
@@ -83,23 +86,26 @@ class BodyFieldFinder:
             anchor: The anchor of the body.
             is_open: Whether the fields are visible at the start.
         """
-        taken: set[str] = set()
+        used_anchors: set[str] = set()
         owners, options = self._resolve(type_)
-        common = self._collect_fields(owners, side, f"{anchor}-fields", taken)
+        common = self._collect_fields(owners, side, f"{anchor}-fields", used_anchors)
         if not is_open:
             common = replace(common, title=phrases.BODY_FIELDS, is_open=False)
         lists = [common] if common.entries else []
 
         alternatives = self.list_alternatives(type_, keywords)
-        summaries = tuple(self._summarize(alternative, f"{anchor}-options", taken) for alternative in alternatives)
+        summaries = tuple(
+            self._summarize(alternative, f"{anchor}-options", used_anchors) for alternative in alternatives
+        )
         if len(alternatives) > _MAX_EXPANDED:
             title = phrases.ALTERNATIVES
             lists.append(BodyFields(anchor=f"{anchor}-options", title=title, is_open=is_open, entries=summaries))
         else:
-            # Without a `oneOf`, the alternatives are subtypes. They repeat the parent's fields, which are shown above.
-            inherited = set() if options else {(entry.name, entry.details) for entry in common.entries}
+            # Subtypes repeat the parent's fields, which are shown above.
+            are_subtypes = not options
+            inherited = {(entry.name, entry.details) for entry in common.entries} if are_subtypes else set()
             for alternative, summary in zip(alternatives, summaries, strict=True):
-                fields = self._expand(alternative, side, f"{anchor}-option", taken, is_open=is_open)
+                fields = self._expand(alternative, side, f"{anchor}-option", used_anchors, is_open=is_open)
                 expanded = replace(
                     fields,
                     title=phrases.BODY_ALTERNATIVE.filled(name=alternative.name),
@@ -110,19 +116,19 @@ class BodyFieldFinder:
                 )
                 lists.append(expanded)
 
-        lists += self._list_further_choices(owners, side, anchor, taken, is_open=is_open)
+        lists += self._list_further_choices(owners, side, anchor, used_anchors, is_open=is_open)
         return tuple(lists)
 
     def _expand(
-        self, alternative: AlternativeFields, side: Side, anchor: str, taken: set[str], *, is_open: bool
+        self, alternative: AlternativeFields, side: Side, anchor: str, used_anchors: set[str], *, is_open: bool
     ) -> BodyFields:
         """Return the fields of an alternative. Only the first of a choice can start open."""
         owners = self._resolve(Ref(alternative.type_name)).owners
-        fields = self._collect_fields(owners, side, f"{anchor}-{alternative.number}", taken)
+        fields = self._collect_fields(owners, side, f"{anchor}-{alternative.number}", used_anchors)
         return replace(fields, is_open=is_open and alternative.number == 1)
 
     def _list_further_choices(
-        self, owners: list[str], side: Side, anchor: str, taken: set[str], *, is_open: bool
+        self, owners: list[str], side: Side, anchor: str, used_anchors: set[str], *, is_open: bool
     ) -> Iterator[BodyFields]:
         """Yield the fields of the alternatives that a body gets from its bases.
 
@@ -134,8 +140,8 @@ class BodyFieldFinder:
         has_main_choice = bool(self._resolve(Ref(owners[0])).options)
         first_number = 2 if has_main_choice else 1
         for number, base in enumerate(self._find_bases_with_choices(owners), first_number):
-            for alternative in self.list_alternatives(Ref(base), None):
-                fields = self._expand(alternative, side, f"{anchor}-choice-{number}", taken, is_open=is_open)
+            for alternative in self.list_alternatives(Ref(base), keywords=None):
+                fields = self._expand(alternative, side, f"{anchor}-choice-{number}", used_anchors, is_open=is_open)
                 title = phrases.CHOICE_ALTERNATIVE.filled(number=str(number), name=alternative.name)
                 yield replace(fields, title=title)
 
@@ -155,7 +161,7 @@ class BodyFieldFinder:
     def find_in_parameter(self, parameter: Parameter, side: Side, anchor: str) -> tuple[BodyFields, ...]:
         """Return the fields that the value of a parameter always has, if it is an object."""
         owners = self._resolve(parameter.type).owners
-        fields = self._collect_fields(owners, side, f"{anchor}-fields", taken=set())
+        fields = self._collect_fields(owners, side, f"{anchor}-fields", used_anchors=set())
         if not fields.entries:
             return ()
         return (replace(fields, title=phrases.VERBATIM.filled(text=parameter.name)),)
@@ -204,7 +210,7 @@ class BodyFieldFinder:
         label = self._sitemap.speller.name_alternative(type_name)
         return AlternativeFields(number=number, type_name=type_name, name=label)
 
-    def _summarize(self, alternative: AlternativeFields, anchor: str, taken: set[str]) -> Entry:
+    def _summarize(self, alternative: AlternativeFields, anchor: str, used_anchors: set[str]) -> Entry:
         """Return the row that introduces an alternative, with its type and description."""
         type_name = alternative.type_name
         details = self._section(type_name).details
@@ -213,7 +219,7 @@ class BodyFieldFinder:
         shown_names = {str(alternative.title), alternative.name, label}
         has_title = str(self._definitions[type_name].title) not in shown_names
         return Entry(
-            anchor=claim_anchor(taken, f"{anchor}-{anchor_id(label)}"),
+            anchor=claim_anchor(used_anchors, f"{anchor}-{anchor_id(label)}"),
             name=alternative.name,
             title=alternative.title,
             type=abbreviate(self._sitemap.speller.type_text(Ref(type_name), is_rest=True)),
@@ -233,7 +239,7 @@ class BodyFieldFinder:
         return _Resolved(owners=[], options=[])
 
     def _iter_options(self, type_: Type, seen: set[str]) -> Iterator[str]:
-        """Yield the alternatives of a type that have fields, looking into those that have none."""
+        """Yield the alternatives of a type that have fields, looking into those that have none. Adds to `seen`."""
         match type_:
             case Array(inner) | Map(inner):
                 yield from self._iter_options(inner, seen)
@@ -248,7 +254,7 @@ class BodyFieldFinder:
                 else:
                     yield from self._iter_options(definition.type, seen)
 
-    def _collect_fields(self, owners: Iterable[str], side: Side, anchor: str, taken: set[str]) -> BodyFields:
+    def _collect_fields(self, owners: Iterable[str], side: Side, anchor: str, used_anchors: set[str]) -> BodyFields:
         """Return the owners' fields that a request or response has, the required ones first, with new anchors."""
         fields: dict[str, Entry] = {}
         for owner in owners:
@@ -258,7 +264,7 @@ class BodyFieldFinder:
         entries = []
         for name, entry in fields.items():
             if not entry.only_in or entry.only_in == side:
-                field_anchor = claim_anchor(taken, f"{anchor}-{anchor_id(name)}")
+                field_anchor = claim_anchor(used_anchors, f"{anchor}-{anchor_id(name)}")
                 entries.append(replace(entry, anchor=field_anchor, type=abbreviate(entry.type)))
         # Sort last, so that the anchors do not depend on what is required.
         entries.sort(key=lambda entry: not entry.required)

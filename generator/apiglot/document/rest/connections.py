@@ -66,8 +66,10 @@ def _list_accepted(request: Request, section: OperationSection) -> tuple[str, ..
     media_types: list[str] = []
     for group in section.groups:
         if group.of_response and group.role == "examples":
+            # The type of a sample is its media type.
             media_types += (clean_header(entry.type.parts[0].text) for entry in group.entries)
-    return tuple(dict.fromkeys(media_types)) if accept_header[0] in media_types else ()
+    requested_type = accept_header[0]
+    return tuple(dict.fromkeys(media_types)) if requested_type in media_types else ()
 
 
 def _list_credentials(builder: RequestBuilder) -> Iterator[CredentialChoice]:
@@ -103,7 +105,7 @@ def _list_values(server: Server) -> list[dict[str, str]]:
         return [dict(zip(allowed, values, strict=True)) for values in product(*allowed.values())]
     defaults = {variable.name: variable.default for variable in server.variables}
     combinations = [defaults]
-    for name, (_, *others) in allowed.items():
+    for name, (_default, *others) in allowed.items():
         combinations += (defaults | {name: value} for value in others)
     return combinations
 

@@ -48,12 +48,16 @@ def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
         stem = shared_page_stem(operation_stem(operation))
         parameter_types = (name for key in operation.parameters for name in iter_references(parameters[key].type))
         for name in (*operation.used_types(), *parameter_types):
-            # The first tag that uses a type gets it. The type keeps its own page if the shared one is full, or if
-            # another type has that path.
-            page = candidates.pop(name, None)
-            if page and stem not in taken and sizes[stem] < _MAX_PAGE:
-                sizes[stem] += _measure(page)
-                by_type[name] = by_stem.setdefault(stem, SharedPage(stem=stem, tag=operation.tag))
+            page = candidates.pop(name, None)  # The first tag that uses a type gets it.
+            if page is None:
+                continue
+            # The type keeps its own page if another type has the path of the shared one, or if that is full.
+            if stem in taken or sizes[stem] >= _MAX_PAGE:
+                continue
+            if stem not in by_stem:
+                by_stem[stem] = SharedPage(stem=stem, tag=operation.tag)
+            by_type[name] = by_stem[stem]
+            sizes[stem] += _measure(page)
     return by_type
 
 

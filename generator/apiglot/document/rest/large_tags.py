@@ -79,6 +79,7 @@ class TagSplitter:
         return tuple(map(self._relink_page, divided))
 
     def _split_page(self, page: TagPage) -> list[Page]:
+        """Return a tag's page and its subpages, if any. Record their URLs in `_subpages` or `redirects`."""
         if not page.operations or not all(section.is_rest for section in page.operations):
             return [page]
         size = FRAME_SIZE + self._sizes.measure_introduction(page)

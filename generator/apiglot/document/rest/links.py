@@ -32,19 +32,23 @@ from apiglot.text.inline import page_target, plain_text
 Targets = Mapping[str, str]
 """The link target of each place, by a key such as `operation/listRoutes`."""
 
-_HEADING = re.compile(r"(?P<hashes>#{1,6}) +(?!of )(?P<title>\S.{0,119}?)(?: +#+)?")
-"""`## Rate limits`, but not `# of replicas`, where the sign means "number"."""
+_HEADING = re.compile(
+    r"(?P<hashes>#{1,6}) +"
+    r"(?!of )"  # In `# of replicas`, the sign means "number".
+    r"(?P<title>\S.{0,119}?)"
+    r"(?: +#+)?"  # The closing signs of `## Rate limits ##`.
+)
 _FRAGMENTS = (
     # Redoc, Scalar and JSON pointers
-    ("operation", r"(?:tag/.+/)?operations?/(.+)"),
-    ("request", r"(?:tag/[^/]+)?/?paths/([^/]+)/(\w+)"),
-    ("section", r"(?:tag/.+/)?(?:section|description)/(?:.+/)?(.+)"),
+    ("operation", r"(?:tag/.+/)?operations?/(.+)"),  # `tag/Pets/operation/getPet`
+    ("request", r"(?:tag/[^/]+)?/?paths/([^/]+)/(\w+)"),  # `/paths/~1pets/get`
+    ("section", r"(?:tag/.+/)?(?:section|description)/(?:.+/)?(.+)"),  # `section/Usage/Rate-limits`
     ("tag", r"tag/(.+)"),
-    ("schema", r"/?(?:components/schemas|definitions|schemas?|model)/([^/]+)"),
+    ("schema", r"/?(?:components/schemas|definitions|schemas?|model)/([^/]+)"),  # `/definitions/Pet`
     # Swagger UI
     ("schema", r"model-(.+)"),
-    ("operation", r"/[^/]+/([^/]+)"),
-    ("operation", r"operations-[^-]+-(.+)"),
+    ("operation", r"/[^/]+/([^/]+)"),  # `/Pets/getPet`
+    ("operation", r"operations-[^-]+-(.+)"),  # `operations-Pets-getPet`
     ("tag", r"/([^/]+)"),
     # Markdown
     ("section", r"([^/]+)"),
@@ -82,9 +86,10 @@ def find_link_targets(api: Api, pages: Iterable[Page]) -> dict[str, str]:
             candidates[key].add(page_target(page.src_uri, anchor))
     # `_list_places` knows only the first tag of each operation. Its further tags have pages too.
     for operation in api.standalone_operations:
-        for stem, tag in tuple(iter_tag_stems(operation))[1:]:
+        further_tags = tuple(iter_tag_stems(operation))[1:]
+        for stem, tag in further_tags:
             candidates[_make_key("tag", tag)] = {page_target(f"{ROOT}/{stem}.md", "")}
-    return {key: min(targets) for key, targets in candidates.items() if len(targets) == 1}
+    return {key: targets.pop() for key, targets in candidates.items() if len(targets) == 1}
 
 
 def resolve_link(url: str, targets: Targets) -> str:

@@ -48,7 +48,8 @@ class RestSections:
         """Return a section with the operation's summary, bodies, headers and samples, and its REST command."""
         parameters = [self._parameters[key] for key in operation.parameters]
         builder = None
-        if operation.is_rest and not operation.webhook:
+        has_rest_command = operation.is_rest and not operation.webhook
+        if has_rest_command:
             builder = RequestBuilder(operation, parameters, self._sources.get(operation.source), self._samples)
         build_request = builder.build if builder else None
         groups = tuple(self._payloads.build(operation, section.anchor, build_request))
@@ -112,7 +113,8 @@ class RestSections:
         if operation.id != f"{operation.method.lower()}{operation.path}":
             yield phrases.OPERATION_ID.filled(id=operation.id)
         if operation.servers:
-            label = phrases.CALLBACK_URL if cause else phrases.BASE_URL
+            is_callback = cause is not None
+            label = phrases.CALLBACK_URL if is_callback else phrases.BASE_URL
             yield label.filled(urls=operation.servers)
         if operation.unread_parameters:
             yield phrases.UNREAD_PARAMETERS.filled(names=operation.unread_parameters)
@@ -157,5 +159,6 @@ class RestSections:
                 yield replace(phrase.filled(scheme=name), link=link)
                 if credential.scopes:
                     yield phrases.WITH_SCOPES.filled(scopes=credential.scopes)
-        if alternatives and not all(operation.security):
+        allows_anonymous = not all(operation.security)
+        if alternatives and allows_anonymous:
             yield phrases.OPTIONAL_AUTHENTICATION

@@ -69,9 +69,9 @@ def divide_operation(
 def _choose_topics_to_move(topics: list[Topic], excess: int, sizes: SizeEstimator, limit: int) -> list[Topic]:
     """Return the largest lists, as many as it takes to save `excess` bytes, in page order."""
     saved = {topic.anchor: sizes.measure_entries(topic.entries) - _measure_links(topic.entries) for topic in topics}
-    candidates = sorted(topics, key=lambda topic: saved[topic.anchor], reverse=True)
+    largest_first = sorted(topics, key=lambda topic: saved[topic.anchor], reverse=True)
     # A default sample moves last, because its command is the one that most readers want.
-    candidates.sort(key=lambda topic: _is_small_default_sample(topic, sizes, limit))
+    candidates = sorted(largest_first, key=lambda topic: _is_small_default_sample(topic, sizes, limit))
 
     chosen = set()
     for topic in candidates:
@@ -103,6 +103,7 @@ def link_topics(pages: Iterable[Page]) -> tuple[MovedTypes, ...]:
 
 
 def _link_topic(topic: Topic, src_uri: str) -> MovedTypes:
+    """Return the link to a list, named after its first and last entry: `age … zip`."""
     names = dict.fromkeys((topic.entries[0].name, topic.entries[-1].name))
     return MovedTypes(
         page=Link(text=" … ".join(names), src_uri=src_uri, anchor=topic.anchor),
@@ -124,9 +125,10 @@ def _list_topics(operation: OperationSection) -> Iterator[Topic]:
                     yield Topic(anchor=_name_topic(entries[0]), title=group.label, entries=entries)
         for fields in group.fields:
             if fields.entries:
+                is_alternative = fields.option > 0
                 yield Topic(
                     anchor=_name_topic(fields.entries[0]),
-                    title=fields.title if fields.option and fields.title else group.label,
+                    title=fields.title if is_alternative and fields.title else group.label,
                     entries=fields.entries,
                     alternative=fields.summary.title if fields.summary else "",
                 )
@@ -165,7 +167,7 @@ def _remove_entries(group: ParameterGroup, moved_anchors: set[str]) -> Parameter
 def _fill_pages(topics: Iterable[Topic], sizes: SizeEstimator, limit: int) -> list[list[_Run]]:
     """Fill pages in order (next-fit packing). A list that overflows continues under the same title."""
     pages: list[list[_Run]] = []
-    room = 0
+    room = 0  # The first entry starts the first page.
     for topic in topics:
         run: _Run | None = None
         for original in topic.entries:

@@ -109,7 +109,7 @@ def measure_records(operation: OperationSection) -> int:
 def _measure_menus(connection: Connection) -> int:
     """Return the part of a connection's size that the menus of a curl command need."""
     if len(connection.servers) == len(connection.credentials) == 1:
-        return 0
+        return 0  # Without a choice, there is no menu.
     return _measure_choices(connection, copies=1)
 
 
@@ -137,6 +137,7 @@ def measure_body(body: RequestBody | None) -> int:
     punctuation_count = len(data) - len(data.translate(_NO_PUNCTUATION))
     # A percent-encoded character takes two more bytes.
     size = len(data) + 2 * (punctuation_count + data.count("  "))
+    # The options refer to a text that they contain verbatim, and repeat any other body; see connection_data.py.
     is_repeated = not body.text or body.text not in "".join(list_body_options(body))
     return _TEXT + size * (2 if is_repeated else 1)
 

@@ -47,7 +47,7 @@ class ParameterSerializer:
 
         if isinstance(value, dict) and explode:
             # The keys replace the parameter's name: `;a=1;b=2`.
-            prefix = prefix[:1]
+            prefix = ";" if style == "matrix" else prefix
             items = [f"{percent_encode(key)}={percent_encode(item)}" for key, item in value.items()]
         else:
             items = [percent_encode(item) for item in _flatten(value)]
@@ -115,7 +115,8 @@ class ParameterSerializer:
         """Return one value of a query or cookie. `name` is that of the parameter, or of one of its fields."""
         if value is UNSET:
             # A field of an object must not take the variable of a parameter with the same name.
-            scope = parameter.location if name == parameter.name else parameter.name
+            is_field = name != parameter.name
+            scope = parameter.name if is_field else parameter.location
             return self._variables.name(scope, name)
         if parameter.location == "cookie":
             # A cookie is not percent-decoded by every server, and `=` ends many encoded values.

@@ -219,7 +219,8 @@ class PayloadGroups:
             first = responses[0]
             if entries := self._list_samples(operation, first, response_anchor(anchor, first), build_request=None):
                 is_open = not has_open and is_success(first, operation)
-                has_open |= is_open
+                if is_open:
+                    has_open = True
                 yield ParameterGroup(
                     label=_label_statuses(phrases.RESPONSE_EXAMPLES, phrases.RESPONSES_EXAMPLES, responses),
                     title=_label_statuses(phrases.RESPONSE_SAMPLE, phrases.RESPONSES_SAMPLE, responses),
@@ -305,7 +306,11 @@ def _list_formats(operation: Operation, payload: Body | Response) -> list[_Forma
     formats = [schema._replace(media_types=tuple(names)) for schema, names in names_by_schema.items()]
 
     main = _Format(payload.type or AnyType(), payload.facts)
-    formats.sort(key=lambda format_: (format_.type, format_.keywords) != (main.type, main.keywords))
+
+    def is_main(format_: _Format) -> bool:
+        return (format_.type, format_.keywords) == (main.type, main.keywords)
+
+    formats.sort(key=is_main, reverse=True)
     return formats or [main]
 
 

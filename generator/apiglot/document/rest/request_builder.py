@@ -78,7 +78,7 @@ class RequestBuilder:
     @cached_property
     def by_schemes(self) -> dict[SchemeSet, Request]:
         """The request for each way to authenticate, without its server and body."""
-        return {schemes: self._build_for(schemes) for schemes in self._list_scheme_sets()}
+        return {schemes: self._build_with_schemes(schemes) for schemes in self._list_scheme_sets()}
 
     @cached_property
     def responses(self) -> dict[str, ExpectedResponse | None]:
@@ -93,7 +93,7 @@ class RequestBuilder:
         defaults = {variable.name: variable.default for variable in server.variables}
         return replace(request, server=self.fill_server(server.url, defaults))
 
-    def _build_for(self, schemes: SchemeSet) -> Request:
+    def _build_with_schemes(self, schemes: SchemeSet) -> Request:
         request = Request(method=self._operation.method, writes=self._writes, path=())
         inputs: _Inputs = {}
         if self._body:
@@ -101,7 +101,7 @@ class RequestBuilder:
             inputs["header", "content-type"] = []
             inputs["header", "content-length"] = []
         for scheme in schemes:
-            request = self._authenticate(request, scheme, inputs)
+            request = self._add_credential(request, scheme, inputs)
 
         segments = {}
         for parameter in self._parameters:
@@ -129,13 +129,13 @@ class RequestBuilder:
         """Return the servers of the operation. If it has none, the result has one with an empty URL."""
         first, *others = map(self._find_server, self._operation.servers or ("",))
         if defaults := self._operation.server_defaults:
-            first = self._find_own_server(first.url, defaults)
+            first = self._find_server_with_defaults(first.url, defaults)
         return [first, *others]
 
     def _find_server(self, url: str) -> Server:
         return next((server for server in self._source.servers if server.url == url), Server(url=url))
 
-    def _find_own_server(self, url: str, defaults: Sequence[tuple[str, str]]) -> Server:
+    def _find_server_with_defaults(self, url: str, defaults: Sequence[tuple[str, str]]) -> Server:
         """Return the server that has the operation's defaults, among several with the same URL."""
         for server in self._source.servers:
             server_defaults = [(variable.name, variable.default) for variable in server.variables]
@@ -146,7 +146,9 @@ class RequestBuilder:
     def fill_server(self, template: str, values: Mapping[str, str]) -> Pieces:
         """Return the start of the URL. A server variable without a value becomes an environment variable."""
         quoted = {name: (quote(value, safe=":/"),) for name, value in values.items() if value}
-        pieces = list(self._fill_template(template, "server", quoted) or ("",))
+        pieces = list(self._fill_template(template, "server", quoted))
+        if not pieces:
+            pieces = [""]  # An empty URL is relative, and gets its host below.
         if isinstance(pieces[0], str):
             pieces = _make_absolute(pieces[0]) + pieces[1:]
         if isinstance(pieces[-1], str):
@@ -157,7 +159,8 @@ class RequestBuilder:
         """Percent-encode a URL template, and replace its placeholders with values or variables."""
         pieces: list[str | Variable] = []
         for index, part in enumerate(_PLACEHOLDER.split(template)):
-            if index % 2 == 0:
+            is_literal = index % 2 == 0
+            if is_literal:
                 pieces.append(quote(part, safe="/:@%?&=;,+*()$"))
             elif part in values:
                 pieces += values[part]
@@ -181,14 +184,14 @@ class RequestBuilder:
             scheme_sets.append(())
         return scheme_sets
 
-    def _authenticate(self, request: Request, scheme: SecurityScheme, inputs: _Inputs) -> Request:
+    def _add_credential(self, request: Request, scheme: SecurityScheme, inputs: _Inputs) -> Request:
         """Add a key or token to the inputs, or return the request with a login or certificate."""
         if scheme.type == "mutualTLS":
             return replace(request, certificate=(Variable("CLIENT_CERT"), Variable("CLIENT_KEY")))
         is_api_key = scheme.type == "apiKey"
         key = _input_key(scheme.location, scheme.parameter) if is_api_key else ("header", "authorization")
         if key in inputs:
-            return request
+            return request  # For example, two schemes both use the `Authorization` header.
         if is_api_key:
             variable = self._variables.name(scheme.location, scheme.parameter)
             inputs[key] = [(percent_encode(scheme.parameter), (variable,))]
@@ -204,7 +207,7 @@ class RequestBuilder:
     def list_variable_examples(self) -> list[tuple[str, str]]:
         """Return the name of each variable of the path for which the document has a value, with that value."""
         if self._operation.method not in _DESTRUCTIVE_METHODS:
-            return []
+            return []  # The path has the document's values already.
         examples = []
         for parameter in self._parameters:
             if parameter.location != "path":
@@ -255,4 +258,6 @@ def _rank_schemes(schemes: SchemeSet) -> tuple[bool, bool]:
 
 def _input_key(location: str, name: str) -> tuple[str, str]:
     """Return the key of an input. Only the names of headers are case-insensitive."""
-    return location, name.lower() if location == "header" else name
+    if location == "header":
+        return location, name.lower()
+    return location, name

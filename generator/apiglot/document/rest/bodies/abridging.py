@@ -76,7 +76,7 @@ class _Position(NamedTuple):
 class Abridger:
     """Composes the abridged samples of one API. It remembers the values of fields, which many samples share.
 
-    `_compose` and `_compose_shape` recurse through objects, lists and maps. Scalars come from `ValueComposer`.
+    `_compose` and `_compose_container` recurse through objects, lists and maps. Scalars come from `ValueComposer`.
     """
 
     def __init__(self, finder: ShapeFinder, converter: Converter) -> None:
@@ -108,12 +108,12 @@ class Abridger:
         if alternative is None:
             return self._compose(type_, keywords, _Position())
         stated = ValueComposer(self._finder, self._converter).find_stated_alternative(alternative)
-        composed = self._compose_shape(alternative, stated, _Position())
+        composed = self._compose_container(alternative, stated, _Position())
         if composed is None:
             valid = ValueComposer(self._finder, self._converter).compose_body(type_, keywords, (alternative,))
             return valid or _LEFT_OUT
-        # An alternative that is no shape of the body is one of its items, and needs the list around it.
-        return composed if alternative in self._finder.list_shapes(type_, keywords) else join_items([composed])
+        is_list_item = alternative not in self._finder.list_shapes(type_, keywords)
+        return join_items([composed]) if is_list_item else composed
 
     def _compose(self, type_: Type, keywords: Keywords, position: _Position) -> Composed:
         shapes = self._finder.list_shapes(type_, keywords)
@@ -123,19 +123,19 @@ class Abridger:
 
         stated = None
         if shape.fields or isinstance(shape.type, Array | Map | Object):
-            stated = self._find_value(type_, keywords, is_stated=True)
+            stated = self._find_value(type_, keywords, stated_only=True)
         # A nested example is used as it is. One at the top only supplies values, because it may lack fields.
         if stated and not position.is_top and _is_worth_showing(stated):
             self._spend(stated.lines - 1)  # The parent has paid for the first line.
             return stated
-        if len(shapes) > 1:
-            stated = None  # It may be an example of another alternative.
 
-        if composed := self._compose_shape(shape, stated, position):
+        # With several shapes, the example may be that of another alternative.
+        shape_example = stated if len(shapes) == 1 else None
+        if composed := self._compose_container(shape, shape_example, position):
             return composed
-        return self._find_value(type_, keywords, is_stated=False) or _invent(shape)
+        return self._find_value(type_, keywords, stated_only=False) or _invent(shape)
 
-    def _compose_shape(self, shape: Shape, stated: Composed | None, position: _Position) -> Composed | None:
+    def _compose_container(self, shape: Shape, stated: Composed | None, position: _Position) -> Composed | None:
         """Return an object, list or map. None leaves the value to `ValueComposer`, as for a scalar."""
         if shape.fields:
             return self._compose_object(shape, stated, position)
@@ -155,7 +155,7 @@ class Abridger:
     def _invent_key(self, shape: Shape) -> str:
         """Return a key that follows the `propertyNames` of a map, or else "key"."""
         if shape.key_rule:
-            key = self._find_value(*shape.key_rule, is_stated=False)
+            key = self._find_value(*shape.key_rule, stated_only=False)
             if key and isinstance(key.value, str):
                 return key.value
         return "key"
@@ -195,10 +195,11 @@ class Abridger:
                 self._spend(len(shown) + 1)  # The fields and the closing brace.
 
         values = self._compose_fields(shape, shown, example, position.enter_object(shape))
-        # A discriminator can name a field that the schema does not declare.
-        for name, selectors in shape.selectors.items():
-            if shown and selectors and name not in shape.fields:
-                values[name] = Composed(selectors[0])
+        if shown:
+            # A discriminator can name a field that the schema does not declare.
+            for name, selecting_values in shape.selectors.items():
+                if selecting_values and name not in shape.fields:
+                    values[name] = Composed(selecting_values[0])
         if len(shown) < len(fields):
             values[MORE] = _LEFT_OUT
         return join_fields(values)
@@ -254,18 +255,19 @@ class Abridger:
             return False
         return any(item.fields for item in self._finder.list_item_shapes(shapes[0]))
 
-    def _find_value(self, type_: Type, keywords: Keywords, *, is_stated: bool) -> Composed | None:
-        """Return a valid value: one that the document states, or without `is_stated` also an invented one."""
+    def _find_value(self, type_: Type, keywords: Keywords, *, stated_only: bool) -> Composed | None:
+        """Return a valid value: one that the document states, or without `stated_only` also an invented one."""
         # The keywords are kept, so that their id stays unique.
-        key = (type_, id(keywords), is_stated)
+        key = (type_, id(keywords), stated_only)
         if key not in self._values:
             composer = ValueComposer(self._finder, self._converter)
-            value = composer.find_stated(type_, keywords) if is_stated else composer.compose_body(type_, keywords)
+            value = composer.find_stated(type_, keywords) if stated_only else composer.compose_body(type_, keywords)
             self._values[key] = (value, keywords)
         value, _ = self._values[key]
         return value
 
     def _spend(self, lines: int) -> None:
+        """Take lines from the budget of the current attempt, and abandon the attempt if there are too few."""
         self._lines_left -= lines
         if self._lines_left < 0:
             raise _TooLongError

@@ -34,7 +34,7 @@ class ExampleAdapter:
             return value
         closest = self._finder.find_closest(shapes, value)
         if isinstance(value, list):
-            item_shapes = self._list_inner_shapes(closest, None)
+            item_shapes = self._list_inner_shapes(closest, name=None)
             return [self.remove_absent_fields(item_shapes, item) for item in value]
 
         absent = [name for name in value if self._is_absent(closest, name)]
@@ -56,20 +56,12 @@ class ExampleAdapter:
         """Return a value as a server would read it from a form, a URL or XML, where `5` and `"5"` look the same."""
         closest = self._finder.find_closest(shapes, value)
         if isinstance(value, list):
-            item_shapes = self._list_inner_shapes(closest, None)
+            item_shapes = self._list_inner_shapes(closest, name=None)
             return [self.read_as_text(item_shapes, item) for item in value]
         if isinstance(value, dict):
             return {name: self.read_as_text(self._list_inner_shapes(closest, name), value[name]) for name in value}
         types = [shape.type.type for shape in closest if isinstance(shape.type, Scalar)]
-        if types == ["string"] and isinstance(value, int | float):
-            return json.dumps(value)
-        if len(types) == 1 and types[0] in _PYTHON_TYPES and isinstance(value, str):
-            with suppress(ValueError, RecursionError):
-                parsed = json.loads(value)
-                # The conversion must not change the text that is sent, as it would for "1.50".
-                if type(parsed) in _PYTHON_TYPES[types[0]] and json.dumps(parsed) == value:
-                    return parsed
-        return value
+        return _convert_scalar(value, types[0]) if len(types) == 1 else value
 
     def _list_inner_shapes(self, shapes: list[Shape], name: str | None) -> tuple[Shape, ...]:
         """Return the shapes that a field, or an item if `name` is None, has in any of `shapes`."""
@@ -82,3 +74,16 @@ class ExampleAdapter:
                 inner_shapes = self._finder.list_item_shapes(shape)
             inner |= dict.fromkeys(inner_shapes)
         return tuple(inner)
+
+
+def _convert_scalar(value: Any, type_name: str) -> Any:
+    """Return `5` as `"5"` for a string, and `"5"` as `5` for an integer. A value that does not convert is unchanged."""
+    if type_name == "string" and isinstance(value, int | float):
+        return json.dumps(value)
+    if type_name in _PYTHON_TYPES and isinstance(value, str):
+        with suppress(ValueError, RecursionError):
+            parsed = json.loads(value)
+            # The conversion must not change the text that is sent, as it would for "1.50".
+            if type(parsed) in _PYTHON_TYPES[type_name] and json.dumps(parsed) == value:
+                return parsed
+    return value

@@ -48,7 +48,8 @@ def list_alternatives(finder: ShapeFinder, shapes: tuple[Shape, ...]) -> list[Bo
     groups: dict[Type, list[Shape]] = {}
     for shape in shapes:
         has_nothing_to_show = isinstance(shape.type, AnyType) and not shape.fields
-        if shape.options and not has_nothing_to_show:
+        is_alternative = bool(shape.options)
+        if is_alternative and not has_nothing_to_show:
             option = Ref(shape.alternative.name) if shape.alternative else shape.options[-1]
             groups.setdefault(option, []).append(shape)
     if len(groups) < 2:  # noqa: PLR2004 - a choice
@@ -74,7 +75,7 @@ def identify_alternative(
     Returns None if the budget does not suffice to tell.
     """
     if alternatives and alternatives[0].is_item and isinstance(value, list):
-        value = next(iter(value), None)
+        value = value[0] if value else None  # A list is judged by its first item.
     fields = value if isinstance(value, dict) else {}
     for alternative in alternatives:
         selectors = alternative.shapes[0].selectors.items()
@@ -109,8 +110,9 @@ def _list_names(finder: ShapeFinder, shape: Shape) -> list[str]:
             names.append(best[0])
     if owner := shape.alternative:
         names.append(owner.title)
-        if owner.heading:
-            # An inline type is told from its siblings by a constant field, or by the label `Payment (card)`.
+        is_inline = bool(owner.heading)
+        if is_inline:
+            # An inline type has a label such as `Payment (card)`, where `card` tells it from its siblings.
             names.append(owner.label.rpartition(" (")[2].removesuffix(")"))
         else:
             names.append(owner.display_name)

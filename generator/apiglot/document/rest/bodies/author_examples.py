@@ -58,8 +58,7 @@ class ExampleReader:
         value = _parse_embedded_json(example.value.value, serializer)
         if serializer.media.stream and isinstance(value, dict):
             value = [value]  # Authors often show a single item.
-        # A string is the text of the body, unless a JSON body can itself be a string, which then needs quotes.
-        if isinstance(value, str) and not (serializer.syntax == "json" and _may_be_scalar(serializer)):
+        if isinstance(value, str) and not _allows_json_scalar(serializer):
             return self._read_verbatim(sample, value, serializer)
 
         sent = self._adapter.remove_absent_fields(serializer.shapes, value) if is_borrowed else value
@@ -74,6 +73,7 @@ class ExampleReader:
             return replace(sample, text=written.text, parts=written.parts, language=serializer.language, value=sent)
         if text := serializer.write_without_root(sent):
             return replace(sample, text=text, language=serializer.language, value=sent, has_unnamed_root=True)
+        # The media type cannot express the value, so the sample has no text.
         return replace(sample, origin="none", removed_fields="")
 
     def _read_as_text(self, value: Any, serializer: Serializer) -> Any:
@@ -88,9 +88,11 @@ class ExampleReader:
         types = [shape.type for shape in serializer.shapes]
         if serializer.syntax != "text" and types == [FILE]:
             return replace(sample, text=text)  # It only stands for the file that the command sends.
-        is_checkable = serializer.syntax == "json" or types == [Scalar("string")]
+        # The JSON of an object or list has been parsed before, so this text is a string where the schema wants none.
+        is_bad_json = serializer.syntax == "json"
+        is_checkable = is_bad_json or types == [Scalar("string")]
         violation = self._find_violation(text, serializer) if is_checkable else None
-        language = "" if serializer.syntax == "json" else serializer.language
+        language = "" if is_bad_json else serializer.language
         return replace(sample, text=text, language=language, value=text, violation=violation)
 
     def _find_violation(self, value: Any, serializer: Serializer) -> Violation | None:
@@ -105,7 +107,10 @@ class ExampleReader:
         return violation
 
 
-def _may_be_scalar(serializer: Serializer) -> bool:
+def _allows_json_scalar(serializer: Serializer) -> bool:
+    """Return whether a body can be a JSON scalar. A string is then data that needs quotes, not the body's text."""
+    if serializer.syntax != "json":
+        return False
     return any(isinstance(shape.type, Scalar | AnyType) and not shape.fields for shape in serializer.shapes)
 
 

@@ -76,7 +76,8 @@ class Form:
         parts: list[FormValue] = []
         for name, field_value in value.items():
             field = fields.get(name) or Field(name=name, type=AnyType())
-            if name in invented and name in fields and self._may_be_file(field):
+            # A declared part with neither a type nor an example is shown as an upload.
+            if name in invented and name in fields and self._is_untyped_part(field):
                 field = replace(field, type=FILE)
             field_parts = list(self._split_field(field, field_value))
             # A command takes a placeholder from a shell variable, which can stand only for one scalar.
@@ -111,11 +112,11 @@ class Form:
         if self._finder.is_file(field.type, field):
             return True
         # OpenAPI 3.1 describes a file by its content type alone.
-        content_type = self._encodings.get(field.name, Encoding(field="")).content_type
+        content_type = self._encodings.get(field.name, Encoding(field=field.name)).content_type
         item_type = field.type.items if isinstance(field.type, Array) else field.type
         return item_type == AnyType() and bool(content_type) and find_syntax(content_type) == "other"
 
-    def _may_be_file(self, field: Field) -> bool:
+    def _is_untyped_part(self, field: Field) -> bool:
         """Return whether a part has neither a type nor a content type. OpenAPI sends it as raw bytes."""
         has_no_type = field.type in (AnyType(), Array(AnyType())) and not field.other_rules
         default_encoding = Encoding(field=field.name)
@@ -131,7 +132,7 @@ class Form:
         content_types = [name.strip() for name in encoding.content_type.split(",")]
         if self._is_file(field):
             # Among several types, curl chooses by the extension of the reader's file.
-            content_type = _name_content_type(content_types[0]) if len(content_types) == 1 else ""
+            content_type = _bare_media_type(content_types[0]) if len(content_types) == 1 else ""
             for _ in _as_list(value):
                 yield FormValue(name=field.name, text=FILE_PLACEHOLDER, content_type=content_type, is_file=True)
         elif value is None:
@@ -144,20 +145,22 @@ class Form:
             is_one_value = not self._is_multipart and find_syntax(content_types[0]) == "json"
             items = [value] if is_one_value else _as_list(value)
             for item in items:
-                yield self._write_item(field, item, _name_content_type(content_types[0]))
+                yield self._write_item(field, item, _bare_media_type(content_types[0]))
 
     def _write_item(self, field: Field, value: Any, content_type: str) -> FormValue:
         is_structured = isinstance(value, dict | list)
         if is_structured and not content_type:
             content_type = "application/json"
         syntax = find_syntax(content_type)
-        text: str | None = None if is_structured else format_plain(value)
+        text: str | None = None
         if syntax == "json":
             text = json.dumps(value, ensure_ascii=False)
         elif syntax == "xml" and isinstance(value, dict):
             shapes = self._finder.list_shapes(field.type, field)
-            shapes = self._finder.list_item_shapes(shapes[0]) or shapes
-            text = format_xml(self._finder, shapes, value, field.name)
+            item_shapes = self._finder.list_item_shapes(shapes[0])
+            text = format_xml(self._finder, item_shapes or shapes, value, field.name)
+        elif not is_structured:
+            text = format_plain(value)
         if text is None:
             raise UnwritableError
         # `text/plain` is the default type of a part.
@@ -170,7 +173,7 @@ def encode_name(name: str) -> str:
     return quote(name, safe="[]")
 
 
-def _name_content_type(stated: str) -> str:
+def _bare_media_type(stated: str) -> str:
     """Return a media type without its parameters, or an empty string for a wildcard or anything malformed."""
     name = stated.partition(";")[0].strip()
     return name if _MEDIA_TYPE.fullmatch(name) else ""
@@ -201,7 +204,8 @@ def _split_by_style(name: str, value: Any, encoding: Encoding) -> Iterator[FormV
 
     def create_part(part_name: str, items: list[Any]) -> FormValue:
         texts = [format_plain(item) for item in items]
-        encoded = quote(delimiter, safe=",").join(quote(text, safe=safe) for text in texts)
+        encoded_delimiter = quote(delimiter, safe=",")
+        encoded = encoded_delimiter.join(quote(text, safe=safe) for text in texts)
         text = delimiter.join(texts)
         is_usual_encoding = encoded == quote(text, safe="")
         return FormValue(name=part_name, text=text, encoded="" if is_usual_encoding else encoded)
@@ -214,7 +218,8 @@ def _split_by_style(name: str, value: Any, encoding: Encoding) -> Iterator[FormV
             for item in _as_list(inner):
                 yield create_part(key, [item])
     elif isinstance(value, dict):
-        yield create_part(name, [word for pair in value.items() for word in pair])
+        keys_and_values = [word for pair in value.items() for word in pair]
+        yield create_part(name, keys_and_values)
     else:
         yield create_part(name, _as_list(value))
 

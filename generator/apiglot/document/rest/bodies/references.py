@@ -10,8 +10,11 @@ from collections.abc import Collection, Iterable
 
 from apiglot.document.rest.bodies.shapes import Shape
 
-_IDENTIFIER = re.compile(r"(?i:(?:.*[_@-])?(?:id|gid|uid|uuid|guid))|.*[a-z](?:Id|ID|Uuid|UUID)")
-"""A whole name such as `id`, `owner_id` or `userId`, but not `valid`."""
+_IDENTIFIER = re.compile(
+    r"(?i:(?:.*[_@-])?(?:id|gid|uid|uuid|guid))"  # `id`, `@id`, `OWNER_ID`
+    r"|.*[a-z](?:Id|ID|Uuid|UUID)"  # `userId`
+)
+"""A name whose last word is an ID, unlike `valid`."""
 _WEAK_IDENTIFIERS = ("key", "slug", "code", "name", "href", "self", "url", "uri")
 """The fields that can identify an object without an ID, the best first."""
 _TYPE_TAGS = frozenset({"type", "kind", "object", "@type", "resource_type"})
@@ -27,7 +30,7 @@ def choose_naming_fields(shape: Shape, names: Collection[str]) -> list[str]:
     required = [name for name in names if name in shape.required]
     if not says_nothing(shape, required):
         return required
-    identifiers = sorted(filter(_IDENTIFIER.fullmatch, names), key=len)
+    identifiers = sorted(filter(_IDENTIFIER.fullmatch, names), key=len)  # `id` before `owner_id`.
     identifiers += [name for name in _WEAK_IDENTIFIERS if name in names]
     return [*required, identifiers[0]] if identifiers else []
 

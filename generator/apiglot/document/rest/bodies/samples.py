@@ -164,14 +164,14 @@ class BodySamples:
     def _build_choices(self, operation: Operation, payload: Body | Response) -> Choices:
         """Collect the examples and the generated samples of all media types of a body."""
         side = find_side(operation, payload)
-        is_sent = isinstance(payload, Body) and not operation.webhook
-        generator = self._patch_generator if is_sent and operation.method == "PATCH" else self._generator
+        is_client_request = isinstance(payload, Body) and not operation.webhook
+        generator = self._patch_generator if is_client_request and operation.method == "PATCH" else self._generator
         samples: list[BodySample] = []
         omitted = 0
         for serializer in self._list_serializers(operation, payload):
             alternatives = list_alternatives(self._finder, serializer.shapes)
-            examples = self._read_examples(payload, serializer, side)
-            examples, uncovered = self._match_examples(examples, alternatives, side)
+            unlabelled = self._read_examples(payload, serializer, side)
+            examples, uncovered = self._match_examples(unlabelled, alternatives, side)
 
             # None stands for the whole of a body that has no alternatives.
             to_generate: list[BodyAlternative | None] = []
@@ -188,7 +188,7 @@ class BodySamples:
             # A media type with nothing to show, such as that of a file, is still one of the choices.
             if not format_samples:
                 format_samples.append(BodySample(media_type=serializer.media.name, origin="none", text=""))
-            if is_sent:
+            if is_client_request:
                 format_samples = [_mark_risks(sample, serializer, operation.method) for sample in format_samples]
             samples += format_samples
 
@@ -302,7 +302,9 @@ class _SampleGenerator:
     ) -> BodySample | None:
         """Return an empty `sample` filled with a composed value, or None if the media type cannot express the value."""
         # A PATCH that has its field gets no optional file as a second one.
-        value = composed.value if self._is_patch and composed.value else serializer.add_files(composed.value)
+        is_filled_patch = self._is_patch and bool(composed.value)
+        value = composed.value if is_filled_patch else serializer.add_files(composed.value)
+        # Only an abridged sample marks its omissions with `MORE`. A shortened one just lacks optional fields.
         is_abridged = side == "response" and composed.is_shortened and MORE in str(value)
         if is_abridged:
             written = serializer.write_abridged(value)
@@ -350,10 +352,10 @@ class _SampleGenerator:
         fields = _list_sent_fields(shape, self._converters[side])
         # A PATCH overwrites every field that it names.
         shows_only_required = self._is_patch and any(field.name in shape.required for field in fields)
-        optional_rows = 0 if shows_only_required else MAX_LINES
         rows = []
         for index, field in enumerate(fields):
-            if index < optional_rows or field.name in shape.required:
+            shows_optional = not shows_only_required and index < MAX_LINES
+            if shows_optional or field.name in shape.required:
                 quoted_name = json.dumps(field.name, ensure_ascii=False)
                 rows.append(f"  {quoted_name}: <{self._name_types(field)}>")
 

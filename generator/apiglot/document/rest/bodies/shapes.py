@@ -103,25 +103,24 @@ class Shape:
     @cached_property
     def selectors(self) -> dict[str, tuple[str, ...]]:
         """The field of each discriminator, and the values by which it selects this shape."""
-        names = [owner.name for owner in self.definitions]
         selectors: dict[str, tuple[str, ...]] = {}
         for index, layer in enumerate(self.layers):
             if layer.discriminator is None:
                 continue
             is_beside_choice = not isinstance(layer, Definition) or isinstance(layer.type, OneOf)
             if is_beside_choice:
-                # The chosen type of a `oneOf` is a later layer.
-                implied = _list_sendable_names(self.layers[index + 1 :])[:1]
-                type_names = names
+                # The chosen type of a `oneOf` is a later layer. The mapping may lead to any type of this shape.
+                implicit_values = _list_sendable_names(self.layers[index + 1 :])[:1]
+                selectable_types = [owner.name for owner in self.definitions]
             else:
                 # The discriminator is on a parent type. The subtype comes first, and no ancestor's value selects it.
-                implied = _list_sendable_names(self.layers)[:1]
-                type_names = implied
-            mapped: list[str] = []
-            for name in type_names:
-                mapped += [value for value, target in layer.discriminator.mapping if target == name]
+                implicit_values = _list_sendable_names(self.layers)[:1]
+                selectable_types = implicit_values
+            mapped_values: list[str] = []
+            for name in selectable_types:
+                mapped_values += [value for value, target in layer.discriminator.mapping if target == name]
             # Without a mapping, the value is the name of the chosen alternative or of the subtype.
-            selectors.setdefault(layer.discriminator.field, tuple(mapped or implied))
+            selectors.setdefault(layer.discriminator.field, tuple(mapped_values or implicit_values))
         return selectors
 
 
@@ -185,7 +184,8 @@ class ShapeFinder:
             type_, pending = pending[0], pending[1:]
             if isinstance(type_, OneOf):
                 # If `Cat` extends `Pet`, which is a `Cat` or a `Dog`, then a `Cat` has made that choice already.
-                if any(Ref(owner.name) in type_.options for owner in shape.definitions[:-1]):
+                earlier_types = shape.definitions[:-1]  # `Cat`, without `Pet`, which was added last.
+                if any(Ref(owner.name) in type_.options for owner in earlier_types):
                     continue
                 for option in type_.options:
                     chosen = replace(shape, options=(*shape.options, option))
@@ -194,7 +194,8 @@ class ShapeFinder:
 
             if isinstance(type_, Ref) and type_.name in self._definitions:
                 definition = self._definitions[type_.name]
-                if not any(definition is layer for layer in shape.layers):
+                is_applied = any(definition is layer for layer in shape.layers)
+                if not is_applied:
                     shape = replace(shape, layers=(*shape.layers, definition))
                     bases = map(Ref, definition.bases)
                     pending = (definition.type, *bases, *_list_raw_types(definition), *pending)

@@ -2,9 +2,9 @@
 
 An object that requires a string `name` and an integer `age` with `example: 3` gives `{"name": "string", "age": 3}`.
 
-The method is generate and test. The `_iter_*` methods lazily propose candidates, the best first, and `_choose` takes
-the first that the validator does not reject. So a candidate may be invalid. "Stated" candidates come from the document,
-and "generated" ones are built from the schema. shapes.py explains shapes, layers and selectors.
+The method is generate and test. The `_iter_*` methods lazily propose candidates, the best first, and `_first_valid`
+takes the first that the validator does not reject. So a candidate may be invalid. "Stated" candidates come from the
+document, and "generated" ones are built from the schema. shapes.py explains shapes, layers and selectors.
 
 `compose_body` uses iterative deepening: it allows optional fields at one level, then at two and three, and keeps the
 last result that is short enough.
@@ -85,7 +85,8 @@ class ValueComposer:
             for levels in range(1, _MAX_LEVELS + 1):
                 self._top_levels = levels
                 if shapes:
-                    fuller = self._choose(type_, keywords, self._iter_alternative(type_, keywords, shapes, levels))
+                    candidates = self._iter_alternative(type_, keywords, shapes, levels)
+                    fuller = self._first_valid(type_, keywords, candidates)
                 else:
                     fuller = self._compose(type_, keywords, levels)
                 if fuller is None:
@@ -101,7 +102,7 @@ class ValueComposer:
     def compose_parameter(self, type_: Type, keywords: Keywords) -> Composed | None:
         """Return the first example that is not wrong, else a value without optional fields, else None."""
         with suppress(_BudgetError, RecursionError):
-            example = self._choose(type_, keywords, self._iter_text_examples(type_, keywords))
+            example = self._first_valid(type_, keywords, self._iter_text_examples(type_, keywords))
             return example or self._compose(type_, keywords, levels=0)
         return None
 
@@ -110,7 +111,7 @@ class ValueComposer:
         shapes = self._finder.list_shapes(type_, keywords)
         with suppress(_BudgetError, RecursionError):
             stated = self._iter_all_stated(shapes)
-            return self._choose(type_, keywords, stated)
+            return self._first_valid(type_, keywords, stated)
         return None
 
     def find_stated_alternative(self, shape: Shape) -> Composed | None:
@@ -141,14 +142,15 @@ class ValueComposer:
 
         cycles_before = self._cycles
         self._parents.append(schema_key)
-        composed = self._choose(type_, keywords, self._iter_candidates(type_, keywords, levels))
+        composed = self._first_valid(type_, keywords, self._iter_candidates(type_, keywords, levels))
         self._parents.pop()
         # A failure inside a cycle says nothing about the same type elsewhere.
-        if composed or self._cycles == cycles_before:
+        met_cycle = self._cycles != cycles_before
+        if composed or not met_cycle:
             self._composed[key] = composed
         return composed
 
-    def _choose(self, type_: Type, keywords: Keywords, candidates: Iterable[Composed]) -> Composed | None:
+    def _first_valid(self, type_: Type, keywords: Keywords, candidates: Iterable[Composed]) -> Composed | None:
         """Return the first candidate that is not proved wrong. A placeholder that was checked in full is preferred."""
         schema = self._converter.refer(type_, keywords)
         unchecked = None
@@ -191,17 +193,25 @@ class ValueComposer:
             stated = self._iter_stated(shape, _list_alternative_layers(shape), (shape,))
             selected = (candidate for candidate in stated if _is_selected(shape, candidate))
             for candidate in chain(selected, self._iter_generated(shape, levels)):
-                if shape in body_shapes:
-                    yield candidate
+                is_list_item = shape not in body_shapes
+                if is_list_item:
+                    length = _count_items(body_shapes[0])
+                    yield join_items(_repeat(candidate, length))
                 else:
-                    yield join_items(_repeat(candidate, _count_items(body_shapes[0])))
+                    yield candidate
 
     def _iter_all_stated(self, shapes: tuple[Shape, ...]) -> Iterator[Composed]:
         for shape in shapes:
             yield from self._iter_stated(shape, shape.layers, shapes)
 
     def _iter_stated(self, shape: Shape, layers: Iterable[Keywords], shapes: tuple[Shape, ...]) -> Iterator[Composed]:
-        """Yield the values that the document itself provides: examples, then defaults, then enum values."""
+        """Yield the values that the document itself provides: examples, then defaults, then enum values.
+
+        Args:
+            shape: The shape that needs a value.
+            layers: Those of its layers that may supply one.
+            shapes: All shapes that such a value may have been written for.
+        """
         examples: list[Json | UnsetType] = []
         defaults: list[Json | UnsetType] = []
         constants: list[Json] = []
@@ -253,7 +263,9 @@ class ValueComposer:
                 items += _repeat(first, missing)
 
         valid_items = [item for item in items if item]
-        if len(valid_items) < len(items) or sum(item.lines for item in valid_items) > _MAX_REQUIRED_LINES:
+        if len(valid_items) < len(items):
+            return None
+        if sum(item.lines for item in valid_items) > _MAX_REQUIRED_LINES:
             return None
         return join_items(valid_items)
 
@@ -267,7 +279,7 @@ class ValueComposer:
             variations = iter_variations(first.value, number)
             varied = (first._replace(value=value, has_placeholders=True) for value in variations)
             unused = (candidate for candidate in chain(stated, varied) if candidate.value not in taken)
-            item = self._choose(type_, keywords, unused)
+            item = self._first_valid(type_, keywords, unused)
             if item is None:
                 break
             items.append(item)
@@ -347,8 +359,9 @@ class ValueComposer:
                     values[field.name] = composed
                     lines += composed.lines
                     continue
-            # The field does not fit. If there was an earlier attempt, it has more outer fields, which matter more.
-            if self._top_levels > 1:
+            # The field does not fit. Fall back to an earlier attempt: it has more outer fields, which matter more.
+            has_earlier_attempt = self._top_levels > 1
+            if has_earlier_attempt:
                 raise _BudgetError
         return values
 
@@ -367,8 +380,9 @@ class ValueComposer:
         self, shape: Shape, optional: list[Field], levels: int, *, needed: Collection[str]
     ) -> Iterator[list[Field]]:
         """Yield the optional fields to try, the most informative set first. `needed` names the required ones."""
-        if levels:
-            yield self._choose_for_request(shape, optional, levels)
+        allows_optional = levels > 0
+        if allows_optional:
+            yield self._choose_optional_fields(shape, optional, levels)
         if says_nothing(shape, needed):
             # The object may be a reference, such as `{"id": 1}`.
             id_names = choose_naming_fields(shape, [field.name for field in optional])
@@ -381,7 +395,7 @@ class ValueComposer:
         for field in optional[:MAX_SUGGESTED_FIELDS]:
             yield [field]
 
-    def _choose_for_request(self, shape: Shape, optional: list[Field], levels: int) -> list[Field]:
+    def _choose_optional_fields(self, shape: Shape, optional: list[Field], levels: int) -> list[Field]:
         """Return the fields that have examples, or else a few others if the request would say nothing without them."""
         with_examples = [field for field in optional if self._has_example(field, levels)]
         sent_names = shape.required | {field.name for field in with_examples}
@@ -414,7 +428,7 @@ class ValueComposer:
     def _compose_field(self, shape: Shape, field: Field, levels: int) -> Composed | None:
         """Return the value of a field. A discriminator gets the value that selects the shape, if that is valid."""
         selectors = map(Composed, shape.selectors.get(field.name, ()))
-        return self._choose(field.type, field, selectors) or self._compose(field.type, field, max(levels - 1, 0))
+        return self._first_valid(field.type, field, selectors) or self._compose(field.type, field, max(levels - 1, 0))
 
 
 def _is_map(shape: Shape) -> bool:

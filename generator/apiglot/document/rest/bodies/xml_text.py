@@ -62,7 +62,8 @@ def name_component(shapes: tuple[Shape, ...]) -> str:
     if not shapes or not shapes[0].definitions:
         return ""
     definition = shapes[0].definitions[0]
-    return "" if definition.heading else definition.name
+    is_inline = bool(definition.heading)
+    return "" if is_inline else definition.name
 
 
 class _XmlWriter:
@@ -135,8 +136,9 @@ def _qualify(parent: _Element, name: str, hints: Xml) -> str:
     namespace: str | None = hints.namespace
     if not namespace and hints.prefix:
         namespace = declared.get(hints.prefix)
+    has_undeclared_prefix = namespace is None
     # lxml reads a name of the form `{namespace}name` as qualified.
-    if namespace is None or name.startswith("{"):
+    if has_undeclared_prefix or name.startswith("{"):
         raise ValueError("the name has no known namespace")
     return f"{{{namespace}}}{name}" if namespace else name
 
@@ -144,6 +146,7 @@ def _qualify(parent: _Element, name: str, hints: Xml) -> str:
 def _create_element(parent: _Element, name: str, hints: Xml) -> _Element:
     from lxml import etree  # noqa: PLC0415 - few APIs use XML
 
+    # In lxml, the prefix None declares the default namespace.
     declared: Any = {hints.prefix or None: hints.namespace} if hints.namespace else None
     return etree.SubElement(parent, _qualify(parent, name, hints), nsmap=declared)
 
