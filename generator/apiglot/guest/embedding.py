@@ -20,8 +20,8 @@ class Embedder:
     def __init__(self, reference: GuestReference, host: HostPage, taken_ids: set[str]) -> None:
         self._reference = reference
         self._host = host
-        self._has_pages = reference.settings.pages and self._has_page(f"{ROOT}/index.md")
-        self._placement = HostPageState(
+        self._has_whole_reference = reference.settings.pages and self._has_page(f"{ROOT}/index.md")
+        self._host_state = HostPageState(
             taken_ids=taken_ids,
             page_href=cache(partial(self._link_to_page, host.href)),
             page_url=cache(partial(self._link_to_page, host.url)),
@@ -41,8 +41,8 @@ class Embedder:
             ApiglotError: The target or the locale is unknown, or a catalog or template is invalid.
         """
         renderer = self._reference.select_renderer(self._host.language, options.locale)
-        excerpt = renderer.excerpts.build(target, options, standalone=not self._has_pages)
-        return renderer.render(excerpt, self._placement)
+        excerpt = renderer.excerpts.build(target, options, standalone=not self._has_whole_reference)
+        return renderer.render(excerpt, self._host_state)
 
     def _has_page(self, src_uri: str) -> bool:
         return embeds_page(self._host.read(self._reference.settings.host_uri(src_uri)))
@@ -51,6 +51,6 @@ class Embedder:
         path = self._reference.settings.host_uri(src_uri)
         if self._has_page(src_uri):
             return link(path)
-        if self._has_pages:
+        if self._has_whole_reference:
             self._reference.warn_once(f"The page {path} is missing. Run `apiglot stubs`.")
         return ""

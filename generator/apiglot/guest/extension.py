@@ -150,7 +150,8 @@ class _FinishPage(Treeprocessor):
             for element in parent.findall(_ANCHOR):
                 _insert_text(parent, list(parent).index(element), element.tail or "")
                 parent.remove(element)
-        if parents:
+        has_fragments = bool(parents)
+        if has_fragments:
             parent_ids = {}
             for heading in root.iterfind(f".//*[@{OWN_HEADING}]"):
                 parent_ids[heading.get("id", "")] = heading.attrib.pop(UNDER, "")
@@ -191,7 +192,8 @@ def _nest_contents(siblings: list[dict[str, Any]], parent_ids: dict[str, str], t
     for entry in tuple(siblings):
         _nest_contents(entry["children"], parent_ids, entry["name"])
         parent_id = parent_ids.get(entry["id"], "")
-        if entry["id"] in parent_ids:
+        is_apiglot_heading = entry["id"] in parent_ids
+        if is_apiglot_heading:
             parent_name = full_names.get(parent_id, title)
             name = entry["name"].removeprefix(f"{parent_name}.").removeprefix(f"{title}.")
             # Unlike a field, an API group has dots in its name, but not in its anchor.

@@ -28,7 +28,10 @@ _LINK = re.compile(r'<a\b(?P<before>[^<>]*?) href="(?P<href>[^"<>]*)"(?P<after>[
 
 
 def claim_ids(html: str, taken: set[str]) -> tuple[str, dict[str, str]]:
-    """Give each heading an id, and number ids that the host page has. Return the HTML and each id's new value."""
+    """Give each heading an id, and number ids that the host page has. Return the HTML and each id's new value.
+
+    The new values are added to `taken`.
+    """
     fragment_ids = set(map(unescape, _ID.findall(html)))
 
     def add_id(heading: re.Match[str]) -> str:

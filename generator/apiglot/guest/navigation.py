@@ -77,7 +77,8 @@ def replace_old_entries(nav: Navigation, files: Files, old_uris: Collection[str]
     index = getattr(files.get_file_from_path(index_uri), "page", None)
     if not (old_pages and index):
         return
-    if all(page is not index for page in listed):
+    is_index_listed = any(page is index for page in listed)
+    if not is_index_listed:
         # A single old page was the whole reference, so its title fits. One of several names only its kind or group.
         if len(old_pages) == 1 and old_pages[0].title:
             index.title = old_pages[0].title
@@ -93,12 +94,15 @@ def replace_old_entries(nav: Navigation, files: Files, old_uris: Collection[str]
 
 def _remove_entries(items: list[StructureItem], unwanted: set[int]) -> None:
     """Remove some items, given their `id`, and the sections that become empty."""
+    kept = []
     for item in items:
         if isinstance(item, Section) and item.children:
             _remove_entries(item.children, unwanted)
             if not item.children and not item.is_page:
-                unwanted.add(id(item))
-    items[:] = [item for item in items if id(item) not in unwanted]
+                continue
+        if id(item) not in unwanted:
+            kept.append(item)
+    items[:] = kept
 
 
 def iter_untitled_entries(nav: object) -> Iterator[str]:
@@ -176,7 +180,8 @@ def _add_section(parent: Section, title: str) -> Section:
 
 
 def _create_root(nav: Navigation, index: Page, title: str) -> Section:
-    """Return a section that contains only the index page, or the one that mkdocs-section-index has made of it."""
+    """Put the index page into a section of its own in `nav`, and return that section."""
+    # mkdocs-section-index has made a section of the page.
     if isinstance(index, Section):
         return index
     parent = index.parent

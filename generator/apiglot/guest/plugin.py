@@ -143,9 +143,10 @@ class GuestPlugin(BasePlugin[_NoOptions]):
                 file = create_page_file(config, src_uri, content, self._choose_inclusion(src_uri, config))
                 files.append(file)
             host_page = by_destination.get(file.dest_uri)
-            if host_page is file and src_uri in self._forwarding:
+            host_has_same_path = host_page is file
+            if host_has_same_path and src_uri in self._forwarding:
                 self._replaced[file.src_uri] = content
-            elif host_page is file and embeds_page(file.content_bytes):
+            elif host_has_same_path and embeds_page(file.content_bytes):
                 # The host's page has a `page:` directive itself, and so takes the place of the stub.
                 file.inclusion = self._choose_inclusion(src_uri, config)
             elif host_page:

@@ -110,8 +110,8 @@ class Renderer:
         self._find_link = create_link_finder(project, translations, suggestions=False)
         self._originals = OriginalCollector(self.document, create_corrections(project, translations))
 
-    def render(self, excerpt: Excerpt, placement: HostPageState) -> Fragment:
-        """Render an excerpt, and record its ids in `placement`.
+    def render(self, excerpt: Excerpt, host_state: HostPageState) -> Fragment:
+        """Render an excerpt, and record its ids and its once-per-page elements in `host_state`.
 
         Raises:
             RenderError: A template fails.
@@ -119,23 +119,23 @@ class Renderer:
         page = excerpt.page
         md = PageMarkdown(page.src_uri, self.document, self._cache, self._jinja)
         source = render_template(self._jinja, page.template, page.src_uri, md=md, page=page, field=excerpt.field)
-        html, ids = claim_ids(convert_page(source, self._partials, self._docs), placement.taken_ids)
+        html, ids = claim_ids(convert_page(source, self._partials, self._docs), host_state.taken_ids)
         tree = self._build_tree(excerpt)
         if tree and tree.anchor in ids:
-            html = _insert_after(html, ids[tree.anchor], self._render_tree(tree, excerpt, ids, placement))
-        html = LinkResolver(page.src_uri, ids, self._pages, placement.page_href).rewrite(html, page.src_uri)
+            html = _insert_after(html, ids[tree.anchor], self._render_tree(tree, excerpt, ids, host_state))
+        html = LinkResolver(page.src_uri, ids, self._pages, host_state.page_href).rewrite(html, page.src_uri)
 
         # The notice speaks of "this page", which would be wrong in the middle of the host's own text.
         coverage = measure_page(page, self.document, self._find_link) if excerpt.is_whole_page else None
         html = self._notices.annotate(html, coverage)
-        if not placement.has_built_in and self.document.shows_built_in(_list_nodes(excerpt)):
-            placement.has_built_in = True
+        if not host_state.has_built_in and self.document.shows_built_in(_list_nodes(excerpt)):
+            host_state.has_built_in = True
             # With a coverage, `annotate` has added this notice already.
             if not coverage:
                 html += self._notices.format_built_in_notice()
-        html = self._add_originals(html + self._credits, excerpt, placement, has_tree=tree is not None)
-        if excerpt.is_whole_page and not placement.has_release:
-            placement.has_release = True
+        html = self._add_originals(html + self._credits, excerpt, host_state, has_tree=tree is not None)
+        if excerpt.is_whole_page and not host_state.has_release:
+            host_state.has_release = True
             html = add_release(html, self.document.release)
 
         classes = "apiglot untranslated" if coverage and coverage.is_mostly_english else "apiglot"
@@ -154,7 +154,7 @@ class Renderer:
         needed = select_needed_pages(pages, taken, "set the plugin's `path` to another directory")
         return {page.src_uri: render_forwarding_page(page, self._jinja, settings.host_uri) for page in needed}
 
-    def _add_originals(self, html: str, excerpt: Excerpt, placement: HostPageState, *, has_tree: bool) -> str:
+    def _add_originals(self, html: str, excerpt: Excerpt, host_state: HostPageState, *, has_tree: bool) -> str:
         """Add the originals of a fragment's translations, including those of the types that its tree can reach."""
         if not self.document.locale.translations.has_messages:
             return html
@@ -162,12 +162,12 @@ class Renderer:
         originals = self._originals.collect((*_list_nodes(excerpt), *linked))
         if originals is None:
             return html
-        if not placement.has_switch:
-            source_language = find_closest_locale(originals.locale, placement.alternate_urls)
-            url = placement.alternate_urls.get(source_language, "")
+        if not host_state.has_switch:
+            source_language = find_closest_locale(originals.locale, host_state.alternate_urls)
+            url = host_state.alternate_urls.get(source_language, "")
             switch = render_switch(self._theme, english_url=url, locale=originals.locale)
             html = html.replace("</h1>", f"</h1>{switch}", 1) if "</h1>" in html else switch + html
-            placement.has_switch = True
+            host_state.has_switch = True
         return html + embed_originals(originals, self.document.locale.translations.ui)
 
     def _build_tree(self, excerpt: Excerpt, locate: Locate | None = None) -> FieldTree | None:
@@ -181,18 +181,18 @@ class Renderer:
             return None
         return builder.build_subtree(page.sections[0], excerpt.path)
 
-    def _render_tree(self, tree: FieldTree, excerpt: Excerpt, ids: dict[str, str], placement: HostPageState) -> str:
+    def _render_tree(self, tree: FieldTree, excerpt: Excerpt, ids: dict[str, str], host_state: HostPageState) -> str:
         """Render a tree that carries all its data, because a Markdown extension cannot add files to the site."""
-        locate = LinkResolver(excerpt.page.src_uri, ids, self._pages, placement.page_url).locate
+        locate = LinkResolver(excerpt.page.src_uri, ids, self._pages, host_state.page_url).locate
         types = self._collect_types(excerpt, locate)
         # The links in the HTML rows are rewritten later. Those in the JSON are not, so build it with final URLs.
         located = self._build_tree(excerpt, locate) or tree
         attributes = {"data-search-exclude": ""}
-        if placement.has_released_script:
+        if host_state.has_released_script:
             attributes["data-fields"] = msgspec.json.encode(format_released_rows(types)).decode()
-        if placement.has_tree:
+        if host_state.has_tree:
             attributes["data-tree"] = ids[tree.anchor]
-        placement.has_tree = True
+        host_state.has_tree = True
         schema = replace(located.schema, types=types)
         return render_field_tree(tree, excerpt.page.title, self._theme, attributes, schema=schema)
 

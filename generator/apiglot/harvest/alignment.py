@@ -36,8 +36,9 @@ from apiglot.i18n.checks.length import weighted_length
 
 # `"Delete" means`, `` `"Delete"` (default): means``, `Delete - means`, or the value alone.
 _LEADING_VALUE = re.compile(
-    r"""(?:[`"'«“„]+(?P<quoted>[^`"'»”“]*)[`"'»”“]+|(?P<plain>[A-Za-z0-9_./*+-]*[A-Za-z0-9*]))"""
-    r"\s*(?:[:：—–]\s*|- )?(?P<rest>.*)",
+    r"""(?:[`"'«“„]+(?P<quoted>[^`"'»”“]*)[`"'»”“]+"""  # a value in any language's quotes
+    r"|(?P<plain>[A-Za-z0-9_./*+-]*[A-Za-z0-9*]))"  # or a bare one, without final punctuation
+    r"\s*(?:[:：—–]\s*|- )?(?P<rest>.*)",  # an optional colon or dash, and the explanation
     re.DOTALL,
 )
 _MIN_PAIRS = 3
@@ -95,7 +96,8 @@ def _extract_values(source: Sequence[Block], translated: Sequence[Block]) -> tup
         # Kubernetes' generator ends a description with items such as `"Delete"`, in backticks.
         is_generated = not after and all(block.text.startswith('`"') for block in run)
         is_mostly_enum = 2 * len(explanations.keys() & enum_values) >= len(run)
-        if not explanations or not (is_generated or is_mostly_enum):
+        lists_values = explanations and (is_generated or is_mostly_enum)
+        if not lists_values:
             continue
 
         # The prose may list the same values. Then only a second list is the enum.
@@ -217,6 +219,7 @@ def _align_between_pairs(source: Sequence[Block], translated: Sequence[Block]) -
         translated_run = translated[previous.translation + 1 : anchor.translation]
         is_unshifted = previous.source == previous.translation and anchor.source == anchor.translation
         if is_unshifted and len(source) == len(translated):
+            # Only their positions pair these blocks, so they need a review.
             for block in translated_run:
                 yield Aligned(block.text, _TOO_LONG)
         elif aligned := align_sentences(source_run, translated_run):

@@ -107,7 +107,8 @@ def _iter_moves(
 ) -> Iterator[tuple[_Cell, _Cell, float]]:
     """Yield each step from a cell near the diagonal with its cost. A cell comes after all that lead to it."""
     rows, columns = len(sources), len(translations)
-    band = min(_MIN_BAND + abs(rows - columns), _MAX_BAND) + columns // rows
+    columns_per_row = columns // rows
+    band = min(_MIN_BAND + abs(rows - columns), _MAX_BAND) + columns_per_row
     scale = _estimate_scale(sources, translations)
     for row in range(rows + 1):
         middle = row * columns // rows
@@ -136,11 +137,17 @@ def _price(source: Sequence[BlockShape], translation: Sequence[BlockShape], scal
     cost = _LENGTH_COST * deviation**2 + _NAME_COST * min(missing_names, _MAX_NAMES)
     kind_cost = 0.0 if original.kind == translated.kind else _KIND_COST
     cost += _SENTENCE_COST * abs(original.sentences - translated.sentences) + kind_cost
-    for parts, whole in ((source, translated), (translation, original)):
-        if len(parts) > 1:
-            is_one_part_enough = any(part.sentences >= whole.sentences for part in parts)
-            cost += 2 * _JOIN_COST if is_one_part_enough else _JOIN_COST
+    if len(source) > 1:
+        cost += _price_join(source, translated)
+    if len(translation) > 1:
+        cost += _price_join(translation, original)
     return cost
+
+
+def _price_join(parts: Sequence[BlockShape], counterpart: BlockShape) -> float:
+    """Return the extra cost of pairing two blocks with one in the other language."""
+    is_one_part_enough = any(part.sentences >= counterpart.sentences for part in parts)
+    return 2 * _JOIN_COST if is_one_part_enough else _JOIN_COST
 
 
 def _join(shapes: Sequence[BlockShape]) -> BlockShape:

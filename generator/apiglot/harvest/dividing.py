@@ -75,27 +75,28 @@ def divide_message(
         taken: The keys that are in use. The new ones are added.
     """
     texts = dict.fromkeys(readings[spot] for spot, _, _ in occurrences if spot in readings)
-    if len(texts) <= 1 or (stored and stored not in texts):
+    is_translators_choice = bool(stored) and stored not in texts
+    if len(texts) <= 1 or is_translators_choice:
         return None
 
-    readings = _add_other_versions(occurrences, readings)
+    text_by_spot = _add_other_versions(occurrences, readings)
     current_context, msgid = key
     # A context is named after the first place that has its translation.
     labels: dict[str, str] = {}
     for spot, label, _ in occurrences:
-        if spot in readings:
-            labels.setdefault(readings[spot], " ".join(label.split()))
+        if spot in text_by_spot:
+            labels.setdefault(text_by_spot[spot], " ".join(label.split()))
 
     kept_text = _choose_kept_text(current_context, stored, list(texts), labels)
     context_by_text = {}
     for text in texts:
-        context_by_text[text] = current_context if text == kept_text else _name_context(labels[text], msgid, taken)
+        context_by_text[text] = current_context if text == kept_text else _reserve_context(labels[text], msgid, taken)
 
     # A place that was not read goes on showing what it shows now.
     unread_context = context_by_text[stored] if stored else current_context
     contexts = {}
     for spot, _, _ in occurrences:
-        contexts[spot] = context_by_text[readings[spot]] if spot in readings else unread_context
+        contexts[spot] = context_by_text[text_by_spot[spot]] if spot in text_by_spot else unread_context
     inheriting = {unread_context} if stored else set()
     return Division(contexts | _follow_sources(occurrences, contexts), inheriting)
 
@@ -128,7 +129,7 @@ def _add_other_versions(occurrences: Sequence[Occurrence], readings: Mapping[Spo
     return inferred | dict(readings)
 
 
-def _name_context(label: str, msgid: str, taken: set[MessageKey]) -> str:
+def _reserve_context(label: str, msgid: str, taken: set[MessageKey]) -> str:
     """Reserve an unused msgctxt: `as in Lock.key`, or else `as in Lock.key (2)`."""
     context, number = HARVESTED + label, 1
     while (context, msgid) in taken:

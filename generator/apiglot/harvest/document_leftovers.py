@@ -44,13 +44,14 @@ def collect_document_leftovers(
     replacements: Sequence[ReplacedDocument], catalogs: Sequence[Catalog]
 ) -> Iterator[PoEntry]:
     """Yield an entry for each file that has text which is neither in a locale's catalogs nor in the generated files."""
-    kept = set(_iter_catalog_texts(catalogs))
+    surviving_texts = set(_iter_catalog_texts(catalogs))
     for replacement in replacements:
-        kept.update(replacement.generated)
+        surviving_texts.update(replacement.generated)
         for keys, content in _list_values(replacement.new, replacement.source):
-            kept.update((*keys, str(content)))
-    stored = StoredText(catalogs, sorted(kept))
-    known = set(map(_remove_spaces, kept))
+            surviving_texts.update((*keys, str(content)))
+    # `stored` finds the phrases of a long text. `known` finds only whole keys and values.
+    stored = StoredText(catalogs, sorted(surviving_texts))
+    known = set(map(_remove_spaces, surviving_texts))
 
     for replacement in replacements:
         lines = []

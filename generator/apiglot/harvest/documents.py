@@ -128,7 +128,7 @@ class DocumentHarvester(Harvester):
         self._mode = _Mode.PAGE
         self._edits: Edits | None = None
         self._headings = HeadingCounterparts()
-        self._written: dict[TextPath | None, list[Block]] = {}
+        self._generated_blocks: dict[TextPath | None, list[Block]] = {}
         """The blocks that Apiglot wrote at each edited place of the current document."""
 
     def add_document(
@@ -162,7 +162,8 @@ class DocumentHarvester(Harvester):
 
         examples: dict[str, Outcome] = {}
         missing: list[str] = []
-        if not edits:
+        is_hand_kept = not edits
+        if is_hand_kept:
             examples = self._take_examples(places.pairing, name)
             missing = [place.label for place in places.list_missing()]
             for position in map(get_position, places.iter_known_to_translator()):
@@ -178,8 +179,9 @@ class DocumentHarvester(Harvester):
         self._mode = _Mode.DOCUMENT
         self.add_page(name, texts)
         self._mode = _Mode.PAGE
-        self._written = {}
+        self._generated_blocks = {}
 
+        # Complete the report that `add_page` has just appended.
         report = self._pages[-1]
         outcomes = (*report.texts, *examples.values())
         self._pages[-1] = replace(report, texts=outcomes, missing=tuple(missing), drift=tuple(drift), is_document=True)
@@ -209,7 +211,7 @@ class DocumentHarvester(Harvester):
             paths.append(path)
             current_texts.append(current)
         if edits and current_texts:
-            self._written |= dict.fromkeys(paths, _list_written(edits, current_texts[0]))
+            self._generated_blocks |= dict.fromkeys(paths, _list_generated_blocks(edits, current_texts[0]))
 
         if places.has_original:
             original = source.text
@@ -286,7 +288,7 @@ class DocumentHarvester(Harvester):
             return self._match_in_document(description, paths_with_same_text)
         if self._mode is _Mode.CRD and description.trail in self._crd_texts:
             return self._match_in_exported_crd(description)
-        if self._mode is _Mode.CRD and self._has_same_blocks(description):
+        if self._mode is _Mode.CRD and self._has_blocks_of_model(description):
             return self._match_as_written(description)
         return super()._match(description, paths_with_same_text)
 
@@ -304,7 +306,7 @@ class DocumentHarvester(Harvester):
         source_text = self._full_texts[description.path]
         candidates = list(_verify_exactly(outcome.found, copy_syntax(source_text, description.original)))
         if self._syntaxes[description.path] == "commonmark":
-            candidates = [self._read_markup(candidate, source_text) for candidate in candidates]
+            candidates = [self._undo_export_markup(candidate, source_text) for candidate in candidates]
         if self._edits:
             candidates = list(filter(self._edits.is_new, candidates))
         outcome = replace(outcome, found=tuple(candidates))
@@ -324,7 +326,7 @@ class DocumentHarvester(Harvester):
             insertion = insert_translations(current.text, translations, syntax, self._languages)
         return bool(insertion.withheld)
 
-    def _has_same_blocks(self, description: PageText) -> bool:
+    def _has_blocks_of_model(self, description: PageText) -> bool:
         """Return whether a description of a CRD has the blocks of the model's, and pages show all of those."""
         if description.path is None:
             return False
@@ -354,7 +356,7 @@ class DocumentHarvester(Harvester):
         self._mode = _Mode.CRD
         return replace(outcome, path=format_place(description.path) if description.path else description.label)
 
-    def _read_markup(self, candidate: Candidate, source_text: str) -> Candidate:
+    def _undo_export_markup(self, candidate: Candidate, source_text: str) -> Candidate:
         """Undo what an export does to a translation: its escapes, and its links to translated headings."""
         text = candidate.msgstr if is_whole(candidate.key) else unescape_markup(candidate.msgstr, source_text)
         _, msgid = candidate.key
@@ -373,7 +375,8 @@ class DocumentHarvester(Harvester):
         first_context, _ = current.blocks[0]
         key = create_whole_key(current.text, first_context)
         doubt = ""
-        if key not in self._reviewed:
+        is_whole_in_catalog = key in self._reviewed
+        if not is_whole_in_catalog:
             if self._edits or self._can_pair(description, path):
                 return None
             if all(block in self._reviewed for block in current.blocks):
@@ -424,7 +427,7 @@ class DocumentHarvester(Harvester):
         return super()._is_untranslated_block(match)
 
     def _select_new_text(self, description: PageText) -> str:
-        if not self._edits or description.path not in self._written:
+        if not self._edits or description.path not in self._generated_blocks:
             return description.text
         new = [block.text for block in split_blocks(description.text) if not self._edits.is_generated(block.text)]
         return "\n\n".join(new) or description.text
@@ -436,7 +439,7 @@ class DocumentHarvester(Harvester):
         original = copy_syntax(current, description.original)
         if self._is_adopting:
             return match_by_position(translation, original, current)
-        written = self._written.get(path)
+        written = self._generated_blocks.get(path)
         if not written or not self._edits:
             return super()._match_blocks(description, path)
 
@@ -479,7 +482,7 @@ def _keeps_blocks(original: str, translation: str) -> bool:
     return _list_kinds(translation) == _list_kinds(original) and not suggests_shift(original, translation)
 
 
-def _list_written(edits: Edits, current: CurrentText) -> list[Block]:
+def _list_generated_blocks(edits: Edits, current: CurrentText) -> list[Block]:
     """Return the blocks that Apiglot would now write for a text."""
     return list(map(Block, _list_kinds(current.text), edits.list_published(current)))
 
@@ -498,8 +501,9 @@ def _verify_exactly(candidates: Iterable[Candidate], original: str) -> Iterator[
     by_fingerprint = {fingerprint(text): text for text in reversed(blocks)}
     for candidate in candidates:
         _, msgid = candidate.key
-        if not candidate.verified or msgid in msgids or is_whole(candidate.key):
-            yield candidate
-        else:
+        is_loose_match = candidate.verified and msgid not in msgids and not is_whole(candidate.key)
+        if is_loose_match:
             previous = by_fingerprint.get(fingerprint(msgid)) or " ".join(blocks)
             yield replace(candidate, verified=False, previous=previous)
+        else:
+            yield candidate

@@ -34,9 +34,11 @@ _CJK = "\u2e80-\ua4cf\uf900-\ufaff\uff00-\uffef"
 _CJK_PUNCTUATION = "\u3000-\u303f\uff00-\uff0f\uff1a-\uff20"
 # Chinese and Japanese have no spaces between words, so the line break in `灯的\n功率` must not become one.
 _CJK_LINE_BREAK = re.compile(
-    rf"(?<=[{_CJK}])\s*\n\s*(?=[{_CJK}])|(?<=[{_CJK_PUNCTUATION}])\s*\n\s*|\s*\n\s*(?=[{_CJK_PUNCTUATION}])"
+    rf"(?<=[{_CJK}])\s*\n\s*(?=[{_CJK}])"  # between two characters
+    rf"|(?<=[{_CJK_PUNCTUATION}])\s*\n\s*"  # after punctuation
+    rf"|\s*\n\s*(?=[{_CJK_PUNCTUATION}])"  # before punctuation
 )
-# The break before a bullet that was left as text: `One of:\n- On`.
+# The break before a bullet that was left as text: `One of:\n- On`. A full-width colon needs no line break.
 _BEFORE_BULLET = re.compile(r"(?:\s*\n\s*|(?<=\uff1a)\s*)(?=[-*•] \S)")
 _KEPT_BREAK = "\x00"
 """Stands for such a break while white space is collapsed."""
@@ -85,7 +87,8 @@ def iter_nodes(element: HtmlElement) -> Iterator[Node]:
 
 def is_skipped(element: HtmlElement) -> bool:
     """Return whether an element is invisible, or is something that Apiglot's own exports add to a description."""
-    return not isinstance(element.tag, str) or element.tag in _INVISIBLE or element.get("class") == "facts"
+    is_comment = not isinstance(element.tag, str)
+    return is_comment or element.tag in _INVISIBLE or element.get("class") == "facts"
 
 
 def extract_text(nodes: Iterable[Node]) -> str:
@@ -124,6 +127,7 @@ def _render(node: Node) -> str:
         # Markdown reads two literal asterisks, as in "*" or "*/scale", as emphasis. Restore them.
         text = _EMPHASIS[tag] + text + _EMPHASIS[tag]
     elif tag == "li":
+        # Indent the item's further lines, except blank ones and those with a bullet that was left as text.
         indented = re.sub(r"\n(?![-•] )(?=[^\n])", "\n  ", text.strip())
         # Markdown reads an item that is indented too far as part of the previous one.
         text = "\n* " + indented.replace("\n- ", "\n* ")

@@ -34,7 +34,11 @@ _NOT_TEXT = re.compile(
     r"|^\s*[a-z][A-Za-z_]*:(?=\s|$)"  # a key of the front matter
     r"|(?<![\w./-])[A-Za-z][A-Za-z0-9]*(?:[./_][A-Za-z0-9]+)+"  # a field path, an API version or a package
 )
-_LOCAL_ADDRESS = re.compile(r"""(?:\]\((?=/)|href=["'](?=/)|!\[[^\]]*\]\(|src=["'])([^\s"'<>()\[\]`]+)""")
+_LOCAL_ADDRESS = re.compile(
+    r"""(?:\]\((?=/)|href=["'](?=/)"""  # the start of `](/docs)` or `href="/docs"`
+    r"""|!\[[^\]]*\]\(|src=["'])"""  # or of `![A lamp](lamp.png)` or `src="lamp.png"`
+    r"""([^\s"'<>()\[\]`]+)"""  # the address
+)
 """A link from the site's root, or an image. The links between reference pages are relative."""
 _SENTENCE_END = re.compile(r"[.:;!?](?=\s|$)|[。：；！？]")
 _MARKUP = re.compile(r"[|()\[\]*`\n（）]")
@@ -59,9 +63,9 @@ class StoredText:
                 translations += (*entry.forms, entry.notes.replace("\n", " "))
         self._source_words = {word for text in (*source_texts, _TYPES) for word in _split_words(text)}
         self._phrases: set[str] = set()
-        self._letters = _EDGE
+        self._joined_sentences = _EDGE
         """All stored sentences as `|thepower|itisfixed|`, to find a phrase that markup cut out of one."""
-        self._typed = ""
+        self._raw_text = ""
         """All stored text as written, in which URLs are looked up."""
         self.add("\n.\n".join((*translations, *source_texts)))
 
@@ -70,18 +74,18 @@ class StoredText:
         phrases = [phrase for phrase, _ in _split_phrases(text, starts_sentence=True)]
         self._phrases.update(phrases)
         sentences = ["".join(_split_words(sentence)) for sentence in _split_sentences(text)]
-        self._letters += _EDGE.join(sentences) + _EDGE
-        self._typed += text
+        self._joined_sentences += _EDGE.join(sentences) + _EDGE
+        self._raw_text += text
 
     def has(self, line: str, *, starts_sentence: bool) -> bool:
         """Return whether every phrase and address of a line is stored, apart from case, spacing and markup."""
         for phrase, words in _split_phrases(line, starts_sentence=starts_sentence):
             is_label = len(words) < _MIN_PROSE_WORDS and self._source_words.issuperset(words)
-            if not (is_label or phrase in self._phrases or phrase in self._letters):
+            if not (is_label or phrase in self._phrases or phrase in self._joined_sentences):
                 return False
-            self._phrases.add(phrase)
+            self._phrases.add(phrase)  # The next lookup then needs no search.
         urls = [url.text for url in find_literals(line, ("url",))]
-        return all(address.rstrip(".,:;") in self._typed for address in (*urls, *_LOCAL_ADDRESS.findall(line)))
+        return all(address.rstrip(".,:;") in self._raw_text for address in (*urls, *_LOCAL_ADDRESS.findall(line)))
 
 
 def collect_leftovers(path: str, page: str, stored: StoredText) -> PoEntry | None:

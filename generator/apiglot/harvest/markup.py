@@ -88,7 +88,8 @@ def _replace_literal(
     kept = find_literals(translation, outside)
 
     def replace(match: re.Match[str]) -> str:
-        return match[0] if any(literal.start < match.start() < literal.end for literal in kept) else text
+        is_in_literal = any(literal.start < match.start() < literal.end for literal in kept)
+        return match[0] if is_in_literal else text
 
     return pattern.sub(replace, translation)
 
@@ -142,5 +143,10 @@ def insert_placeholders(translation: str, values: Mapping[str, str]) -> str | No
         if not name.search(translation):
             return None
         translation = name.sub(f"{{{placeholder}}}", translation)
-    # In Korean the particle belongs to the name that the page had.
-    return _PARTICLE.sub(lambda match: f"{{{match[1]}|{PAIR_BY_PARTICLE[match[2]]}}}", translation)
+    return _PARTICLE.sub(_generalize_particle, translation)
+
+
+def _generalize_particle(match: re.Match[str]) -> str:
+    """Turn `{kind}가` into `{kind|이가}`. The page's form of a Korean particle fits only the name that it had."""
+    placeholder, particle = match.groups()
+    return "{" + f"{placeholder}|{PAIR_BY_PARTICLE[particle]}" + "}"

@@ -36,6 +36,7 @@ _ITEM_LABEL = re.compile(r'\w+:|"[^"]+"')
 _AFTER_COLON = re.compile(r"(?:(?<=:) |(?<=：))[^:：]+\Z")
 # The numbers in `Steps: 1. Load. 2. Fire.`, which are not part of a rendered list's text.
 _LIST_NUMBER = re.compile(r"(?:^|(?<=[.:;] ))\s*\d[.)] ", re.MULTILINE)
+_BULLET_OR_FENCE = re.compile(r"(?m)^\s*[-*•] |```| - ")
 
 
 class BlockMatch(NamedTuple):
@@ -107,27 +108,29 @@ def _combine(shown: str, matches: list[BlockMatch]) -> BlockMatch:
 def _match_blocks(current: Sequence[Block], description: str, translation: str, source: str) -> list[BlockMatch]:
     translated = split_blocks(_restore_breaks(translation, current))
     translated = _drop_code(translated, description, current)
-    if source and not _is_unchanged(source, description, current, translation):
+    is_source_known = bool(source)
+    if is_source_known and not _is_unchanged(source, description, current, translation):
         # The translation follows the structure of the old source, whose unchanged blocks are still usable.
         previous = _drop_code(split_blocks(source), description, current)
         return list(_carry_over(previous, align(previous, translated), current))
 
     matches = []
     for block, aligned in zip(current, align(current, translated), strict=True):
-        matches.append(BlockMatch(block.text, aligned.text, block.text if source else "", aligned.doubt))
+        matches.append(BlockMatch(block.text, aligned.text, block.text if is_source_known else "", aligned.doubt))
     return matches
 
 
 def _restore_breaks(translation: str, current: Sequence[Block]) -> str:
     """Split a flattened text at formulas and list labels, which stay the same in every language."""
     # Print views lose list markers. A text that still has bullets or fences was not flattened.
-    if len(current) == 1 or isinstance(translation, CommonMark) or re.search(r"(?m)^\s*[-*•] |```| - ", translation):
+    if len(current) == 1 or isinstance(translation, CommonMark) or _BULLET_OR_FENCE.search(translation):
         return translation
     for kind, text in current:
         label = _ITEM_LABEL.match(text) if kind == ITEM else None
+        is_formula = "=" in text
         if label:
             translation = _break_at(translation, label[0], ends_block=False)
-        elif "=" in text:
+        elif is_formula:
             translation = _break_at(translation, text, ends_block=True)
     return translation
 
@@ -164,9 +167,10 @@ def _is_unchanged(source: str, description: str, current: Sequence[Block], trans
     remaining = "".join(fingerprint(block.text) for block in _drop_code(split_blocks(source), description, current))
     for block in current:
         key = fingerprint(block.text)
-        if not remaining.startswith(key) and key not in fingerprint(translation):
+        if remaining.startswith(key):
+            remaining = remaining.removeprefix(key)
+        elif key not in fingerprint(translation):
             return False
-        remaining = remaining.removeprefix(key)
     return not remaining
 
 

@@ -70,6 +70,10 @@ class _Fragment(NamedTuple):
     def starts_block(self) -> bool:
         return not self.split_cost
 
+    @property
+    def starts_sentence(self) -> bool:
+        return self.split_cost != _CLAUSE_COST
+
 
 def align_sentences(source: Sequence[Block], translated: Sequence[Block]) -> list[Aligned] | None:
     """Return the alignment by sentences and clauses, or None if it would take too long."""
@@ -160,7 +164,7 @@ class _Aligner:
                 cost += _NAME_COST * len(self._names[position] - source_names)
                 if position > start and fragment.starts_block:
                     cost += _JOIN_COST
-                if position > start and fragment.split_cost != _CLAUSE_COST:
+                if position > start and fragment.starts_sentence:
                     sentences += 1
                 length_cost = _LENGTH_COST * _deviation(length, block) ** 2
                 sentence_cost = _SENTENCE_COST * abs(sentences - source_sentences)
@@ -181,8 +185,8 @@ class _Aligner:
 
     def _follows_whole_item(self, start: int, source_item: Block | None) -> bool:
         """Return whether the part of a list item before `start` already has as many sentences as `source_item`."""
-        starts_sentence = self._fragments[start].split_cost == _SPLIT_COST
-        if source_item is None or source_item.kind != ITEM or not starts_sentence:
+        is_cut_between_sentences = self._fragments[start].split_cost == _SPLIT_COST
+        if source_item is None or source_item.kind != ITEM or not is_cut_between_sentences:
             return False
         item_start = self._find_block_starts(0, start)[-1]
         return self._count_sentences(item_start, start) >= count_sentences(source_item.text)
@@ -280,8 +284,9 @@ class _Aligner:
             has_part_of_paragraph = start <= block_start < block_end <= end
             if not has_part_of_paragraph:
                 continue
-            lacks_sentences = self._count_sentences(block_start, block_end) < sentences <= count_sentences(block.text)
-            if lacks_sentences and self._measure_deviation(start, end, block) < _MAX_REGROUPED_DEVIATION:
+            assigned_sentences = self._count_sentences(block_start, block_end)
+            needs_whole_paragraph = assigned_sentences < sentences <= count_sentences(block.text)
+            if needs_whole_paragraph and self._measure_deviation(start, end, block) < _MAX_REGROUPED_DEVIATION:
                 return True
         return False
 

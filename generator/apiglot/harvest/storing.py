@@ -74,7 +74,8 @@ def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, PoEntry]) -> Outcom
     stored = [(entries[candidate.key], candidate.msgstr) for candidate in outcome.found if candidate.key in entries]
     # The page lacks some blocks of the description, which stays doubtful even if the others are reviewed.
     is_partial = outcome.state == "doubtful" and all(candidate.is_usable for candidate in outcome.found)
-    if stored and not is_partial and all(entry.translated for entry, _ in stored):
+    is_reviewed = bool(stored) and all(entry.translated for entry, _ in stored)
+    if is_reviewed and not is_partial:
         return replace(outcome, state="kept", why="")
     if outcome.state == "taken" and not any(entry.msgstr == msgstr for entry, msgstr in stored):
         return replace(outcome, state="kept", why="the catalog has a different translation")
@@ -84,4 +85,5 @@ def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, PoEntry]) -> Outcom
 def is_stored(outcome: Outcome, entries: Mapping[MessageKey, PoEntry]) -> bool:
     """Return whether the catalogs have all the translations of a description, at least as alternatives in comments."""
     pairs = ((entries[candidate.key], candidate.msgstr) for candidate in outcome.found if candidate.key in entries)
+    # Adding a text as an alternative changes only an entry that lacks it.
     return all(entry.with_alternatives(msgstr) == entry for entry, msgstr in pairs)

@@ -76,13 +76,7 @@ class ExcerptBuilder:
         definition, field_names = self._resolve(target)
         page = self._prepare_page(definition, options, is_field=bool(field_names))
 
-        roots = [self._locations[definition]]
-        field = None
-        path = []
-        for name in field_names:
-            field = self._find_field(roots, name)
-            path.append(name + _SUFFIXES[field.shape])
-            roots = self._locate_types(field)
+        field, path, roots = self._follow_fields(definition, field_names)
         if field:
             page = replace(page, template=_TEMPLATE, title=".".join((page.title, *field_names)))
             field = _apply_path_constraints(field, field_names, page, with_notes=True)
@@ -103,8 +97,21 @@ class ExcerptBuilder:
         if field:
             for root in roots:
                 shown[root] = _show_at_path(shown[root], field_names, page)
-        excerpt = Excerpt(page=page, field=field, path=tuple(path), linked=tuple(linked) if options.depth else None)
+        excerpt = Excerpt(page=page, field=field, path=path, linked=tuple(linked) if options.depth else None)
         return _move_to_page(excerpt, shown)
+
+    def _follow_fields(
+        self, definition: str, names: Iterable[str]
+    ) -> tuple[Entry | None, tuple[str, ...], list[PageAnchor]]:
+        """Return the last of a chain of fields, its path and its types. Without fields, the type is the definition."""
+        types = [self._locations[definition]]
+        field = None
+        path = []
+        for name in names:
+            field = self._find_field(types, name)
+            path.append(name + _SUFFIXES[field.shape])
+            types = self._locate_types(field)
+        return field, tuple(path), types
 
     def _build_whole_page(self, target: str, options: Options) -> Excerpt:
         if target not in self._pages:
@@ -240,6 +247,7 @@ def _move_to_page(excerpt: Excerpt, sections: Mapping[PageAnchor, Section]) -> E
     taken: set[str] = set()
 
     def claim(src_uri: str, anchor: str) -> str:
+        """Return a unique anchor, and record it in `new_anchors`."""
         return new_anchors.setdefault(PageAnchor(src_uri, anchor), claim_anchor(taken, anchor))
 
     moved = []

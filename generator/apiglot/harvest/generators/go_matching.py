@@ -80,10 +80,13 @@ class _Matcher:
             assert place
             # Types can be recursive, so a field is visited once, whichever path leads to it.
             key = (go_type.full_name, place.owner.name, place.field.name if place.field else "")
-            if key in seen or (place.field and not _has_same_shape(go_type, place.target)):
+            if key in seen:
+                continue
+            if place.field and not _has_same_shape(go_type, place.target):
                 continue
             seen.add(key)
-            if kind != wanted:
+            model_lacks_version = kind != wanted
+            if model_lacks_version:
                 match = replace(match, role="successor")
             elif go_type.is_collection:
                 match = replace(match, role="part")
@@ -106,7 +109,7 @@ class _Matcher:
         for name, mentions in owner.fields:
             if name in model_fields:
                 yield from mentioned(mentions, path.child(name), "own")
-            elif not name[:1].islower():
+            elif not _is_json_name(name):
                 # gen-crd-api-reference-docs lists an embedded struct as a field, under its Go name.
                 for embedded, match in mentioned(mentions, path, "part"):
                     if any(field in model_fields for field, _ in embedded.fields):
@@ -126,10 +129,15 @@ class _Matcher:
         return bool(inner_names) and inner_names <= owner_names
 
 
+def _is_json_name(name: str) -> bool:
+    """Tell a field such as `timer` from an embedded struct such as `Timer`."""
+    return name[:1].islower()
+
+
 def _has_same_shape(go_type: GoType, definition: Definition | None) -> bool:
     """Reject a field whose type was replaced after the page was generated."""
     model_fields = {field.name for field in definition.fields} if definition else set()
-    page_fields = {name for name, _ in go_type.fields if name[:1].islower()}
+    page_fields = {name for name, _ in go_type.fields if _is_json_name(name)}
     if not model_fields or go_type.is_collection:
         return True  # A struct can have a schema without properties.
     # The model has an object here. A struct must share a field with it, and an enum cannot be it.

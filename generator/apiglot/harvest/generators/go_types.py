@@ -37,7 +37,9 @@ _LABEL = re.compile(r"\(? ?(?:Appears (?:in|on)|Validation):", re.IGNORECASE)
 """The start of a paragraph that the generator adds. A list can follow it."""
 # The package in `---\npackage: lights.example.org/v1`.
 _PACKAGE_IN_FRONT_MATTER = re.compile(
-    rf"\A---\s(?:(?!^---).)*?^package: *({PACKAGE.pattern})", re.DOTALL | re.MULTILINE
+    r"\A---\s(?:(?!^---).)*?"  # any text before the closing `---`
+    rf"^package: *({PACKAGE.pattern})",
+    re.DOTALL | re.MULTILINE,
 )
 
 
@@ -133,7 +135,7 @@ def _find_genref_package(name: str, anchor: str, packages: list[str]) -> str:
 def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...], heading: HtmlElement) -> GoType:
     """Read the elements between the heading of a type and the next section."""
     underlying = signature["underlying"] or ""
-    aliased = _mention_by_name(underlying, f"{package}.")
+    underlying_mentions = _mention_by_name(underlying, f"{package}.")
     appears_in: list[Mention] = []
     rows: list[list[HtmlElement]] = []
     comment: list[str] = []
@@ -146,10 +148,11 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
             rows += (row.findall("td") for row in tables[0].xpath("tr | tbody/tr"))
         elif text.startswith(_UNDERLYING):
             underlying = text.removeprefix(_UNDERLYING).strip()
-            aliased = tuple(_iter_mentions(element))
+            underlying_mentions = tuple(_iter_mentions(element))
         elif alias := _ALIAS_OF.fullmatch(text):
             underlying = alias[1]
-            aliased = _mention_by_name(underlying, anchors[0].removesuffix(signature["name"]))
+            package_prefix = anchors[0].removesuffix(signature["name"])
+            underlying_mentions = _mention_by_name(underlying, package_prefix)
         else:
             appears_in += _iter_mentions(element)
             if text and not _is_generated(element):
@@ -164,7 +167,7 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
         anchors=anchors,
         fields=tuple((_read_name(name), tuple(_iter_mentions(name))) for name, _ in field_rows),
         values=tuple((_read_value(name), _read_description(description)) for name, description in value_rows),
-        underlying=aliased,
+        underlying=underlying_mentions,
         is_collection=bool(_COLLECTION.search(underlying)),
         appears_in=tuple(appears_in),
         comment=tuple(comment),

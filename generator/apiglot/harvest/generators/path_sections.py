@@ -49,7 +49,8 @@ def read_path_sections(text: str) -> tuple[PathSection, ...]:
     current_type = PathSection(anchors=(), title="")
     for element, title, anchors in headings:
         path = _PATH.fullmatch(title)
-        api_version = _find_api_version(element, api_versions) if path and not path["fields"] else ""
+        is_lone_word = path and not path["fields"]
+        api_version = _find_api_version(element, api_versions) if is_lone_word else ""
         if PACKAGE.fullmatch(title):
             package = title
             current_type = PathSection(anchors=(), title="")

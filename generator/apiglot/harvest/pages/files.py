@@ -50,7 +50,8 @@ def load_pages(
     files = [(name, file) for name, file in _find_files(paths) if file.resolve() not in documents]
     source_files = [(name, file) for name, file in _find_files(source_paths) if file.resolve() not in documents]
     sources = _index_source_texts(source_files, index)
-    if source_paths and not documents and not any(isinstance(place, TextPath) for place in sources):
+    sources_describe_api = any(isinstance(place, TextPath) for place in sources)
+    if source_paths and not documents and not sources_describe_api:
         message = "no description of this API was found; --source-pages needs the originals of the pages"
         raise ConfigError(message, where=str(source_paths[0]))
     for name, file in files:
@@ -67,13 +68,18 @@ def _index_source_texts(files: Iterable[tuple[str, Path]], index: ApiIndex) -> d
     sources: dict[_Place, dict[str, str]] = {}
     for name, file in files:
         # Translated CRDs share a folder with their originals.
-        if original_file_name(file.name) != file.name:
+        if _is_partial_crd(file):
             continue
         for description in _load(name, file, index).texts:
             place = _locate(description)
             if place and description.text:
                 sources.setdefault(place, {}).setdefault(file.name, description.text)
     return sources
+
+
+def _is_partial_crd(file: Path) -> bool:
+    """Return whether a file is named like `doc-ru-widgets.yaml`, which has only the translated parts of a CRD."""
+    return original_file_name(file.name) != file.name
 
 
 def _locate(text: PageText) -> _Place:
@@ -84,9 +90,10 @@ def _locate(text: PageText) -> _Place:
 def _identify(page: HarvestedPage, file: Path) -> HarvestedPage:
     """Mark a page as generated, or give it the digest by which an export can later replace it."""
     # A `doc-ru-` file is only a part of a CRD, so no export takes its place.
-    is_whole_crd = file.suffix in (".yaml", ".yml") and original_file_name(file.name) == file.name
+    is_whole_crd = file.suffix in (".yaml", ".yml") and not _is_partial_crd(file)
     if is_whole_crd and page.texts:
-        if any(listing.writer == "source" for listing in Records().find_listings(file.resolve())):
+        is_exported = any(listing.writer == "source" for listing in Records().find_listings(file.resolve()))
+        if is_exported:
             return page._replace(generated_file=file.resolve())
         return page._replace(digest=digest_page(file.read_bytes()), is_reference=True)
     if file.suffix != ".md" or file.stat().st_size > _MAX_BYTES:

@@ -66,7 +66,8 @@ def read_kubernetes_page(text: str, index: ApiIndex) -> Iterator[PageText]:
     front_matter = _FRONT_MATTER.match(text)
     settings = dict(_SETTING.findall(front_matter[1])) if front_matter else {}
     body = _STRAY_SETTING.sub("", text[front_matter.end() :] if front_matter else text)
-    if is_html(body) or not any(map(_FIELD_LINE.match, body.split("\n"))):
+    is_markdown_list = not is_html(body) and any(map(_FIELD_LINE.match, body.split("\n")))
+    if not is_markdown_list:
         yield from _PageReader(settings, index).read(body)
         return
     # The list layout is read twice: first its comments, for the English, and then the rest.
@@ -111,7 +112,9 @@ def _flatten_fields(body: str) -> str:
             margin = None
             lines.append(line)
         else:
-            lines.append("  " + _ANCHOR.sub(r"\n\n  \g<0>", line[min(indent, margin) :]))
+            dedented = line[min(indent, margin) :]
+            # The anchor of an inline type starts a new paragraph.
+            lines.append("  " + _ANCHOR.sub(r"\n\n  \g<0>", dedented))
     return "\n".join(lines)
 
 
@@ -138,6 +141,7 @@ class _PageReader:
             elif element.tag == "table" and (rows := list(self._read_table(element))):
                 yield from (*self._flush_intro(), *rows)
             elif self._is_field_list(element):
+                # Read the list first, because its leading bullets can still belong to the introduction.
                 fields = self._read_list(element, self._intro)
                 yield from (*self._flush_intro(), *fields)
             elif element.tag == "hr":
@@ -241,7 +245,7 @@ class _PageReader:
         return not isinstance(node, str) and node.tag in {"ul", "ol"} and any(map(self._find_field_name, node))
 
     def _read_list(self, items: HtmlElement, prose: list[Node]) -> list[PageText]:
-        """Return the descriptions of the fields in a list. Ordinary bullets among them are added to `prose`."""
+        """Return the descriptions of the fields in a list. Ordinary bullets before them are added to `prose`."""
         fields: list[PageText] = []
         for item in items:
             if name := self._find_field_name(item):
@@ -276,8 +280,8 @@ class _PageReader:
         if text != name:
             yield PageText(label=label, path=path, text=text)
         if type_name:
-            path = TextPath(owner=type_.name) if type_ and type_.name.endswith(f".{type_name}") else None
-            yield PageText(label=type_name, path=path, text=_strip_emphasis(type_text))
+            type_path = TextPath(owner=type_.name) if type_ and type_.name.endswith(f".{type_name}") else None
+            yield PageText(label=type_name, path=type_path, text=_strip_emphasis(type_text))
         yield from nested
 
 
@@ -324,7 +328,9 @@ def _skip_title(item: HtmlElement) -> list[Node]:
 
 def _split_type_description(text: str, type_name: str) -> tuple[str, str]:
     """Split off the description of an inline type without an anchor: it is emphasized or starts with the name."""
-    start = re.search(rf"\n\n(?:[*`]*{re.escape(type_name)}(?![A-Za-z0-9.])|\*+[^\s*][^\n]*\*[.。]?\Z)", text)
+    leading_name = rf"[*`]*{re.escape(type_name)}(?![A-Za-z0-9.])"
+    emphasized_last_line = r"\*+[^\s*][^\n]*\*[.。]?\Z"
+    start = re.search(rf"\n\n(?:{leading_name}|{emphasized_last_line})", text)
     return (text[: start.start()], text[start.start() :].strip()) if start else (text, "")
 
 
@@ -336,4 +342,6 @@ def _strip_merge_hints(text: str) -> str:
 
 def _strip_emphasis(text: str) -> str:
     """Remove the italics or bold around the lines of an inline type's description."""
-    return re.sub(r"^( *\* )?\*+(?=[^\s*])|(?<=[^\s*])\*+$", r"\1", text, flags=re.MULTILINE)
+    opening = r"^(?P<bullet> *\* )?\*+(?=[^\s*])"
+    closing = r"(?<=[^\s*])\*+$"
+    return re.sub(f"{opening}|{closing}", r"\g<bullet>", text, flags=re.MULTILINE)

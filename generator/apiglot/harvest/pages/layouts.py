@@ -32,12 +32,13 @@ def read_page(text: str, file: str, index: ApiIndex, *, original: str = "") -> t
     """
     if _SCHEMA.search(text):
         try:
-            definition = next(_parse_yaml(original), {})
+            original_crd = next(_parse_yaml(original), {})
             # The name of a `doc-ru-` file identifies one CRD. Any other file can have several whole ones.
-            max_documents = None if original_file_name(file) == file else 1
+            is_partial_crd = original_file_name(file) != file
+            max_documents = 1 if is_partial_crd else None
             descriptions: list[PageText] = []
             for translated in islice(_parse_yaml(text), max_documents):
-                descriptions += _read_crd(translated, file, definition, index)
+                descriptions += _read_crd(translated, file, original_crd, index)
         except SourceError as error:
             return [], f"line {error.where.rpartition(':')[2]}: {error.message}"
     elif _MARKED_UP.search(text):
@@ -61,9 +62,9 @@ def original_file_name(file: str) -> str:
     return re.sub(_TRANSLATED_CRD, r"\1.yaml", file)
 
 
-def _read_crd(translated: dict[str, Any], file: str, definition: Any, index: ApiIndex) -> Iterator[PageText]:
-    """Yield the descriptions of a translated CRD; `definition` is the original, or empty."""
-    spec = _mapping(_mapping(definition).get("spec")) or _mapping(translated.get("spec"))
+def _read_crd(translated: dict[str, Any], file: str, original_crd: Any, index: ApiIndex) -> Iterator[PageText]:
+    """Yield the descriptions of a translated CRD; `original_crd` is empty if it is unknown."""
+    spec = _mapping(_mapping(original_crd).get("spec")) or _mapping(translated.get("spec"))
     plural = _mapping(spec.get("names")).get("plural") or original_file_name(file).partition(".")[0]
     versions = _mapping(translated.get("spec")).get("versions") or ()
     for version in map(_mapping, versions):

@@ -34,8 +34,8 @@ _TABLE_RULE = re.compile(r"\|[-| :]+")
 _TYPE = r"(?:string|integer|number|boolean|object|array|[A-Z][A-Za-z0-9]*)(?: (?:array|map))*"
 # The first line of a row: `shade`, `| spec * LampSpec |`, `watts integer\tDie Leistung.` A star means required.
 _FIELD_ROW = re.compile(
-    r"(?:\| *)?`?(?P<name>[A-Za-z$][A-Za-z0-9_$-]*)`?(?: ?\\?\*)?"
-    rf"(?P<cells> +{_TYPE}(?: [^\t|]*)?[\t|].*| *[\t|].*)?"
+    r"(?:\| *)?`?(?P<name>[A-Za-z$][A-Za-z0-9_$-]*)`?(?: ?\\?\*)?"  # the name, with any bar, backticks and star
+    rf"(?P<cells> +{_TYPE}(?: [^\t|]*)?[\t|].*| *[\t|].*)?"  # any further cells, with or without a type first
 )
 # What precedes the description in a row: tabs, a bar or a blank line, perhaps after a cell with the type.
 _FIRST_CELL_END = re.compile(rf"(?:(?:\t|\| *){_TYPE} *)?(?:\t+|\| *\n?)|\n *\n")
@@ -78,7 +78,8 @@ def _split_sections(lines: Iterable[str], index: ApiIndex) -> list[_Section]:
         elif go_import and name in index.short_names and not (in_section and _awaits_type(sections[-1])):
             subject = index.find_type(name, go_import, kind or name)
             # The summary above the import line has the same heading.
-            while not kind and sections and sections[-1].subject is subject:
+            is_first_in_chapter = not kind
+            while is_first_in_chapter and sections and sections[-1].subject is subject:
                 sections.pop()
             kind = kind or name
         if subject is not None:
@@ -153,7 +154,10 @@ def _read_parameters(operation: Operation, lines: list[str], index: ApiIndex) ->
     known = "|".join(map(re.escape, sorted(names, key=len, reverse=True)))
     # The name and the text of `| pretty | string | Text |`. Without separators, as in `prettystringText`, only a known
     # name can be told from its type.
-    pattern = re.compile(rf"(?:\| *)?`?([a-z][A-Za-z]*(?=`? *[\t|])|{known})`?(?: ?\*)?\s*\|?\s*{_TYPE}\s*\|?\s*(.*)")
+    name_before_separator = r"[a-z][A-Za-z]*(?=`? *[\t|])"
+    name_cell = rf"(?:\| *)?`?({name_before_separator}|{known})`?(?: ?\*)?"
+    gap = r"\s*\|?\s*"
+    pattern = re.compile(f"{name_cell}{gap}{_TYPE}{gap}(.*)")
     rows = {}
     for number, line in enumerate(lines):
         if match := pattern.match(line):

@@ -35,8 +35,12 @@ letters, a capital and twelve small letters.
 GroupFile = dict[str, list[Passage]]
 """The passages of each path."""
 
-_DIGESTS = re.compile(rb"\n[- ] (?:\? )?'?([0-9a-f]{16}) (?:([0-9a-f]{16}) )?")
-"""Finds the one or two digests of each key without parsing the file. YAML puts `? ` before a long key."""
+_DIGESTS = re.compile(
+    rb"\n[- ] (?:\? )?'?"  # the start of a key; YAML puts `? ` before a long one
+    rb"([0-9a-f]{16}) "  # the digest of the opening
+    rb"(?:([0-9a-f]{16}) )?"  # that of the sentence, unless it is the first
+)
+"""Finds the one or two digests of each key without parsing the file."""
 _SMALL_LETTERS = re.compile(r"a+")
 _COUNT = re.compile(r"\d+")
 _NO_LETTERS = "0"
@@ -52,7 +56,7 @@ def split_passage(english: str, translation: str) -> Passage:
     for sentence, translated in pair_sentences(english, translation):
         sentences.append(sentence)
         digests = [digest_text(" ".join(sentences))]
-        if passage:
+        if len(sentences) > 1:
             digests.append(digest_text(sentence))
         case = _SMALL_LETTERS.sub(lambda run: str(len(run[0])), describe_case(sentence))
         passage[" ".join((*digests, case or _NO_LETTERS))] = translated

@@ -20,8 +20,12 @@ from apiglot.record import Record
 from apiglot.text.inline import MASK
 from apiglot.text.literals import find_literals, mask_literals
 
-_BREAK = re.compile(rf"""(?<=[.!?:])\s+|(?<=[.!?]["')])\s+|{MASK}[^\s{MASK}]*\s+""")
-"""Where a paragraph may have ended: after a stop, or after a masked URL."""
+_BREAK = re.compile(
+    r"(?<=[.!?:])\s+"  # after `It glows.`
+    r"""|(?<=[.!?]["')])\s+"""  # after `(It glows.)`
+    rf"|{MASK}[^\s{MASK}]*\s+"  # after a masked URL and any punctuation
+)
+"""Where a paragraph may have ended."""
 _MAX_BREAKS = 64
 """No Kubernetes comment has this many sentences; the limit keeps the search linear in the size of a text."""
 _QUOTED_NAME = re.compile(r"`(\w+)`(?= )")

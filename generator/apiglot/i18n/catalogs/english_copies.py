@@ -25,7 +25,7 @@ from apiglot.i18n.po.formats import read_format
 
 _CHECK_NAMES = ("text-untranslated", "english-left")
 """The name and the id of the check whose dismissal marks a copy as intended."""
-_INTENDED = f"apiglot-ignore: {_CHECK_NAMES[0]}"
+_INTENDED_NOTE = f"apiglot-ignore: {_CHECK_NAMES[0]}"
 _INTENDED_COMMENT = re.compile(
     rf"^[ \t]*apiglot-ignore\b.*\b(?:{'|'.join(_CHECK_NAMES)})\b", re.MULTILINE | re.IGNORECASE
 )
@@ -33,7 +33,7 @@ _INTENDED_COMMENT = re.compile(
 _INTENDED_FLAGS = frozenset(f"ignore-{name}" for name in (*_CHECK_NAMES, "same"))
 """`ignore-same` is Weblate's flag for the same purpose."""
 _FIRST_FORMAT_WITH_MARKS = 5
-_FILLED_FILE = 5
+_MIN_COPIES_BY_TOOL = 5
 """A file with this many copied sentences was filled by a tool."""
 
 
@@ -48,12 +48,12 @@ def clear_english_copies(catalog: Catalog) -> Catalog:
         labels = {entry.key for entry in copies if _is_translatable(entry, catalog.locale)}
     # Before there were marks, a person kept a label in English by copying it.
     predates_marks = (read_format(catalog) or 0) < _FIRST_FORMAT_WITH_MARKS
-    is_filled_by_tool = len(prose) >= _FILLED_FILE
+    is_filled_by_tool = len(prose) >= _MIN_COPIES_BY_TOOL
     keeps_labels = predates_marks and not is_filled_by_tool
 
     def clear(entry: PoEntry) -> PoEntry:
         if entry.key in labels and keeps_labels:
-            return entry.with_notes(_INTENDED)
+            return entry.with_notes(_INTENDED_NOTE)
         return _clear_copy(entry) if entry.key in prose or entry.key in labels else entry
 
     return catalog.mapped(clear)
@@ -84,8 +84,8 @@ def settle_copies(
         return any(fnmatchcase(place, pattern) for place in places for pattern in patterns)
 
     def settle(entry: PoEntry) -> PoEntry:
-        # The first pass has cleared this copy.
-        if entry.repeats_source:
+        was_cleared_in_first_pass = entry.repeats_source
+        if was_cleared_in_first_pass:
             return entry.as_source_copy() if is_intended(entry) else entry
         if catalog.domain in {UI, ARCHIVE} or not _is_unmarked_copy(entry):
             return entry

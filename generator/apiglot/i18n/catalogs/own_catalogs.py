@@ -36,6 +36,7 @@ class CatalogFile:
     def __init__(self, where: str, locale: str, content: bytes | OSError) -> None:
         self.where = where
         self.locale = locale
+        self.is_pot = not locale
         self.domain = PurePosixPath(where).stem
         self.content = content
         self.is_signed = isinstance(content, bytes) and is_signed_catalog(content)
@@ -45,8 +46,9 @@ class CatalogFile:
         """The catalog, or why it cannot be read."""
         if isinstance(self.content, OSError):
             return CatalogError(f"cannot be read: {self.content.strerror}; fix that and run again", where=self.where)
-        # gettext writes nothing for a catalog without messages, which these two can be.
-        if self.locale and not self.content and self.domain not in {UI, ARCHIVE}:
+        # gettext writes nothing for a catalog without messages, which ui.po and archive.po can be.
+        may_be_empty = self.is_pot or self.domain in {UI, ARCHIVE}
+        if not self.content and not may_be_empty:
             return CatalogError("is empty; restore it, or delete it to start without translations", where=self.where)
         try:
             catalog = read_po(self.content, self.where, self.domain, self.locale)
@@ -64,10 +66,10 @@ def select_own_files(files: Sequence[CatalogFile], find_keys: FindKeys) -> list[
     signed = [file for file in files if file.is_signed]
     if len(signed) == len(files):
         return signed
-    pots = {file.domain: file for file in files if not file.locale and _is_own_pot(file, signed)}
+    pots = {file.domain: file for file in files if file.is_pot and _is_own_pot(file, signed)}
 
     def is_own(file: CatalogFile) -> bool:
-        if not file.locale:
+        if file.is_pot:
             return file.domain in pots
         if file.is_signed:
             return True
@@ -93,7 +95,8 @@ def _is_own_pot(file: CatalogFile, signed: Sequence[CatalogFile]) -> bool:
         catalog = other.parsed
         if not isinstance(catalog, Catalog):
             continue
-        is_format_1_pot = not other.locale and not read_format(catalog)
+        # Only the later formats state their number in the header.
+        is_format_1_pot = other.is_pot and not read_format(catalog)
         if is_format_1_pot and catalog.header == pot.header:
             return True
         if other.domain == file.domain and _is_mostly_among(pot, catalog.by_key):
@@ -118,16 +121,20 @@ def _is_own_archive(file: CatalogFile, others: Sequence[CatalogFile]) -> bool:
 
 def _translates(file: CatalogFile, pot: CatalogFile | None, find_keys: FindKeys) -> bool:
     """Return whether a PO file has both the name and the messages of one of Apiglot's domains."""
-    keys = {*find_keys(file.domain)}
-    if pot and isinstance(pot.parsed, Catalog):
-        keys.update(pot.parsed.by_key)
-    if not keys:
+    current_keys = find_keys(file.domain)
+    readable_pot = pot.parsed if pot and isinstance(pot.parsed, Catalog) else None
+    domain_keys = set(current_keys)
+    if readable_pot is not None:
+        domain_keys.update(readable_pot.by_key)
+    if not domain_keys:
         return False
     # Nothing is written while a catalog is unreadable, so reporting it is safe.
-    if not isinstance(file.parsed, Catalog) or _is_mostly_among(file.parsed, keys):
+    if not isinstance(file.parsed, Catalog):
         return True
-    # A platform's export can also have every key that was ever removed.
-    return pot is not None and isinstance(pot.parsed, Catalog) and _is_mostly_among(pot.parsed, file.parsed.by_key)
+    if _is_mostly_among(file.parsed, domain_keys):
+        return True
+    # A platform's export can also have every key that was ever removed. It still covers most of the POT file.
+    return readable_pot is not None and _is_mostly_among(readable_pot, file.parsed.by_key)
 
 
 def _is_mostly_among(catalog: Catalog, keys: Collection[MessageKey]) -> bool:
@@ -137,19 +144,27 @@ def _is_mostly_among(catalog: Catalog, keys: Collection[MessageKey]) -> bool:
 
 def find_copies(files: Sequence[CatalogFile], find_keys: FindKeys) -> list[CatalogFile]:
     """Return the backup copies among Apiglot's catalogs: the files named after no present or former domain."""
+    known_domains = _find_known_domains(files, find_keys)
+    suspects = [file for file in files if file.domain not in known_domains]
+    if not suspects:
+        return []
+    former_domains = _find_former_domains(files, known_domains)
+    # A broken file cannot be judged. It is reported, and nothing is written until it is fixed.
+    return [file for file in suspects if file.domain not in former_domains and isinstance(file.parsed, Catalog)]
+
+
+def _find_known_domains(files: Sequence[CatalogFile], find_keys: FindKeys) -> set[str]:
+    """Return the domains that are recognized by their name, by the references of a PO file, or by current messages."""
     domains = {UI, COMMON, CORE, ARCHIVE}
-    # The safety copies that a killed command left are Apiglot's own.
-    domains.update(file.domain for file in files if is_catalog_copy(f"{file.domain}.po"))
     for file in files:
-        if file.domain not in domains and file.locale and _refers_to_its_domain(file):
+        if file.domain in domains:
+            continue
+        # The safety copies that a killed command left are Apiglot's own.
+        is_safety_copy = is_catalog_copy(f"{file.domain}.po")
+        if is_safety_copy or (not file.is_pot and _refers_to_its_domain(file)):
             domains.add(file.domain)
     undecided = {file.domain for file in files} - domains
-    domains.update(domain for domain in undecided if find_keys(domain))
-
-    if any(file.domain not in domains for file in files):
-        domains.update(_find_former_domains(files, domains))
-    # A broken file cannot be judged. It is reported, and nothing is written until it is fixed.
-    return [file for file in files if file.domain not in domains and isinstance(file.parsed, Catalog)]
+    return domains | {domain for domain in undecided if find_keys(domain)}
 
 
 def _find_former_domains(files: Sequence[CatalogFile], known: Container[str]) -> list[str]:
@@ -157,8 +172,8 @@ def _find_former_domains(files: Sequence[CatalogFile], known: Container[str]) ->
 
     Their PO files are no evidence: they may be gone, or have the references that `msgmerge` gave them.
     """
-    pots = [file.parsed for file in files if not file.locale and isinstance(file.parsed, Catalog)]
-    translated = {file.domain for file in files if file.locale}
+    pots = [file.parsed for file in files if file.is_pot and isinstance(file.parsed, Catalog)]
+    translated = {file.domain for file in files if not file.is_pot}
     candidates = [pot for pot in pots if pot.domain not in known]
     candidates = [pot for pot in candidates if pot.domain in translated or _is_named_in_comments(pot)]
 

@@ -47,17 +47,12 @@ _NO_ARCHIVE = Catalog(domain=ARCHIVE)
 
 def interpret_catalogs(files: Sequence[Catalog]) -> Iterator[Catalog]:
     """Apply `interpret_entries` to the PO files among a project's catalogs, and restore their lost review states."""
-    pots = {}
-    archives = {}
-    for file in files:
-        if not file.locale and supports_round_trips(file):
-            pots[file.domain] = file
-        if file.domain == ARCHIVE:
-            archives[file.locale] = _ArchiveIndex(file)
+    pot_files = [file for file in files if not file.locale]
+    po_files = [file for file in files if file.locale]
+    pots = {file.domain: file for file in pot_files if supports_round_trips(file)}
+    archives = {file.locale: _ArchiveIndex(file) for file in po_files if file.domain == ARCHIVE}
 
-    for file in files:
-        if not file.locale:
-            continue
+    for file in po_files:
         if file.domain == ARCHIVE:
             yield interpret_entries(file)
         else:

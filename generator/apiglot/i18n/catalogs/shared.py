@@ -28,7 +28,8 @@ from apiglot.i18n.po.stored_entries import interpret_entries
 from apiglot.model.api import Api
 from apiglot.record import Record
 
-_STATED_FORMAT = re.compile(rf"{FORMAT_HEADER[0]}: *(\d+)")
+_FORMAT_FIELD = FORMAT_HEADER[0]
+_STATED_FORMAT = re.compile(rf"{_FORMAT_FIELD}: *(\d+)")
 """Matches `X-Apiglot-Catalog-Format: 9`."""
 _FORMAT_WITHOUT_POT = "2"
 """Lone PO files get the migrations after this format. Those add a translation only where its English is the same."""
@@ -84,6 +85,7 @@ def read_shared_catalogs(root: Path, sources: Sequence[str], locale: str, domain
             raise ConfigError(message, where=FILE_NAME)
         selected = (file for file in files if not domain or file.stem == domain)
         in_locale = _read_locale(root, selected, locale)
+        # The archive comes last, so that a current translation takes precedence.
         catalogs += sorted(in_locale, key=lambda catalog: catalog.domain == ARCHIVE)
     return tuple(catalogs)
 
@@ -176,8 +178,8 @@ def _read_format_header(source: Path) -> tuple[tuple[str, str], ...]:
     for file in _list_pot_files(source):
         with suppress(OSError):
             stated = _STATED_FORMAT.search(file.read_text(encoding="utf-8", errors="replace"))
-            return ((FORMAT_HEADER[0], stated[1]),) if stated else ()
-    return ((FORMAT_HEADER[0], _FORMAT_WITHOUT_POT),)
+            return ((_FORMAT_FIELD, stated[1]),) if stated else ()
+    return ((_FORMAT_FIELD, _FORMAT_WITHOUT_POT),)
 
 
 def _read_locale(root: Path, files: Iterable[Path], locale: str) -> Iterator[Catalog]:
@@ -187,12 +189,14 @@ def _read_locale(root: Path, files: Iterable[Path], locale: str) -> Iterator[Cat
         if in_gettext_layout and not _is_same_locale(file.parents[1].name, locale):
             continue
         where = _display_path(root, file)
-        is_named = in_gettext_layout or any(_is_same_locale(name, locale) for name in (file.stem, file.parent.name))
+        path_has_locale = in_gettext_layout or any(
+            _is_same_locale(name, locale) for name in (file.stem, file.parent.name)
+        )
         try:
-            catalog = read_po(file.read_bytes(), where, file.stem, locale if is_named else "")
+            catalog = read_po(file.read_bytes(), where, file.stem, locale if path_has_locale else "")
         except OSError as error:
             raise CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where) from None
-        if is_named or _is_same_locale(dict(catalog.header).get("Language", ""), locale):
+        if path_has_locale or _is_same_locale(dict(catalog.header).get("Language", ""), locale):
             yield interpret_entries(replace(catalog, locale=locale))
 
 

@@ -39,6 +39,7 @@ _ANGLE_BRACKETS = re.compile(r"</?[^\W\d][^<>\n]*>")
 _LINE_BREAK = re.compile(r"</?br\s*/?>", re.IGNORECASE)
 _TYPO_SIMILARITY = 0.9
 _WIKIPEDIA = "wikipedia"
+"""The key that all articles of Wikipedia share, because their titles differ between languages."""
 
 
 def check_code(pair: Pair, context: CheckContext) -> Iterator[Hit]:
@@ -99,7 +100,8 @@ def _find_unmatched_codes(codes: dict[str, str], other_codes: dict[str, str], ot
             continue
         # `id: null` may be spelled out as "`id` is `null`".
         assignment = _ASSIGNMENT.fullmatch(normalized)
-        if not (assignment and all(part.strip("\"'") in other_codes for part in assignment.groups())):
+        is_spelled_out = assignment and all(part.strip("\"'") in other_codes for part in assignment.groups())
+        if not is_spelled_out:
             unmatched.append(written)
     return unmatched
 
@@ -168,7 +170,7 @@ def check_markup(pair: Pair, context: CheckContext) -> Iterator[Hit]:
 
 
 def _check_urls(pair: Pair, context: CheckContext) -> Iterator[Hit]:
-    languages = _match_languages(pair.source.urls, context.language)
+    languages = _build_language_pattern(pair.source.urls, context.language)
     source = {_normalize_url(url, languages): url for url in sorted(pair.source.urls)}
     translated = {_normalize_url(url, languages): url for url in sorted(pair.translation.urls)}
     missing = [url for key, url in source.items() if key not in translated]
@@ -214,7 +216,7 @@ def _check_tool_markers(pair: Pair) -> Iterator[Hit]:
             yield hit("tag-left", start, end, marker=pair.translation.prose[start:end])
 
 
-def _match_languages(source_urls: Iterable[str], language: str) -> str:
+def _build_language_pattern(source_urls: Iterable[str], language: str) -> str:
     """Return a pattern for the language codes that may replace each other in a URL, including those of the source."""
     codes = {"en", language}
     for url in source_urls:
@@ -281,7 +283,8 @@ def must_keep_name(name: str, msgid: str, context: CheckContext) -> bool:
     if not context.house_style:
         return False
     as_field = name[0].lower() + name[1:]
-    return name in names.kinds or as_field not in names.fields
+    is_field_name = as_field in names.fields and name not in names.kinds
+    return not is_field_name
 
 
 def _is_identified(name: str, pair: Pair, context: CheckContext) -> bool:

@@ -15,10 +15,12 @@ from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.merging.supplied import is_unedited_copy
 
 _NEGATION = re.compile(
-    r"\b(?:not|no|never|cannot|without|unless|neither|nor|none)\b|\w+n['’]t\b|\bnon-?\w+|\b(?:un(?!i)|dis|in(?=valid|active))\w+",
+    r"\b(?:not|no|never|cannot|without|unless|neither|nor|none)\b"
+    r"|\w+n['’]t\b"  # isn't
+    r"|\bnon-?\w+"  # non-empty
+    r"|\b(?:un(?!i)|dis|in(?=valid|active))\w+",  # unset, disabled, invalid; but not unique
     re.IGNORECASE,
 )
-"""Matches `not`, `isn't`, `non-empty` and `disabled`, but not `unique`."""
 _TOKEN = re.compile(r"\w+")
 _MIN_WORDS = 4
 _MIN_SIMILARITY = 0.5
@@ -33,15 +35,15 @@ def check_consistency(pairs: Iterable[tuple[str, Pair]]) -> Iterator[tuple[str, 
         entry = pair.entry
         translated = _normalize(entry.msgstr)
         source_key = (_normalize_msgid(entry.msgid), entry.msgctxt, pair.ui)
-        other_file, same_source = by_source.setdefault(source_key, (file, pair))
-        if same_source is not pair and _normalize(same_source.entry.msgstr) != translated:
-            quote = shorten_quote(same_source.entry.msgstr)
-            place = _format_location(other_file, same_source)
+        other_file, first_with_source = by_source.setdefault(source_key, (file, pair))
+        if first_with_source is not pair and _normalize(first_with_source.entry.msgstr) != translated:
+            quote = shorten_quote(first_with_source.entry.msgstr)
+            place = _format_location(other_file, first_with_source)
             yield file, pair, hit("translation-inconsistent", other=quote, place=place)
 
-        other_file, same_translation = by_translation.setdefault(translated, (file, pair))
-        if same_translation is not pair:
-            yield from _check_shared_translation(file, pair, other_file, same_translation)
+        other_file, first_with_translation = by_translation.setdefault(translated, (file, pair))
+        if first_with_translation is not pair:
+            yield from _check_shared_translation(file, pair, other_file, first_with_translation)
 
 
 def _check_shared_translation(file: str, pair: Pair, other_file: str, other: Pair) -> Iterator[tuple[str, Pair, Hit]]:
