@@ -47,7 +47,9 @@ class Wholes:
         """
         done = 0
         for start in range(len(blocks)):
-            if start >= done and (match := self._match(blocks[start:])):
+            if start < done:
+                continue  # The block is part of the previous match.
+            if match := self._match(blocks[start:]):
                 source, whole = match
                 yield blocks[done:start], None
                 yield _parse_translation(whole.text, source), whole

@@ -67,7 +67,8 @@ def find_conflicts(folder: Path, *, with_resolved: bool = False) -> list[Conflic
     depth = _find_depth(folder)
     if depth is None:
         return []
-    unmerged, staged = _list_stages(folder, "../" * depth or ".")
+    path_to_top = "../" * depth if depth > 0 else "."
+    unmerged, staged = _list_stages(folder, path_to_top)
     stages_by_path = staged | unmerged
     contents = {}
     blob_ids: list[str] = []

@@ -77,14 +77,14 @@ class Journal:
         with _locate_errors_at(target):
             backup = self._log_change(target, _digest(content))
             with _replacing(target, content):
-                _keep_version(target, backup)
+                _link_or_copy(target, backup)
                 verify()
 
     def remove(self, target: Path, verify: Callable[[], object]) -> None:
         """Remove a file, unless `verify` raises."""
         with _locate_errors_at(target):
             backup = self._log_change(target, digest="")
-            _keep_version(target, backup)
+            _link_or_copy(target, backup)
             verify()
             target.unlink(missing_ok=True)
 
@@ -104,11 +104,11 @@ class Journal:
         for catalog in catalogs:
             if not catalog.is_file():
                 continue
-            copy = _name_copy(catalog, catalog)
+            copy = _name_copy(catalog, version=catalog)
             if not copy.exists():
                 with _locate_errors_at(catalog):
-                    self._log(_Step(action="copy", path=self._name(copy)))
-                    _keep_version(catalog, copy)
+                    self._log(_Step(action="copy", path=self._relative_path(copy)))
+                    _link_or_copy(catalog, copy)
                 copies.append(copy)
         return copies
 
@@ -132,26 +132,26 @@ class Journal:
                     history.setdefault(step.path, []).append(index)
 
             # Undoing also moves translations between PO files, so it needs the same copies as writing.
-            originals = {}
+            old_catalogs = {}
             for path, indexes in history.items():
-                if original := self._copy_old_catalog(path, indexes[0]):
-                    originals[path] = original
-                    copies.add(original)
+                if old_catalog := self._copy_old_catalog(path, indexes[0]):
+                    old_catalogs[path] = old_catalog
+                    copies.add(old_catalog)
 
             # The copy of an old version stays if that version is neither restored nor in git.
             needed = set()
             for path, indexes in reversed(history.items()):
                 if self._locate(path) in self.committed:
-                    is_safe = self._was_committed(path, indexes[0])
+                    is_preserved = self._is_backup_in_git(path, indexes[0])
                 else:
-                    is_safe = self._restore(path, indexes)
-                if not is_safe and path in originals:
-                    needed.add(originals[path])
+                    is_preserved = self._restore(path, indexes)
+                if not is_preserved and path in old_catalogs:
+                    needed.add(old_catalogs[path])
             for copy in copies - needed - self.committed:
                 _remove_copy(copy)
             self._remove_new_folders(start)
             self._forget(start)
-            return sorted(self._name(copy) for copy in needed)
+            return sorted(self._relative_path(copy) for copy in needed)
 
     def discard(self) -> None:
         """Make the changes final, and remove the journal."""
@@ -171,7 +171,7 @@ class Journal:
             header, *lines = (self._folder / _LOG).read_bytes().splitlines(keepends=True)
             if header != self._format_header():
                 return
-        except (FileNotFoundError, NotADirectoryError, ValueError):
+        except (FileNotFoundError, NotADirectoryError, ValueError):  # An empty log has no header to unpack.
             return
         offset = len(header)
         for line in lines:
@@ -180,27 +180,27 @@ class Journal:
                 self._steps.append(msgspec.json.decode(line, type=_Step))
                 self._offsets.append(offset)
             offset += len(line)
-        self._find_committed_files()
+        self._load_committed_files()
 
-    def _find_committed_files(self) -> None:
+    def _load_committed_files(self) -> None:
         """Fill `committed`, whose files `undo` leaves alone.
 
         Apiglot's output is deterministic, so a file can have the bytes that it wrote and yet come from git.
         """
         with contextlib.suppress(FileNotFoundError):
             self._head = (self._folder / _HEAD).read_text(encoding="ascii", errors="replace")
-        if not self._head.isalnum():
+        if not self._head.isalnum():  # Only a commit id may become an argument of git.
             self._head = ""
         path_to_top = read_git_output(self._root, "rev-parse", "--show-cdup").decode().strip()  # Such as `../../`.
         top = Path(os.path.normpath(self._root / path_to_top))
         changed = list_changed_files(top, self._head, "HEAD") if self._head else list_committed_files(top)
         self.committed = changed - list_changed_files(top, "HEAD")
 
-    def _was_committed(self, path: str, index: int) -> bool:
+    def _is_backup_in_git(self, path: str, index: int) -> bool:
         """Return whether git has the version of a file that a step replaced."""
         backup = self._locate_backup(index)
         if not backup.is_file():
-            return True
+            return True  # There is no old version to lose.
         committed = read_committed_file(self._locate(path), self._head)
         return backup.read_bytes().splitlines() == committed.splitlines()
 
@@ -213,7 +213,7 @@ class Journal:
         # The missing folders are those below the nearest parent that exists.
         new_folders = next(count for count, folder in enumerate(target.parents) if folder.is_dir())
         action: Literal["add", "replace"] = "replace" if target.is_file() else "add"
-        self._log(_Step(action=action, path=self._name(target), digest=digest, new_folders=new_folders))
+        self._log(_Step(action=action, path=self._relative_path(target), digest=digest, new_folders=new_folders))
         return self._locate_backup(len(self._steps) - 1)
 
     def _log(self, step: _Step) -> None:
@@ -257,8 +257,8 @@ class Journal:
         if not copy.exists():
             # On a full disk, undoing without the copy is still better than not undoing.
             with contextlib.suppress(OSError):
-                self._log(_Step(action="copy", path=self._name(copy)))
-                _keep_version(backup, copy)
+                self._log(_Step(action="copy", path=self._relative_path(copy)))
+                _link_or_copy(backup, copy)
         return copy
 
     def _restore(self, path: str, indexes: Sequence[int]) -> bool:
@@ -285,7 +285,7 @@ class Journal:
     def _locate_backup(self, index: int) -> Path:
         return self._folder / str(index)
 
-    def _name(self, target: Path) -> str:
+    def _relative_path(self, target: Path) -> str:
         try:
             return os.path.relpath(target, self._root)
         except ValueError:  # It is on another Windows drive.
@@ -300,6 +300,7 @@ def _digest(content: bytes) -> str:
 
 
 def _digest_file(path: Path) -> str:
+    """Return the digest of a file. A missing one has "", like the step that removes it."""
     return _digest(path.read_bytes()) if path.is_file() else ""
 
 
@@ -328,11 +329,12 @@ def _remove_copy(copy: Path) -> None:
     stem, _, _ = copy.name.rpartition(".before-")
     catalog = copy.with_name(f"{stem}.po")
     # The name of a copy has the digest of its content, so it still fits unless the copy was edited.
-    if _name_copy(catalog, copy) == copy or _digest_file(copy) == _digest_file(catalog):
+    is_unedited = _name_copy(catalog, version=copy) == copy
+    if is_unedited or _digest_file(copy) == _digest_file(catalog):
         _remove_file(copy)
 
 
-def _keep_version(file: Path, copy: Path) -> None:
+def _link_or_copy(file: Path, copy: Path) -> None:
     """Give a file a second name, if it exists. Where there are no hard links, copy it."""
     if not file.is_file():
         return

@@ -48,7 +48,8 @@ def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None
     """
     top = Path(os.path.realpath(root / folder))
     try:
-        if plan or plan.first:
+        has_changes_or_records = bool(plan or plan.first)
+        if has_changes_or_records:
             # A new project does not have the folder yet.
             top.mkdir(parents=True, exist_ok=True)
     except OSError as error:
@@ -99,7 +100,7 @@ def _undo(journal: Journal, root: Path, start: int = 0) -> None:
 def _apply(plan: Plan, top: Path) -> None:
     with contextlib.ExitStack() as stack:
         journal = _JOURNAL.get()
-        if journal is None:
+        if journal is None:  # No `all_or_nothing` block is open, so this plan gets its own.
             stack.enter_context(unwind_on_termination())
             journal = stack.enter_context(all_or_nothing(top, _PLAN_JOURNAL))
         start = len(journal)
@@ -148,8 +149,9 @@ class _Writer:
     def verify(self, path: str, desired: bytes | None = None) -> None:
         """Raise a FileChangedError if the content of a file is neither the expected nor the desired one."""
         current = read_if_present(self._top / path)
-        # A file that is gone has no content to lose.
-        if current is not None and path in self._expected and current not in (desired, self._expected[path]):
+        if current is None:
+            return  # A file that is gone has no content to lose.
+        if path in self._expected and current not in (desired, self._expected[path]):
             raise FileChangedError(where=path)
 
     def write(self, file: File) -> None:

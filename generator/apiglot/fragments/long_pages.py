@@ -48,12 +48,14 @@ def _find_bounds(html: str) -> list[int]:
     bounds: list[int] = []
     depth = 0
     for tag in _TAG.finditer(html):
-        if tag["end"]:
+        if tag["heading"]:
+            needs_new_batch = not bounds or tag.start() - bounds[-1] > _BATCH_SIZE
+            if depth == 0 and needs_new_batch:
+                bounds.append(tag.start())
+        elif tag["end"]:
             depth -= 1
-        elif not tag["heading"]:
+        else:
             depth += 1
-        elif depth == 0 and (not bounds or tag.start() - bounds[-1] > _BATCH_SIZE):
-            bounds.append(tag.start())
         # This end tag closes the element in which the HTML began.
         if depth < 0:
             return [*bounds, tag.start()] if bounds else []

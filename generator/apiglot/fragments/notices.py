@@ -100,13 +100,15 @@ class Notices:
             bottom.append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
 
         # Minor remarks and links join a notice at the top, but never start one.
-        main = top or bottom
+        main = top or bottom  # The same list, not a copy.
         if coverage.has_draft_labels:
             main.append(escape(self._translate(theme_strings.DRAFT_LABELS)))
         # The link to the guide follows the remark about unreviewed descriptions.
-        if coverage.built_in == "shared" and not coverage.draft_percent:
+        only_shared_are_unreviewed = coverage.built_in == "shared" and not coverage.draft_percent
+        has_unreviewed_text = coverage.built_in or coverage.draft_percent or coverage.has_draft_labels
+        if only_shared_are_unreviewed:
             bottom.append(self._format_link(guide_url, theme_strings.HOW_TO_REVIEW))
-        elif coverage.built_in or coverage.draft_percent or coverage.has_draft_labels:
+        elif has_unreviewed_text:
             main.append(self._format_link(guide_url, theme_strings.HOW_TO_REVIEW))
         if link := self._format_link(coverage.url, _choose_link_label(coverage)):
             # Two links in a row would read as one.
@@ -140,10 +142,12 @@ class Notices:
             offer = self._format_offer(links[message], with_suggestion=message not in shown_in_summary)
             if "summary" in element.classes:
                 shown_in_summary.add(message)
-            if fold_title is not None and offer:
+            if not offer:
+                continue
+            if fold_title is not None:
                 # The title of a collapsible section is a button, so the link goes below it.
                 fold_title.addnext(lxml.html.fragment_fromstring(f'<p class="notice">{offer}</p>'))
-            elif offer:
+            else:
                 _append_to_text(element, list(lxml.html.fragments_fromstring(offer)))
 
     def _format_offer(self, link: MessageLink, *, with_suggestion: bool) -> str:
@@ -187,7 +191,8 @@ def _find_end(html: str, end_tag: str, start: int) -> int:
 
 
 def _choose_link_label(coverage: PageCoverage) -> str:
-    if coverage.draft_percent or (coverage.percent == _COMPLETE and not coverage.has_fallback):
+    is_fully_translated = coverage.percent == _COMPLETE and not coverage.has_fallback
+    if coverage.draft_percent or is_fully_translated:
         return theme_strings.IMPROVE
     return theme_strings.TRANSLATE_REST if coverage.percent else theme_strings.TRANSLATE_PAGE
 
@@ -203,7 +208,8 @@ def _mark_source_texts(root: Any) -> None:
     section = root
     # A link with an untranslated label has `lang` too, but the text around it may be translated.
     for element in root.xpath(".//*[@lang][not(self::a)] | .//h1 | .//h2 | .//h3 | .//h4"):
-        if element.get("lang") is None:
+        starts_section = element.get("lang") is None  # Only a heading is selected without `lang`.
+        if starts_section:
             section = element
             continue
         owner = _find_owner(element, section)

@@ -131,6 +131,7 @@ def _encode_attribute(data: object) -> str:
 def _is_overridden(env: jinja2.Environment) -> bool:
     """Return whether a theme has its own template or script for the tree."""
     assert env.loader is not None
+    # The built-in theme has only the modules of this script, so a file of its name is an override.
     with suppress(jinja2.TemplateNotFound):
         env.loader.get_source(env, TREE_SCRIPT)
         return True
@@ -177,6 +178,8 @@ def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Enviro
     anchors = page.present_anchor_ids or ()
     if tree.example and tree.example.anchor not in anchors:  # A template override has left the example out.
         tree = replace(tree, example=None)
+
+    # The tree goes after the end tag of the element with the anchor.
     tag_start = html.rfind("<", 0, attribute) + 1
     tag, _, _ = html[tag_start:attribute].partition(" ")  # Usually `h2`.
     element, end_tag, rest = html[attribute:].partition(f"</{tag}>")

@@ -7,7 +7,7 @@ Leftovers come last, and have no command.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -59,8 +59,7 @@ class SampleEntries:
         """Take the anchor of the body, its schemas, and the author's examples in the order of their anchors."""
         self._anchor = anchor
         self._bodies = bodies
-        # `_take_example_anchor` removes each example that a sample shows. The rest are the leftovers.
-        self._unshown = dict(enumerate(examples, 1))
+        self._examples = examples
         self._build_request = build_request
         self._taken: set[str] = set()
 
@@ -71,33 +70,37 @@ class SampleEntries:
             choices: The samples.
             has_every_format: Whether a media type without a sample gets an entry too, so that a reader can ask for it.
         """
+        # By number. Each example that a sample shows is removed, so that only the leftovers remain.
+        unshown = dict(enumerate(self._examples, 1))
         entries: list[Sample] = []
         for sample in choices.samples:
-            if sample.example and sample.origin == "none" and find_syntax(sample.media_type) == "other":
-                continue  # Its data cannot be written in that format, and becomes a leftover.
+            if _is_leftover(sample):
+                continue
             entry = self._show_sample(sample, is_default=sample is choices.default)
             if entry.details.blocks:
-                entries.append(replace(entry, anchor=self._take_example_anchor(sample)))
+                if number := _find_example_number(sample, unshown):
+                    del unshown[number]
+                    entry = replace(entry, anchor=f"{self._anchor}-example-{number}")
+                entries.append(entry)
             elif entry.command:
                 entries.append(entry)
-            elif self._is_only_way_to_fields(sample, choices) or (has_every_format and _is_only_entry(sample, choices)):
+            elif self._needs_empty_entry(sample, choices, has_every_format=has_every_format):
                 entries.append(replace(entry, details=Details(constraints=(phrases.NO_SAMPLE,))))
-        entries += (self._show_leftover(example, number) for number, example in self._unshown.items())
+        entries += (self._show_leftover(example, number) for number, example in unshown.items())
 
         if entries and not any(entry.is_default for entry in entries):
-            # The command asks for the media type of the default sample, even if that is shown as a leftover.
-            wanted = choices.default.media_type if choices.default else ""
-            media_types = [entry.type.parts[0].text for entry in entries]
-            first = media_types.index(wanted) if wanted in media_types else 0
-            entries[first] = replace(entries[first], is_default=True)
+            index = _choose_default_index(entries, choices)
+            entries[index] = replace(entries[index], is_default=True)
         return tuple(replace(entry, anchor=entry.anchor or self._claim_anchor()) for entry in entries)
 
     def _show_sample(self, sample: BodySample, *, is_default: bool) -> Sample:
         body_number = self._find_body(sample.media_type)
         alternatives = self._bodies[body_number - 1].alternatives
         alternative = next((option for option in alternatives if option.type_name == sample.alternative), None)
-        # A generated sample has the same name as the list of its alternative's fields.
-        named = alternative if alternative and not sample.example else sample
+        name, title = sample.name, sample.title
+        if alternative and not sample.example:
+            # A generated sample has the same name as the list of its alternative's fields.
+            name, title = alternative.name, alternative.title
 
         blocks: list[Block] = []
         if sample.example:
@@ -113,8 +116,8 @@ class SampleEntries:
         sent = request.body if request else None
         return Sample(
             anchor="",  # `build` assigns it.
-            name=named.name or "example",
-            title=named.title,
+            name=name or "example",
+            title=title,
             type=TypeText(parts=(Link(text=sample.media_type),)),
             details=Details(blocks=tuple(blocks), constraints=list_labels(sample)),
             body=body_number,
@@ -132,13 +135,15 @@ class SampleEntries:
         entry = show_example(example, self._anchor, number)
         # An object or a list is displayed as JSON, which can mislead under another media type.
         is_structured = example.value is not UNSET and example.value.text[0] in "[{"
-        syntax = find_syntax(example.media_type) if is_structured and example.media_type else "json"
-        if syntax == "xml":
-            # XML cannot express the value, and as JSON it would pass for the body.
-            blocks = tuple(example_blocks(replace(example, value=UNSET)))
-            entry = replace(entry, details=Details(blocks=blocks, constraints=(phrases.NO_SAMPLE,)))
-        elif syntax != "json" and "json" not in example.media_type:
-            entry = replace(entry, details=replace(entry.details, constraints=(phrases.DATA_AS_JSON,)))
+        if is_structured and example.media_type:
+            syntax = find_syntax(example.media_type)
+            is_json = syntax == "json" or "json" in example.media_type
+            if syntax == "xml":
+                # XML cannot express the value, and as JSON it would pass for the body.
+                blocks = tuple(example_blocks(replace(example, value=UNSET)))
+                entry = replace(entry, details=Details(blocks=blocks, constraints=(phrases.NO_SAMPLE,)))
+            elif not is_json:
+                entry = replace(entry, details=replace(entry.details, constraints=(phrases.DATA_AS_JSON,)))
         body = self._find_body(example.media_type)
         return Sample(anchor=entry.anchor, name=entry.name, type=entry.type, details=entry.details, body=body)
 
@@ -155,20 +160,42 @@ class SampleEntries:
         siblings = [other for other in choices.samples if self._find_body(other.media_type) == body]
         return len(self._bodies) > 1 and sample is siblings[0] and not any(other.text for other in siblings)
 
-    def _take_example_anchor(self, sample: BodySample) -> str:
-        """Return the anchor of the author's example that a sample shows, or "" if it has none or is a repetition."""
-        shown = sample.example
-        if shown is None:
-            return ""
-        for number, example in self._unshown.items():
-            is_same = (example.name, example.value, example.url) == (shown.name, shown.value, shown.url)
-            if is_same and example.media_type in {"", sample.media_type}:
-                del self._unshown[number]
-                return f"{self._anchor}-example-{number}"
-        return ""
+    def _needs_empty_entry(self, sample: BodySample, choices: Choices, *, has_every_format: bool) -> bool:
+        """Return whether the menu of media types needs a sample that has neither text nor a command."""
+        if self._is_only_way_to_fields(sample, choices):
+            return True
+        return has_every_format and _is_only_entry(sample, choices)
 
     def _claim_anchor(self) -> str:
         return claim_anchor(self._taken, f"{self._anchor}-sample")
+
+
+def _is_leftover(sample: BodySample) -> bool:
+    """Return whether a sample is an author's example whose data cannot be written in its media type."""
+    return sample.example is not None and sample.origin == "none" and find_syntax(sample.media_type) == "other"
+
+
+def _find_example_number(sample: BodySample, examples: Mapping[int, Example]) -> int | None:
+    """Return the number of the author's example that a sample shows, if it is among `examples`."""
+    shown = sample.example
+    if shown is None:
+        return None
+    for number, example in examples.items():
+        is_same = (example.name, example.value, example.url) == (shown.name, shown.value, shown.url)
+        fits_media_type = not example.media_type or example.media_type == sample.media_type
+        if is_same and fits_media_type:
+            return number
+    return None
+
+
+def _choose_default_index(entries: Sequence[Sample], choices: Choices) -> int:
+    """Choose the entry to open if the default sample has none. The command asks for that sample's media type."""
+    wanted = choices.default.media_type if choices.default else ""
+    for index, entry in enumerate(entries):
+        media_type = entry.type.parts[0].text  # A sample has its media type where a field has its type.
+        if media_type == wanted:
+            return index
+    return 0
 
 
 def _is_only_entry(sample: BodySample, choices: Choices) -> bool:

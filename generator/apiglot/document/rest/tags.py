@@ -24,8 +24,8 @@ def list_tagged_operations(api: Api) -> dict[str, list[Operation]]:
     pages = {src_uri: list(operations) for src_uri, operations in group_operations_by_page(api).items()}
     for operation in api.standalone_operations:
         # Tags that differ only in spelling share a page.
-        _, *others = dict(iter_tag_stems(operation)).items()
-        for stem, tag in others:
+        _main_tag, *other_tags = dict(iter_tag_stems(operation)).items()
+        for stem, tag in other_tags:
             pages.setdefault(f"{ROOT}/{stem}.md", []).append(replace(operation, tag=tag))
     return pages
 
@@ -70,7 +70,8 @@ def _order_tags(api: Api) -> list[tuple[str, Tag]]:
 
     def joins_imported_tag(pair: tuple[str, Tag]) -> bool:
         source_name, tag = pair
-        return not source_name and tag.name in imported_names
+        is_handwritten = not source_name
+        return is_handwritten and tag.name in imported_names
 
     return sorted(tags, key=joins_imported_tag)
 

@@ -57,7 +57,7 @@ def build_forwarding_pages(
     resolver = FieldPathResolver(shown.api)
     sections = _SectionFinder(outline, shown.subsets, list_external_urls(config))
 
-    def locate(target: str | None, depth: int | None = None) -> _Place | None:
+    def locate(target: str | None, *, ignore_fields: bool = False) -> _Place | None:
         if target == adoption.INDEX:
             return _place(INDEX, "")
         path = parse_field_path(target or "")
@@ -67,12 +67,13 @@ def build_forwarding_pages(
         if not kind:
             return None
         root = resolver.resolve(FieldPath(kind=kind))
-        return sections.locate(root.owner.name, path.fields[:depth]) if root else None
+        fields = () if ignore_fields else path.fields
+        return sections.locate(root.owner.name, fields) if root else None
 
     def build(src_uri: str, anchors: Mapping[str, str | None]) -> ForwardingPage:
         places = {anchor: locate(target) for anchor, target in anchors.items()}
         # Without its fields, a path leads to the page of its kind.
-        kinds = filter(None, (locate(target, depth=0) for target in anchors.values()))
+        kinds = filter(None, (locate(target, ignore_fields=True) for target in anchors.values()))
         return ForwardingPage(
             src_uri=src_uri,
             links=tuple(replace(place.link, text=old_anchor) for old_anchor, place in places.items() if place),
@@ -91,7 +92,7 @@ def _place(src_uri: str, anchor: str, *, is_exact: bool = True) -> _Place:
 def _find_subject(kinds: set[str], outline: Outline) -> str:
     """Return the narrowest page that covers the pages of some kinds."""
     if len(kinds) == 1:
-        return min(kinds)
+        return next(iter(kinds))
     folders = {posixpath.dirname(src_uri) for src_uri in kinds}
     for page in outline.pages:
         if isinstance(page, GroupPage) and folders == {posixpath.dirname(page.src_uri)}:
@@ -117,7 +118,7 @@ class _SectionFinder:
 
     def locate(self, definition: str, fields: tuple[str, ...]) -> _Place | None:
         """Return the place of a path below a type, or else of the closest parent that a page shows."""
-        src_uri, section = self._find_section(definition, near="")
+        src_uri, section = self._find_section(definition)
         if section is None:
             return None
         is_exact = True
@@ -135,9 +136,10 @@ class _SectionFinder:
             inner_uri, inner = self._find_section(entry.target, near=src_uri)
             # The field's type has no section: it is a scalar, or another site documents it.
             if inner is None:
-                if url := self._find_url(entry.target, fields[depth:]):
+                remaining_fields = fields[depth:]
+                if url := self._find_url(entry.target, remaining_fields):
                     return _Place(Link(text="", url=url))
-                return _place(src_uri, entry.anchor, is_exact=depth == len(fields))
+                return _place(src_uri, entry.anchor, is_exact=not remaining_fields)
             src_uri, section = inner_uri, inner
         # A kind has no anchor, so that its page opens at the top.
         anchor = "" if (src_uri, section.anchor) in self._kind_sections else section.anchor
@@ -153,7 +155,7 @@ class _SectionFinder:
             name = known.targets.get(field, "") if known else ""
         return self._urls.get(name, "")
 
-    def _find_section(self, definition: str, near: str) -> tuple[str, Section | None]:
+    def _find_section(self, definition: str, near: str = "") -> tuple[str, Section | None]:
         """Return the page and section of a type. If several pages have it, prefer the page `near`."""
         by_page = self._sections.get(definition, {})
         src_uri = near if near in by_page else next(iter(by_page), "")

@@ -35,7 +35,7 @@ def add_header(page: Page) -> Page:
 
 def _list_notices(page: ResourcePage) -> Iterator[Notice]:
     preferred = None
-    if page.canonical:
+    if page.canonical:  # The preferred version is another page, and is listed first.
         version = page.versions[0].version
         preferred = Value(
             text=phrases.SEE_VERSION.filled(version=version), link=Link(text=version, src_uri=page.canonical)
@@ -47,8 +47,10 @@ def _list_notices(page: ResourcePage) -> Iterator[Notice]:
 
 def _explain_deprecation(page: ResourcePage) -> tuple[Block, ...]:
     """Return the warning, or else the paragraph of the description that deprecates the kind and names its successor."""
-    if page.deprecation_warning or not page.deprecated:
+    if page.deprecation_warning:
         return page.deprecation_warning
+    if not page.deprecated:
+        return ()
     summary = first_sentence(page.blocks)
     for block in page.blocks:
         if isinstance(block, Paragraph) and block != summary and infer_status(block.text).deprecated:

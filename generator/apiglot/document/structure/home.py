@@ -63,7 +63,10 @@ def _find_recorded_release(api: Api) -> str:
     It is outdated if the model is Kubernetes alone, and its fields do not match Apiglot's tables for that release.
     """
     name = api.releases[0].name if api.releases else ""
-    if not name or not find_releases(api):
+    if not name:
+        return ""
+    has_kubernetes_source = bool(find_releases(api))
+    if not has_kubernetes_source:
         return name
     release = read_release_setting(api, name)
     if release is None or release not in load_tables().releases:

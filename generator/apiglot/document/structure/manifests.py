@@ -26,7 +26,6 @@ from apiglot.model.views.hiding import apply_hide_rules, include_inherited
 
 _Keywords = TypeVar("_Keywords", bound=Keywords)
 _Words = tuple[Link | TypeWord, ...]
-_NO_LINK = Link(text="")
 _GENERATED_COMMENTS = {phrase.msgid: phrase for phrase in (*phrases.SCALAR_TYPES.values(), phrases.INTEGER_OR_STRING)}
 
 
@@ -53,14 +52,14 @@ def discourage_hidden_fields(whole: Api, is_hidden: Callable[[str], bool]) -> di
 
 
 def _filter_example(keywords: _Keywords, type_: Type, values: ValueFilter) -> _Keywords:
-    """Remove hidden fields from the example of a schema.
-
-    Validation needs the real default and enum. A default with a hidden field therefore stays, and its filtered copy
-    serves as the example, which is tried first.
-    """
+    """Remove hidden fields from the example of a schema."""
     filtered = values.filter_keywords(type_, keywords)
-    has_hidden_default = filtered.default != keywords.default
-    example = filtered.default if has_hidden_default and filtered.example is UNSET else filtered.example
+    default_has_hidden_field = filtered.default != keywords.default
+    example = filtered.example
+    if example is UNSET and default_has_hidden_field:
+        # Without an example, the manifest would use the real default, and reveal the field.
+        example = filtered.default
+    # Validation needs the real default and enum.
     return replace(filtered, example=example, default=keywords.default, enum=keywords.enum)
 
 
@@ -75,17 +74,8 @@ def build_example(
         sitemap: Names the types.
         whole: All types with all their fields, which the manifest must satisfy.
     """
-    comments: dict[str, _Words] = {}
-
-    def name_type(type_: Type) -> str:
-        """Return the comment for a type, and record its words in `comments` if they need translating."""
-        words = tuple(_iter_type_words(type_, definitions, sitemap))
-        comment = "".join(part.text for part in join_words(words))
-        if any(isinstance(word, TypeWord) for word in words):
-            comments[comment] = words
-        return comment
-
-    skeleton = build_skeleton(resource, definitions, name_type)
+    comments = _TypeComments(definitions, sitemap)
+    skeleton = build_skeleton(resource, definitions, comments.add)
     complete_kind = whole[resource.definitions[0].name]
     manifest = choose_example(replace(resource, definitions=(complete_kind,)), whole)
     if manifest is None and not skeleton:
@@ -98,8 +88,34 @@ def build_example(
         placeholders=manifest is not None and manifest.has_placeholders,
         skeleton=skeleton,
         manifest_comments=tuple(_iter_own_comments(manifest)) if manifest else (),
-        skeleton_comments=tuple(comments.items()),
+        skeleton_comments=tuple(comments.translatable.items()),
     )
+
+
+class _TypeComments:
+    """Collects the comments of one skeleton."""
+
+    def __init__(self, definitions: Mapping[str, Definition], sitemap: SiteMap) -> None:
+        self._definitions = definitions
+        self._sitemap = sitemap
+        self.translatable: dict[str, _Words] = {}
+        """The words of each comment that needs translating, by its English text."""
+
+    def add(self, type_: Type) -> str:
+        """Add the comment for a type, and return its text."""
+        words = tuple(_iter_type_words(type_, self._definitions, self._sitemap))
+        comment = "".join(part.text for part in join_words(words))
+        if any(isinstance(word, TypeWord) for word in words):
+            self.translatable[comment] = words
+        return comment
+
+
+def _translatable_word(phrase: Phrase) -> TypeWord:
+    return TypeWord(phrase=phrase, link=Link(text=""))
+
+
+def _literal_word(text: str) -> Link:
+    return Link(text=text)  # A link without a target is shown as plain text.
 
 
 def _iter_notes(manifest: Manifest | None) -> Iterator[Phrase]:
@@ -116,10 +132,10 @@ def _iter_type_words(type_: Type, definitions: Mapping[str, Definition], sitemap
     item_name = next(iter_references(type_), "")
     item_path = definitions[item_name].heading if item_name in definitions else ""
     type_text = sitemap.speller.type_text(type_)
-    for word in type_text.words or type_text.parts:
+    for word in type_text.words:
         # An inline type is named after its path, which the indentation already shows.
         if item_path and isinstance(word, Link) and word.text == item_path:
-            yield TypeWord(phrase=phrases.OBJECT, link=_NO_LINK)
+            yield _translatable_word(phrases.OBJECT)
         else:
             yield word
 
@@ -127,10 +143,11 @@ def _iter_type_words(type_: Type, definitions: Mapping[str, Definition], sitemap
 def _iter_own_comments(manifest: Manifest) -> Iterator[tuple[str, _Words]]:
     """Yield the comments that Apiglot wrote. Those in an author's example stay as they are."""
     for comment in list_comments(manifest.text):
-        # In `integer (int32)`, only the type is translated.
-        name = comment.partition(" (")[0]
         if manifest.origin == "built-in":
-            yield comment, (TypeWord(phrase=Phrase(msgid=comment, context=COMMENT_CONTEXT), link=_NO_LINK),)
-        elif manifest.origin == "generated" and name in _GENERATED_COMMENTS:
-            format_ = Link(text=comment.removeprefix(name))
-            yield comment, (TypeWord(phrase=_GENERATED_COMMENTS[name], link=_NO_LINK), format_)
+            yield comment, (_translatable_word(Phrase(msgid=comment, context=COMMENT_CONTEXT)),)
+        elif manifest.origin == "generated":
+            # In `integer (int32)`, only the type is translated.
+            type_name = comment.partition(" (")[0]
+            if type_name in _GENERATED_COMMENTS:
+                format_ = _literal_word(comment.removeprefix(type_name))
+                yield comment, (_translatable_word(_GENERATED_COMMENTS[type_name]), format_)

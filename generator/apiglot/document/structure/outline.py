@@ -127,12 +127,12 @@ class _OutlineBuilder:
         self._api = api
         self._max_page_size = max_page_size
         self._overviews = tuple(build_overviews(api))
-        self._common_names = Counter(page.definitions[0].short_name for page in api.common)
+        self._short_name_counts = Counter(page.definitions[0].short_name for page in api.common)
         self._contexts = contexts
         self._settings = settings
         self._tags = Tags(api)
-        self._tagged = list_tagged_operations(api)
-        self._groups = {group.name: group for group in settings.groups}
+        self._listed_operations = list_tagged_operations(api)
+        self._group_settings = {group.name: group for group in settings.groups}
 
         is_compact = settings.layout == "compact"
         external_urls = list_external_urls(settings)
@@ -149,9 +149,9 @@ class _OutlineBuilder:
 
         self._definitions = {definition.name: definition for definition in api.definitions()}
         # An example must be valid for the whole API, including the types and fields that the pages hide.
-        self._whole = {definition.name: definition for definition in whole.definitions()}
+        self._definitions_with_hidden = {definition.name: definition for definition in whole.definitions()}
         if settings.hide:
-            self._whole = discourage_hidden_fields(whole, compile_globs(settings.hide))
+            self._definitions_with_hidden = discourage_hidden_fields(whole, compile_globs(settings.hide))
 
     def build(self) -> Outline:
         """Return every page, partial and redirect."""
@@ -236,7 +236,7 @@ class _OutlineBuilder:
             changes=self._releases.of_kind(resource.definitions[0].name),
             sections=sort_sections(sections, self._definitions),
             path_facts=tuple(self._types.path_facts(resource)),
-            example=build_example(resource, self._definitions, self._sitemap, self._whole),
+            example=build_example(resource, self._definitions, self._sitemap, self._definitions_with_hidden),
             operations=self._operations.build_for_kind(resource),
         )
 
@@ -281,7 +281,7 @@ class _OutlineBuilder:
     def _common_title(self, common: CommonDefinition) -> str:
         """Return the name of a shared type, with its package if another type has the same name."""
         name = common.definitions[0].short_name
-        is_ambiguous = self._common_names[name] > 1
+        is_ambiguous = self._short_name_counts[name] > 1
         if is_ambiguous and common.package:
             return f"{name} ({common.package})"
         return name
@@ -356,7 +356,7 @@ class _OutlineBuilder:
         }
         links = link_operations(sections)
 
-        for src_uri, operations in self._tagged.items():
+        for src_uri, operations in self._listed_operations.items():
             is_discovery = src_uri == DISCOVERY
             if is_discovery:
                 template = "discovery.md.j2"
@@ -402,7 +402,7 @@ class _OutlineBuilder:
             groups=tuple(_group_row(page, self._find_order(page)) for page in groups),
             definitions=DEFINITIONS if self._api.common else "",
             parameters=PARAMETERS if has_parameters else "",
-            discovery=DISCOVERY if DISCOVERY in self._tagged else "",
+            discovery=DISCOVERY if DISCOVERY in self._listed_operations else "",
             tags=self._add_overviews(tags),
             tag_groups=self._group_tags(tags),
             changes=CHANGES if self._api.releases else "",
@@ -413,11 +413,11 @@ class _OutlineBuilder:
 
     def _link_tags(self) -> dict[Link, Operation]:
         """Return a link to the page of each REST tag, in order, with an operation that tells its source and group."""
-        src_uris = sorted(self._tagged.keys() - {DISCOVERY})
-        src_uris.sort(key=lambda src_uri: self._tags.rank_page(self._tagged[src_uri]))
+        src_uris = sorted(self._listed_operations.keys() - {DISCOVERY})
+        src_uris.sort(key=lambda src_uri: self._tags.rank_page(self._listed_operations[src_uri]))
         tags = {}
         for src_uri in src_uris:
-            operation = self._tagged[src_uri][0]
+            operation = self._listed_operations[src_uri][0]
             link = Link(text=self._tags.find_title(operation), src_uri=src_uri)
             tags[link] = operation
         return tags
@@ -441,7 +441,7 @@ class _OutlineBuilder:
 
     def _find_order(self, page: GroupPage) -> int:
         """Return the `order` that the settings give an API group, or 0."""
-        settings = self._groups.get(page.group)
+        settings = self._group_settings.get(page.group)
         return settings.order if settings else 0
 
     def _rank_group(self, page: GroupPage) -> tuple[int, str, str]:
@@ -528,7 +528,8 @@ def _storage_version(family: Family) -> str:
 
 def _subresources(resource: Resource) -> tuple[str, ...]:
     """Return the subresources that a CRD declares. For built-in kinds, the operations show them."""
-    if resource.storage is None:
+    is_from_crd = resource.storage is not None
+    if not is_from_crd:
         return ()
     subresources = []
     if resource.status_subresource:

@@ -35,7 +35,8 @@ from apiglot.text.contexts import read_contexts
 
 OPEN = "open"
 """The subfolder of the partials that has the unfolded descriptions of the parameters of kinds."""
-_RELATIVE_LINK = re.compile(r"""(?:\]\(|\]:|\b(?:href|src)=)[\s<"']*+(?!https?:|mailto:)""")  # [Books](#tag/Books)
+_RELATIVE_LINK = re.compile(r"""(?:\]\(|\]:|\b(?:href|src)=)[\s<"']*+(?!https?:|mailto:)""")
+"""`](`, `]:`, `href=` or `src=` before a target that is not a web or mail address, as in `[Books](#tag/Books)`."""
 
 
 class ParameterEntries:
@@ -82,7 +83,7 @@ class ParameterEntries:
         """Return a parameter with its whole description, and with the partial that pages include for it, if any."""
         key = parameter.key
         if key not in self._open_entries:
-            anchor = self._partial_names[key]
+            anchor = self._partial_names[key]  # The name of a partial is a valid anchor too.
             if key in self._rest_keys:
                 entry = self._build_rest_entry(parameter, anchor)
                 # A partial is included from several folders, so it would lose a link to another page.
@@ -140,7 +141,8 @@ def _find_repeated_partials(pages: Iterable[Page]) -> set[str]:
     for page in pages:
         for operation in getattr(page, "operations", ()):
             for group in operation.groups:
-                repeated.update(entry.partial for entry in group.entries if entry.whole)
+                shortened = (entry for entry in group.entries if entry.whole)  # `whole` links to the full text.
+                repeated.update(entry.partial for entry in shortened)
     return repeated
 
 

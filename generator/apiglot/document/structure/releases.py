@@ -37,9 +37,9 @@ from apiglot.text.literals import find_literals, mask_literals
 CHANGES = "reference/changes.md"
 NOTHING = "—"
 """Shown in place of a missing value."""
-_TYPED = frozenset({"field-added", "field-removed", "type-changed", "body-added", "body-removed"})
+_RULES_WITH_TYPES = frozenset({"field-added", "field-removed", "type-changed", "body-added", "body-removed"})
 """Rules whose values are types."""
-_NEW_KINDS = frozenset({"group-added", "kind-added", "version-added", "version-served"})
+_NEW_KIND_RULES = frozenset({"group-added", "kind-added", "version-added", "version-served"})
 _LEVELS = {"error": phrases.CHANGE_BREAKS, "warning": phrases.CHANGE_MAY_BREAK}
 _CATEGORIES = (
     phrases.COUNT_BREAKING,
@@ -51,13 +51,15 @@ _CATEGORIES = (
 )
 """The labels of the counts, in page order."""
 _WORD = re.compile(r"\S+")
-_SHARED_PARAMETER = re.compile(r"^(query|header|path|cookie) (\S+)$")
+_SHARED_PARAMETER = re.compile(r"^(?P<location>query|header|path|cookie) (?P<name>\S+)$")
 """Matches `query limit`, the recorded label of a parameter that changed in several operations."""
+_SHARED_OPERATIONS = ""
+"""The key of the changes that belong to neither a page nor an API group."""
 _RECENT_RELEASES = 3
 """How many releases the header of a kind lists."""
 
 
-def _is_only_marked(change: ReleaseChange) -> bool:
+def _only_documents_requirement(change: ReleaseChange) -> bool:
     """Return whether Kubernetes marked a field of a stable type as required.
 
     Its server validates in Go code and not by the document, and its policy forbids a new requirement in a stable
@@ -66,15 +68,15 @@ def _is_only_marked(change: ReleaseChange) -> bool:
     if change.rule != "field-became-required" or not is_built_in(change.type):
         return False
     version = change.type.split(".")[-2]
-    return not stability(version)
+    return stability(version) not in {"alpha", "beta"}
 
 
 def _find_category(change: ReleaseChange) -> Phrase:
     if change.rule in TEXT_RULES:
         return phrases.COUNT_TEXTS
-    if change.level in _LEVELS and not _is_only_marked(change):
+    if change.level in _LEVELS and not _only_documents_requirement(change):
         return phrases.COUNT_BREAKING if change.level == "error" else phrases.COUNT_MAY_BREAK
-    if change.rule in _NEW_KINDS:
+    if change.rule in _NEW_KIND_RULES:
         return phrases.COUNT_NEW_KINDS
     if change.rule == "field-added":
         return phrases.COUNT_NEW_FIELDS
@@ -143,8 +145,10 @@ class Releases:
 
     def _build_title(self, key: str, change: ReleaseChange) -> Link | None:
         """Return the kind or type, linked if it still exists; None for operations that kinds share."""
+        if key == _SHARED_OPERATIONS:
+            return None
         if not change.page:
-            return Link(text=key) if key else None
+            return Link(text=key)  # An API group.
         link = self._sitemap.link(change.page)
         package, _, name = change.page.rpartition(".")
         group_version = self._group_versions.get(change.page) or package
@@ -154,7 +158,7 @@ class Releases:
     def _relabel(self, change: ReleaseChange) -> ReleaseChange:
         """Name an alternative or a parameter for readers. A release records the name by which the diff knows it."""
         if not change.type:
-            return replace(change, label=_SHARED_PARAMETER.sub(r"\2 (\1)", change.label))
+            return replace(change, label=_SHARED_PARAMETER.sub(r"\g<name> (\g<location>)", change.label))
         owner = self._alternatives.get(change.type)
         if owner is None or not change.label.startswith(owner.short_name):
             return change
@@ -164,10 +168,10 @@ class Releases:
         change = self._relabel(change)
         sentence = get_rule(change.rule).text(change.variant)
         level = _LEVELS.get(change.level)
-        if _is_only_marked(change):
+        if _only_documents_requirement(change):
             sentence, level = phrases.MARKED_REQUIRED.msgid, None
         base, revision = change.base, change.revision
-        if change.rule in _TYPED:
+        if change.rule in _RULES_WITH_TYPES:
             base, revision = self._format_type(base), self._format_type(revision)
         values = {"label": change.label, "type": change.type, "base": base, "revision": revision}
         filled = {}
@@ -186,8 +190,9 @@ class Releases:
         return TextChange(link=self._link_change(change), parts=tuple(word_diff(change.base, change.revision)))
 
     def _format_type(self, expression: str) -> str:
+        has_kinds = bool(self._sitemap.families)
         try:
-            return str(self._sitemap.speller.type_text(parse_type(expression), is_rest=not self._sitemap.families))
+            return str(self._sitemap.speller.type_text(parse_type(expression), is_rest=not has_kinds))
         except ValueError:
             return expression
 
@@ -201,10 +206,10 @@ class Releases:
 
 
 def _group_key(change: ReleaseChange) -> str:
-    """Return the page or API group under which a change is listed; empty for shared operations."""
+    """Return the page or API group under which a change is listed."""
     if change.page:
         return change.page
-    return change.label if change.rule.startswith("group-") else ""
+    return change.label if change.rule.startswith("group-") else _SHARED_OPERATIONS
 
 
 def _group_changes(changes: Iterable[ReleaseChange]) -> dict[str, list[ReleaseChange]]:
@@ -270,7 +275,7 @@ def find_changed_fields(api: Api) -> Mapping[tuple[str, str], tuple[Phrase, ...]
     rules_without_badge = {*TEXT_RULES, "field-added", "field-removed"}
     labels = {}
     for change in newest.changes:
-        if change.field and change.rule not in rules_without_badge and not _is_only_marked(change):
+        if change.field and change.rule not in rules_without_badge and not _only_documents_requirement(change):
             labels[change.type, change.field] = (mark,)
     return labels
 

@@ -29,11 +29,13 @@ def shorten_repeats(
     full_texts: dict[tuple[object, ...], WholeText] = {}
 
     def shorten_entry(entry: Entry, title: Phrase) -> Entry:
+        """Record the first entry with a description in `full_texts`, and link the later ones to it."""
         details = partial_details.get(entry.partial, entry.details)
         # Every body is named `body`, so its sentence identifies it. Badges are shown in any case.
         description = (replace(details, badges=()), entry.body_text or entry.name)
         full_text = full_texts.setdefault(description, WholeText(operation=title, anchor=entry.anchor))
-        if full_text.anchor != entry.anchor and _link_saves_space(full_text, details):
+        is_repeat = full_text.anchor != entry.anchor
+        if is_repeat and _link_saves_space(full_text, details):
             return replace(entry, whole=full_text)
         return entry
 
@@ -49,9 +51,10 @@ def shorten_repeats(
     return tuple(ordered)
 
 
-def _rank_for_full_text(section: OperationSection) -> tuple[bool, bool]:
+def _rank_for_full_text(section: OperationSection) -> int:
     """Prefer Create, then List, where readers look first."""
-    return section.title != phrases.CREATE, section.title != phrases.LIST
+    preferred = (phrases.CREATE, phrases.LIST)
+    return preferred.index(section.title) if section.title in preferred else len(preferred)
 
 
 def _choose_link_title(section: OperationSection) -> Phrase:

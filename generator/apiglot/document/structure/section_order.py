@@ -36,11 +36,11 @@ def sort_sections(sections: tuple[Section, ...], definitions: Mapping[str, Defin
 
 def follow_contents(sections: tuple[Section, ...]) -> tuple[Section, ...]:
     """Return the sections with each one followed by those that the table of contents lists below it."""
-    heads = {section.anchor for section in sections if not section.under}
+    top_level_anchors = {section.anchor for section in sections if not section.under}
     outermost = []
     below: defaultdict[str, list[Section]] = defaultdict(list)
     for section in sections:
-        if section.under and section.under in heads:
+        if section.under and section.under in top_level_anchors:
             below[section.under].append(section)
         else:
             outermost.append(section)

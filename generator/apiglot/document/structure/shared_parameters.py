@@ -93,7 +93,7 @@ def build_parameters_page(api: Api, pages: Iterable[Page], build_entry: Callable
         pages: The pages that show its operations, after large tags were split.
         build_entry: Returns a parameter with its whole description.
     """
-    uses, kind_uses = _index_uses(api, pages)
+    uses, all_uses_by_title = _index_uses(api, pages)
     common_keys = find_common_keys(api)
     names = {parameter.name for parameter in api.parameters if parameter.key in common_keys}
     by_name: defaultdict[str, list[Parameter]] = defaultdict(list)
@@ -119,7 +119,7 @@ def build_parameters_page(api: Api, pages: Iterable[Page], build_entry: Callable
         wordings = []
         for parameters in identical.values():
             all_uses = [use for parameter in parameters for use in uses[parameter.key]]
-            wordings.append(_describe_wording(list(map(build_entry, parameters)), all_uses, kind_uses))
+            wordings.append(_describe_wording(list(map(build_entry, parameters)), all_uses, all_uses_by_title))
         entries.append(CommonParameter(shared_wordings=tuple(wordings), own_wordings=tuple(own_wordings)))
     return ParametersPage(
         src_uri=PARAMETERS,
@@ -165,14 +165,15 @@ def _locate_operations(api: Api, pages: Iterable[Page]) -> Iterator[tuple[Operat
 
 
 def _link_own_wording(entry: Entry, use: _Use) -> OwnWording:
-    wording = _describe_wording([entry], [use], {})
+    """Return a link to a wording that only one REST operation has."""
+    wording = _describe_wording([entry], [use], all_uses_by_title={})
     return OwnWording(anchor=entry.anchor, operation=wording.operations[0], in_full=wording)
 
 
 def _describe_wording(
-    entries: Sequence[Entry], uses: Sequence[_Use], kind_uses: Mapping[Phrase, list[_Use]]
+    entries: Sequence[Entry], uses: Sequence[_Use], all_uses_by_title: Mapping[Phrase, list[_Use]]
 ) -> SharedParameter:
-    """Return the wording of identical entries, with its operations. `kind_uses` has those of all kinds, by title."""
+    """Return the wording of identical entries, with its operations. `all_uses_by_title` covers every kind."""
     by_title: defaultdict[Phrase, list[_Use]] = defaultdict(list)
     others = []
     for use in uses:
@@ -183,7 +184,7 @@ def _describe_wording(
     kind_operations = []
     for title, titled_uses in by_title.items():
         # If the List operation of every kind has this wording, "List" needs no list of kinds.
-        is_general = len(titled_uses) == len(kind_uses[title])
+        is_general = len(titled_uses) == len(all_uses_by_title[title])
         kinds = () if is_general else tuple(map(_link_kind, titled_uses))
         kind_operations.append(KindOperation(title=title, kinds=kinds))
     methods = sorted({use.section.method for use in uses})

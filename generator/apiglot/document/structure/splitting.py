@@ -30,13 +30,13 @@ _SMALL_DIVISOR = 8
 FRAME_SIZE = 40_000
 """The theme around a page's content."""
 # The estimated bytes of markup around one element of each kind.
-_OPERATION = 4_000
-_TYPE = 700
-_FIELD = 130
-_MOVED_LINK = 70
-_USES = 300
-_CONSTRAINTS = 100
-_VALUE = 20
+_OPERATION_SIZE = 4_000
+_TYPE_SIZE = 700
+_FIELD_SIZE = 130
+_MOVED_LINK_SIZE = 70
+_USES_SIZE = 300
+_CONSTRAINTS_SIZE = 100
+_VALUE_SIZE = 20
 _RESERVED_SLUGS = frozenset({"index", "readme", "print"})
 """MkDocs takes `index.md` and `README.md` for the page of their folder, and print views are at `print/`."""
 
@@ -53,7 +53,8 @@ class Subpage(Record, frozen=True, kw_only=True):
     @property
     def title(self) -> str:
         """`spec.template`, `spec.a … spec.k`."""
-        return " … ".join(dict.fromkeys((self.paths[0], self.paths[-1])))
+        first, last = self.paths[0], self.paths[-1]
+        return first if first == last else f"{first} … {last}"
 
     def is_below(self, other: Subpage) -> bool:
         """Return whether this subpage's fields are nested in those of another."""
@@ -81,16 +82,16 @@ class _Branch(Record, frozen=True, kw_only=True):
 
 def estimate_page_size(resource: Resource) -> int:
     """Estimate the bytes of HTML of a kind's page, in a language with two-byte letters."""
-    return FRAME_SIZE + _OPERATION * len(resource.operations) + sum(map(_section_size, resource.definitions))
+    return FRAME_SIZE + _OPERATION_SIZE * len(resource.operations) + sum(map(_section_size, resource.definitions))
 
 
 def _section_size(definition: Definition) -> int:
     """Estimate the bytes of HTML of a type. The weights decide which pages are split, so a change can move URLs."""
     title_length = len(definition.short_name)
-    size = _TYPE + 8 * title_length + 2 * len(definition.description)
+    size = _TYPE_SIZE + 8 * title_length + 2 * len(definition.description)
     for field in definition.fields:
         # The anchor appears in the term, in its link to itself, and in the list of names.
-        size += _FIELD + 3 * (title_length + len(field.name))
+        size += _FIELD_SIZE + 3 * (title_length + len(field.name))
         size += 2 * (len(field.name) + len(field.description))
     return size
 
@@ -101,9 +102,9 @@ def _read_text(value: Json | str) -> str:
 
 def _rest_section_size(definition: Definition) -> int:
     """Also count valid values and examples, which can be most of a REST type."""
-    size = _section_size(definition) + _USES
+    size = _section_size(definition) + _USES_SIZE
     for keywords in (definition, *definition.fields):
-        size += _CONSTRAINTS + _VALUE * (len(keywords.enum) + len(keywords.values))
+        size += _CONSTRAINTS_SIZE + _VALUE_SIZE * (len(keywords.enum) + len(keywords.values))
         for shown in (keywords.enum, keywords.values, keywords.examples, keywords.example, keywords.items):
             if shown:
                 size += 2 * len(msgspec.json.encode(shown, enc_hook=_read_text))
@@ -112,7 +113,7 @@ def _rest_section_size(definition: Definition) -> int:
 
 def _link_size(definition: Definition) -> int:
     """Estimate the size of the link that a moved type leaves behind."""
-    return 3 * len(definition.short_name) + _MOVED_LINK
+    return 3 * len(definition.short_name) + _MOVED_LINK_SIZE
 
 
 def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> PageSplit:
@@ -126,9 +127,10 @@ def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> Pa
     if total_size > max_page_size:
         kept_names = splitter.split(heads, types.keys(), total_size)
         kept = tuple(definition for definition in kept if definition.name in kept_names)
-    parts = splitter.name_parts()
+    parts = splitter.build_subpages()
 
-    if not parts and total_size <= _PREVIOUS_MAX_PAGE_SIZE:
+    may_have_had_subpages = bool(parts) or total_size > _PREVIOUS_MAX_PAGE_SIZE
+    if not may_have_had_subpages:
         return PageSplit(kept=kept)
     slugs = [part.slug for part in parts]
     return PageSplit(kept=kept, parts=parts, former=tuple(_list_previous_subpages(heads, types, slugs)))
@@ -156,7 +158,7 @@ def split_shared_type(page: CommonDefinition, max_page_size: int) -> tuple[Subpa
     types = {definition.name: definition for definition in page.definitions}
     splitter = _Splitter(types, max_page_size, is_rest=True)
     splitter.split({page.definitions[0].name: ""}, types.keys(), total_size)
-    return splitter.name_parts()
+    return splitter.build_subpages()
 
 
 def split_type_list(pages: Sequence[CommonDefinition], max_page_size: int) -> tuple[Subpage, ...]:
@@ -168,7 +170,10 @@ def split_type_list(pages: Sequence[CommonDefinition], max_page_size: int) -> tu
     for page in pages:
         size = sum(map(_rest_section_size, page.definitions))
         if size > room:
-            room = max_page_size - FRAME_SIZE - (0 if batches else links_size)
+            room = max_page_size - FRAME_SIZE
+            is_first_page = not batches
+            if is_first_page:
+                room -= links_size
             batches.append([])
         batches[-1].append(page)
         room -= size
@@ -191,7 +196,7 @@ class _Splitter:
         self.parts: list[tuple[tuple[str, ...], frozenset[str]]] = []
         """The field paths and type names of each subpage. A subpage precedes those that were split from it."""
 
-    def name_parts(self) -> tuple[Subpage, ...]:
+    def build_subpages(self) -> tuple[Subpage, ...]:
         """Return the parts with their URL segments."""
         slugs = make_slugs(paths[0] for paths, _ in self.parts)
         return tuple(
@@ -205,9 +210,9 @@ class _Splitter:
         return sort_for_reading(definition for name, definition in self._types.items() if name in chosen)
 
     def split(self, heads: Mapping[str, str], names: Iterable[str], total_size: int) -> frozenset[str]:
-        """Move branches to subpages and return the types that stay, which always include `heads`."""
+        """Move branches to `self.parts` and return the types that stay, which always include `heads`."""
         types = {name: self._types[name] for name in names}
-        branches = tuple(_list_branches(heads, types, has_choices=self._is_rest))
+        branches = tuple(_list_branches(heads, types, with_alternatives=self._is_rest))
         moved = self._choose_branches_to_move(branches, total_size)
         for page_branches in self._group_by_page(branch for branch in branches if branch in moved):
             # The recursive call adds the subpages that must follow this one.
@@ -248,33 +253,36 @@ class _Splitter:
 
     def _group_by_page(self, branches: Iterable[_Branch]) -> Iterator[tuple[_Branch, ...]]:
         """The branches by page: small neighbours share one."""
-        shared: tuple[_Branch, ...] = ()
-        total = 0
+        capacity = self._max_page_size - FRAME_SIZE
+        page: list[_Branch] = []
+        used = 0
         for branch in branches:
             size = self._page_size(branch.names) - FRAME_SIZE
             is_small = size < self._max_page_size // _SMALL_DIVISOR
-            can_join = is_small and total + size <= self._max_page_size - FRAME_SIZE
-            if shared and not can_join:
-                yield shared
-                shared, total = (), 0
-            shared += (branch,)
-            # A large branch counts as a full page, so that the next one starts another.
-            total = total + size if is_small else self._max_page_size
-        if shared:
-            yield shared
+            can_join = is_small and used + size <= capacity
+            if page and not can_join:
+                yield tuple(page)
+                page, used = [], 0
+            if is_small:
+                page.append(branch)
+                used += size
+            else:
+                yield (branch,)
+        if page:
+            yield tuple(page)
 
 
 def _list_branches(
-    heads: Mapping[str, str], types: Mapping[str, Definition], *, has_choices: bool = False
+    heads: Mapping[str, str], types: Mapping[str, Definition], *, with_alternatives: bool = False
 ) -> Iterator[_Branch]:
     """Yield a branch for each field of `heads`, which maps type names to their field paths.
 
-    With `has_choices`, each alternative of those types is a branch too.
+    If `with_alternatives` is set, each alternative of those types is a branch too.
     """
     taken = set(heads)
     for head, path in heads.items():
         edges = [(field.name, tuple(iter_references(field.type))) for field in types[head].fields]
-        if has_choices:
+        if with_alternatives:
             options = (types[name] for name in iter_references(types[head].type) if name in types)
             edges += [(option.label or option.short_name, (option.name,)) for option in options]
         for segment, targets in edges:
@@ -283,6 +291,7 @@ def _list_branches(
             if not new_targets:
                 continue
             taken.update(new_targets)
+            # `claim_reachable` also adds its results to `taken`.
             names = (*new_targets, *claim_reachable(new_targets, types, taken))
             yield _Branch(path=f"{path}.{segment}".lstrip("."), heads=new_targets, names=names)
 

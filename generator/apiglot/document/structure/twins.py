@@ -52,10 +52,11 @@ def copy_shared_specs(outline: Outline, api: Api) -> Outline:
     pages: list[Page] = []
     first_copies: dict[_Place, str] = {}
     for page in outline.pages:
-        if isinstance(page, ResourcePage) and (names := shared.get(page.sections[0].definition)):
-            copy, moved = _add_sections(page, [places[name] for name in names])
-            # The right side wins, so links to a removed page lead to the first kind that has a copy.
-            first_copies = moved | first_copies
+        if isinstance(page, ResourcePage) and (missing := shared.get(page.sections[0].definition)):
+            copy, copies = _add_sections(page, [places[name] for name in missing])
+            # Links to a removed page lead to the first kind that has a copy.
+            for place, src_uri in copies.items():
+                first_copies.setdefault(place, src_uri)
             pages.append(replace(copy, sections=sort_sections(copy.sections, definitions)))
         else:
             pages.append(page)
@@ -80,7 +81,8 @@ def complete_kind_pages(outline: Outline, api: Api) -> Outline:
         specs = [entry.target for entry in page.sections[0].fields if entry.name == "spec" and entry.target in custom]
         size = sum(_estimate_size(custom[name]) for name in present if name in custom)
         missing = []
-        for name in claim_reachable(specs, custom, {*kinds, *specs}):
+        excluded = {*kinds, *specs}
+        for name in claim_reachable(specs, custom, excluded):
             if name not in present and name in places:
                 size += _estimate_size(custom[name])
                 if size > MAX_PAGE_SIZE:
@@ -160,9 +162,9 @@ def _add_sections(page: ResourcePage, originals: list[tuple[str, Section]]) -> t
             anchors = (section.anchor, *(entry.anchor for entry in section.fields))
             moved |= {(src_uri, anchor): page.src_uri for anchor in anchors}
     kind, *existing = page.sections
-    heads = {entry.target for entry in kind.fields}
+    field_types = {entry.target for entry in kind.fields}
     # The types of the kind's own fields come first, and its List type last.
-    sections = sorted((*added, *existing), key=lambda section: (section.is_list, section.definition not in heads))
+    sections = sorted((*added, *existing), key=lambda section: (section.is_list, section.definition not in field_types))
     return _relink(replace(page, sections=(kind, *sections)), moved), moved
 
 
@@ -190,7 +192,7 @@ def _unlist_pages(pages: list[Page], gone: set[str]) -> Iterator[Page]:
 
 def _relink(node: _Node, moved: Mapping[_Place, str]) -> _Node:
     """Return a node in which each link to one of the places leads to that place's new page."""
-    result: Any = node
+    result: Any = node  # Each branch keeps the type of the node, which mypy cannot see.
     if isinstance(node, Link):
         result = replace(node, src_uri=moved.get((node.src_uri, node.anchor), node.src_uri))
     elif type(node) is tuple:

@@ -30,7 +30,7 @@ from apiglot.model.views.named_values import find_base_type
 _Words = tuple[Link | TypeWord, ...]
 
 # Neither the names nor the schemas of these types explain which values they accept.
-_GLOSSES = {
+_EXPLANATIONS = {
     "io.k8s.apimachinery.pkg.util.intstr.IntOrString": phrases.INTEGER_OR_STRING,
     "io.k8s.apimachinery.pkg.runtime.RawExtension": phrases.ANY_JSON,
     "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON": phrases.ANY_JSON,
@@ -92,14 +92,15 @@ class TypeSpeller:
     def _describe_type(self, type_: Type, *, is_rest: bool) -> TypeText:
         shapes, item = _unwrap(type_)
         is_inline_in_kind = isinstance(item, Ref) and item.name in self._inline_kind_types
-        is_anonymous = is_inline_in_kind and self._is_compact
+        is_always_called_object = is_inline_in_kind and self._is_compact
 
         words = tuple(self._iter_words(type_, is_rest=is_rest))
         brief = words
         # Only REST types and the inline types of kinds can have a shorter form.
-        if self._rest_types or is_inline_in_kind:
+        api_has_rest_types = bool(self._rest_types)
+        if api_has_rest_types or is_inline_in_kind:
             brief = tuple(self._iter_words(type_, is_rest=is_rest, is_brief=True))
-        if is_anonymous:
+        if is_always_called_object:
             words = brief
 
         options = item.options if isinstance(item, OneOf) else ()
@@ -108,7 +109,7 @@ class TypeSpeller:
             words=words,
             brief=() if brief == words else brief,
             shapes=shapes,
-            item="object" if is_anonymous else self._name_type(item),
+            item="object" if is_always_called_object else self._format_bare_name(item),
             is_empty_object=isinstance(item, Ref) and item.name in self._empty_objects,
             targets=self._link_sections_with_fields(item),
             options=tuple(self._describe_option(option, is_rest=is_rest) for option in options),
@@ -122,11 +123,16 @@ class TypeSpeller:
     def _describe_option(self, option: Type, *, is_rest: bool) -> TypeText:
         """Return an alternative with its title. The name of an inline one has that already."""
         text = self.type_text(option, is_rest=is_rest)
-        if not isinstance(option, Ref) or option.name not in self._rest_types or option.name in self._inline_rest_types:
+        if not isinstance(option, Ref):
+            return text
+        is_named_rest_type = option.name in self._rest_types and option.name not in self._inline_rest_types
+        if not is_named_rest_type:
             return text
         source_title = self._rest_types[option.name].title
         title = read_short_title(source_title)
-        return text if title in {"", text.item} else replace(text, title=title, source_title=source_title)
+        if not title or title == text.item:
+            return text
+        return replace(text, title=title, source_title=source_title)
 
     def _may_have_fields(self, name: str) -> bool:
         """Return False for a type that is known to contain nothing but scalars."""
@@ -137,7 +143,7 @@ class TypeSpeller:
             definition = self._rest_types.get(current)
             # Only REST types are known here. Any other may have fields, except those such as IntOrString.
             if definition is None or definition.documented_fields:
-                return current not in _GLOSSES
+                return current not in _EXPLANATIONS
             referenced = set(iter_references(definition.type)) - seen
             pending += referenced
             seen |= referenced
@@ -147,7 +153,10 @@ class TypeSpeller:
         """Return the short label of an alternative: `card` for `Payment (card)`. Any other type keeps its name."""
         text = self._link(name).text
         is_labelled = name in self._inline_rest_types and text.endswith(")")
-        return text[:-1].rpartition(" (")[2] if is_labelled else text
+        if not is_labelled:
+            return text
+        _, _, label = text.removesuffix(")").rpartition(" (")
+        return label
 
     def _list_titles(self, name: str) -> tuple[str, ...]:
         """Return the titles of alternatives that the name of an inline type has in brackets."""
@@ -196,7 +205,7 @@ class TypeSpeller:
             return (link,)
         if isinstance(definition.type, Object | AnyType):
             return (link,)  # The name says more than `object` would.
-        return self._spell_content(definition, link)
+        return self._spell_underlying_type(definition, link)
 
     def _spell_inline_type(self, definition: Definition, link: Link) -> _Words:
         """Return the brief form of an inline REST type: `card` for `Payment (card)`, `object`, or else its content."""
@@ -208,9 +217,9 @@ class TypeSpeller:
             return (replace(link, text=label),)
         if definition.documented_fields:
             return (TypeWord(phrase=phrases.OBJECT, link=link),)
-        return self._spell_content(definition, link)
+        return self._spell_underlying_type(definition, link)
 
-    def _spell_content(self, definition: Definition, link: Link) -> _Words:
+    def _spell_underlying_type(self, definition: Definition, link: Link) -> _Words:
         """Return the type that a REST definition without fields stands for: `string array`, `one of 58`."""
         name = definition.name
         shapes, item = _unwrap(definition.type)
@@ -229,7 +238,7 @@ class TypeSpeller:
     def _is_spelled_as_path(self, name: str) -> bool:
         return name in self._inline_rest_types and name not in self._scalar_alternatives
 
-    def _name_type(self, type_: Type) -> str:
+    def _format_bare_name(self, type_: Type) -> str:
         """Return the name of a type without its format or explanation."""
         match type_:
             case Ref(name):
@@ -239,7 +248,7 @@ class TypeSpeller:
             case IntOrString():
                 return "IntOrString"
             case OneOf(options):
-                return " | ".join(map(self._name_type, options))
+                return " | ".join(map(self._format_bare_name, options))
             case _:
                 return "".join(part.text for part in join_words(tuple(self._iter_words(type_))))
 
@@ -256,7 +265,7 @@ class TypeSpeller:
                 yield TypeWord(phrase=phrases.INTEGER_OR_STRING, link=link)
             case IntOrString():
                 yield text("IntOrString")
-                yield from _gloss(phrases.INTEGER_OR_STRING, link)
+                yield from _spell_explanation(phrases.INTEGER_OR_STRING, link)
             case Scalar(name, format_):
                 yield TypeWord(phrase=phrases.SCALAR_TYPES[name], link=link)
                 yield text(f" ({format_})" if format_ else "")
@@ -313,9 +322,9 @@ class TypeSpeller:
             return (replace(link, text=" | ".join(values)),)
         if alternative and base:
             return _relink(self._iter_words(base, is_rest=True), link)
-        gloss = phrases.SCALAR_TYPES[base.type] if isinstance(base, Scalar) else _GLOSSES.get(name)
+        explanation = phrases.SCALAR_TYPES[base.type] if isinstance(base, Scalar) else _EXPLANATIONS.get(name)
         words = self._split_titles(name, link)
-        return words + _gloss(gloss, link) if gloss else words
+        return words + _spell_explanation(explanation, link) if explanation else words
 
     def _link_item(self, type_: Type) -> Link:
         """Return the link of a named type, which a list or map of it shares."""
@@ -324,7 +333,11 @@ class TypeSpeller:
 
 
 def _is_empty_object(definition: Definition) -> bool:
-    return isinstance(definition.type, Object) and not definition.documented_fields and definition.name not in _GLOSSES
+    return (
+        isinstance(definition.type, Object)
+        and not definition.documented_fields
+        and definition.name not in _EXPLANATIONS
+    )
 
 
 def _iter_inline_kind_types(api: Api) -> Iterator[str]:
@@ -355,6 +368,6 @@ def _title_word(title: str, link: Link) -> TypeWord:
     return TypeWord(phrase=phrases.AUTHORS_TITLE.filled(authors_title=title), link=link)
 
 
-def _gloss(phrase: Phrase, link: Link) -> _Words:
+def _spell_explanation(phrase: Phrase, link: Link) -> _Words:
     """Return an explanation in brackets, as in `IntOrString (integer or string)`."""
     return replace(link, text=" ("), TypeWord(phrase=phrase, link=link), replace(link, text=")")

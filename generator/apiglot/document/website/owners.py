@@ -37,11 +37,11 @@ class Owners:
     def __init__(self, api: Api) -> None:
         self._built_in_names = parse_type_names(api)
         self._groups = find_api_groups(api)
-        self._imported: dict[str, str] = {}
+        self._imported_pages: dict[str, str] = {}
         """The page that the import gave each type."""
         for page in api.pages():
             for definition in page.definitions:
-                self._imported[definition.name] = page.definitions[0].name
+                self._imported_pages[definition.name] = page.definitions[0].name
         self._kinds = {resource.definitions[0].name for resource in api.resources}
         # `import --only` drops the discovery endpoints, and the kinds that might be closer to a type.
         self._has_all_kinds = bool(api.standalone_operations)
@@ -83,8 +83,12 @@ class Owners:
             for definition in page.definitions:
                 # A type that the site does not know follows the first one on its page.
                 leader = definition.name if definition.name in self._built_in_names else page.definitions[0].name
-                target = self._find_page(leader) if leader in self._built_in_names else leader
-                members[target if target in visible else leader].append(definition)
+                target = leader
+                if leader in self._built_in_names:
+                    site_page = self._find_page(leader)
+                    if site_page in visible:
+                        target = site_page
+                members[target].append(definition)
 
         imported = {page.definitions[0].name: page.definitions for page in api.pages()}
         pages = {}
@@ -98,12 +102,12 @@ class Owners:
         return CommonDefinition(group=self._groups.get(package, package), version=version, definitions=(definition,))
 
     def _find_page(self, name: str) -> str:
-        """Return the first type on the page of a type."""
+        """Return the page of any built-in type. One that the site omits follows the first type of its imported page."""
         if name in self._kinds:
             return name
         if page := self._find_published_page(name):
             return page
-        imported = self._imported[name]
+        imported = self._imported_pages[name]
         return name if imported == name else self._find_page(imported)
 
     def _find_published_page(self, name: str) -> str:
@@ -113,7 +117,9 @@ class Owners:
         if host := self._hosts.get(name):
             # Only the companions of a page's first type have a section, directly or through other companions.
             page = self._find_published_page(host)
-            return page if page == host or host in self._hosts else ""
+            host_is_first = page == host
+            host_is_companion = host in self._hosts
+            return page if host_is_first or host_is_companion else ""
         if name in self._superseded:
             return ""
         if name in self._claimants or is_common(name) or self._built_in_names[name].name in _ALWAYS_SHARED:

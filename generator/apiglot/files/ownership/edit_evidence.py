@@ -34,6 +34,7 @@ class Replacement(NamedTuple):
 
     old: bytes
     new: bytes
+    """Empty if the file is to be removed."""
     was_written: bool
     """Whether Apiglot has written any version of it on this machine."""
     is_rewritten: bool
@@ -142,6 +143,7 @@ def _find_committed_edits(folder: Path, files: Mapping[str, Replacement], tips: 
 
     @cache
     def has_changed_inputs(*commits: str) -> bool:
+        """Compare two commits, or one with the work tree."""
         names = read_git_output(folder, "--no-optional-locks", "diff", "-z", "--name-only", "--no-relative", *commits)
         return any(name.endswith(_INPUT_SUFFIXES) for name in names.split(b"\0"))
 
@@ -151,7 +153,8 @@ def _find_committed_edits(folder: Path, files: Mapping[str, Replacement], tips: 
         if before is None or after is None or not _is_undone(before, after, files[path].new):
             continue
         # If the inputs changed in that commit and again since, both versions may be generated ones.
-        if not (has_changed_inputs(f"{commit}^", commit) and has_changed_inputs(commit)):
+        may_be_generated = has_changed_inputs(f"{commit}^", commit) and has_changed_inputs(commit)
+        if not may_be_generated:
             yield path
 
 
@@ -172,7 +175,8 @@ def _list_last_changes(folder: Path, tip: str, paths: Iterable[str]) -> list[tup
 
 def _is_undone(before: bytes, after: bytes, new: bytes) -> bool:
     """Return whether `new` has all the lines that a commit removed from a file, and none that it added."""
-    if not new or _has_same_wording(before, after):
+    is_removed = not new
+    if is_removed or _has_same_wording(before, after):
         return False
     old_lines = set(before.splitlines())
     committed_lines = set(after.splitlines())

@@ -49,15 +49,16 @@ def keep_other_versions(plan: Plan, project: Path, top: Path) -> list[ReplacedEd
     history = _History(project, top)
     old = dict(plan.read)
     new = {file.path: file.content for file in (*plan.added, *plan.changed)}
-    others = {}
+    unrecognized = {}
     for path in plan.outputs:
         content = old.get(path)
         if content and not history.has_version(path, content):
-            others[path] = history.describe_replacement(path, content, new.get(path))
+            unrecognized[path] = history.describe_replacement(path, content, new.get(path))
+        # This comes second, so that the comparison sees only earlier versions.
         if path in new:
             history.add_version(path, new[path])
 
-    edits = _copy_versions(plan, others, project, top)
+    edits = _copy_versions(plan, unrecognized, project, top)
     history.save()
     return edits
 
@@ -103,16 +104,16 @@ class _History:
             write_cache_file(self._project, self._wordings_file, msgspec.msgpack.encode(self._wordings))
 
 
-def _copy_versions(plan: Plan, others: Mapping[str, Replacement], project: Path, top: Path) -> list[ReplacedEdit]:
+def _copy_versions(plan: Plan, unrecognized: Mapping[str, Replacement], project: Path, top: Path) -> list[ReplacedEdit]:
     copies, edits = {}, []
-    for path, verdict in judge_replacements(top, others).items():
+    for path, verdict in judge_replacements(top, unrecognized).items():
         if verdict == "unedited":
             continue
         project_path = relative_path(top / path, project.resolve())
         # An output can be outside the project, or on another Windows drive. Its copy must stay in the state folder.
         inner_path = project_path.replace("../", "").replace(":", "").lstrip("/")
-        copy = name_version(inner_path, others[path].old)
-        copies[copy] = others[path].old
+        copy = name_version(inner_path, unrecognized[path].old)
+        copies[copy] = unrecognized[path].old
         # The command has stored the text of a file that it took in, and reports that itself.
         if verdict == "edited" and path not in plan.taken_in:
             edits.append(ReplacedEdit(project_path, f"{REPLACED_DIR}/{copy}"))

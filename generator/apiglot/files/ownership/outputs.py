@@ -62,14 +62,16 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     lookalikes = find_unlisted(stale | desired.keys()) if find_unlisted else {}
     stale |= {path for path, is_certain in lookalikes.items() if is_certain}
     strays = lookalikes.keys() - stale
-    respelled = set(_find_respelled(root, desired, stale))
-    existing = read_files(root, stale | (desired.keys() - respelled))
+    case_renames = set(_find_case_renames(root, desired, stale))
+    existing = read_files(root, stale | (desired.keys() - case_renames))
     # The folders of two outputs can be nested, and neither may take the other's files.
-    claimed = _find_claimed(root, existing.keys() - recorded)
-    refuse_to_overwrite(claimed & desired.keys(), "belongs to another output of Apiglot; choose another folder")
+    of_other_outputs = _find_in_any_record(root, existing.keys() - recorded)
+    refuse_to_overwrite(
+        of_other_outputs & desired.keys(), "belongs to another output of Apiglot; choose another folder"
+    )
 
     def is_owned(path: str, content: bytes) -> bool:
-        if path in claimed or path in given_up:
+        if path in of_other_outputs or path in given_up:
             return False
         if path in taken_in:
             return True
@@ -81,11 +83,12 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     plan = plan_files(desired, existing, remove=removed, taken_in=taken_in)
     refuse_to_overwrite([path for path in list_paths(plan.changed) if not is_owned(path, existing[path])])
     if writer != "progress":  # `Plan.outputs` get a backup if they were edited, but statistics are disposable.
-        plan = replace(plan, outputs=tuple(path for path, _ in plan.read))
+        touched_paths = tuple(path for path, _ in plan.read)
+        plan = replace(plan, outputs=touched_paths)
     if record is not None:
         unlisted = [path for path in desired if path in existing and path not in recorded]
         plan = replace(plan, unlisted=tuple(sorted(unlisted)))
-    strays -= _find_claimed(root, strays)
+    strays -= _find_in_any_record(root, strays)
     plan = replace(plan, strays=tuple(sorted(strays)))
     record_is_current = recorded == desired.keys() and not plan.removed
     return plan if record_is_current else _plan_record(plan, prefix, writer, desired.keys())
@@ -106,19 +109,22 @@ def _plan_record(plan: Plan, prefix: str, writer: Writer, desired: Collection[st
     return plan
 
 
-def _find_respelled(root: Path, desired: Iterable[str], stale: Iterable[str]) -> Iterator[str]:
+def _find_case_renames(root: Path, desired: Iterable[str], stale: Iterable[str]) -> Iterator[str]:
     """Yield the desired paths that only seem to exist, because the file system ignores the case of a stale one.
 
     An example is `Lamp.md`, which is to replace `lamp.md`.
     """
     spellings = {path.casefold(): path for path in stale}
     for path in desired:
-        with suppress(KeyError, OSError):
-            if (root / spellings[path.casefold()]).samefile(root / path):
+        stale_path = spellings.get(path.casefold())
+        if stale_path is None:
+            continue
+        with suppress(OSError):
+            if (root / stale_path).samefile(root / path):
                 yield path
 
 
-def _find_claimed(root: Path, paths: Iterable[str]) -> set[str]:
+def _find_in_any_record(root: Path, paths: Iterable[str]) -> set[str]:
     """Return those of the paths that a record lists, in any folder above them."""
     top = root.resolve()
     records = Records()

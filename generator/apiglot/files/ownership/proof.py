@@ -42,20 +42,20 @@ def require_proof(plan: Plan, top: Path) -> Plan:
     proof = _Proof(top)
     # If the file system ignores case, a new file seems to exist while the one that it replaces does.
     removed_names = {path.casefold() for path in plan.removed}
-    respelled = {file.path for file in plan.added if file.path.casefold() in removed_names}
+    case_renames = {file.path for file in plan.added if file.path.casefold() in removed_names}
     taken_in = expected.keys() & set(plan.taken_in)
 
-    foreign = []
-    for path, content in read_files(top, replacements.keys() - respelled).items():
+    unproven = []
+    for path, content in read_files(top, replacements.keys() - case_renames).items():
         if content == replacements[path]:
             continue
         if path in expected and expected[path] != content:
             raise FileChangedError(where=path)
         has_proof = path in taken_in or proof.covers(path, content) or _keeps_all_lines(content, replacements[path])
         if not has_proof:
-            foreign.append(path)
+            unproven.append(path)
         expected[path] = content
-    refuse_to_overwrite(foreign)
+    refuse_to_overwrite(unproven)
     # A plan can write a record twice, before and after its changes, so no content is expected of it.
     records = {file.path for file in (*plan.first, *plan.last)}
     read = tuple((path, content) for path, content in expected.items() if path not in records)

@@ -5,10 +5,12 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-_WORD = r"(?>(?:[A-Za-z0-9.$~:/-]++|(?<=[A-Za-z0-9])_++(?=[A-Za-z0-9]))+)"
+_INNER_UNDERSCORES = r"(?<=[A-Za-z0-9])_++(?=[A-Za-z0-9])"
+_WORD = rf"(?>(?:[A-Za-z0-9.$~:/-]++|{_INNER_UNDERSCORES})+)"
 """An id, class or bare value such as `Pod-page_size`. An underscore at a word's edge could be emphasis."""
 # Python-Markdown converts inline markup first, so a value that contains any is left to it.
-_ATTRIBUTE = rf'(?:[#.]{_WORD}|[a-z][a-z-]*=(?:{_WORD}|"[^"\n{{}}\\`*_\[\]<>&]*"))'
+_QUOTED_VALUE = r'"[^"\n{}\\`*_\[\]<>&]*"'
+_ATTRIBUTE = rf"(?:[#.]{_WORD}|[a-z][a-z-]*=(?:{_WORD}|{_QUOTED_VALUE}))"
 """`#id`, `.class`, `lang=en` or `title="Two words"`."""
 ATTRIBUTE_LIST = rf"\{{ ?{_ATTRIBUTE}(?: {_ATTRIBUTE})* ?\}}"
 """A regular expression, without groups, for the attribute lists that the fast route accepts."""

@@ -37,11 +37,16 @@ _TEXT_BLOCK = r".+(?:\n.+|\n\n+ .+)*"
 """Consecutive lines. A blank line ends them, unless the next line is indented, as in a list item of two paragraphs."""
 _BLOCK = re.compile(f"{_FENCE}|{_TEXT_BLOCK}")
 _HEADING = re.compile(r"(#{1,6}) (\S.*)")
-_CONTAINER = re.compile(r'(\?\?\?\+?|!!!) ([a-z][a-z0-9-]*(?: [a-z][a-z0-9-]*)*) "([^\s#](?:.*\S)?|)"(?=\n\n|\Z)')
+_CONTAINER = re.compile(
+    r"(\?\?\?\+?|!!!) "  # The marker.
+    r"([a-z][a-z0-9-]*(?: [a-z][a-z0-9-]*)*) "  # One or more classes.
+    r'"([^\s#](?:.*\S)?|)"'  # The title, which may be empty. It has no outer spaces and no leading `#`.
+    r"(?=\n\n|\Z)"  # A blank line follows, or the end.
+)
 """The first line of an admonition, `!!! note "Title"`, or of a collapsible section, `??? more "Title"`."""
 _LIST_MARKER = re.compile(r"(?:-|[0-9]+\.) (?=\S)")
-_LIST_ITEM = re.compile(r"\n(?=\S)")
-_NESTED_LIST = re.compile(rf"\n(?={_LIST_MARKER.pattern})")
+_BREAK_BEFORE_ITEM = re.compile(r"\n(?=\S)")
+_BREAK_BEFORE_NESTED_LIST = re.compile(rf"\n(?={_LIST_MARKER.pattern})")
 _NOT_INDENTED = re.compile(r"\n(?! {4}|\n)")
 _BLOCK_SYNTAX = re.compile(
     r"[\s#>|:]"  # Indented code, a heading, a quotation, a table or a definition.
@@ -56,7 +61,12 @@ _BLOCK_SYNTAX = re.compile(
 _CONTINUATION = re.compile(r"\[|\*?[^\W\d_]")
 """A safe start for a further line of a paragraph: a link, or a letter that may be emphasized."""
 _TABLE_RULE = re.compile(r"\|(?:---\|)+")
-_TABLE_CELL = re.compile(r"((?:[^\\`|]|\\[^`]|`[^`\\]+`(?!`))*)\|")
+_CELL_PIECE = (
+    r"[^\\`|]"  # A plain character.
+    r"|\\[^`]"  # An escape, such as `\|`.
+    r"|`[^`\\]+`(?!`)"  # A code span without backslashes.
+)
+_TABLE_CELL = re.compile(rf"((?:{_CELL_PIECE})*)\|")
 """A cell with its closing bar. A bar that is escaped or in a code span does not close it."""
 _COMMENT = "<!-- -->"
 _DEFINITION = ":   "
@@ -71,7 +81,7 @@ def convert_blocks(text: str) -> str:
     blocks = []
     for block in _BLOCK.finditer(text):
         if block["fence"]:
-            blocks.append(("", _highlight(block["code"], block["language"])))
+            blocks.append(("other", _highlight(block["code"], block["language"])))
         else:
             blocks.append(_convert_block(block[0]))
 
@@ -90,7 +100,7 @@ def convert_blocks(text: str) -> str:
 
 @lru_cache(maxsize=8192)
 def _convert_block(block: str) -> tuple[str, str]:
-    """Return the kind of a block and its HTML. The kind is "definition", "list", or "" for one that stands alone.
+    """Return the kind of a block and its HTML. The kind is "definition", "list" or "other".
 
     A list stays Markdown, because its HTML depends on the items around it. Results are cached: shared parameters and
     embedded types repeat on many pages.
@@ -113,7 +123,7 @@ def _convert_block(block: str) -> tuple[str, str]:
         html = block
     else:
         html = _convert_paragraph("p", block)
-    return "", html
+    return "other", html
 
 
 def _convert_heading(heading: re.Match[str]) -> str:
@@ -184,12 +194,13 @@ def _convert_container(header: re.Match[str], body: str) -> str:
 @lru_cache(maxsize=1024)
 def _convert_list(source: str) -> str:
     """Convert a list that has blank lines between all its items (a loose list) or between none."""
-    items = _LIST_ITEM.split(source)
+    items = _BREAK_BEFORE_ITEM.split(source)
     is_loose = "\n\n" in source
     if f"    {_DEFINITION}" in source:
         # Python-Markdown loses track of the indentation in a definition inside a list.
         raise UnsupportedSyntaxError(source)
     if is_loose and not all(item.endswith("\n") for item in items[:-1]):
+        # Only some of the items have a blank line between them.
         raise UnsupportedSyntaxError(source)
 
     html = []
@@ -204,7 +215,7 @@ def _convert_list(source: str) -> str:
             html.append(f"<li>\n{paragraph}\n{convert_blocks(rest)}</li>")
         else:
             # Without blank lines, only a nested list can follow the item's text.
-            text, *nested = _NESTED_LIST.split(body, maxsplit=1)
+            text, *nested = _BREAK_BEFORE_NESTED_LIST.split(body, maxsplit=1)
             nested_html = _convert_list(nested[0]) if nested else ""
             html.append(_convert_paragraph("li", text, nested_html))
     tag = "ul" if source.startswith("-") else "ol"

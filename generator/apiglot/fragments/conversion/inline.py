@@ -39,23 +39,25 @@ _TEXT = (
     r"|<(?=[ =] ?[\w ])"  # `a <= b`
 )
 """Literal text: plain characters, or a special one that cannot start markup."""
-_NO_LIST = r"(?!\{)"
-_OPTIONAL_LIST = rf"(?:{ATTRIBUTE_LIST}(?![^`*\[]*\}})|{_NO_LIST})"
+_NO_BRACE = r"(?!\{)"
+_NO_LATER_BRACE = r"(?![^`*\[]*\})"
+"""No further `}` follows before the next code span, emphasis or link."""
+_OPTIONAL_ATTRIBUTES = rf"(?:{ATTRIBUTE_LIST}{_NO_LATER_BRACE}|{_NO_BRACE})"
 """After an element: an attribute list such as `{.warn}`, or no opening brace at all."""
 _LINK = (
-    rf"\[(?>(?:{_CODE}{_NO_LIST}|{_TEXT})+)\]\({_URL}\){_OPTIONAL_LIST}"  # `[Pod](pod.md)`
-    rf"|<https?://{_URL}>{_NO_LIST}"  # `<https://example.org>`
+    rf"\[(?>(?:{_CODE}{_NO_BRACE}|{_TEXT})+)\]\({_URL}\){_OPTIONAL_ATTRIBUTES}"  # `[Pod](pod.md)`
+    rf"|<https?://{_URL}>{_NO_BRACE}"  # `<https://example.org>`
 )
 _SPAN = (
-    rf"{_TEXT}|{_CODE}{_NO_LIST}|{_LINK}"
+    rf"{_TEXT}|{_CODE}{_NO_BRACE}|{_LINK}"
     rf"|\[(?>(?:{_TEXT})*)\](?!\()"  # Brackets that are no link: `[0]`
-    rf"|{ORIGINAL_SLOT}{_NO_LIST}"  # The empty element for a translation's original.
+    rf"|{ORIGINAL_SLOT}{_NO_BRACE}"  # The empty element for a translation's original.
 )
 _EMPHASIS = "|".join(
     rf"(?<![^ (]){mark}(?!\s)"  # The opening mark: at the start, or after a space or `(`.
     rf"(?>(?:{_SPAN})+)"
     rf"(?<![\s*]){mark}(?![^ \n{{.,:;)])"  # The closing mark: at the end, or before a space or punctuation.
-    rf"{_OPTIONAL_LIST}"
+    rf"{_OPTIONAL_ATTRIBUTES}"
     for mark in (r"\*", r"\*\*")
 )
 """`*one*` or `**two**` around whole words, without further emphasis inside."""
@@ -64,7 +66,9 @@ _PORTABLE = re.compile(rf"{_SPAN}|{_EMPHASIS}")
 _LIST_AFTER_ELEMENT = re.compile(rf"</(a|em|strong)>({ATTRIBUTE_LIST})")
 """`</em>{.warn}`: CommonMark has no attribute lists, so it leaves them as text."""
 _PLAIN_HTML = re.compile(
-    r'&#?\w+;|</?(?:del|em|ins|span|strong)>|<span (?:lang="[\w-]+"|(?:id|data-original)="[\w.~$-]+")>'
+    r"&#?\w+;"  # `&lt;`
+    r"|</?(?:del|em|ins|span|strong)>"  # `<del>`, `</span>`
+    r'|<span (?:lang="[\w-]+"|(?:id|data-original)="[\w.~$-]+")>'  # `<span lang="en">`
 )
 """Entities, and the tags of emphasis, a word diff or an original: raw HTML without links or anchors."""
 _PREFIX = "x "

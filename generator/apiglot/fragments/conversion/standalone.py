@@ -36,7 +36,8 @@ def convert_markdown(source: str, docs: Path | None = None) -> str:
     from pymdownx.snippets import SnippetMissingError  # type: ignore[import-untyped]  # noqa: PLC0415
 
     options = {_SNIPPETS: {"base_path": [str(docs)], "check_paths": True}} if docs else {}
+    extensions = (*EXTENSIONS, _SNIPPETS) if docs else EXTENSIONS
     try:
-        return Markdown(extensions=(*EXTENSIONS, *options), extension_configs=options).convert(source)
+        return Markdown(extensions=extensions, extension_configs=options).convert(source)
     except SnippetMissingError as error:
         raise RenderError(f"{error}; fix the template") from None
