@@ -70,18 +70,17 @@ def compare_records(
     """
     if base == revision:
         return
-    differing = {name for name in base.__struct_fields__ if getattr(base, name) != getattr(revision, name)}
+    unhandled = {name for name in base.__struct_fields__ if getattr(base, name) != getattr(revision, name)}
     for attributes, comparison in comparisons:
-        if differing.isdisjoint(attributes):
+        if unhandled.isdisjoint(attributes):
             continue
-        changed = [
-            name for name in attributes if name in differing and _normalize(base, name) != _normalize(revision, name)
-        ]
-        if changed and comparison:
+        unequal = [name for name in attributes if name in unhandled]
+        significant = [name for name in unequal if _normalize(base, name) != _normalize(revision, name)]
+        if significant and comparison:
             changes = tuple(comparison(base, revision, location))
-            yield from changes or _unclassified(base, revision, location, changed)
-        differing.difference_update(attributes)
-    yield from _unclassified(base, revision, location, sorted(differing))
+            yield from changes or _unclassified(base, revision, location, significant)
+        unhandled.difference_update(attributes)
+    yield from _unclassified(base, revision, location, sorted(unhandled))
 
 
 _DEFAULT_KEYWORDS = Keywords()

@@ -31,6 +31,7 @@ _RAW_REFERENCE = re.compile(r"#/[^\"]*/([^\"/]+)")
 _LITERAL_SEGMENT = re.compile(r"/[^/{}]+(?=/|\Z)")
 """Matches `/pets`, but not `/{id}`."""
 _NO_OPERATION = ""
+"""Stands for the operation of a change that has none, such as one to a field of a kind."""
 _UNKNOWN_NAME = ""
 """See `Spelling.names`."""
 
@@ -58,7 +59,8 @@ class ReleaseComparison:
     """What the base of a comparison has gained since a release."""
 
     def __init__(self, release: Api, base: Api, revision: Api) -> None:
-        self._apis = release, revision
+        self._release_api = release
+        self._revision_api = revision
         self._release = Index(release)
         self._base = Index(base)
         self._revision = Index(revision)
@@ -93,7 +95,9 @@ class ReleaseComparison:
         """
         unreleased = {}
         for change in changes:
-            spelling = None if change.effect == "compatible" else self._find_addition(change)
+            if change.effect == "compatible":
+                continue
+            spelling = self._find_addition(change)
             if spelling is None:
                 continue
             harms = (harm for harm in self._harms if self._may_cause(change, harm))
@@ -125,7 +129,10 @@ class ReleaseComparison:
         return None
 
     def _name_addition(self, change: Change, operation: str) -> str | None:
-        """Return the name of the new operation, field or value that a change is in, for one of its operations."""
+        """Return the name of the new operation, field or value that a change is in, for one of its operations.
+
+        None means that it is in no addition. An addition without a searchable name gives `_UNKNOWN_NAME`.
+        """
         if operation in self._new_operations:
             return _name_operation(operation)
         path = _get_relative_path(change)
@@ -138,7 +145,8 @@ class ReleaseComparison:
             is_same_value = path == _get_relative_path(addition) and change.base == addition.revision
             if is_same_value and _is_in_operation(addition, operation):
                 # Numbers, booleans and null have several spellings.
-                return change.base.strip('"') if change.base.startswith('"') else _UNKNOWN_NAME
+                is_string = change.base.startswith('"')
+                return change.base.strip('"') if is_string else _UNKNOWN_NAME
         return None
 
     def _name_ways_to_type(self, change: Change) -> frozenset[str]:
@@ -176,7 +184,7 @@ class ReleaseComparison:
     @cached_property
     def _harms(self) -> Sequence[Change]:
         """The differences between the release and the revision that may break clients."""
-        changes = join_replacements(find_changes(*self._apis, search=False))
+        changes = join_replacements(find_changes(self._release_api, self._revision_api, search=False))
         return [change for change in changes if change.effect != "compatible"]
 
     def _may_cause(self, change: Change, harm: Change) -> bool:
@@ -237,7 +245,7 @@ def _name_part(addition: Change) -> str:
     if addition.rule == "parameter-added":
         _, _, name = _get_relative_path(addition).partition(" ")  # `query limit`. The name may have spaces.
         return name
-    return addition.field or _get_relative_path(addition).split()[-1]
+    return addition.field or _get_relative_path(addition).split()[-1]  # `404` in `response 404`.
 
 
 def _is_in_operation(change: Change, operation: str) -> bool:

@@ -43,7 +43,8 @@ def format_placeholders(change: Change) -> dict[str, str]:
     base, revision = change.base, change.revision
     if change.rule in _TYPE_RULES:
         base, revision = _format_types(change)
-    if change.gvk:
+    is_in_kind = bool(change.gvk)
+    if is_in_kind:
         return {"label": change.label, "type": change.type, "base": base, "revision": revision}
     label, name = format_name(change.label, change.field), format_name(change.type)
     return {"label": label, "type": name, "base": base, "revision": revision}

@@ -48,20 +48,21 @@ class Ack(Record, frozen=True, kw_only=True):
 
     def covers(self, change: Change) -> bool:
         """Return whether this entry, if new, accepts a whole change. A subtree entry also depends on other changes."""
-        return self.subject in _list_subjects(change) | _list_broad_subjects(change)
+        return self.subject in _list_exact_subjects(change) | _list_broad_subjects(change)
 
 
-def _list_subjects(change: Change) -> set[str]:
+def _list_exact_subjects(change: Change) -> set[str]:
     """Return the names that fit no other change. The path of a change to several operations names none of them."""
     subjects = {change.fingerprint}
-    if change.group:
+    if change.group:  # The fingerprint of all changes to one embedded type.
         subjects.add(change.group)
-    if not change.owners:
+    is_shared = bool(change.owners)
+    if not is_shared:
         subjects.add(f"{change.rule} {change.path}")
     if change.replacement:
         # An entry for a replaced type accepts each difference inside it.
-        subjects |= _list_subjects(change.replacement)
-        subjects |= _list_subjects(select_operations(change.replacement, change.operations))
+        subjects |= _list_exact_subjects(change.replacement)
+        subjects |= _list_exact_subjects(select_operations(change.replacement, change.operations))
     return subjects
 
 
@@ -165,27 +166,27 @@ class _Matcher:
 
     def judge(self, change: Change) -> Iterator[Acknowledged | Change]:
         """Yield the accepted parts of a change, then what remains of it."""
-        accepted_whole = self._accept(change)
+        accepted_whole = self._accept_exactly(change)
         if not change.owners:  # It is not shared by several operations.
-            yield accepted_whole or self._accept_broadly(change, change) or change
+            yield accepted_whole or self._accept_broadly(rest=change, whole=change) or change
             return
 
         accepted_parts = []
-        open_requests: list[str] = []
+        unaccepted_requests: list[str] = []
         # This runs even if the whole change is accepted, so that entries for single operations count as used.
         for part in split_by_operation(change):
-            if accepted := self._accept(part):
+            if accepted := self._accept_exactly(part):
                 accepted_parts.append(accepted)
             else:
-                open_requests += part.operations
+                unaccepted_requests += part.operations
         if accepted_whole:
             yield accepted_whole
             return
 
         yield from accepted_parts
-        if open_requests:
-            rest = select_operations(change, open_requests)
-            yield self._accept(rest) or self._accept_broadly(rest, change) or rest
+        if unaccepted_requests:
+            rest = select_operations(change, unaccepted_requests)
+            yield self._accept_exactly(rest) or self._accept_broadly(rest, change) or rest
 
     def accept_former_form(self, change: Change, changes: Sequence[Change]) -> Acknowledged | None:
         """Accept one of the changes if the entries cover all that an earlier release reported in its place."""
@@ -196,8 +197,8 @@ class _Matcher:
                 return replace(accepted[0], change=change)
         return None
 
-    def _accept(self, change: Change) -> Acknowledged | None:
-        covering = self._find_entries(_list_subjects(change)) + self._subtrees.get(change.fingerprint, [])
+    def _accept_exactly(self, change: Change) -> Acknowledged | None:
+        covering = self._find_entries(_list_exact_subjects(change)) + self._subtrees.get(change.fingerprint, [])
         self.used.update(covering)
         return Acknowledged(change=change, reason=covering[0].reason) if covering else None
 
@@ -226,7 +227,7 @@ class _Matcher:
             # A stored fingerprint may count a replaced type as one change, or each difference inside it.
             joined = join_replacements(members)
             fingerprints = {fingerprint_changes(members), fingerprint_changes(joined)}
-            if ack.subject not in self._spent:
+            if ack.subject not in self._spent:  # Former fingerprints are broad.
                 fingerprints.add(join_fingerprints(change.former_fingerprint for change in joined))
             if ack.fingerprint in fingerprints:
                 for change in members:

@@ -26,6 +26,7 @@ _PATH = r"\w+(?: \. \w+)*"
 """Matches `self . spec . watts`. All texts here are tokens joined by spaces."""
 _SIZE_CALL = " . size ( )"
 _FLIPPED = {"<": ">", "<=": ">=", ">": "<", ">=": "<=", "==": "==", "!=": "!="}
+"""Each comparison operator, and the one that says the same with the operands swapped."""
 _MAX_TOKENS = 2000
 _MAX_PREMISES = 32
 
@@ -88,8 +89,9 @@ def _is_guaranteed(condition: Expression, premises: list[Expression], scope: _Sc
 def _select_premises(node: SchemaNode, goal: str) -> list[Validation]:
     """Return a schema's rules or, if there are very many, those that sort next to the goal."""
     rules = _sort_rules(node)
-    start = bisect(rules, goal, key=lambda validation: validation.rule) - _MAX_PREMISES // 2
-    start = max(0, min(start, len(rules) - _MAX_PREMISES))
+    centered_start = bisect(rules, goal, key=lambda validation: validation.rule) - _MAX_PREMISES // 2
+    last_start = len(rules) - _MAX_PREMISES
+    start = max(0, min(centered_start, last_start))
     return rules[start : start + _MAX_PREMISES]
 
 
@@ -157,8 +159,11 @@ def _implies(premise: Expression, goal: Expression, scope: _Scope) -> bool:
     if goal.operator == "||":
         return any(_implies(premise, part, scope) for part in goal.operands)
     # With the same macro, list and variable, only the conditions need comparing.
-    if goal.operator in ("all", "exists") and premise._replace(operands=goal.operands) == goal:
-        return _implies(premise.operands[0], goal.operands[0], scope)
+    if goal.operator in ("all", "exists"):
+        is_same_loop = (premise.operator, premise.text, premise.value) == (goal.operator, goal.text, goal.value)
+        if is_same_loop:
+            return _implies(premise.operands[0], goal.operands[0], scope)
+    # Two comparisons of the same value: `x <= 60` implies `x <= 100`.
     return premise.text == goal.text and _is_within(scope.find_interval(premise), scope.find_interval(goal))
 
 
@@ -195,10 +200,11 @@ class _Scope(NamedTuple):
                 result = self._decide_conditional(condition, then, otherwise)
             case Expression("has"):
                 result = self._decide_presence(expression.text)
-            case Expression("all" | "exists"):
-                # The list may be empty, so `all` can only be proven true, and `exists` only false.
-                when_empty = expression.operator == "all"
-                result = when_empty if self._decide_body(expression) is when_empty else None
+            # The list may be empty, so `all` can only be proven true, and `exists` only false.
+            case Expression("all"):
+                result = True if self._decide_body(expression) is True else None
+            case Expression("exists"):
+                result = False if self._decide_body(expression) is False else None
             case Expression(operator) if operator in _FLIPPED:
                 result = self._decide_comparison(expression)
             case _:

@@ -89,16 +89,16 @@ def _accepts_all_old_values(old: SchemaNode, new: SchemaNode) -> bool:
     if any("oldSelf" in validation.rule for validation in added_validations):
         return False
 
-    valid_values = [value for value in values if not _validate_beside_enum(old, value).errors]
+    valid_values = [value for value in values if not _validate_without_enum(old, value).errors]
     if not valid_values:
         return False
     valid_texts = (normalize_json(Json(value)) for value in valid_values)
     if new.keywords.enum and not _normalize_enum(new).issuperset(valid_texts):
         return False
-    return all(_validate_beside_enum(new, value).is_valid for value in valid_values)
+    return all(_validate_without_enum(new, value).is_valid for value in valid_values)
 
 
-def _validate_beside_enum(node: SchemaNode, value: Any) -> Result:
+def _validate_without_enum(node: SchemaNode, value: Any) -> Result:
     """Check all constraints but the enum, so that the cost does not depend on its length."""
     definitions = {} if node.scalar else node.definitions
     return Validator(definitions).validate_value(node.type, replace(node.keywords, enum=()), value)
@@ -180,7 +180,8 @@ def _judge_default(change: Change, context: SurroundingSchemas) -> str:
     was_defaulted = context.is_crd and context.old.has_default
     if was_required and not was_defaulted:
         return "implied"
-    return "newly-stated" if change.direction and old in _NO_DEFAULT else ""
+    is_rest = bool(change.direction)
+    return "newly-stated" if is_rest and old in _NO_DEFAULT else ""
 
 
 def normalize_json(value: Json) -> str:
@@ -197,11 +198,11 @@ def _judge_removed_enum_value(change: Change, context: SurroundingSchemas) -> st
     value = json.loads(change.base)
     if normalize_json(Json(value)) in _normalize_enum(context.new):
         return "equivalent"
-    was_refused = value is not None and context.old.scalar and _validate_beside_enum(context.old, value).errors
+    was_refused = value is not None and context.old.scalar and _validate_without_enum(context.old, value).errors
     return "implied" if was_refused else ""
 
 
-def _judge_null(_change: Change, context: SurroundingSchemas) -> str:
+def _judge_nullable_removed(_change: Change, context: SurroundingSchemas) -> str:
     """An API server drops a null field or replaces it with the default before it validates. Null items stay."""
     if not context.is_crd or context.parent is None:
         return ""
@@ -214,9 +215,10 @@ def _judge_null(_change: Change, context: SurroundingSchemas) -> str:
     return "undecided" if may_need_field else "null-ignored"
 
 
-def _judge_nullable(change: Change, context: SurroundingSchemas) -> str:
+def _judge_nullable_added(change: Change, context: SurroundingSchemas) -> str:
     """A null that used to be dropped now reaches validation: it must be in the enum, and its field counts as set."""
-    if context.parent is None or not _judge_null(change, context):
+    was_null_dropped = bool(_judge_nullable_removed(change, context))
+    if context.parent is None or not was_null_dropped:
         return ""
     enum = context.new.keywords.enum
     if enum and Json(None) not in enum:
@@ -240,7 +242,8 @@ def _judge_bound(change: Change, context: SurroundingSchemas) -> str:
     """Compare effective limits: for an integer, "below 10" and "at most 9" are equivalent."""
     old, new = context.old, context.new
     keyword = change.path.rpartition(" ")[2]  # The path ends with the keyword: `Lamp.watts maximum`.
-    if change.direction and not (_is_limited_by(old, keyword) or _is_limited_by(new, keyword)):
+    is_rest = bool(change.direction)
+    if is_rest and not (_is_limited_by(old, keyword) or _is_limited_by(new, keyword)):
         return "equivalent"
     if keyword == "multipleOf":
         allows_every_integer = {old.keywords.multiple_of, new.keywords.multiple_of} <= {None, 1}
@@ -299,8 +302,12 @@ def _find_number_range(node: SchemaNode) -> tuple[float, float]:
     low, high = node.value_range
     step = node.keywords.multiple_of
     if isinstance(step, int) and step > 0:
-        return -_round_down(-low, step), _round_down(high, step)
+        return _round_up(low, step), _round_down(high, step)
     return low, high
+
+
+def _round_up(number: float, step: int) -> float:
+    return -_round_down(-number, step)
 
 
 def _round_down(number: float, step: int) -> float:
@@ -479,7 +486,8 @@ def _judge_schema_rule(change: Change, context: SurroundingSchemas) -> str:
         return ""
     if all(key in _ANNOTATIONS or value in _IMPLIED_KEYWORDS.get(key, ()) for key, value in rule.items()):
         return "equivalent"
-    if not change.revision:
+    is_removal = not change.revision
+    if is_removal:
         return ""
 
     removed = set(context.old.keywords.other_rules) - set(context.new.keywords.other_rules)
@@ -500,8 +508,8 @@ _JUDGES: dict[str, Callable[[Change, SurroundingSchemas], str]] = {
     "field-added": _judge_added_field,
     "field-removed": _judge_removed_field,
     "field-became-required": _judge_required,
-    "nullable-added": _judge_nullable,
-    "nullable-removed": _judge_null,
+    "nullable-added": _judge_nullable_added,
+    "nullable-removed": _judge_nullable_removed,
     "enum-value-added": _judge_added_enum_value,
     "enum-value-removed": _judge_removed_enum_value,
     "preserve-unknown-fields-removed": _judge_pruning,

@@ -44,7 +44,8 @@ def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -
     The changes to one embedded type share a fingerprint in `group`. Changes that may come from a newer CRD generator
     share one too, but get no `embedded`, and so keep their level.
     """
-    if not any(change.gvk and change.type for change in changes):
+    affects_type_of_kind = any(change.gvk and change.type for change in changes)
+    if not affects_type_of_kind:
         return list(changes)
     update = _Update(EmbeddedCopies(base), EmbeddedCopies(revision))
     groups: defaultdict[str, list[Change]] = defaultdict(list)
@@ -70,9 +71,9 @@ class _Update:
 
     def find_owner(self, change: Change) -> str:
         """Return the embedded Kubernetes type that caused a change, or "" if the CRD's author is responsible."""
-        if change.cause:
+        if change.cause:  # It follows from another change, and is hidden.
             return ""
-        if copy := self._find_copy(change):
+        if copy := self._find_enclosing_copy(change):
             is_routine = change.rule in _ROUTINE or change.adjustment == "equivalent"
             is_harmless = change.effect == "compatible" and is_routine
             if copy.is_certain and (is_harmless or self._is_dropped_field(change, copy)):
@@ -87,13 +88,13 @@ class _Update:
         """Return whether a change gives a copy the default, list type or map type that Kubernetes has."""
         if change.cause or change.effect == "compatible" or change.rule == "field-became-required":
             return False
-        target = self._find_field_copy(change)
+        field_copy = self._find_copy_at_field(change)
         # Losing `atomic` also brings a copy in line with Kubernetes, if the original is not atomic.
-        if target and (change.rule, change.base, change.revision) == ("map-type-changed", "atomic", ""):
-            return _make_atomic_marker(target.original.name) not in load_tables().markers
+        if field_copy and (change.rule, change.base, change.revision) == ("map-type-changed", "atomic", ""):
+            return _make_atomic_marker(field_copy.original.name) not in load_tables().markers
         return bool(self._list_markers(change))
 
-    def _find_copy(self, change: Change) -> Copy | None:
+    def _find_enclosing_copy(self, change: Change) -> Copy | None:
         """Return the revision's embedded type that contains a change, or None if the author added the changed part."""
         old, new = self._base.copies.get(change.type), self._revision.copies.get(change.type)
         if old is None or new is None:
@@ -104,7 +105,7 @@ class _Update:
         copy_with_field = old if change.rule == "field-removed" else new
         return new if change.field in copy_with_field.original.fields else None
 
-    def _find_field_copy(self, change: Change) -> Copy | None:
+    def _find_copy_at_field(self, change: Change) -> Copy | None:
         """Return the type of the changed field itself, if that is an embedded type in the revision."""
         return self._revision.copies.get(f"{change.type}.{change.field}")
 
@@ -128,7 +129,7 @@ class _Update:
             return []  # A stated `granular` was the author's choice.
 
         candidates = []
-        copy = self._find_copy(change)
+        copy = self._find_enclosing_copy(change)
         if copy and (copy.is_certain or change.rule in _IN_ANY_COPY):
             value = "" if kind == "required" else change.revision
             candidates.append((Marker(copy.original.name, change.field, kind, value), copy.outermost))
@@ -136,9 +137,9 @@ class _Update:
                 field_type = copy.original.targets.get(change.field, "")
                 candidates.append((_make_atomic_marker(field_type), copy.outermost))
         # Kubernetes makes its selectors and references atomic, and a generator states that at the field that has one.
-        target = self._find_field_copy(change)
-        if kind == "map-type" and target:
-            candidates.append((_make_atomic_marker(target.original.name), target.outermost))
+        field_copy = self._find_copy_at_field(change)
+        if kind == "map-type" and field_copy:
+            candidates.append((_make_atomic_marker(field_copy.original.name), field_copy.outermost))
         return [(marker, owner) for marker, owner in candidates if marker in load_tables().markers]
 
 

@@ -13,6 +13,7 @@ from apiglot.config import FILE_NAME, Diff
 from apiglot.errors import ConfigError
 from apiglot.model.suggestions import suggest_name
 
+_STABLE = 0
 _ALPHA = 2
 
 
@@ -37,6 +38,7 @@ def check_policy(policy: Diff, *, where: str) -> None:
 
 def _limit_level(change: Change, policy: Diff) -> Change:
     """Limit the level of a change that is unreleased, announced, or made by Kubernetes."""
+    # `LEVELS` starts with the most severe, so `max` picks the milder level.
     level = change.level
     if change.unreleased:
         level = max(level, policy.unreleased, key=LEVELS.index)
@@ -53,7 +55,7 @@ def _apply_stability_and_overrides(change: Change, policy: Diff) -> Change:
     if change.unstable:
         change = classify(replace(change, stage=_ALPHA), change.adjustment)
     elif policy.stability == "stable":
-        change = classify(replace(change, stage=0), change.adjustment)
+        change = classify(replace(change, stage=_STABLE), change.adjustment)
     # An override can hide a change without effect, but not raise its level.
     has_no_effect = change.adjustment in ("equivalent", "respelled", "implied") or change.variant == "same-shape"
     level = policy.levels.get(change.rule, change.level)

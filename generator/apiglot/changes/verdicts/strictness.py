@@ -40,7 +40,8 @@ def is_stricter(first: Any, second: Any) -> bool:
     if not (isinstance(first, dict) and isinstance(second, dict)):
         return bool(first == second)
     first, second = _spell_const_as_enum(first), _spell_const_as_enum(second)
-    if first.get("nullable") and not second.get("nullable") and "type" in second:
+    second_refuses_null = "type" in second and not second.get("nullable")
+    if first.get("nullable") and second_refuses_null:
         return False
     return all(_is_guaranteed(key, value, first, second) for key, value in second.items())
 
@@ -54,7 +55,7 @@ def _spell_const_as_enum(schema: dict[str, Any]) -> dict[str, Any]:
 def _is_guaranteed(key: str, value: Any, first: dict[str, Any], second: dict[str, Any]) -> bool:
     """Return whether `first` guarantees one keyword of `second`."""
     allows_anything = key in _SUBSCHEMAS and is_stricter(True, value)
-    if allows_anything or key in _TEXTS or key == "nullable":
+    if allows_anything or key in _TEXTS or key == "nullable":  # `is_stricter` has compared `nullable`.
         return True
     if key not in first:
         return False

@@ -35,7 +35,7 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.markdown import remove_original_slots
 from apiglot.writers.pages.snippets import is_partial
 
-_NAMED = 3
+_MAX_LISTED_FILES = 3
 
 
 def check_catalogs(project: ProjectState) -> Iterator[Finding]:
@@ -44,7 +44,7 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     yield from map(report_catalog_error, errors)
     yield from check_locale_folders(project)
     if not errors and project.languages.uses_catalogs:
-        drift = report_drift(plan_update(project).plan, project, "", "catalog")
+        drift = report_drift(plan_update(project).plan, project, folder="", noun="catalog")
         # No page depends on the list of model-written entries while the PO files have their comments.
         yield from (finding for finding in drift if not finding.file.endswith(MODEL_WRITTEN_FILE))
         yield from check_merges(project.root, project.languages.catalogs)
@@ -71,7 +71,7 @@ def _check_wrapping(stored: Catalogs) -> Iterator[Finding]:
         first, *others = paths
         advice = CHECKS["catalog-wrapped"].message.format(file=shlex.quote(first))
         if others:
-            advice += f"; do the same for {format_list(others, _NAMED)}"
+            advice += f"; do the same for {format_list(others, _MAX_LISTED_FILES)}"
         yield create_finding("catalog-wrapped", first, advice)
 
 
@@ -79,13 +79,13 @@ def _check_locale(project: ProjectState, context: CheckContext, recall: Recall) 
     catalogs = project.languages.catalogs.of(context.locale)
     inherited = project.languages.inherited(context.locale)
     # An empty entry needs no translation if it inherits one.
-    covered = set()
+    inheriting_lines = set()
     for catalog in catalogs:
         for entry in catalog.entries:
             if entry.key in inherited and not entry.has_text:
-                covered.add((catalog.where, entry.lineno))
+                inheriting_lines.add((catalog.where, entry.lineno))
     for finding in _lower_for_copies(check_locale_catalogs(catalogs, context, recall), catalogs, context):
-        is_inherited = finding.check == "message-untranslated" and (finding.file, finding.line) in covered
+        is_inherited = finding.check == "message-untranslated" and (finding.file, finding.line) in inheriting_lines
         if not is_inherited:
             yield finding
     yield from check_lost_drafts(project.root, project.languages.catalogs, context.locale)

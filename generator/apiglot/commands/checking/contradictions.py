@@ -26,8 +26,10 @@ _CHECK = "model-invalid"
 _VALID_VALUES = r"(?:valid|allowed|possible|supported|accepted) (?:enum )?values(?: are)?"
 _LIST_HEADING = re.compile(rf"\b{_VALID_VALUES}:$", re.IGNORECASE)
 _QUOTED = re.compile(r'"[^"]*"')
+_MASKED_VALUE = rf",?(?: and| or)? {MASK}+"
+"""One value with the separator before it, such as ", and `C`"."""
 _LIST_SENTENCE = re.compile(
-    rf"(?:^|\. )(?:the )?{_VALID_VALUES}:?((?:,?(?: and| or)? {MASK}+)+)(?=\.|$)", re.IGNORECASE
+    rf"(?:^|\. )(?:the )?{_VALID_VALUES}:?(?P<values>(?:{_MASKED_VALUE})+)(?=\.|$)", re.IGNORECASE
 )
 """Matches "Valid values are `A`, `B` and `C`." with its values masked. Any other word could qualify the list."""
 _QUOTES = "`\"'"
@@ -72,18 +74,18 @@ def _compare_values(part: SchemaPart) -> Iterator[tuple[EntryPath, str]]:
     if not enum:
         return
     # "" and null often stand for an omitted field, so a description need not list them.
-    stated = [format_value(entry) for entry in innermost.enum if entry.value not in ("", None)]
+    must_be_listed = [format_value(entry) for entry in innermost.enum if entry.value not in ("", None)]
     place = ("items",) * (len(schemas) - 1) + ("enum",)
 
     for schema in schemas:
-        documented = [format_value(entry.value) for entry in schema.values]
+        in_values_key = [format_value(entry.value) for entry in schema.values]
         described = _list_described_values(schema.description)
-        for name, values in (("`values`", documented), ("the description", described)):
+        for name, values in (("`values`", in_values_key), ("the description", described)):
             if refused := [value for value in values if value not in enum]:
                 yield place, f"{name} lists {', '.join(refused)}, but `enum` does not; correct one of them"
 
         # One item can cover several values, as in "`A` or `B`: ...", so any mention counts.
-        unlisted = [value for value in stated if not _has_word(schema.description, value)]
+        unlisted = [value for value in must_be_listed if not _has_word(schema.description, value)]
         if described and unlisted:
             yield place, f"`enum` has {', '.join(unlisted)}, but the description's list does not; correct one of them"
 
@@ -112,7 +114,8 @@ def _find_values_in_sentence(paragraph: str) -> list[str]:
     sentence = _LIST_SENTENCE.search(mask_literals(paragraph, literals))
     if not sentence:
         return []
-    return [literal.text for literal in literals if sentence.start(1) <= literal.start < sentence.end(1)]
+    start, end = sentence.span("values")
+    return [literal.text for literal in literals if start <= literal.start < end]
 
 
 def _read_opening_value(item: str) -> str:

@@ -121,7 +121,8 @@ def check_written_examples(project: ProjectState, files: list[WrittenFile]) -> I
             continue
         findings += _check_written_manifest(file, validator)
         for path, part in file.iter_parts():
-            if not (isinstance(part, Parameter) and part.key in rest_keys):
+            is_rest_parameter = isinstance(part, Parameter) and part.key in rest_keys
+            if not is_rest_parameter:
                 findings += _check_written_values(file, path, part, validator.published)
     for finding in findings:
         # An error would fail projects that pass with 0.8.0.
@@ -165,6 +166,7 @@ def _check_overlay(overlay: Overlay, page: Page, validator: _ExampleValidator) -
     for address, example in overlay.file.examples.items():
         for name, field_name in targets.get(address, ()):
             owner = definitions[name]
+            # An address names either a field or the type itself.
             target = next((field for field in owner.fields if field.name == field_name), owner)
             result = validator.published.validate_value(target.type, target, example.value)
             for problem in (*result.strict_errors, *result.unchecked):
@@ -180,7 +182,9 @@ def _check_sample_files(project: ProjectState, validator: _ExampleValidator) -> 
         # Kubebuilder's folder has only a Kustomization until the first sample is written.
         kinds = {(sample.api_version, sample.kind) for sample in samples if sample.kind != "Kustomization"}
         is_empty_folder = not kinds and (project.root / entry).is_dir()
-        if known.keys().isdisjoint(kinds) and not files.errors and not is_empty_folder:
+        has_known_kind = any(kind in known for kind in kinds)
+        # An unreadable file may hold the manifest, and is reported above.
+        if not (has_known_kind or files.errors or is_empty_folder):
             name = relative_path(entry) if project.reads_sources_directly else entry
             yield create_finding(
                 "example-unused", "apiglot.yml", f"examples: {name} has no manifest of this API", line=1

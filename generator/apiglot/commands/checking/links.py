@@ -40,8 +40,10 @@ class _PageLinks(Record, frozen=True, kw_only=True):
 
 def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Finding]:
     """Report broken relative links. External links are never fetched."""
+    if not project.config.site:
+        return
     # Uncommitted pages cannot be rendered from a broken catalog, which is reported elsewhere.
-    if not project.config.site or (not project.config.commit_pages and project.languages.catalogs.errors):
+    if not project.config.commit_pages and project.languages.catalogs.errors:
         return
     converted = CachedResults(project.root, "links", _PageLinks)
     shared_settings = read_settings(project.root / "mkdocs.yml")
@@ -93,7 +95,8 @@ class _LocalePages:
         patterns = (".*", "/templates/", settings.get("exclude_docs", ""), settings.get("draft_docs", ""))
         excluded = PathSpec().run_validation("\n".join(map(str, patterns)))
         for path in files:
-            if path.endswith(".md") and not is_partial(path) and not excluded.match_file(path.partition("/")[2]):
+            _, _, path_in_locale = path.partition("/")
+            if path.endswith(".md") and not is_partial(path) and not excluded.match_file(path_in_locale):
                 self._add_page(path)
 
     def _add_page(self, path: str) -> None:
@@ -138,7 +141,8 @@ class _LocalePages:
         if target.startswith("/") or has_scheme:
             return ""
         page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
-        if page not in self._files and page != f"{self._locale}/{COVERAGE_PAGE}":
+        is_added_by_build = page == f"{self._locale}/{COVERAGE_PAGE}"
+        if page not in self._files and not is_added_by_build:
             # MkDocs has a milder rule for a target without an extension.
             _, extension = posixpath.splitext(target)
             if extension:

@@ -25,13 +25,14 @@ def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
     layout = project.languages.layout
     reported = set()
     for path in _list_own_files(project):
-        folder, _, rest = path.partition("/")  # `rest` is empty for a file at the top.
-        if rest and folder not in layout.locales:
+        folder, _, rest = path.partition("/")
+        is_in_folder = bool(rest)
+        if is_in_folder and folder not in layout.locales:
             if folder not in reported:
                 reported.add(folder)
                 yield create_finding("locale-unread", f"{layout.folder}/{folder}", _advise(folder, layout.locales))
             continue
-        locale = folder if rest else "<locale>"
+        locale = folder if is_in_folder else "<locale>"
         stem, _, suffix = path.rpartition("/")[2].rpartition(".")
         expected = layout.glossary_path(locale) if suffix == "csv" else layout.po_path(locale, stem)
         where = f"{layout.folder}/{path}"

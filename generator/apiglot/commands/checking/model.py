@@ -58,10 +58,10 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     plan = planned.plan
 
     folder = project.config.paths.model
-    is_configured = bool(project.config.sources)
+    has_sources_setting = bool(project.config.sources)
     for where, edits in edited.items():
         finding = create_finding("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
-        yield finding if is_configured else replace(finding, severity="warning")
+        yield finding if has_sources_setting else replace(finding, severity="warning")
     paths = [file.path for file in (*plan.added, *plan.changed)]
     paths += plan.removed
     # Earlier releases did not store the Kubernetes release. That is no change if the model's fields tell it.
@@ -74,8 +74,8 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     changed = [f"{folder}/{path}" for path in paths if not path.startswith(not_from_sources)]
     unedited = [where for where in changed if where not in edited]
     # The baseline holds what the sources said last, so it shows a change that hides behind a manual edit.
-    is_hidden = not unedited and BASELINE_FILE in paths
-    reported = changed if is_hidden else unedited
+    is_masked_by_edits = not unedited and BASELINE_FILE in paths
+    reported = changed if is_masked_by_edits else unedited
     yield from (create_finding("source-changed", where) for where in reported)
 
 
@@ -138,10 +138,12 @@ def _correct_kubernetes_type(name: str) -> str:
     matches = [f"{package}.{other}" for other in get_close_matches(short_name, siblings, n=1, cutoff=0.85)]
     matches += get_close_matches(name, namesakes, n=1, cutoff=0.95)
     hint = suggest_spelling(name, matches)
+    if hint:
+        return hint
     # The tables have all types of the API groups, but lack some of apimachinery, such as Duration.
     is_in_known_group = bool(siblings) and name.startswith("io.k8s.api.")
-    if hint or not is_in_known_group:
-        return hint
+    if not is_in_known_group:
+        return ""
     newest = format_release(load_tables().releases[-1])
     return f", nor does Kubernetes {newest} have it; correct the name, or add it to `links` in apiglot.yml"
 

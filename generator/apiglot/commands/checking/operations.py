@@ -25,7 +25,8 @@ def check_operations(project: ProjectState) -> Iterator[Finding]:
         faults: list[tuple[Operation, str, str]] = []
         for operation in getattr(content, "operations", ()):
             source = content.source if isinstance(content, Resource) else operation.source
-            if has_imports and source:
+            is_imported = has_imports and source
+            if is_imported:
                 continue
             faults += ((operation, *fault) for fault in find_operation_faults(operation, parameters))
             if operation.is_rest and operation.security:

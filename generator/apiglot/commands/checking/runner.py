@@ -91,15 +91,16 @@ def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...], generated:
         return
     yield from check_templates(project)
     # No page can be rendered with a broken catalog; if the catalogs are checked too, they report it.
-    if not project.languages.catalogs.errors or "catalogs" not in parts:
-        locales = project.config.locale_codes
-        if project.config.site:
-            # Uncommitted pages are rendered too, since that finds broken templates.
-            plan = generated.plan_pages(locales)
-            if project.config.commit_pages:
-                yield from report_drift(plan, project, project.config.paths.docs, "page")
-        if project.config.outputs:
-            yield from _check_outputs(project)
+    if project.languages.catalogs.errors and "catalogs" in parts:
+        return
+    locales = project.config.locale_codes
+    if project.config.site:
+        # Uncommitted pages are rendered too, since that finds broken templates.
+        plan = generated.plan_pages(locales)
+        if project.config.commit_pages:
+            yield from report_drift(plan, project, project.config.paths.docs, "page")
+    if project.config.outputs:
+        yield from _check_outputs(project)
 
 
 def _check_outputs(project: ProjectState) -> Iterator[Finding]:

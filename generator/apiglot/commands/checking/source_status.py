@@ -87,7 +87,8 @@ def record_current_sources(project: ProjectState) -> None:
 def _compare_with_sources(project: ProjectState) -> SourceStatus:
     key = _compute_key(project)
     status = read_entry(project.root, _ENTRY, SourceStatus)
-    if not key or status is None or status.key != key:
+    is_cacheable = bool(key)
+    if not is_cacheable or status is None or status.key != key:
         from apiglot.commands.checking.model import check_sources  # noqa: PLC0415 - most builds do not need it
 
         failed_checks = {finding.check for finding in check_sources(project)}

@@ -30,10 +30,10 @@ def check_templates(project: ProjectState) -> Iterator[Finding]:
     """Report project templates that override nothing and that no other template uses."""
     folder = project.config.paths.templates
     theme = _theme_folders(project)
-    templates = read_tree(project.root / folder)
+    files = read_tree(project.root / folder)
     templates = {
         name: data
-        for name, data in templates.items()
+        for name, data in files.items()
         if not f"{folder}/{name}".startswith(theme) and not _is_housekeeping_file(name)
     }
     replaceable = list_builtin_templates()

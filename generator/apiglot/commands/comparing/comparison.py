@@ -32,7 +32,7 @@ from apiglot.commands.comparing.api.gate import (
     report_missing_pages,
     report_other_edits,
 )
-from apiglot.commands.comparing.api.last_release import Judged, judge_by_release
+from apiglot.commands.comparing.api.last_release import Judged, judge_by_release, reads_releases
 from apiglot.commands.comparing.api.untried import report_untried_changes
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.arguments import load_request
@@ -123,7 +123,7 @@ def _compare_apis(
     changes = date_deprecations(changes, base.api.releases)
     changes = date_deprecations_by_tags(changes, sides, project, request)
     judged = Judged(changes)
-    if policy.unreleased != "error" or request.released:
+    if reads_releases(policy, request):
         judged = judge_by_release(changes, sides, project, request)
     spent_acks = read_former_acknowledgements(request.ack, base)
     report = build_report(judged.changes, sides, policy, acks, spent_acks)

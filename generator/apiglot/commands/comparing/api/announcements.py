@@ -20,7 +20,7 @@ from apiglot.changes.reports.advice import quote_tag
 from apiglot.changes.shared_changes import identify_parts
 from apiglot.changes.unreleased import ReleaseComparison
 from apiglot.changes.verdicts.lifecycle import mark_due_removals, mark_unstable_changes
-from apiglot.commands.comparing.api.last_release import read_comparison_time, read_named_release
+from apiglot.commands.comparing.api.last_release import read_comparison_time, read_named_release, reads_releases
 from apiglot.commands.comparing.api.release_apis import get_commit_tree, list_sources, read_commit
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.loading import Sides
@@ -41,9 +41,12 @@ class Announced(NamedTuple):
 
 class _Release(NamedTuple):
     apis: Sequence[Api]
-    """Empty if it cannot be read."""
     doubt: str
     """What to say if it does not confirm an announcement."""
+
+    @property
+    def is_readable(self) -> bool:
+        return bool(self.apis)
 
 
 def mark_announced_changes(
@@ -60,10 +63,11 @@ def mark_announced_changes(
     """
     base, revision = sides.base.imported_api, sides.revision.imported_api
     now = datetime.now(UTC)
+    lowers_due_removals = policy.deprecated != "error"  # The setting caps their level, and `error` is the highest.
 
     def mark(released: Sequence[Api]) -> list[Change]:
         marked = mark_unstable_changes(changes, base, revision, policy.unstable_tags, released)
-        if policy.deprecated == "error":
+        if not lowers_due_removals:
             return marked
         marked = mark_due_removals(marked, base, now)
         for api in released:
@@ -71,14 +75,17 @@ def mark_announced_changes(
         return marked
 
     # Reading a release takes an import, so first see whether the base excuses any break at all.
-    by_base = mark(())
+    by_base = mark(released=())
     breaks = [change for change in by_base if change.effect != "compatible"]
-    is_lenient = any(change.is_due or change.unstable for change in breaks)
-    counts_releases = policy.unreleased != "error" or request.released
-    release = _read_release(sides, project, request) if is_lenient and counts_releases else None
-    if release is None:
+    excuses_a_break = any(change.is_due or change.unstable for change in breaks)
+    if not excuses_a_break or not reads_releases(policy, request):
         return Announced(by_base)
-    confirmed = mark(release.apis) if release.apis else list(changes)
+
+    release = _read_release(sides, project, request)
+    if release is None:  # The API was never released.
+        return Announced(by_base)
+    # An unreadable release confirms nothing, so the changes stay unmarked.
+    confirmed = mark(release.apis) if release.is_readable else list(changes)
     return Announced(confirmed, "" if confirmed == by_base else release.doubt)
 
 
@@ -86,15 +93,15 @@ def _confirm_removals(changes: list[Change], release: Api, base: Api, revision: 
     """Return the changes. A removal stays due if it is due in the release too, or if its subject is newer."""
     if not any(change.is_due for change in changes):
         return changes
-    due: set[tuple[str, str]] = set()
+    due_in_release: set[tuple[str, str]] = set()
     for change in mark_due_removals(list(find_changes(release, revision, search=False)), release, now):
         if change.is_due:
-            due |= identify_parts(change)
+            due_in_release |= identify_parts(change)
 
     newer = ReleaseComparison(release, base, revision).find_unreleased(change for change in changes if change.is_due)
     confirmed = []
     for change in changes:
-        is_due = change.is_due and (identify_parts(change) <= due or change in newer)
+        is_due = change.is_due and (identify_parts(change) <= due_in_release or change in newer)
         confirmed.append(replace(change, is_due=is_due))
     return confirmed
 

@@ -68,7 +68,7 @@ def compare_sides(
     with watch_demand() as demand:
         changes = find_side_changes(base, revision, project)
     report = build_report(changes, (base, revision), policy, acks)
-    untried = report_untried_changes(report, policy, "error", lacks_cel=demand.is_unmet)
+    untried = report_untried_changes(report, policy, fail_on="error", lacks_cel=demand.is_unmet)
     report = replace(report, notices=(*report.notices, *untried))
     return add_translations(report, base, revision, project)
 
@@ -145,11 +145,12 @@ def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -
     entries = []
     for omission in sorted(old | new, key=attrgetter("reason", "what", "explanation")):
         side: Literal["base", "revision", "both"]
+        is_extension = omission.what.startswith("x-") and omission.reason in _UNKNOWN_KEY_REASONS
         if omission not in old:
             side = "revision"
         elif omission not in new:
             side = "base"
-        elif omission.what.startswith("x-") and omission.reason in _UNKNOWN_KEY_REASONS:
+        elif is_extension:
             continue
         else:
             side = "both"
@@ -179,7 +180,8 @@ def _iter_raw_keywords_with_references(api: Api) -> Iterator[str]:
         if isinstance(part, Keywords):
             for rule in part.other_rules:
                 if '"$ref": "' in rule.text:
-                    yield min(rule.value)
+                    first_keyword = min(rule.value)
+                    yield first_keyword
 
 
 def _add_overlay_changes(source_changes: list[Change], base: Side, revision: Side) -> list[Change]:

@@ -41,7 +41,9 @@ def date_deprecations_by_tags(
     """
     tree = get_commit_tree(sides.base)
     undated = [change for change in changes if change.deprecated and not change.deprecated_since]
-    if not (undated and tree) or request.render or request.released:
+    if not undated or not tree:
+        return list(changes)
+    if request.render or request.released:
         return list(changes)
     git = tree.revision
     if git.is_shallow() or git.is_partial() or git.may_lack_tags():
@@ -73,6 +75,7 @@ class _History:
 
         if not (self._tags and is_deprecated(self._tags[-1])):
             return ""
+        # `is_deprecated` is taken to be False for the older tags, and True from the wanted one on.
         first = bisect_left(self._tags, True, hi=len(self._tags) - 1, key=is_deprecated)
         # If the tag before it is unreadable, the deprecation may be older.
         is_known = first == 0 or self._list_announced(self._tags[first - 1]) is not None

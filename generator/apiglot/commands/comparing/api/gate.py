@@ -43,8 +43,8 @@ def report_missing_pages(base: Side, revision: Side, policy: Diff) -> list[DiffN
     if not rules or any(notice.reason == "base-empty" for notice in base.notices):
         return []
     explanation = "this side is not a project, so pages were not compared; compare two revisions, or pass --api-only"
-    name = revision.name if base.inputs else base.name
-    return [DiffNotice(reason="not-checked", what=name, explanation=explanation, rules=rules)]
+    side_without_pages = revision if base.inputs else base
+    return [DiffNotice(reason="not-checked", what=side_without_pages.name, explanation=explanation, rules=rules)]
 
 
 def report_broad_entries(report: Report) -> Iterator[DiffNotice]:
@@ -78,7 +78,9 @@ def lacks_stable_version(apis: Iterable[Api], policy: Diff, fail_on: FailOn) -> 
             stages.add(get_stage(version))
     if not stages or policy.stability == "stable" or fail_on == "none":
         return False
-    return get_rule("field-removed").get_level(min(stages)) not in list_failing_levels(fail_on)
+    most_stable_stage = min(stages)
+    level_of_typical_break = get_rule("field-removed").get_level(most_stable_stage)
+    return level_of_typical_break not in list_failing_levels(fail_on)
 
 
 def keep_api_notices(notices: Iterable[DiffNotice]) -> tuple[DiffNotice, ...]:
@@ -87,6 +89,7 @@ def keep_api_notices(notices: Iterable[DiffNotice]) -> tuple[DiffNotice, ...]:
 
 
 def _find_level(rules: Iterable[str], policy: Diff) -> Level:
+    """Return the most severe level of the rules, and at least `note`. `LEVELS` starts with the most severe."""
     levels: list[Level] = ["error" if rule == API_RULES else policy.levels.get(rule, "note") for rule in rules]
     return min([*levels, "note"], key=LEVELS.index)
 

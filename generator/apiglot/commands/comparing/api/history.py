@@ -75,6 +75,7 @@ class _Recorder:
         self._unchecked: list[str] = []
 
     def record(self, report: Report, name: str, base: str) -> None:
+        # The model keeps its "since" badges between calls. `build_history` puts the releases back, in order.
         without_releases = replace(self._api, releases=())
         self._api = record_report(
             without_releases, report, name, base, show_internal=self._project.config.show_internal
@@ -84,7 +85,8 @@ class _Recorder:
             self._unchecked.append(name)
 
     def build_history(self) -> ReleaseHistory:
-        merged = _merge_releases(self._project.imported.releases, self._releases[::-1])
+        newest_first = self._releases[::-1]
+        merged = _merge_releases(self._project.imported.releases, newest_first)
         api = replace(self._api, releases=merged)
         return ReleaseHistory(api=api, releases=tuple(self._releases), skipped=(), unchecked=tuple(self._unchecked))
 
@@ -110,6 +112,7 @@ def _collect_from_tags(project: ProjectState, tags: Sequence[str], match: str) -
                 after = load_sources(tag) or load_model(tag)
             assert before is not None  # Tags with neither form were skipped.
             assert after is not None
+            # A release that was recorded as `v1.1` is replaced, and not added again as `1.1`.
             name = tag if tag in recorded_names else _name_release(tag)
             recorder.record(compare_sides(before, after, project), name, base=previous)
         previous = tag
@@ -140,9 +143,9 @@ def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> Rele
     if len(paths) == 1:
         raise ConfigError("One document has no history. Give two or more, oldest first.", where=paths[0])
     api = project.imported
-    sides = [load_side(path, project) for path in paths]
-    names = _name_documents(sides)
-    sides = [replace(side, api=select_documented_groups(side.api, api)) for side in sides]
+    documents = [load_side(path, project) for path in paths]
+    names = _name_documents(documents)
+    sides = [replace(side, api=select_documented_groups(side.api, api)) for side in documents]
     recorder = _Recorder(project)
     reworded = {}
     for (base, before), (name, after) in pairwise(zip(names, sides, strict=True)):
@@ -229,4 +232,5 @@ def _find_position(new: Release, releases: Sequence[Release]) -> int:
 
 def _load_model(project: ProjectState, tag: str) -> Side | None:
     side = load_git_revision(tag, project)
-    return replace(side, catalogs=None) if side.texts else None
+    has_model = bool(side.texts)
+    return replace(side, catalogs=None) if has_model else None

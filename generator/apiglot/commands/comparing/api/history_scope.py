@@ -34,7 +34,7 @@ def list_reworded_fields(before: Api, after: Api, model: Api) -> list[str]:
 
     The site does not show those descriptions, but they can be the only place of a default or a deprecation.
     """
-    handwritten = select_handwritten(model, lambda _: False)
+    handwritten = select_handwritten(model, lambda _: False)  # Only pages, without operations or parameters.
     old = _index_descriptions(rename_types(before, match_types(before, handwritten)))
     new = _index_descriptions(rename_types(after, match_types(after, handwritten)))
     labels = []
@@ -47,6 +47,7 @@ def list_reworded_fields(before: Api, after: Api, model: Api) -> list[str]:
 
 
 def _index_descriptions(api: Api) -> dict[tuple[str, str], str]:
+    """Return the descriptions by type and field name. That of a type itself has the field name ""."""
     descriptions = {}
     for definition in api.definitions():
         descriptions[definition.name, ""] = definition.description

@@ -14,7 +14,7 @@ import time
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from msgspec.structs import replace
 
@@ -35,6 +35,7 @@ from apiglot.commands.comparing.sides.loading import Side, Sides
 from apiglot.commands.comparing.sides.releases.release_tags import DAY_SECONDS, MAX_AGE_DAYS, find_last_release
 from apiglot.commands.comparing.sides.releases.tag_search import Suspect, TagSearch
 from apiglot.commands.comparing.sides.trees import CommitTree
+from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.workspace.state import ProjectState
 
@@ -67,6 +68,11 @@ class Judged(NamedTuple):
     release: ReleaseCheck | None = None
 
 
+def reads_releases(policy: Diff, request: DiffRequest) -> bool:
+    """Return whether releases affect the verdict. `diff.unreleased: error` turns that off, unless one is named."""
+    return policy.unreleased != "error" or bool(request.released)
+
+
 def judge_by_release(
     changes: Sequence[Change], sides: Sides, project: ProjectState | None, request: DiffRequest
 ) -> Judged:
@@ -78,7 +84,7 @@ def judge_by_release(
     tree = get_commit_tree(sides.base)
     name = request.released or ""
     if name:
-        _is_path(name, tree)  # A misspelled name is an error in every run.
+        _classify_release_name(name, tree)  # This raises for a misspelled name, even if no release is needed.
     if all(change.effect == "compatible" for change in changes):
         return Judged(list(changes))
 
@@ -94,7 +100,9 @@ def judge_by_release(
     try:
         return _TagProof(tree, sides, project, request).judge(changes)
     except _NoProofError as error:
-        return Judged(list(changes), str(error), isinstance(error, _IncompleteCloneError))
+        return Judged(
+            list(changes), unknown_release=str(error), is_clone_incomplete=isinstance(error, _IncompleteCloneError)
+        )
 
 
 def read_named_release(name: str, base: Side, project: ProjectState | None, request: DiffRequest) -> ReleaseApi:
@@ -103,7 +111,7 @@ def read_named_release(name: str, base: Side, project: ProjectState | None, requ
     Raises:
         ApiglotError: The release does not exist, or has no readable API.
     """
-    is_path = _is_path(name, get_commit_tree(base))
+    is_path = _classify_release_name(name, get_commit_tree(base)) == "path"
     release = read_path(name, project) if is_path else read_commit(name, base, project, request)
     if release is None:
         raise ConfigError(f"The API cannot be read at this release. {_REMEDY}", where=name)
@@ -193,6 +201,7 @@ class _TagProof:
         return holders
 
     def _list_suspects(self, spellings: set[Spelling], last: str) -> dict[Spelling, list[Suspect]]:
+        """Return the tags that may have each addition, judging by a text search."""
         if not spellings:
             return {}
         try:
@@ -232,6 +241,7 @@ def _mark(changes: Sequence[Change], unreleased: Iterable[Change], name: str) ->
 
 
 def _compare(changes: Iterable[Change], release: ReleaseApi, sides: Sides) -> _Finding:
+    """Find the changes whose subject is in neither the model nor the sources of a release."""
     base, revision = sides.base.imported_api, sides.revision.imported_api
     comparisons = [ReleaseComparison(api, base, revision) for api in release.apis]
     unreleased = comparisons[0].find_unreleased(changes)
@@ -253,21 +263,21 @@ def _compare(changes: Iterable[Change], release: ReleaseApi, sides: Sides) -> _F
 def _concerns(change: Change, group: str, kind: str) -> bool:
     if change.gvk:
         return (change.gvk.group, change.gvk.kind) == (group, kind)
-    return change.path == group
+    return change.path == group  # The path of a change to a whole group is its name.
 
 
-def _is_path(name: str, tree: CommitTree | None) -> bool:
-    """Return whether the named release is a path. A revision comes first, because a pull request can add a folder.
+def _classify_release_name(name: str, tree: CommitTree | None) -> Literal["path", "revision"]:
+    """Return how to read the named release. A revision comes first, because a pull request can add a folder.
 
     Raises:
         ConfigError: It is neither.
     """
     if tree is None and Path(name).exists():
-        return True
+        return "path"
     try:
         GitRevision(tree.working.top if tree else Path.cwd(), name)
     except ConfigError:
         if Path(name).exists():
-            return True
+            return "path"
         raise
-    return False
+    return "revision"

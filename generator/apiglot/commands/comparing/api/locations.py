@@ -40,9 +40,11 @@ def create_locator(project: ProjectState | None, revision: Side, base: Side, *, 
     revision still has its file, the line is 0: the old number would point at other content. With `from_top`, paths
     start at the top of the repository, as annotations need.
     """
-    if revision.documents:
+    is_read_from_sources = bool(revision.documents)
+    if is_read_from_sources:
         return _create_source_locator(revision, base, from_top=from_top)
-    if project is None or not revision.texts:
+    has_model_files = bool(revision.texts)
+    if project is None or not has_model_files:
         return locate_nothing
     prefix = path_in_repository(project.root) if from_top else ""
     folder = prefix + project.config.paths.model
@@ -94,8 +96,10 @@ class SourceLines:
     def positions(self) -> Positions:
         """The positions of the side's parts. The faults of a base are in the report already."""
         limits = self._side.inputs.config.limits if self._side.inputs else Limits()
+        # With `found`, a file that describes no API is skipped.
+        documents = [replace(document, found=True) for document in self._side.documents]
         try:
-            return trace_documents([replace(document, found=True) for document in self._side.documents], limits)
+            return trace_documents(documents, limits)
         except SourceError:
             return Positions(Api(), {}, self._side.documents)
 
@@ -117,7 +121,8 @@ class SourceLines:
                 for field in definition.documented_fields:
                     if field.name == field_name:
                         yield from get_origins(field.name)
-                if change.gvk in definition.kinds and not field_name:
+                is_whole_kind = change.gvk in definition.kinds and not field_name
+                if is_whole_kind:
                     yield from self._iter_in_kind(change)
                 yield from get_origins(definition.name)
             name, _, field_name = name.rpartition(".")
@@ -130,7 +135,8 @@ class SourceLines:
             if request not in operations:
                 continue
             names = self._index_parts(operations[request])
-            for label in sorted(names, key=len, reverse=True):
+            most_specific_first = sorted(names, key=len, reverse=True)
+            for label in most_specific_first:
                 if is_at_or_below(part, label.lower()):
                     yield from get_origins(names[label])
             yield from get_origins(operations[request].id)
@@ -195,7 +201,8 @@ class ModelLines:
         """Yield candidate files and entries, most specific first."""
         if change.page in self._pages:
             path, page = self._pages[change.page]
-            if change.rule in TEXT_RULES and change.adjustment != "under-overlay":
+            may_come_from_overlay = change.rule in TEXT_RULES and change.adjustment != "under-overlay"
+            if may_come_from_overlay:
                 yield from ((f"{OVERLAYS}{path}", ("texts", key)) for key in (change.label, change.path))
             yield from ((path, entry) for entry in _iter_page_entries(page, change))
         elif change.operations:
@@ -221,7 +228,8 @@ class ModelLines:
 
 def _iter_page_entries(page: Page, change: Change) -> Iterator[_EntryPath]:
     """Yield candidate entries in a page's file, most specific first. An author chooses their order and their form."""
-    for name in (change.type, change.type.rpartition(".")[2]):
+    short_name = change.type.rpartition(".")[2]
+    for name in (change.type, short_name):
         yield "definitions", name, "fields", change.field
         yield "definitions", name
     operations = page.operations if isinstance(page, Resource) else ()

@@ -55,13 +55,14 @@ def _list_tracked_paths(project: ProjectState) -> list[str]:
 
 def read_path(name: str, project: ProjectState | None) -> ReleaseApi | None:
     """Return the API in a file or folder, or None unless all of it can be read."""
-    return _collect_apis([load_side(name, project)], None)
+    return _collect_apis([load_side(name, project)], commit=None)
 
 
 def read_commit(name: str, base: Side, project: ProjectState | None, request: DiffRequest) -> ReleaseApi | None:
     """Return the API at a commit, read as the base is, or None unless all of it can be read."""
     inputs = base.inputs
-    if inputs and base.sources and isinstance(inputs.tree, CommitTree):
+    is_read_from_sources = bool(base.sources)
+    if inputs and is_read_from_sources and isinstance(inputs.tree, CommitTree):
         folder = inputs.tree.locate_working(inputs.root)
         tree = open_commit(inputs.tree.working.top, name, request.render)
         at_release = Inputs(tree=tree, root=tree.locate(folder), config=inputs.config, is_project=False)
@@ -72,7 +73,8 @@ def read_commit(name: str, base: Side, project: ProjectState | None, request: Di
     if project is None:
         raise ConfigError("The sides are paths, so give the release as a path too.", where=name)
     model = load_git_revision(name, project, base)
-    sides = [model] if model.texts else []
+    has_model_files = bool(model.texts)
+    sides = [model] if has_model_files else []
     if from_sources := load_sources_at_tag(project, name, _list_tracked_paths(project)):
         sides.append(from_sources)
     return _collect_apis(sides, CommitTree(project.root, name).revision)
@@ -81,6 +83,7 @@ def read_commit(name: str, base: Side, project: ProjectState | None, request: Di
 def _collect_apis(sides: Sequence[Side], commit: GitRevision | None) -> ReleaseApi | None:
     """Return None unless the whole API was read. With a part of it missing, released fields would pass for new."""
     notices = [notice for side in sides for notice in side.notices]
+    # The `rules` of a notice are those that could not run.
     is_incomplete = any(notice.rules or notice.reason in ("base-fault", "base-empty") for notice in notices)
     if not sides or is_incomplete:
         return None

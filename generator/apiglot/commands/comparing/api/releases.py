@@ -34,13 +34,13 @@ def record_report(api: Api, report: Report, name: str, base: str, *, show_intern
         ConfigError: The previous release already contains these changes.
     """
     sides = report.marked_sides
-    if sides is None or show_internal is True:
+    if sides is None or show_internal is True:  # Nothing is internal, or all internal parts are shown.
         # Readers need to know about an acknowledged change as much as about any other.
         return record_release(api, report.all_changes, name, base)
     withhold = partial(withhold_internal, show=show_internal)
     public = find_changes(withhold(sides.base).api, withhold(sides.revision).api)
     recorded = record_release(api, sorted(apply_policy(public, sides.policy), key=change_order), name, base)
-    # A part that has just got its mark would appear as removed.
+    # A part that has just become `x-internal` would appear as removed, so withhold it from the new release too.
     newest = withhold(replace(sides.revision, releases=recorded.releases[:1])).api.releases
     return replace(recorded, releases=newest + recorded.releases[1:])
 

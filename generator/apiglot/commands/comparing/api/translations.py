@@ -27,22 +27,25 @@ _NO_COST = Cost(messages=0, words=0)
 
 def find_side_impacts(base: Side, revision: Side, languages: ProjectLanguages) -> Iterator[TranslationImpact]:
     """Yield the impact on the base's catalogs, or on the project's if the base has none."""
-    current = languages.catalogs.readable()
-    catalogs = [catalog for catalog in (base.catalogs or current).catalogs if catalog.locale in languages.targets]
-    old_texts, new_texts = _list_source_messages(base, revision, languages)
+    project_catalogs = languages.catalogs.readable()
+    catalogs = [
+        catalog for catalog in (base.catalogs or project_catalogs).catalogs if catalog.locale in languages.targets
+    ]
+    # Extras are the messages that are not in the model: those of a `source` output, and new UI strings.
+    old_extras, new_extras = _list_source_messages(base, revision, languages)
     labels = list(languages.address_labels(find_new_labels(base, revision))) if languages.targets else []
-    new_texts += labels
-    has_same_texts = [message.key for message in old_texts] == [message.key for message in new_texts]
-    if has_same_texts and base.api == revision.api:
+    new_extras += labels
+    has_same_extras = [message.key for message in old_extras] == [message.key for message in new_extras]
+    if has_same_extras and base.api == revision.api:
         return
-    before = _add_messages(languages.texts(base.api), old_texts)
-    after = _add_messages(languages.texts(revision.api), new_texts)
+    before = _add_messages(languages.texts(base.api), old_extras)
+    after = _add_messages(languages.texts(revision.api), new_extras)
     known = {message.key for message in before}
     added = [message for message in after if message.key not in known]
-    covered = {}
+    covered = {}  # For each locale, the keys that have a built-in, published or shared translation.
     for locale in languages.targets:
         covered[locale] = {label.key for label in labels if find_built_in_label(locale, label.key)}
-        for catalog in (revision.catalogs or current).of(locale):
+        for catalog in (revision.catalogs or project_catalogs).of(locale):
             covered[locale].update(key for key, entry in catalog.by_key.items() if entry.is_published)
         # The page diff reports shared catalogs that are not checked out.
         with suppress(ConfigError):

@@ -69,7 +69,7 @@ def _is_judged_by_values(change: Change) -> bool:
 
     That includes every incompatible change to a kind, because a manifest must pass all the kind's rules and patterns.
     """
-    if change.cause:
+    if change.cause:  # It follows from another change, which has the verdict.
         return False
     if change.rule.startswith("schema-rule-"):
         return change.adjustment != "equivalent"

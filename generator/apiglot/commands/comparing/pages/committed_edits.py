@@ -46,11 +46,13 @@ def review_edits(
     committed = {f"{docs}/{posixpath.relpath(path, docs)}": data for path, data in head.read_files(docs).items()}
     current = {f"{docs}/{path}": content for path, content in revision.generated.items()}
     uncommitted = list_changed_files(committed, current)
+    # History says nothing about a file with uncommitted changes, so its edit stands.
     confirmed = [page for page in edited if page.file in uncommitted or history.was_edited(head.commit, page.file)]
 
     # A workflow that regenerates the pages first has erased the edits from its checkout.
     in_base = {f"{docs}/{path}": content for path, content in base.generated.items()}
-    overwritten = uncommitted.keys() & list_changed_files(in_base, committed).keys()
+    changed_since_base = list_changed_files(in_base, committed)
+    overwritten = uncommitted.keys() & changed_since_base.keys()
     overwritten -= {page.file for page in confirmed}
     if overwritten:
         for page in history.list_edits(head.commit).values():
@@ -76,7 +78,8 @@ class _History:
         """Return whether someone, and not Apiglot or git, gave a file the content that it has in a commit."""
         last_change, *parents = self._open(commit).find_last_change(file) or [commit]
         edits = self._find_edits(last_change)
-        if edits is not None and file not in edits:
+        is_known_unedited = edits is not None and file not in edits
+        if is_known_unedited:
             return False
         if len(parents) > 1 and self._is_merged(file, last_change, parents):
             return any(self.was_edited(parent, file) for parent in parents)
@@ -93,7 +96,7 @@ class _History:
         return set(decode_page(content).splitlines())
 
     def _find_edits(self, commit: str) -> dict[str, EditedPage] | None:
-        """Return None if the commit cannot be rendered."""
+        """Return the same as `list_edits`, but None if the commit cannot be rendered."""
         if commit not in self._edits:
             self._edits[commit] = None
             with suppress(ApiglotError):

@@ -80,7 +80,7 @@ def _blame_failure(error: ApiglotError, revision: Side) -> DiffNotice:
         side = Snapshot(revision)
         edition = open_edition(side)
         for locale in _open_site(side).locales:
-            PageReader(edition, locale, use_overrides=False)
+            PageReader(edition, locale, use_overrides=False)  # This builds the document, or raises.
     except ApiglotError as revision_error:
         explanation = "the revision cannot be rendered; fix this error"
         return DiffNotice(
@@ -102,6 +102,8 @@ class _Comparison:
         self._old_site = _open_site(base)
         self._new_site = _open_site(revision)
         self._steps = plan_steps(base, revision)
+        self._base_step = self._steps[0]
+        self._revision_step = self._steps[-1]
         self._open_reader = cache(_open_reader)
 
     def compare(self) -> PageDiff:
@@ -123,7 +125,7 @@ class _Comparison:
 
     def find_edited_pages(self) -> tuple[EditedPage, ...]:
         """Return the revision's generated files that differ from both the base's and what the revision generates."""
-        find_reader = partial(self._open_reader, self._steps[-1].edition, use_overrides=True)
+        find_reader = partial(self._open_reader, self._revision_step.edition, use_overrides=True)
         return tuple(find_edited_pages(self._base, self._revision, find_reader))
 
     def _find_lost_urls(self) -> tuple[PageProblem, ...]:
@@ -131,8 +133,8 @@ class _Comparison:
         has_same_inputs = len(self._steps) == 1
         if has_same_inputs and old.files == new.files and old.config_files == new.config_files:
             return ()
-        old_urls = old.list_urls(self._steps[0].edition)
-        new_urls = new.list_urls(self._steps[-1].edition)
+        old_urls = old.list_urls(self._base_step.edition)
+        new_urls = new.list_urls(self._revision_step.edition)
         return tuple(find_lost_urls(old_urls, new_urls))
 
     def _compare_locales(self, diff: PageDiff, *, use_overrides: bool) -> PageDiff:
@@ -141,9 +143,9 @@ class _Comparison:
         affects_all = any(step.causes != ("translation",) for step in self._steps[1:])
         for locale in diff.locales:
             if locale not in self._old_site.locales:
-                part = self._list_all_pages(self._steps[-1], locale, "added")
+                part = self._list_all_pages(self._revision_step, locale, "added")
             elif locale not in self._new_site.locales:
-                part = self._list_all_pages(self._steps[0], locale, "removed")
+                part = self._list_all_pages(self._base_step, locale, "removed")
             elif affects_all or base.read_translation_input(locale) != revision.read_translation_input(locale):
                 part = self._compare_locale(locale, use_overrides=use_overrides)
             else:
@@ -166,8 +168,10 @@ class _Comparison:
             comparison = LocaleComparison(self._steps, readers)
             pages, passages = comparison.compare(self._list_including_pages(locale))
             part = PageDiff(pages=tuple(pages), passages=tuple(passages), added=tuple(comparison.read_added_pages()))
-        if readers[-1].document.locale.translations.has_messages:
+        revision_reader = readers[-1]
+        if revision_reader.document.locale.translations.has_messages:
             part = _add_translations(part, self._steps, readers)
+        # The mixed pages are added afterwards, because they have their place in the site already.
         part = self._move_into_host(part)
 
         # A page that is new is hand-written as a whole.
@@ -201,7 +205,7 @@ class _Comparison:
         pages = []
         for page in part.pages:
             src_uri, url = locate(page.locale, page.src_uri)
-            # A host has no redirects for removed pages.
+            # Apiglot writes no redirects into a host's site.
             pages.append(replace(page, src_uri=src_uri, url=url, redirect=""))
         passages = []
         for passage in part.passages:

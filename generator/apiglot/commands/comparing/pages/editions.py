@@ -44,19 +44,19 @@ class Edition(ProjectState):
 
     def __init__(self, sources: Mapping[Cause, Snapshot]) -> None:
         self.sources = sources
-        settings = sources["setting"]
-        catalogs = sources["translation"]
+        setting_side = sources["setting"]
+        catalog_side = sources["translation"]
         # An edit inside the shared catalogs has the cause `translation`, but naming other ones has the cause `setting`.
-        has_same_shared = settings.config.translations.shared == catalogs.config.translations.shared
-        shared = catalogs.shared if has_same_shared else settings.shared
-        translations = replace(settings.config.translations, shared=shared)
-        self.root = catalogs.root
-        self.config = replace(settings.config, paths=catalogs.config.paths, translations=translations)
+        has_same_shared = setting_side.config.translations.shared == catalog_side.config.translations.shared
+        shared = catalog_side.shared if has_same_shared else setting_side.shared
+        translations = replace(setting_side.config.translations, shared=shared)
+        self.root = catalog_side.root
+        self.config = replace(setting_side.config, paths=catalog_side.config.paths, translations=translations)
         self.imported = sources["api"].imported
         self.model_texts = sources["overlay"].model_texts
         self.samples = sources["example"].samples
         self.languages = ProjectLanguages(self)
-        self.languages.catalogs = catalogs.catalogs
+        self.languages.catalogs = catalog_side.catalogs
         self._outline_owner = self
         """The first edition that has this outline. It computes `usage` and `model_messages` for all of them."""
 
@@ -131,7 +131,8 @@ def plan_steps(base: Snapshot, revision: Snapshot) -> list[EditionStep]:
 
 def open_edition(side: Snapshot) -> Edition:
     """Return the edition that has all inputs of one side. Raises ApiglotError if one of them is invalid."""
-    return plan_steps(side, side)[0].edition
+    base_step = plan_steps(side, side)[0]  # Planning reads every input, and so finds the invalid ones.
+    return base_step.edition
 
 
 def blame_steps(steps: Sequence[EditionStep], values: Sequence[object]) -> tuple[Cause, ...]:

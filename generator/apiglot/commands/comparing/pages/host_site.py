@@ -37,7 +37,9 @@ from apiglot.text.literals import find_fenced_blocks, replace_literals
 from apiglot.writers.pages.forwarding import is_forwarding_page
 
 _NESTED_DIRECTIVE = re.compile(r"^( +)::: *apiglot.*(?:\n\1 +\S.*)*", re.MULTILINE)
-"""A directive inside an admonition, a tab or a list."""
+"""A directive inside an admonition, a tab or a list: an indented `::: apiglot Lamp`, and the deeper lines below it."""
+_NO_LANGUAGE = ""
+"""The language of a file whose path names none, such as `a.md`."""
 
 
 class HostSite:
@@ -45,25 +47,26 @@ class HostSite:
 
     def __init__(self, host: Host, config: ConfigFile) -> None:
         self._host = host
-        self._codes = config.locale_codes
+        self._reference_locales = config.locale_codes
         self._i18n = find_options(host.values.get("plugins"), "i18n") or {}
         self._builders: dict[PageReader, ExcerptBuilder] = {}
         self._folder = Path(os.path.normpath(host.file.parent / str(host.values.get("docs_dir") or "docs")))
-        self._url_prefixes = self._read_languages()
-        self._languages: dict[str, str] = {}
+        self._url_prefixes = self._read_url_prefixes()
+        self._language_by_locale: dict[str, str] = {}
         """The first language of the site that shows each locale."""
         for language in self._url_prefixes:
-            self._languages.setdefault(self._choose_locale(host.guest.locale or language), language)
-        self.locales = tuple(self._languages)
+            self._language_by_locale.setdefault(self._choose_locale(host.guest.locale or language), language)
+        self.locales = tuple(self._language_by_locale)
         self.url = read_site_url(host.values)
         self.config_files = {host.file.name: host.tree.read(host.file) or b""}
-        self.files = {self._describe(path): content for path, content in self._pages.items()}
+        self.files = {self._describe(path): content for path, content in self._handwritten_pages.items()}
         has_plugin = find_options(host.values.get("plugins"), "apiglot") is not None
-        self.has_reference = host.guest.pages and (has_plugin or host.guest.host_uri(INDEX) in self._docs)
+        # Without the plugin, the pages of the reference are stubs in `docs_dir`.
+        self.has_reference = host.guest.pages and (has_plugin or host.guest.host_uri(INDEX) in self._published_pages)
 
     def locate(self, locale: str, src_uri: str) -> PageLocation:
         """Return the place of a page of the reference."""
-        return self._locate_file(self._languages[locale], self._host.guest.host_uri(src_uri))
+        return self._locate_file(self._language_by_locale[locale], self._host.guest.host_uri(src_uri))
 
     def list_urls(self, edition: Edition) -> dict[str, set[str]]:
         """Return the URLs of all pages and redirects by language."""
@@ -82,7 +85,7 @@ class HostSite:
 
     def list_mixed_pages(self, locale: str) -> Iterator[MixedPage]:
         """Yield the pages that have a directive."""
-        language = self._languages[locale]
+        language = self._language_by_locale[locale]
         for path, content in self._list_pages(language).items():
             if path.endswith(".md") and (directives := _find_directives(content)):
                 render = partial(self._render_directives, directives, locale)
@@ -105,9 +108,9 @@ class HostSite:
 
     def _choose_locale(self, language: str) -> str:
         """Return the locale of the reference that best matches a language of the site, or else the first locale."""
-        return next(iter(match_locales(language, self._codes)), self._codes[0])
+        return next(iter(match_locales(language, self._reference_locales)), self._reference_locales[0])
 
-    def _read_languages(self) -> dict[str, str]:
+    def _read_url_prefixes(self) -> dict[str, str]:
         """Return the start of the URLs of each language that is built, the default language first."""
         setting = self._i18n.get("languages")
         if not isinstance(setting, list):
@@ -127,7 +130,7 @@ class HostSite:
         return str(options.get("language") or options.get("locale") or ENGLISH)
 
     @cached_property
-    def _docs(self) -> Mapping[str, bytes]:
+    def _published_pages(self) -> Mapping[str, bytes]:
         """All published pages in `docs_dir`, except files outside the repository, which a report must not quote."""
         tree, folder = self._host.tree, self._folder
         if not tree.contains(folder.resolve()):
@@ -138,19 +141,23 @@ class HostSite:
         return {path: files[path] for path in published if tree.contains((folder / path).resolve())}
 
     @cached_property
-    def _pages(self) -> Mapping[str, bytes]:
+    def _handwritten_pages(self) -> Mapping[str, bytes]:
         """The pages in `docs_dir`, without stubs and forwarding pages."""
-        return {path: data for path, data in self._docs.items() if not (is_stub(data) or is_forwarding_page(data))}
+        return {
+            path: data
+            for path, data in self._published_pages.items()
+            if not (is_stub(data) or is_forwarding_page(data))
+        }
 
     def _list_pages(self, language: str) -> dict[str, bytes]:
         """Return the hand-written pages of a language, by the path that they have in every language."""
         default = next(iter(self._url_prefixes))
         falls_back = language == default or self._i18n.get("fallback_to_default", True)
         # Later files replace earlier ones: for German, `a.de.md` wins over `a.en.md`, and that over `a.md`.
-        preference = ["", default, language] if falls_back else [language]
+        preference = [_NO_LANGUAGE, default, language] if falls_back else [language]
         pages = {}
         for wanted in preference:
-            for path, content in self._pages.items():
+            for path, content in self._handwritten_pages.items():
                 file_language, common_path = self._split_language(path)
                 if file_language == wanted:
                     pages[common_path] = content
@@ -159,7 +166,7 @@ class HostSite:
     def _split_language(self, path: str) -> tuple[str, str]:
         """Return the language that a file's folder or suffix names for mkdocs-static-i18n, and the path without it."""
         if not self._i18n:
-            return "", path
+            return _NO_LANGUAGE, path
         has_folders = self._i18n.get("docs_structure") == "folder"
         for language in self._url_prefixes:
             stem, _, extension = path.rpartition(f".{language}.")
@@ -167,7 +174,7 @@ class HostSite:
                 return language, path.removeprefix(f"{language}/")
             if not has_folders and stem and "/" not in extension:
                 return language, f"{stem}.{extension}"
-        return "", path
+        return _NO_LANGUAGE, path
 
     def _locate_file(self, language: str, path: str) -> PageLocation:
         return PageLocation(path, self._url_prefixes[language] + self._format_url(path))

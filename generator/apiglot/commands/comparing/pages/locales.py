@@ -103,7 +103,7 @@ class LocaleComparison:
             RenderError: A template fails.
         """
         for src_uri in sorted(self._new_pages - self._old_pages):
-            html = _render_html(self._revision, src_uri, {})
+            html = _render_html(self._revision, src_uri, partials={})
             passages = tuple(
                 AddedPassage(passage.runs, passage.role, passage.is_back_reference) for passage in split_passages(html)
             )
@@ -197,7 +197,8 @@ class LocaleComparison:
             causes += edit.causes
             # The file with the first sentence repeats the change of the full text, unless its template changed.
             full_text_path = path.replace(f"/{FIRST}/", "/")
-            is_repeat = full_text_path != path and edits.get(full_text_path) is not None
+            is_first_sentence = full_text_path != path
+            is_repeat = is_first_sentence and edits.get(full_text_path) is not None
             if not is_repeat or "template" in edit.causes:
                 self._places[edit].append(PassagePosition(src_uri=src_uri, label=edit.partial))
         return causes
@@ -214,7 +215,8 @@ class LocaleComparison:
         Both have the same words, but a change to a template may affect only one of them.
         """
         collapsible_path = path.replace(f"/{PARTIALS}/{OPEN}/", f"/{PARTIALS}/")
-        if collapsible_path == path:
+        is_expanded = collapsible_path != path
+        if not is_expanded:
             return None
         edit = self._find_partial_edit(collapsible_path)
         return edit if edit and "template" not in edit.causes else None

@@ -37,8 +37,10 @@ def compare_mixed_pages(
             before, after = hunk.texts
             passages.append(PassageChange(locale=locale, before=before, after=after, causes=causes, places=(place,)))
         if hunks:
-            causes = sort_causes(cause for _, causes in hunks for cause in causes)
+            page_causes = sort_causes(cause for _, causes in hunks for cause in causes)
             changed_pages.append(
-                PageChange(locale=locale, src_uri=src_uri, url=url, title=page.title, state="changed", causes=causes)
+                PageChange(
+                    locale=locale, src_uri=src_uri, url=url, title=page.title, state="changed", causes=page_causes
+                )
             )
     return changed_pages, passages

@@ -28,11 +28,11 @@ _SPACES = re.compile(r"[ \t\r\n]+")
 _SECTION_START = re.compile(r'\n(?=<h[2-6] (?:[^<>]* )?id=")')
 """A heading with an anchor determines the position of all that follows, so each section can be read on its own."""
 _PART_START = re.compile(r'\n(?=<(?:h[2-6]|dt) (?:[^<>]* )?id=")')
-"""A part is a field or a parameter, or the start of a section."""
+"""The line break before `<dt id="` or `<h2 id="`. A part is a field or a parameter, or the start of a section."""
 _PART_TITLE = re.compile(r"<(h[2-6]|dt) .*?</\1>", re.DOTALL)
 """The element that opens a part, such as `<dt id="watts">watts</dt>`."""
 _HIDDEN_TEXT = re.compile(r"<(?:!--(?!.*-->)|script|style|template)")
-"""A heading inside one of these starts no section."""
+"""Opens a comment of several lines, or an invisible element. A heading inside one starts no section."""
 _ROLES: dict[str, Role] = {"dt": "term", **dict.fromkeys(_HEADINGS, "heading")}
 _BACK_REFERENCE_CLASSES = frozenset({"used", "takers"})
 """The lists of the fields that use a type, and of the operations that take a parameter."""
@@ -88,21 +88,29 @@ def split_versions(versions: Sequence[str]) -> list[list[Passage]]:
     if any(_HIDDEN_TEXT.search(html) for html in versions):
         return [split_passages(html) for html in versions]
     parts = [_PART_START.split(html) for html in versions]
-    shared = set(parts[0]).intersection(*parts[1:])
-    orders = {tuple(part for part in version if part in shared) for version in parts}
-    if len(orders) > 1:
-        shared = set()  # Parts have moved, which is a change.
-    # The title stays, so that the changes before and after a part remain apart.
-    titles = {}
-    for part in shared:
-        if title := _PART_TITLE.match(part):
-            titles[part] = title[0]
+    titles = _find_titles_of_shared_parts(parts)
     read_section = cache(split_passages)
     passages = []
     for version in parts:
         sections = _SECTION_START.split("\n".join(titles.get(part, part) for part in version))
         passages.append([passage for section in sections for passage in read_section(section)])
     return passages
+
+
+def _find_titles_of_shared_parts(versions: Sequence[Sequence[str]]) -> dict[str, str]:
+    """Map the HTML of each part that all versions have to that of its title.
+
+    The title stands in for the part, so that the changes before and after it remain apart.
+    """
+    shared = set(versions[0]).intersection(*versions[1:])
+    orders = {tuple(part for part in parts if part in shared) for parts in versions}
+    if len(orders) > 1:
+        return {}  # Parts have moved, which is a change.
+    titles = {}
+    for part in shared:
+        if title := _PART_TITLE.match(part):
+            titles[part] = title[0]
+    return titles
 
 
 def join_passages(passages: Sequence[Passage]) -> Runs:
@@ -162,7 +170,7 @@ class _Reader:
 
     def read(self, element: Any, *, is_code: bool = False) -> None:
         tag = element.tag
-        if not isinstance(tag, str) or tag in _INVISIBLE:
+        if not isinstance(tag, str) or tag in _INVISIBLE:  # In lxml, the tag of a comment is a function.
             return
         if tag not in _INLINE:
             self._end_passage()
@@ -181,11 +189,11 @@ class _Reader:
             self._add_text(child.tail, is_code=is_code)
         self._add_text(_describe_target(element))
         if tag not in _INLINE:
-            self._name_position(element)
+            self._remember_heading_or_term(element)
             self._end_passage(_ROLES.get(tag, "text"))
         self._in_back_reference = was_in_back_reference
 
-    def _name_position(self, element: Any) -> None:
+    def _remember_heading_or_term(self, element: Any) -> None:
         if element.tag in _HEADINGS:
             self._heading = "" if element.tag == "h1" else join_runs(tuple(self._runs)).strip()
             self._term = ""

@@ -55,7 +55,8 @@ def report_broad_acks(diff: PageDiff, acks: tuple[Ack, ...]) -> Iterator[DiffNot
     """Yield a notice for each edited page that is accepted by its path, and so with any later edit too."""
     subjects = {ack.subject for ack in acks}
     for problem in diff.problems:
-        if problem.edit and problem.reason and problem.fingerprint not in subjects:
+        is_accepted_edit = problem.edit and problem.reason
+        if is_accepted_edit and problem.fingerprint not in subjects:
             explanation = (
                 "its entry accepts every edit of this page; "
                 f"to accept only this one, give it the fingerprint `{problem.fingerprint}`"

@@ -98,7 +98,7 @@ class PageReader:
         """Return the HTML of a part of the reference that a host's page embeds."""
         md = PageMarkdown(page.src_uri, self.document, jinja=self._jinja)
         markdown = render_template(self._jinja, page.template, page.src_uri, md=md, page=page, field=field)
-        expanded = strip_front_matter(self.expand(markdown, {}))
+        expanded = strip_front_matter(self.expand(markdown, partials={}))
         html = self._notices.annotate(convert_markdown(expanded), None)
         has_built_in = self.document.shows_built_in((page, field) if field else page)
         return html + self._notices.format_built_in_notice() if has_built_in else html
@@ -143,6 +143,7 @@ class PageReader:
 
 def read_partial(markdown: str) -> list[Passage]:
     """Return the passages of a partial, which is a definition without its term."""
+    # Markdown recognizes a definition only below a term, so add one and remove it again.
     html = convert_markdown(f"term\n{markdown}")
     return split_passages(html.replace("term", "", 1))
 

@@ -68,9 +68,9 @@ class Snapshot:
         self._site_error: ConfigError | None = None
         if side.inputs.is_project:
             self._fetch_project_files()
-            self._read_site_settings()
-        self.shared = tuple(self._locate_shared())
-        self.examples = dict(self._locate_examples())
+            self._load_site_settings()
+        self.shared = tuple(self._fetch_or_skip_shared())
+        self.examples = dict(self._fetch_or_skip_examples())
 
     def read_input(self, cause: Cause) -> object:
         """Return a value that is equal on both sides if the inputs of one kind are."""
@@ -174,13 +174,14 @@ class Snapshot:
         for locale in self.config.locale_codes:
             tree.require(self.root / paths.docs / locale, ["url-removed"])
 
-    def _read_site_settings(self) -> None:
+    def _load_site_settings(self) -> None:
         try:
             self.site_settings = read_site_config(self.inputs.tree, self.root / CONFIG_FILE) if self.config.site else {}
         except ConfigError as error:
             self._site_error = error  # It becomes a notice for a base. For a revision, the build reports it.
 
-    def _locate_shared(self) -> Iterator[str]:
+    def _fetch_or_skip_shared(self) -> Iterator[str]:
+        """Yield the path of each shared source. One that the side lacks is added to `skipped`."""
         for source in self.config.translations.shared:
             path = self.inputs.root / source
             self._fetch_shared(path)
@@ -196,14 +197,16 @@ class Snapshot:
     def _fetch_shared(self, path: Path) -> None:
         """Fetch a folder of catalogs, or only the settings and the catalogs of a project."""
         tree = self.inputs.tree
-        if tree.read(path / FILE_NAME) is not None:
+        is_project = tree.read(path / FILE_NAME) is not None
+        if is_project:
             try:
                 path /= load_config(path).paths.locales
             except ConfigError:
                 return
         tree.fetch(path, ["translation-lost"])
 
-    def _locate_examples(self) -> Iterator[tuple[str, Path]]:
+    def _fetch_or_skip_examples(self) -> Iterator[tuple[str, Path]]:
+        """Yield each entry of `examples` with its root. One that the side lacks is added to `skipped`."""
         root = self.inputs.root
         for entry in self.config.examples:
             self.inputs.tree.fetch(root / strip_glob(entry))

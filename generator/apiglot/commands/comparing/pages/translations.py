@@ -88,7 +88,7 @@ class _Comparison:
             if pot.domain == UI:
                 in_use.update(pot.by_key)
         for key in keys:
-            if key in self._revision.edition.message_keys:
+            if key in self._revision.edition.message_keys:  # `compare_descriptions` covers it.
                 continue
             history = [_Shown(key, _read_ui_wording(reader, key)) for reader in self._readers]
             before, after = history[0].wording, history[-1].wording
@@ -115,7 +115,8 @@ class _Comparison:
         for (context, text), src_uris in sorted(self._revision.edition.usage.texts.items()):
             old_key = self._old.lookup(text, context).key
             new_key = self._new.lookup(text, context).key
-            key = new_key if old_key == new_key else (context, text)
+            has_same_message = old_key == new_key
+            key = new_key if has_same_message else (context, text)
             pages[key] |= src_uris
         return pages
 
@@ -200,6 +201,6 @@ def _read_ui_wording(reader: PageReader, key: MessageKey) -> Wording | None:
     _, entry = label
     # The project's catalogs include the archive, which gets the title of a link that is gone.
     catalogs = (*reader.ui_catalogs, *reader.edition.languages.catalogs.of(translations.locale))
-    is_supplied = all(catalog.by_key.get(key) is not entry for catalog in catalogs)
-    origin = "built-in" if is_supplied else translations.origin(key)
+    is_in_catalogs = any(catalog.by_key.get(key) is entry for catalog in catalogs)
+    origin = translations.origin(key) if is_in_catalogs else "built-in"
     return Wording(text="\n".join(entry.forms), origin=origin, is_draft=not entry.is_published)
