@@ -41,13 +41,13 @@ _BASE_URL = (
 )
 _SHIPPED_LANGUAGES = frozenset({"en", "uk", "ko", PSEUDO_LOCALE})
 _DEEPEST_SCHEMA = 60
-_NAMED_PROJECTS = 3
+_MAX_PROJECTS_SHOWN = 3
 
 _Problem = tuple[str, str]
 """The JSON pointer of an invalid setting, and the message."""
 
 _KUBERNETES_IO = "https://kubernetes.io/docs/reference/kubernetes-api/definitions"
-_PUBLISHED: dict[tuple[str, str], str] = {
+_TYPES_ON_KUBERNETES_IO: dict[tuple[str, str], str] = {
     ("io.k8s.apimachinery.pkg.apis.meta.v1", "v1-meta"): (
         "Condition DeleteOptions FieldsV1 LabelSelector LabelSelectorRequirement ListMeta ManagedFieldsEntry MicroTime"
         " ObjectMeta OwnerReference Patch Preconditions ShardInfo Status StatusCause StatusDetails Time WatchEvent"
@@ -64,7 +64,7 @@ Most APIs use these types without defining them: a CRD refers to ObjectMeta but 
 """
 _KUBERNETES_REFERENCE = {
     f"{package}.{name}": f"{_KUBERNETES_IO}/{to_kebab_case(name)}-{suffix}/#{name}"
-    for (package, suffix), names in _PUBLISHED.items()
+    for (package, suffix), names in _TYPES_ON_KUBERNETES_IO.items()
     for name in names.split()
 }
 """Full name of a definition -> its URL on kubernetes.io."""
@@ -400,7 +400,7 @@ def find_project(start: Path) -> Path:
         files = sorted(glob.glob(level + FILE_NAME, root_dir=folder))  # noqa: PTH207
         subfolders += [str(Path(file).parent) for file in files]
     if subfolders:
-        options = " or ".join(f"--project {shlex.quote(subfolder)}" for subfolder in subfolders[:_NAMED_PROJECTS])
+        options = " or ".join(f"--project {shlex.quote(subfolder)}" for subfolder in subfolders[:_MAX_PROJECTS_SHOWN])
         message = f"no {FILE_NAME} here, but a subfolder has one; use {options}"
         raise ProjectInSubfolderError(message, where=str(start))
     raise ConfigError(

@@ -28,5 +28,7 @@ def merge_renamed_settings(settings: _Settings) -> _Settings:
         if hasattr(settings, new):
             values[old] = values[new] = getattr(settings, new) or getattr(settings, old)
     if locales := getattr(settings, "locales", ()):
-        values["locales"] = tuple(each if isinstance(each, str) else merge_renamed_settings(each) for each in locales)
+        values["locales"] = tuple(
+            locale if isinstance(locale, str) else merge_renamed_settings(locale) for locale in locales
+        )
     return replace(settings, **values)

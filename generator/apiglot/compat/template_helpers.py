@@ -22,7 +22,8 @@ class ReleasedHelpers:
 
     def facts(self: Any, phrases: Iterable[Any], names: Any = None) -> str:
         """Use `constraints` instead."""
-        return _SEPARATOR.join(filter(None, (names and self._names_kind(names), self.constraints(phrases))))
+        named_kind = self._names_kind(names) if names else ""
+        return _SEPARATOR.join(part for part in (named_kind, self.constraints(phrases)) if part)
 
     def once(self: Any, rows: Any, group: Any) -> Any:
         """Use `parameters` instead."""

@@ -15,12 +15,14 @@ _Class = TypeVar("_Class", bound=type)
 # The getter of each former attribute, by the name of its class.
 _ATTRIBUTES: dict[str, dict[str, Callable[[Any], Any]]] = {
     "Details": {
-        "facts": lambda node: tuple(each for each in node.constraints if not each.link),
-        "names": lambda node: next((each.link for each in node.constraints if each.link), None),
+        "facts": lambda node: tuple(constraint for constraint in node.constraints if not constraint.link),
+        "names": lambda node: next((constraint.link for constraint in node.constraints if constraint.link), None),
         "item_facts": lambda node: node.item_constraints,
-        "marks": lambda node: tuple(each.label for each in node.badges if not each.warning and each.id != "default"),
-        "warnings": lambda node: tuple(each.label for each in node.badges if each.warning),
-        "default": lambda node: next((each.label for each in node.badges if each.id == "default"), None),
+        "marks": lambda node: tuple(
+            badge.label for badge in node.badges if not badge.warning and badge.id != "default"
+        ),
+        "warnings": lambda node: tuple(badge.label for badge in node.badges if badge.warning),
+        "default": lambda node: next((badge.label for badge in node.badges if badge.id == "default"), None),
         "has_marks": lambda node: bool(node.badges),
     },
     "Entry": {"says": lambda node: node.details},

@@ -80,7 +80,8 @@ def _find_end(sources: Sequence[Block], start: int) -> int:
             if has_alert(source.text):
                 return index
             # Within one quote, an empty quoted line separates two paragraphs. Lines of code need none.
-            if _is_prose(previous) and _is_prose(source.text) and not has_code:
+            starts_another_quote = _is_prose(previous) and _is_prose(source.text) and not has_code
+            if starts_another_quote:
                 return index
         if "```" in source.text:
             has_code = True
@@ -97,18 +98,20 @@ def _mark_alert(sources: Sequence[Block], blocks: Sequence[Block], label: Labell
     source_texts = [block.text for block in sources if isinstance(block, Paragraph)]
     _, _, after_bracket = source_texts[0].partition("[!")
     kind = after_bracket.partition("]")[0].lower()
-    is_alone = is_marker(source_texts[0])
+    is_marker_alone = is_marker(source_texts[0])
 
     marker, *others = (block for block in blocks if isinstance(block, Paragraph))
-    translators_label = _read_translators_label(marker.text, is_alone=is_alone)
-    after_marker = "" if is_alone else _MARKER.sub("", marker.text)
+    translators_label = _read_translators_label(marker.text, is_marker_alone=is_marker_alone)
+    after_marker = "" if is_marker_alone else _MARKER.sub("", marker.text)
     paragraphs = [replace(marker, text=after_marker), *others]
     texts = [_QUOTE_SIGN.sub("", paragraph.text) for paragraph in paragraphs]
 
-    label_index = next((index for index, text in enumerate(texts) if text), 0)
-    has_sentence = label_index > 0 and not _NOT_PROSE.match(source_texts[label_index])
-    if is_alone and not has_sentence:
-        # The label is a paragraph of its own, in the language of the page.
+    first_with_text = next((index for index, text in enumerate(texts) if text), 0)
+    prose_follows_marker = first_with_text > 0 and not _NOT_PROSE.match(source_texts[first_with_text])
+    if not is_marker_alone or prose_follows_marker:
+        label_index = first_with_text
+    else:
+        # A list, code or nothing follows. The label is a paragraph of its own, in the language of the page.
         label_index = 0
         paragraphs[0] = Paragraph(text="")
 
@@ -123,14 +126,14 @@ def _mark_alert(sources: Sequence[Block], blocks: Sequence[Block], label: Labell
             yield replace(paragraph, text=text, quoted=True, alert=kind) if text else None
 
 
-def _read_translators_label(marker: str, *, is_alone: bool) -> str:
+def _read_translators_label(marker: str, *, is_marker_alone: bool) -> str:
     """Return the word that a translator wrote in place of a marker, with a colon, or "".
 
     `> [!Порада]` gives `Порада:`. The unchanged `> [!TIP]` gives "", so that the built-in label is used.
     """
     if match := _MARKER.match(marker):
         word = match[1]
-    elif is_alone:
+    elif is_marker_alone:
         word = plain_text(marker)  # The translator has dropped the brackets: `> Порада`.
     else:
         return ""

@@ -7,9 +7,10 @@ from functools import lru_cache
 from itertools import chain, count
 
 # An underscore at the edge of a word can start or end emphasis, even in an attribute list.
-_UNLESS_INSIDE_WORD = r"(?!(?<=[A-Za-z0-9]_)[A-Za-z0-9])"
-_UNSAFE_ID = re.compile(rf"[^A-Za-z0-9.$-]{_UNLESS_INSIDE_WORD}")
-_UNSAFE_WORD = re.compile(rf"[^A-Za-z0-9.$~-]{_UNLESS_INSIDE_WORD}")
+# This follows the matched character, and exempts an underscore between letters or digits, as in `page_size`.
+_UNLESS_INNER_UNDERSCORE = r"(?!(?<=[A-Za-z0-9]_)[A-Za-z0-9])"
+_UNSAFE_ID = re.compile(rf"[^A-Za-z0-9.$-]{_UNLESS_INNER_UNDERSCORE}")
+_UNSAFE_WORD = re.compile(rf"[^A-Za-z0-9.$~-]{_UNLESS_INNER_UNDERSCORE}")
 
 
 def anchor_id(name: str) -> str:

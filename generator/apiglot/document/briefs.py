@@ -104,7 +104,7 @@ class TypeBrief(Record, frozen=True, kw_only=True):
 
 def build_briefs(document: Document, address: Address | None = None) -> dict[str, TypeBrief]:
     """Return the brief of every type in a Document, by its full name. `address` makes their URLs absolute."""
-    return _BriefBuilder(document, address or str).build()
+    return _BriefBuilder(document, address or (lambda relative_url: relative_url)).build()
 
 
 class _BriefBuilder:
@@ -156,10 +156,10 @@ class _BriefBuilder:
             text = (*type_section.details.title, *type_section.details.blocks)
         table = (details.values,) if details.values else ()
         constraints = tuple(self._list_constraints(details))
-        draft_originals = self._list_sources((*text, *table, *constraints))
+        draft_originals = self._list_draft_originals((*text, *table, *constraints))
 
-        required = node.required if isinstance(node, Entry) else None
-        labels = [required] if required else []
+        required_label = node.required if isinstance(node, Entry) else None
+        labels = [required_label] if required_label else []
         # The default comes first, then the warnings.
         badges = sorted(details.badges, key=lambda badge: (badge.id != "default", not badge.warning))
         labels += [badge.label for badge in badges]
@@ -173,7 +173,7 @@ class _BriefBuilder:
             type_label="".join(part.text for part in type_parts),
             target=node.target,
             default_json=details.default_json,
-            required=bool(required),
+            required=bool(required_label),
             deprecated=any(badge.id == "deprecated" for badge in badges),
             marks=tuple(map(self._format, labels)),
             text=_without_state(text),
@@ -193,7 +193,7 @@ class _BriefBuilder:
         if details.rules:
             yield ListBlock(items=tuple(map(self._format_rule, details.rules)))
 
-    def _list_sources(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+    def _list_draft_originals(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
         """Return the originals of the draft translations among the blocks, below a label."""
         sources = draft_sources(blocks, self._locale.translations.source)
         if not sources:
@@ -205,7 +205,7 @@ class _BriefBuilder:
         for notice in page.notices:
             see_also = self._format_value(notice.see_also) if notice.see_also else ""
             yield Paragraph(text=join_parts((self._format(notice.title), see_also)))
-            yield from (*notice.blocks, *self._list_sources(notice.blocks))
+            yield from (*notice.blocks, *self._list_draft_originals(notice.blocks))
 
     def _list_properties(self, page: Page) -> Iterator[Block]:
         items = [self._format_property(row) for row in page.properties if row.id != "api-version"]
@@ -214,7 +214,7 @@ class _BriefBuilder:
         if isinstance(page, ResourcePage) and page.columns:
             yield Paragraph(text=self._punctuation.label(self._format(phrases.COLUMNS)))
             yield ListBlock(items=tuple(map(self._format_column, page.columns)))
-            yield from self._list_sources(tuple(block for column in page.columns for block in column.blocks))
+            yield from self._list_draft_originals(tuple(block for column in page.columns for block in column.blocks))
 
     def _format_property(self, row: Property) -> Item:
         values = row.join_values(map(self._format_value, row.values), self._punctuation)
@@ -276,7 +276,7 @@ def _tabulate_values(details: Details) -> Details:
 
 
 def _without_state(blocks: Iterable[Block]) -> tuple[Block, ...]:
-    """Drop languages and states, for which terminals and editors have no markup. The msgid decides the summary."""
+    """Drop languages and states, which terminals and editors cannot show. The msgid stays, to choose the summary."""
     return map_texts(tuple(blocks), lambda text: replace(text, lang="", context="", state="", origin=""))
 
 

@@ -32,20 +32,27 @@ from apiglot.text.inline import rewrite_urls
 from apiglot.text.translated.emphasis import settle_unspaced_bold
 from apiglot.text.translated.images import SourceImages
 
-_MARKUP = re.compile(r"[*_\\]|&#?\w+;|\]\(|^[>#=-]|^</?(?:div|center|details)\b|<a href=.#")
-"""Possible markup, such as `*a*`, `&amp;`, `[a](b)`, `> a` or `<div>`."""
+_MARKUP = re.compile(
+    r"[*_\\]"  # Emphasis or an escape
+    r"|&#?\w+;"  # &amp;
+    r"|\]\("  # [text](url)
+    r"|^[>#=-]"  # A quote, a heading or a rule
+    r"|^</?(?:div|center|details)\b"  # <div>
+    r"|<a href=.#"  # <a href="#errors">
+)
+"""Possible markup."""
 _REST_MARKUP = re.compile(rf"{_MARKUP.pattern}|<[/A-Za-z]|`[`\s]+`|``")
 """The same, and any HTML tag such as `<nobr>`, or repeated backticks."""
-_EVIDENCE = re.compile(r"</(?:p|li)>|\]\((?:\.\.?/|#|mailto:)|\n\n> \*\*")
+_SIGN_OF_MARKDOWN = re.compile(r"</(?:p|li)>|\]\((?:\.\.?/|#|mailto:)|\n\n> \*\*")
 """Shows that a Kubernetes description is Markdown or HTML: `</p>`, `[setup](../setup.md)`, or a quote in bold."""
-_RULE = re.compile(r">|([-=*_])\1{2,}")
+_EMPTY_QUOTE_OR_RULE = re.compile(r">|([-=*_])\1{2,}")
 """An empty quoted line, `>`, or a horizontal rule such as `---`."""
 
 
 def find_commonmark_texts(api: Api) -> frozenset[str]:
     """Return the source texts that are CommonMark and may contain markup."""
     descriptions = (schema.description for owner in api.definitions() for schema in (owner, *owner.fields))
-    return _select_texts(filter(_EVIDENCE.search, descriptions), _MARKUP) | _select_rest_texts(api)
+    return _select_texts(filter(_SIGN_OF_MARKDOWN.search, descriptions), _MARKUP) | _select_rest_texts(api)
 
 
 def find_illustrated_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
@@ -89,11 +96,12 @@ def translate_commonmark(
 
     def translate(source: Text) -> Text:
         if source.text not in outline.commonmark:
-            return locale.translate(source, None)
+            return locale.translate(source, None)  # Without a link resolver, it is not read as CommonMark.
         return locale.translate(source, resolve, has_images=source.text in outline.illustrated)
 
-    if not locale.wholes.by_opening:
-        return _convert(blocks, outline.commonmark, translate, locale)
+    has_whole_translations = bool(locale.wholes.by_opening)
+    if not has_whole_translations:
+        return _translate_and_mark_quotes(blocks, outline.commonmark, translate, locale)
     # Each row of a table of values has its own description, which may be translated as a whole.
     if len(blocks) == 1 and isinstance(blocks[0], EnumTable):
         table = blocks[0]
@@ -104,7 +112,7 @@ def translate_commonmark(
         if whole:
             translated += _read_whole(run, whole, locale, resolve)
         else:
-            translated += _convert(run, outline.commonmark, translate, locale)
+            translated += _translate_and_mark_quotes(run, outline.commonmark, translate, locale)
     return tuple(translated)
 
 
@@ -127,34 +135,40 @@ def _read_whole(
     context, _ = whole.key
 
     def read(node: Text) -> Text:
-        text = node.text.strip("# ") if isinstance(node, Paragraph) and node.level else node.text
+        is_heading = isinstance(node, Paragraph) and node.level
+        text = node.text.strip("# ") if is_heading else node.text
         text = read_inline(settle_unspaced_bold(text), resolve, images)
         text = rewrite_urls(text, locale.url_map)
         return replace(node, text=text, context=context, msgid=whole.source, state=whole.state, origin=whole.origin)
 
-    return _convert(blocks, frozenset(iter_texts(blocks)), read, locale)
+    return _translate_and_mark_quotes(blocks, frozenset(iter_texts(blocks)), read, locale)
 
 
-def _convert(
-    blocks: tuple[Block, ...], texts: frozenset[str], translate: Callable[[Text], Text], locale: LocaleTranslations
+def _translate_and_mark_quotes(
+    blocks: tuple[Block, ...],
+    commonmark_texts: frozenset[str],
+    translate: Callable[[Text], Text],
+    locale: LocaleTranslations,
 ) -> tuple[Block, ...]:
-    """Apply `translate` to each text, and find the quotes and callouts among the CommonMark `texts`."""
+    """Apply `translate` to each text, and find the quotes and callouts among the `commonmark_texts`."""
 
     def convert(source: Text) -> Text:
         result = translate(source)
-        is_quote = source.text in texts and QUOTE.match(source.text)
-        if is_quote and isinstance(result, Paragraph) and not result.level:
+        is_quote = source.text in commonmark_texts and QUOTE.match(source.text)
+        if is_quote and isinstance(result, Paragraph) and not result.level:  # Only a heading has a level.
             return replace(result, quoted=True)
         return result
 
     translated = map_texts(blocks, convert)
     marked: Sequence[Block | None] = translated
-    if texts and any(text in texts and has_alert(text) for text in iter_texts(blocks)):
+    if commonmark_texts and any(text in commonmark_texts and has_alert(text) for text in iter_texts(blocks)):
         marked = mark_alerts(blocks, translated, locale.phrase_in)
 
     kept = []
     for source, block in zip(blocks, marked, strict=True):
-        is_invisible = isinstance(source, Paragraph) and source.text in texts and _is_only_markup(source.text)
+        is_invisible = (
+            isinstance(source, Paragraph) and source.text in commonmark_texts and _is_only_markup(source.text)
+        )
         if block and not is_invisible:
             kept.append(block)
     return tuple(map(_unmark_quotes, kept))
@@ -183,4 +197,4 @@ def find_unseen_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
 
 
 def _is_only_markup(text: str) -> bool:
-    return bool(_RULE.fullmatch(text)) or is_only_block_tags(text)
+    return bool(_EMPTY_QUOTE_OR_RULE.fullmatch(text)) or is_only_block_tags(text)

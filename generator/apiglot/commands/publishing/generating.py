@@ -77,13 +77,13 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
         # pages outside the reference, and the partials.
         inside = _select_below({**desired, **forwarding}, reference_folder)
         outside = {path: text for path, text in forwarding.items() if path not in inside}
-        unlisted_inside = partial(find_unlisted_pages, project, docs, reference_folder)
-        unlisted_outside = partial(find_unlisted_forwarding_pages, docs, locale, (reference_folder, partials_folder))
-        plan_marked = partial(plan_output, docs, has_marker=is_generated_page)
+        find_inside = partial(find_unlisted_pages, project, docs, reference_folder)
+        find_outside = partial(find_unlisted_forwarding_pages, docs, locale, (reference_folder, partials_folder))
+        plan_with_marker = partial(plan_output, docs, has_marker=is_generated_page)
         with locate_errors_in(project.config.paths.docs):
             plans += (
-                plan_marked(reference_folder, "pages", inside, recognize=find_pages, find_unlisted=unlisted_inside),
-                plan_marked(locale, "pages", outside, recognize=tuple, find_unlisted=unlisted_outside),
+                plan_with_marker(reference_folder, "pages", inside, recognize=find_pages, find_unlisted=find_inside),
+                plan_with_marker(locale, "pages", outside, recognize=lambda: (), find_unlisted=find_outside),
                 plan_output(
                     docs, partials_folder, "pages", _select_below(desired, partials_folder), recognize=find_partials
                 ),

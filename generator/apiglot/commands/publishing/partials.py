@@ -19,6 +19,7 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import find_partial_paths, is_partial
 
 _FILE_NAME = re.compile(r"(?<![\w./-])[\w./-]+\.\w+")  # includes/paging.md
+_INCLUDE_MARKER = b"8<"  # The middle of `--8<--`, whose number of dashes can vary.
 _SNIPPETS = "pymdownx.snippets"
 
 
@@ -42,7 +43,7 @@ def _read_own_files(project: ProjectState, generated: Container[str]) -> Iterato
     """Yield the user's pages that include something, and the files that they include, which can be outside docs/."""
     docs = project.root / project.config.paths.docs
     pages = read_tree(docs, suffixes=(".md", ".markdown"), skip=generated)
-    pending = [page for page in pages.values() if b"8<" in page and not is_generated_page(page)]
+    pending = [page for page in pages.values() if _INCLUDE_MARKER in page and not is_generated_page(page)]
     folders = [docs, *_list_snippet_folders(project.root)] if pending else []
     seen_names = set(pages)
     while pending:
@@ -62,7 +63,7 @@ def _read_including_files(folders: list[Path], name: str) -> Iterator[bytes]:
         with suppress(OSError):
             if file.is_file() and file.resolve().is_relative_to(folder.resolve()):
                 content = file.read_bytes()
-                if b"8<" in content:
+                if _INCLUDE_MARKER in content:
                     yield content
 
 

@@ -35,7 +35,7 @@ class _LocalePages:
         self._translations: Translations | None = None
         self._rendered_keys: dict[str, str] = {}
         """The digest of each page's inputs when it was last rendered."""
-        self._current: set[str] = set()
+        self._up_to_date: set[str] = set()
         """The pages that have been compared with the current translations."""
         self.files: dict[str, str] = {}
         """The Markdown of pages and partials, by path relative to docs/."""
@@ -45,18 +45,20 @@ class _LocalePages:
         """Bring the partials and the given pages up to date with the project's catalogs."""
         self._load_translations()
         for src_uri in src_uris:
-            if src_uri in self._current:
+            if src_uri in self._up_to_date:
                 continue
             key = self._keys.compute(src_uri)
+            # A page has no key if its inputs are unknown, as with a template override.
             if key and key == self._rendered_keys.get(src_uri):
                 self.indexes[src_uri] = self._indexer.refresh_page(src_uri, self.indexes[src_uri])
             else:
                 self.files[f"{self._locale}/{src_uri}"] = self._writer.render_page(src_uri)
                 self.indexes[src_uri] = self._indexer.index_page(src_uri)
             self._rendered_keys[src_uri] = key
-            self._current.add(src_uri)
+            self._up_to_date.add(src_uri)
 
     def _load_translations(self) -> None:
+        """If the translations are new, create the writer, indexer and page keys for them, and render the partials."""
         document = build_document(self._project, self._locale)
         translations = document.locale.translations
         if self._translations is not None and translations.same_as(self._translations):
@@ -67,7 +69,7 @@ class _LocalePages:
         self._translations = translations
         self._indexer = create_indexer(self._project, document, suggestions=True)
         self._keys = PageKeys(self._project, document)
-        self._current.clear()
+        self._up_to_date.clear()
 
 
 class Regeneration:
@@ -81,7 +83,8 @@ class Regeneration:
         self._project = project
         self._outline_inputs = _read_outline_inputs(project)
         self._locales = locales
-        self._templates: tuple[Mapping[str, bytes], ...] = ()
+        self._templates: tuple[Mapping[str, bytes], ...] | None = None
+        """The template files for which `_pages` was created. None if it must be created anew."""
         self._pages: dict[str, _LocalePages] = {}
         self._statistics_are_stale = False
 
@@ -152,9 +155,9 @@ class Regeneration:
         if inputs != self._outline_inputs:
             self._project = current
             self._outline_inputs = inputs
-            self._templates = ()  # This also discards the pages below.
+            self._templates = None
         templates = tuple(map(read_tree, self._project.template_folders))
-        if templates != self._templates:
+        if self._templates is None or templates != self._templates:
             self._templates = templates
             self._pages = {locale: _LocalePages(self._project, locale) for locale in self._locales}
             self._project.languages = ProjectLanguages(self._project)

@@ -56,11 +56,11 @@ def find_unlisted_exports(
         return {}
     stems = _list_stems(project)
     if output.format == "hugo":
-        stems |= {_rename_for_hugo(stem) for stem in stems} - {""}
+        stems |= {_rename_for_hugo(stem) for stem in stems} - {""}  # Only shared types are renamed.
         stems.update(_iter_website_stems(project.imported, pages.values()))
     folders = {stem.partition("/")[0] for stem in stems} | {group.folder for group in project.imported.groups}
     if output.format == "markdown" and output.by == "group":
-        stems |= folders
+        stems |= folders  # Each group is one file, which has the name of its folder.
     recognized = set(recognize())
     unlisted = {}
     for path, content in pages.items():
@@ -86,6 +86,7 @@ def _is_own_page(path: str, content: bytes, stems: set[str]) -> bool:
     stem = _CONTINUATION.sub("", path.removesuffix(".md"))
     folder, name = posixpath.split(path)
     if name in _INDEX_NAMES:
+        # An index stands for the page that has its folder's name, or lists the pages in that folder.
         return folder in stems or any(known.startswith(f"{folder}/") for known in stems)
     if stem in stems:
         return True

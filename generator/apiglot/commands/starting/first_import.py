@@ -61,7 +61,8 @@ def _can_record(folder: Path, pattern: str) -> bool:
     if pattern == STDIN or Path(pattern).is_fifo() or pattern.startswith("/dev/"):
         return False
     top = find_repository_top(folder)
-    return not (top / ".git").exists() or _make_absolute(pattern).is_relative_to(top)
+    has_repository = (top / ".git").exists()
+    return not has_repository or _make_absolute(pattern).is_relative_to(top)
 
 
 def _make_absolute(pattern: str) -> Path:

@@ -21,8 +21,12 @@ from apiglot.model.api import Api
 from apiglot.workspace.source_files import STDIN, SUFFIXES
 
 _API = re.compile(
+    # At the start of a line, as in YAML:
     rb"""^\s*["']?kind["']?\s*:\s*["']?(?:CustomResource|CompositeResource)Definition|"""
-    rb"""^["']?(?:openapi|swagger)["']?\s*:|"(?:openapi|swagger)"\s*:\s*"\d|"kind"\s*:\s*"CustomResourceDefinition""",
+    rb"""^["']?(?:openapi|swagger)["']?\s*:|"""
+    # Anywhere in JSON:
+    rb'"(?:openapi|swagger)"\s*:\s*"\d|'
+    rb'"kind"\s*:\s*"CustomResourceDefinition',
     re.MULTILINE,
 )
 """`kind: CustomResourceDefinition` or `openapi: 3.1.0`, also in JSON that is on one line."""

@@ -18,6 +18,7 @@ from apiglot.commands.checking.templates import list_builtin_templates
 from apiglot.commands.starting.install_source import InstallSource, find_install_source
 from apiglot.commands.starting.scaffold import (
     OF_THE_REPOSITORY,
+    WORKFLOW_FILE,
     NewProject,
     project_files,
     render_locale_config,
@@ -105,14 +106,14 @@ def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) ->
         yield "Git ignores this project, so no workflow or hook was added to the repository around it."
         return
     project_path = path_in_repository(folder)
-    up = "../" * project_path.count("/")
+    to_top = "../" * project_path.count("/")
     option = f" --project {shlex.quote(project_path)}" if project_path else ""
-    for path, what in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
-        if f"{up}{path}" not in written:
-            yield f"{up}{path} already exists and was not changed. Add {what} that runs `apiglot check{option}`"
-    workflow = f"{up}{OF_THE_REPOSITORY[0]}"
+    for path, addition in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
+        if f"{to_top}{path}" not in written:
+            yield f"{to_top}{path} already exists and was not changed. Add {addition} that runs `apiglot check{option}`"
+    workflow = f"{to_top}{WORKFLOW_FILE}"
     if workflow in written and not new.package:
-        yield from _explain_install_source(find_install_source(folder / up), workflow)
+        yield from _explain_install_source(find_install_source(folder / to_top), workflow)
 
 
 def _explain_install_source(source: InstallSource, workflow: str) -> Iterator[str]:

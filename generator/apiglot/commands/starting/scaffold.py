@@ -58,7 +58,8 @@ class NewProject(Record, frozen=True, kw_only=True):
     """None if the folder is created for the project."""
 
 
-OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
+WORKFLOW_FILE = ".github/workflows/apiglot.yml"
+OF_THE_REPOSITORY = (WORKFLOW_FILE, ".pre-commit-config.yaml")
 """Files that GitHub and pre-commit read at the top of a repository only."""
 
 
@@ -68,7 +69,7 @@ def project_files(new: NewProject) -> tuple[tuple[str, str], ...]:
     files["apiglot.yml"] = _render("apiglot.yml.jinja", new)
     for name in ("gitattributes", "gitignore", "pre-commit-config.yaml"):
         files[f".{name}"] = _render(f"{name}.jinja", new)
-    files[".github/workflows/apiglot.yml"] = _render("workflow.yml.jinja", new)
+    files[WORKFLOW_FILE] = _render("workflow.yml.jinja", new)
     for locale in new.locales[1:]:
         if locale != PSEUDO_LOCALE:
             files[f"locales/{locale}/glossary.csv"] = EMPTY_GLOSSARY
@@ -95,6 +96,7 @@ def yaml_scalar(text: str) -> str:
 
 
 def _render(template: str, new: NewProject, locale: str = "") -> str:
+    """Render a file of one `locale`, or without it, a file that all locales share."""
     # The settings keep the default title in English, so that each locale's site translates it.
     translate = _load_translator(locale or ENGLISH)
     return (

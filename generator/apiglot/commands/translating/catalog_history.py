@@ -38,6 +38,11 @@ class Merge(NamedTuple):
     base: str = ""
     """Empty for the common ancestor."""
 
+    @property
+    def is_committed(self) -> bool:
+        """Whether the result is a commit, and not only in the work tree."""
+        return bool(self.result)
+
 
 def read_versions(root: Path, commit: str, paths: Iterable[str]) -> dict[str, bytes]:
     """Return the content that files have in a commit, or in the index if `commit` is empty."""
@@ -75,7 +80,8 @@ def list_merged_files(root: Path, paths: Collection[str]) -> Iterator[tuple[Merg
     if not history:
         return
     if incoming := find_incoming_commit(root) or _find_squashed_commit(root):
-        uncommitted = Merge("", "HEAD", *incoming)
+        incoming_commit, base = incoming
+        uncommitted = Merge(result="", ours="HEAD", theirs=incoming_commit, base=base)
         yield from ((uncommitted, path) for path in paths)
 
     # The branch of a pull request can have merges of its own.
@@ -83,8 +89,12 @@ def list_merged_files(root: Path, paths: Collection[str]) -> Iterator[tuple[Merg
     merges = {}
     for result, ours, theirs in (*_list_rebases(root), *_MERGE.findall(f"{history}\n{branch}")):
         merges[result] = Merge(result, ours, theirs)
-    if not merges:
-        return
+    if merges:
+        yield from _list_combined_files(root, merges, paths)
+
+
+def _list_combined_files(root: Path, merges: dict[str, Merge], paths: Iterable[str]) -> Iterator[tuple[Merge, str]]:
+    """Yield each merge with each of the `paths` that it took from neither side. `merges` is keyed by result."""
     request = "".join(f"{merge.result} {merge.ours} {merge.theirs}\n" for merge in merges.values())
     # With `-c`, git lists only the files that differ from both parents.
     listing = run_git(root, "diff-tree", "--stdin", "-c", "-r", "-z", "--name-only", stdin=request.encode()).stdout
@@ -113,11 +123,12 @@ def _list_rebases(root: Path) -> Iterator[tuple[str, str, str]]:
         tips[branch] = commit
 
 
-def _find_squashed_commit(root: Path) -> tuple[str] | None:
-    """Return the commit that `git merge --squash` has staged. Only the prepared commit message names it."""
+def _find_squashed_commit(root: Path) -> tuple[str, str] | None:
+    """Return the commit that `git merge --squash` has staged, and the default `Merge.base`."""
+    # Only the prepared commit message names it.
     message = read_if_present(root / _read_git(root, "rev-parse", "--git-path", "SQUASH_MSG"))
     commit = re.search(rb"^commit (\w+)", message or b"", re.MULTILINE)
-    return (commit[1].decode(),) if commit else None
+    return (commit[1].decode(), "") if commit else None
 
 
 def replay_merge(root: Path, merge: Merge, path: str) -> list[bytes]:
@@ -129,7 +140,8 @@ def replay_merge(root: Path, merge: Merge, path: str) -> list[bytes]:
     results = [merge_lines(*versions)]
     # A whole merge also follows renames, and can align the lines differently. Git has this command since 2.38.
     if output := run_git(root, "merge-tree", "--write-tree", merge.ours, merge.theirs).stdout.split():
-        results.append(read_committed_file(root / path, output[0].decode()))
+        merged_tree = output[0].decode()
+        results.append(read_committed_file(root / path, merged_tree))
     return results
 
 

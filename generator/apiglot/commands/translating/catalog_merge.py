@@ -67,10 +67,11 @@ def list_catalog_messages(
     Args:
         languages: The project's messages and stored catalogs.
         catalogs: The PO files.
-        arriving: An optional title or a built-in label that is about to get a text also gets an entry.
+        arriving: The messages that are about to get a text, by locale. Optional titles and built-in labels among them
+            get an entry.
         unused_labels: The UI strings that the site does not show. Default: those that the last update recorded.
     """
-    unused = read_recorded_labels(languages) if unused_labels is None else unused_labels
+    unused = read_marked_labels_outside_api(languages) if unused_labels is None else unused_labels
     if arriving:
         messages = languages.list_messages(arriving)
         # An optional title can equal an unused label. It needs the entry for the text that it is about to get.
@@ -86,13 +87,13 @@ def read_marked_labels(languages: ProjectLanguages) -> set[MessageKey]:
     return read_unused_labels(languages.catalogs, languages.messages, languages.own_labels)
 
 
-def read_recorded_labels(languages: ProjectLanguages) -> set[MessageKey]:
+def read_marked_labels_outside_api(languages: ProjectLanguages) -> set[MessageKey]:
     """Return the labels that the last update found unused, unless a text of the API has the same message by now."""
-    recorded = read_marked_labels(languages)
-    if not recorded:
-        return recorded
+    marked = read_marked_labels(languages)
+    if not marked:
+        return marked
     texts = (*languages.api_messages, *languages.titles, *languages.source_messages)
-    return recorded - {text.key for text in texts if not text.is_optional}
+    return marked - {text.key for text in texts if not text.is_optional}
 
 
 def plan_catalogs(
@@ -117,7 +118,8 @@ def plan_catalogs(
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
     _refuse_collisions(project, {catalog.where for catalog in (*result.pots, *result.catalogs)})
     has_same_messages = all(existing.get(path) == content for path, content in desired.items())
-    desired |= {path: existing[path] for path in find_settled_files(languages, result)}
+    settled = {path: existing[path] for path in find_settled_files(languages, result)}
+    desired |= settled
 
     for locale in languages.targets:
         built_in = languages.built_in(locale)
@@ -125,10 +127,11 @@ def plan_catalogs(
         catalogs = [catalog for catalog in result.catalogs if catalog.locale == locale]
         memory = languages.collect_sentences(locale, catalogs)
         catalogs += _list_empty_archive(languages, locale, catalogs, start=start_archives)
-        keeps_hints = has_same_messages and bool(locales) and locale not in locales
+        is_selected = not locales or locale in locales
+        keeps_hints = has_same_messages and not is_selected
         for catalog in catalogs:
             if catalog.where in desired:
-                continue
+                continue  # A settled file keeps its bytes.
             annotated = annotate_known_sentences(annotate_inherited(catalog, built_in, shared), memory, built_in)
             before = existing.get(catalog.where)
             after = update_po(before, annotated)
@@ -168,6 +171,7 @@ def find_settled_files(languages: ProjectLanguages, result: Merged) -> Iterator[
     for old in stored.catalogs:
         if old.domain in unchanged_domains:
             file = read_po(contents[old.where], old.where, old.domain, old.locale)
+            # `old` is the file after its conversion to the current format, which can change its keys.
             is_migrated = file.by_key.keys() != old.by_key.keys()
             if not is_migrated and is_rebuilt_by_tool(file) and has_same_translations(old, result.catalogs):
                 yield old.where

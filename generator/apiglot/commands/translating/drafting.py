@@ -36,7 +36,7 @@ from apiglot.workspace.state import ProjectState, find_repository_top
 
 _SAVE_INTERVAL = 1.0
 """Seconds. A killed run loses at most the answers of this period."""
-_MAX_FAILURES = 5
+_MAX_SERVER_ERRORS = 5
 """This many messages in a row without a usable reply from the server end the run."""
 _MAX_REJECTIONS = 20
 """After this many rejected answers in a row, the rest of a language is not sent."""
@@ -132,6 +132,7 @@ def _collect_memory(project: ProjectState, locale: str, tasks: Sequence[Task]) -
     for catalog in languages.catalogs.of(locale):
         entries += [entry for entry in catalog.entries if entry.key not in replaced]
 
+    # The first translation of a text wins, so the most reliable ones are added first.
     memory = TranslationMemory()
     for entry in entries:
         if entry.translated:
@@ -189,7 +190,7 @@ class _LocaleRun:
     def translate(self) -> None:
         with write_project(self._project.root, LOCK_TIMEOUT):
             retry_if_changed(self._update_catalogs)
-        self._advance(0)
+        self._advance(0)  # Show the progress before the first answer.
         try:
             asyncio.run(self._send_all())
         finally:
@@ -228,7 +229,7 @@ class _LocaleRun:
 
                 done, _ = await asyncio.wait(running, timeout=_SAVE_INTERVAL, return_when=asyncio.FIRST_COMPLETED)
                 for request in done:
-                    request.result()
+                    request.result()  # Raises the error of a request that ends the run.
                 running -= done
                 self._stop_if_futile()
                 if clock() - saved_at >= _SAVE_INTERVAL:
@@ -241,12 +242,16 @@ class _LocaleRun:
             await self._client.close()
 
     def _stop_if_futile(self) -> None:
-        errors = [error for error in self._recent_failures if isinstance(error, RequestError | UnusableReplyError)]
+        """Raise an EndpointError if the server keeps failing, or set `gave_up` if its answers keep being rejected."""
+        server_errors = [
+            error for error in self._recent_failures if isinstance(error, RequestError | UnusableReplyError)
+        ]
         # A small run never reaches the limit below, even if every request fails.
-        if len(errors) == self._total and all(isinstance(error, RequestError) for error in errors):
-            raise EndpointError(str(errors[-1]), where=self._endpoint.base_url)
-        if len(errors) >= _MAX_FAILURES:
-            message = f"stopped after {len(errors)} messages in a row got no usable reply; the last: {errors[-1]}"
+        if len(server_errors) == self._total and all(isinstance(error, RequestError) for error in server_errors):
+            raise EndpointError(str(server_errors[-1]), where=self._endpoint.base_url)
+        if len(server_errors) >= _MAX_SERVER_ERRORS:
+            last = server_errors[-1]
+            message = f"stopped after {len(server_errors)} messages in a row got no usable reply; the last: {last}"
             raise EndpointError(message, where=self._endpoint.base_url)
         if len(self._recent_failures) >= _MAX_REJECTIONS and self._queue:
             self._report.gave_up = True
@@ -277,7 +282,7 @@ class _LocaleRun:
     def _keep(self, task: Task, answer: PoEntry) -> None:
         self._recent_failures.clear()
         draft = mark_draft(answer, task, self._endpoint.model)
-        if draft.state == "draft":
+        if draft.state == "draft":  # Not a doubtful one.
             self._memory.add(draft.msgid, draft.msgstr)
         self._store.add(task, draft)
         self._advance(1)

@@ -53,35 +53,36 @@ class EditedDocuments:
         self.edited: dict[Path, bytes] = {}
         self._edited_values: dict[Path, set[str]] = {}
         """The strings of each file that have an edited or unproven passage."""
-        self._generated_words: set[str] = set()
-        """The passages that Apiglot wrote, in the form of `_keep_words`."""
-        self._unproven_words: set[str] = set()
+        self._generated_fingerprints: set[str] = set()
+        """The passages that Apiglot wrote, in the form of `_fingerprint`."""
+        self._unproven_fingerprints: set[str] = set()
         """In the same form, the passages that either Apiglot or a person may have written."""
 
-        edited_words: set[str] = set()
+        edited_fingerprints: set[str] = set()
         for file, listing in self.generated.items():
             content = read_files(listing.folder, [listing.path])[listing.path]
-            evidence = weigh_passages(project, listing, locale, content, self._render(listing))
+            evidence = weigh_passages(project, listing, locale, content, self._find_new_content(listing))
             generated, edited, unproven, contested = evidence
             if edited or unproven:
                 self._require_locale(file)
                 self.edited[file] = content
                 self._edited_values[file] = {passage.value.replace("\r", "") for passage in (*edited, *unproven)}
-                self._generated_words.update(_keep_words(passage.text) for passage in generated)
-                self._unproven_words.update(_keep_words(passage.text) for passage in (*unproven, *contested))
-                edited_words.update(_keep_words(passage.text) for passage in edited)
+                self._generated_fingerprints.update(_fingerprint(passage.text) for passage in generated)
+                self._unproven_fingerprints.update(_fingerprint(passage.text) for passage in (*unproven, *contested))
+                edited_fingerprints.update(_fingerprint(passage.text) for passage in edited)
         # A text that is generated in one place and typed in another counts as typed.
-        self._generated_words -= edited_words | self._unproven_words
+        self._generated_fingerprints -= edited_fingerprints | self._unproven_fingerprints
 
-    def _render(self, listing: Listing) -> bytes:
+    def _find_new_content(self, listing: Listing) -> bytes:
         """Return the content that `generate` would give a file, or nothing if it has no source."""
-        paths = list(self._rendered)
+        paths = list(self._rendered_by_source_path)
         if len(paths) > 1:  # The output can give a single file any name.
             paths = [path for path in paths if path.endswith(f"/{listing.path}")]
-        return self._rendered[min(paths, key=len)] if paths else b""
+        # `pet.yaml` matches both `api/pet.yaml` and `api/types/pet.yaml`, and stands for the shorter path.
+        return self._rendered_by_source_path[min(paths, key=len)] if paths else b""
 
     @cached_property
-    def _rendered(self) -> dict[str, bytes]:
+    def _rendered_by_source_path(self) -> dict[str, bytes]:
         try:
             renderer = SourceRenderer(self._project, self._project.languages)
         except (ConfigError, SourceError):
@@ -130,12 +131,12 @@ class EditedDocuments:
         if place.text.replace("\r", "") not in self._edited_values.get(place.file.path, ()):
             return ""
         return "\n\n".join(
-            paragraph for paragraph in place.text.split("\n\n") if _keep_words(paragraph) not in self._notices
+            paragraph for paragraph in place.text.split("\n\n") if _fingerprint(paragraph) not in self._notices
         )
 
     def is_generated(self, block: str) -> bool:
         """Return whether Apiglot wrote a block, perhaps from an earlier translation."""
-        return bool(block) and self._generated_words.issuperset(map(_keep_words, split_passages(block)))
+        return bool(block) and self._generated_fingerprints.issuperset(map(_fingerprint, split_passages(block)))
 
     def list_published(self, current: CurrentText) -> list[str]:
         """Return the current translation of each block of a text, or else its source text."""
@@ -150,7 +151,9 @@ class EditedDocuments:
         """Return whether a translation is not the published one, a former one or an untranslated text."""
         context, msgid = candidate.key
         published = self._project.languages.translations(self._locale).lookup(msgid, context).text
-        is_unproven = any(_keep_words(passage) in self._unproven_words for passage in split_passages(candidate.msgstr))
+        is_unproven = any(
+            _fingerprint(passage) in self._unproven_fingerprints for passage in split_passages(candidate.msgstr)
+        )
         # An unproven text may be older than the published translation, or be a former built-in one.
         is_translated = published != msgid
         if is_unproven and (is_translated or (candidate.key, candidate.msgstr) in self._former_built_in):
@@ -169,7 +172,7 @@ class EditedDocuments:
 
     @cached_property
     def _notices(self) -> set[str]:
-        return set(map(_keep_words, list_possible_notices(self._project, self._locale)))
+        return set(map(_fingerprint, list_possible_notices(self._project, self._locale)))
 
 
 def _find_generated_files(pages: Sequence[Path]) -> Iterator[tuple[Path, Listing]]:
@@ -182,6 +185,6 @@ def _find_generated_files(pages: Sequence[Path]) -> Iterator[tuple[Path, Listing
                     yield file, listing
 
 
-def _keep_words(text: str) -> str:
+def _fingerprint(text: str) -> str:
     """Remove punctuation and spaces, so that texts compare equal however they are escaped or wrapped."""
     return re.sub(r"\W", "", html.unescape(text))

@@ -92,25 +92,25 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     readings = Readings(root, folder, locale)
     separation = Separation(project, locale, merge_project(project), twins)
     separated = separation.separate(harvester.finish(), harvester.seen, readings.stored)
-    project = separated.project  # It has the new message contexts.
+    project_with_contexts = separated.project
 
     candidates = rank_candidates(separated.reports)
     filled = _fill_catalogs(separated.merged.catalogs, locale, candidates)
     if accept:
         edits = rank_candidates(report for report in separated.reports if report.page in twins.edited_names)
-        filled = _apply_edits(filled, edits, project.languages.check_context(locale))
+        filled = _apply_edits(filled, edits, project_with_contexts.languages.check_context(locale))
     result = replace(_create_report(separated, locale, filled, loaded, twins), skipped=skipped)
     replaceable = _index_replaceable_pages(loaded, result.pages)
     if accept:
-        filled, result = _accept_pages(filled, result, project.languages.check_context(locale))
+        filled, result = _accept_pages(filled, result, project_with_contexts.languages.check_context(locale))
 
     catalogs = tuple(filled.get(catalog.where, catalog) for catalog in separated.merged.catalogs)
-    changes = plan_catalogs(project, replace(separated.merged, catalogs=catalogs))
+    changes = plan_catalogs(project_with_contexts, replace(separated.merged, catalogs=catalogs))
     replaceable |= twins.list_referenced_files(replaceable)
     changes = merge_plans(changes, plan_record(root, folder, locale, replaceable))
-    changes = merge_plans(changes, separated.plan, readings.plan_adding(separation.partial))
+    changes = merge_plans(changes, separated.plan, readings.plan_adding(separation.partial_readings))
     if candidates and attribution is not None and attribution not in credited:
-        changes = merge_plans(changes, _plan_attribution(project, locale, attribution))
+        changes = merge_plans(changes, _plan_attribution(project_with_contexts, locale, attribution))
     return changes, result
 
 
@@ -136,7 +136,7 @@ def _read_pages(  # noqa: PLR0913 - the arguments of `plan_harvest`
     harvester = DocumentHarvester(api, messages, languages.check_context(locale), twins.index_kinds(), reviewed)
 
     all_pages = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
-    loaded = [page for page in all_pages if not _is_skipped(page, project, locale, accept=accept)]
+    loaded = [page for page in all_pages if not _may_hide_model_written_text(page, project, locale, accept=accept)]
     for page in loaded:
         harvester.add_file(page)
     skipped = len(all_pages) - len(loaded) + len(twins.generated)
@@ -190,7 +190,7 @@ def _apply_edits(
         candidates = edits.get(entry.key, ())
         if entry.obsolete or not candidates or entry.msgstr == candidates[0].msgstr:
             return entry
-        # The edits have just been quoted as alternatives.
+        # `_fill_catalogs` kept the old text, and quoted the edits as alternatives. Swap their roles.
         emptied = entry.without_text().without_alternatives(*(candidate.msgstr for candidate in candidates))
         return store_candidates(emptied, candidates).with_alternatives(*entry.forms)
 
@@ -207,27 +207,29 @@ def _apply_edits(
     return dict(zip(catalogs, results, strict=True))
 
 
-def _is_skipped(page: HarvestedPage, project: ProjectState, locale: str, *, accept: bool) -> bool:
+def _may_hide_model_written_text(page: HarvestedPage, project: ProjectState, locale: str, *, accept: bool) -> bool:
     """Return whether a page could pass off model-written text as a team's. An export does not mark such text."""
     if page.generated_file is None:
-        return False
+        return False  # A person wrote it.
+    if accept:
+        return True
     own_exports = (project.root / output.folder.replace("{locale}", locale) for output in project.config.outputs)
-    return accept or any(page.generated_file.is_relative_to(folder.resolve()) for folder in own_exports)
+    return any(page.generated_file.is_relative_to(folder.resolve()) for folder in own_exports)
 
 
 def _find_unused_edits(
     pages: Iterable[tuple[HarvestedPage, PageReport]],
     recorded: Mapping[str, str],
-    edited: Iterable[str],
-    entries: Mapping[MessageKey, PoEntry],
+    edited_names: Iterable[str],
+    unchanged_entries: Mapping[MessageKey, PoEntry],
 ) -> Iterator[str]:
     """Yield the descriptions that were edited on a page after an earlier harvest, and whose entries keep their text."""
     # A page has a shorter name if it is given by itself, instead of with its folder.
-    file_names = set(map(posixpath.basename, (*recorded.values(), *edited)))
+    file_names = set(map(posixpath.basename, (*recorded.values(), *edited_names)))
     for page, report in pages:
         has_new_content = page.digest and page.digest not in recorded
         if has_new_content and posixpath.basename(page.name) in file_names:
-            yield from (f"{page.name}: {text.label}" for text in report.texts if not is_stored(text, entries))
+            yield from (f"{page.name}: {text.label}" for text in report.texts if not is_stored(text, unchanged_entries))
 
 
 def _accept_pages(
@@ -247,19 +249,19 @@ def _accept_pages(
         return entry.msgstr in texts and is_harvested(catalog, entry)
 
     # A team has already published the texts of its own document, so warnings do not hold those back.
-    accepted, _ = accept_drafts(catalogs.values(), is_published, {result.locale: context}, doubtful=True)
-    accepted, skipped = accept_drafts(accepted, is_harvested, {result.locale: context})
+    after_published, _ = accept_drafts(catalogs.values(), is_published, {result.locale: context}, doubtful=True)
+    accepted, skipped = accept_drafts(after_published, is_harvested, {result.locale: context})
     count = _count_fuzzy(catalogs.values()) - _count_fuzzy(accepted)
     reasons = {draft.key: draft for draft in skipped}
     reports = []
     for page in result.pages:
-        texts = tuple(_mark_skipped(text, reasons) for text in page.texts)
+        texts = tuple(_mark_unaccepted(text, reasons) for text in page.texts)
         reports.append(replace(page, texts=texts))
     result = replace(result, pages=tuple(reports), accepted=count, unaccepted=len(skipped))
     return dict(zip(catalogs, accepted, strict=True)), result
 
 
-def _mark_skipped(outcome: Outcome, skipped: Mapping[MessageKey, SkippedDraft]) -> Outcome:
+def _mark_unaccepted(outcome: Outcome, skipped: Mapping[MessageKey, SkippedDraft]) -> Outcome:
     """Report a description as doubtful if a part of it was not accepted, and so stays off the pages."""
     if outcome.state == "taken":
         for candidate in outcome.found:
@@ -275,7 +277,8 @@ def _count_fuzzy(catalogs: Iterable[Catalog]) -> int:
 
 def _explain_refusal(page: HarvestedPage, report: PageReport) -> PageReport:
     """Say why harvesting a document does not let `generate` replace it."""
-    if not (report.is_document and report.texts) or _is_replaceable(page, report):
+    is_document_with_texts = report.is_document and report.texts
+    if not is_document_with_texts or _is_replaceable(page, report):
         return report
     advice = "give it the paths or the operationIds of the source and harvest it again, or move it away"
     return replace(report, problem=f"most of its texts have no place in the API, so no export replaces it; {advice}")
@@ -291,12 +294,13 @@ def _index_replaceable_pages(pages: Sequence[HarvestedPage], reports: Sequence[P
 def _is_replaceable(page: HarvestedPage, report: PageReport) -> bool:
     """Return whether an export may replace a page: most of its texts must belong to a part of the API."""
     if not page.digest:
-        return False
+        return False  # The record of harvested pages knows them by their digests.
     if not report.texts:
         # An index has no texts to lose. A reference page has some, which were not recognized.
         return not page.is_reference
     orphans = sum(text.state == "orphan" for text in report.texts)
-    return orphans < len(report.texts) - orphans
+    placed = len(report.texts) - orphans
+    return placed > orphans
 
 
 def _plan_attribution(project: ProjectState, locale: str, attribution: Attribution) -> Plan:

@@ -28,7 +28,7 @@ from apiglot.i18n.po.files import read_po
 
 _FLAGS_LOST = "flags-lost"
 _DRAFTS_LOST = "drafts-lost"
-_MANY = 3
+_MIN_MASS_LOSS = 3
 """A translator may well approve or delete one or two entries without an edit."""
 
 
@@ -59,34 +59,35 @@ def _find_losses(root: Path, stored: Catalogs, locale: str) -> Iterator[_Loss]:
     current = {file.where: contents[file.where] for file in stored.of(locale) if file.domain != ARCHIVE}
     committed = read_versions(root, "HEAD", current)
     if not committed:
-        yield from _select_many(list(_compare_with_archive(stored.of(locale), contents)))
+        yield from _keep_mass_losses(list(_compare_with_archive(stored.of(locale), contents)))
         return
-    yield from _select_many(list(_compare(committed, current)))
+    yield from _keep_mass_losses(list(_compare(committed, current)))
     commit = find_last_change(root, committed)
     before_commit = read_versions(root, f"{commit}^", current)
-    losses = _select_many(list(_compare(before_commit, committed)))
+    losses = _keep_mass_losses(list(_compare(before_commit, committed)))
     # Lost flags may be real approvals, so their warning ends with the next commit. `sync` ends the other warning.
     is_latest = bool(losses) and commit == read_head(root)
     yield from (loss for loss in losses if is_latest or loss.check == _DRAFTS_LOST)
 
 
-def _select_many(losses: list[_Loss]) -> list[_Loss]:
+def _keep_mass_losses(losses: list[_Loss]) -> list[_Loss]:
     counts = Counter(loss.check for loss in losses)
-    return [loss for loss in losses if counts[loss.check] >= _MANY]
+    return [loss for loss in losses if counts[loss.check] >= _MIN_MASS_LOSS]
 
 
 def _compare(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> Iterator[_Loss]:
     for path in sorted(before.keys() & after.keys()):
-        # This saves parsing most files.
-        if before[path].count(b"fuzzy") <= after[path].count(b"fuzzy"):
-            continue
+        has_fewer_flags = after[path].count(b"fuzzy") < before[path].count(b"fuzzy")
+        if not has_fewer_flags:
+            continue  # This saves parsing most files.
         entries = parse_version(after[path], path).by_key
         is_export = _is_export_without_flags(after[path], path)
         for key, old in parse_version(before[path], path).by_key.items():
             if not (old.fuzzy and old.has_text):
                 continue
-            new = entries.get(key, old.without_text())
-            # An outdated text says something else than its source, whichever tool approved it. The archive has a copy.
+            new = entries.get(key, old.without_text())  # A removed entry has lost its text.
+            # An outdated text says something else than its source, whichever tool approved it.
+            # Deleting it loses nothing, since the archive has a copy.
             is_outdated = old.state == "outdated"
             is_approved_unedited = new.translated and new.forms == old.forms
             if is_approved_unedited and (is_export or is_outdated):
@@ -117,7 +118,7 @@ def _compare_with_archive(catalogs: Sequence[Catalog], contents: Mapping[str, by
 
 def _is_export_without_flags(content: bytes, path: str) -> bool:
     try:
-        file = read_po(content, path, "")
+        file = read_po(content, path, domain="")
     except CatalogError:
         return False
     return is_rebuilt_by_tool(file) and not any(entry.fuzzy and entry.has_text for entry in file.entries)

@@ -57,7 +57,7 @@ def find_mixed_entries(root: Path, contents: Mapping[str, bytes]) -> Iterator[Mi
             mixed = file.examine(entry)
             if mixed is None:
                 continue
-            later = history.read_versions_since(root, merge.result, path) if merge.result else ()
+            later = history.read_versions_since(root, merge.result, path) if merge.is_committed else ()
             if all(_has_translation(version, entry) for version in later):
                 yield mixed
 
@@ -75,10 +75,10 @@ class _MergedFile:
         """Yield the file's current translations that came from the merge, but from neither side."""
         current = self._contents[self._path]
         file = self._root / self._path
-        result = read_committed_file(file, self._merge.result)
+        result = read_committed_file(file, self._merge.result) or current  # The merge may be uncommitted.
         sides = [read_committed_file(file, commit) for commit in (self._merge.ours, self._merge.theirs)]
         # Most merges take each entry whole from one side, and then nothing needs parsing.
-        paragraphs = _split_entries(result or current).difference(*map(_split_entries, sides))
+        paragraphs = _split_entries(result).difference(*map(_split_entries, sides))
         merged = history.parse_version(b"\n\n".join(paragraphs), self._path)
         if not any(entry.has_text and entry.state != "outdated" for entry in merged.entries):
             return
@@ -91,26 +91,27 @@ class _MergedFile:
     def examine(self, entry: PoEntry) -> MixedEntry | None:
         """Return the repair of a new entry, unless the entry is right or a person chose it."""
         # Taking one side of each conflict can misplace a text too, because a conflict can end within an entry.
-        halves = [half for replay in self._replays for half in replay]
-        if halves and not any(_has_entry(half, entry) for half in halves):
+        resolutions = [resolution for replay in self._replays for resolution in replay]
+        if resolutions and not any(_has_translation_and_notes(resolution, entry) for resolution in resolutions):
             return None  # Git cannot have written it.
-        if any(_has_translation(catalog, entry) for catalog in self._sides):
+        if any(_has_translation(catalog, entry) for catalog in self._catalogs_of_both_sides):
             return None  # It has only moved from another file.
 
         in_use: list[PoEntry] = []
-        for catalog in self._sides:
+        for catalog in self._catalogs_of_both_sides:
             if catalog.domain != ARCHIVE:
                 in_use += catalog.by_key.values()
         same_message = [old for old in in_use if old.key == entry.key]
         same_text = [old for old in in_use if old.forms == entry.forms]
-        if same_text and all(old.key != entry.key for old in same_text):
+        belongs_to_other_messages = same_text and all(old.key != entry.key for old in same_text)
+        if belongs_to_other_messages:
             return self._repair_misplaced_text(entry, same_text)
         return self._repair_approval(entry, same_message)
 
     def _repair_misplaced_text(self, entry: PoEntry, same_text: list[PoEntry]) -> MixedEntry | None:
         """Mark an entry as outdated, because the sides have its text only below other msgids."""
         originals = tuple(map(restore_original, same_text))
-        if any(_says_the_same(old.msgid, entry.msgid) or self._was_archived(old) for old in originals):
+        if any(_says_the_same(old.msgid, entry.msgid) or self._was_archived_since_merge(old) for old in originals):
             return None
         outdated = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
         return MixedEntry(self._path, outdated, originals)
@@ -131,25 +132,30 @@ class _MergedFile:
         return MixedEntry(self._path, (draft or entry.as_fuzzy()).with_alternatives(*approved_texts))
 
     def _merges_cleanly(self, entry: PoEntry) -> bool:
-        return any(_has_entry(ours, entry) and _has_entry(theirs, entry) for ours, theirs in self._replays)
+        return any(
+            _has_translation_and_notes(ours, entry) and _has_translation_and_notes(theirs, entry)
+            for ours, theirs in self._replays
+        )
 
     @cached_property
     def _replays(self) -> list[list[Catalog]]:
-        """Each result that git can give, with our lines of its conflicts and with theirs."""
+        """Each result that git can give, with our lines of its conflicts and with theirs. Empty without a base."""
         results = history.replay_merge(self._root, self._merge, self._path)
         return [[history.parse_version(half, self._path) for half in split_sides(result)] for result in results]
 
     @cached_property
-    def _sides(self) -> list[Catalog]:
+    def _catalogs_of_both_sides(self) -> list[Catalog]:
         """All files of the locale on both sides, since a message can move to another one."""
         ours = history.read_folder(self._root, self._merge.ours, self._path)
         return ours + history.read_folder(self._root, self._merge.theirs, self._path)
 
-    def _was_archived(self, original: PoEntry) -> bool:
+    def _was_archived_since_merge(self, original: PoEntry) -> bool:
         """Return whether an update has handled a text since the merge, so that only a person can have approved it."""
         path = str(PurePosixPath(self._path).with_stem(ARCHIVE))
-        if any(_has_translation(catalog, original) for catalog in self._sides if catalog.domain == ARCHIVE):
-            return False
+        if any(
+            _has_translation(catalog, original) for catalog in self._catalogs_of_both_sides if catalog.domain == ARCHIVE
+        ):
+            return False  # It was archived before the merge.
         return _has_translation(history.parse_version(self._contents.get(path, b""), path), original)
 
 
@@ -162,7 +168,7 @@ def _has_translation(catalog: Catalog, entry: PoEntry) -> bool:
     return other is not None and (other.forms, other.fuzzy) == (entry.forms, entry.fuzzy)
 
 
-def _has_entry(catalog: Catalog, entry: PoEntry) -> bool:
+def _has_translation_and_notes(catalog: Catalog, entry: PoEntry) -> bool:
     """Like `_has_translation`, but also compare comments. A repair adds one, which survives a later approval."""
     return _has_translation(catalog, entry) and catalog.by_key[entry.key].notes.split() == entry.notes.split()
 

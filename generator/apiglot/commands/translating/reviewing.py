@@ -95,8 +95,9 @@ def list_review_places(
     """Yield every selected draft, whichever run wrote it, and each other place that has a sentence under review."""
     with_sentence = set()
     for passage in passages:
-        if passage.page:
-            key = ("", passage.texts[0])
+        if passage.is_hand_written:
+            paragraph = passage.texts[0]
+            key = ("", paragraph)
             yield ReviewItem(locale=passage.locale, status="page", file=passage.page, key=key, line=passage.line)
         else:
             with_sentence.add((passage.locale, passage.key))
@@ -156,7 +157,8 @@ def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], request
         message = (catalog.locale, entry.key)
         if not entry.fuzzy or entry.state == "outdated":
             continue
-        if (catalog.locale, entry.msgstr) not in stored_texts and message not in requested:
+        is_written_by_this_run = (catalog.locale, entry.msgstr) not in stored_texts
+        if is_written_by_this_run and message not in requested:
             held[message] = "this run wrote the text, so nobody has read it; review it, and accept it then"
     return held
 
@@ -185,7 +187,8 @@ def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[S
         if message in selection and entry.state == "outdated":
             outdated.add(message)
             provenance = read_provenance(entry)
-            if provenance and (provenance.author == "reviewer" or entry.has_note(MODEL_WRITTEN)):
+            was_published = provenance and (provenance.author == "reviewer" or entry.has_note(MODEL_WRITTEN))
+            if was_published:
                 published.add(message)
     distinct_keys = {key for _, key in outdated}
     if len(distinct_keys) != 1:

@@ -68,6 +68,8 @@ class Selectors:
     def select(self, value: str, option: str) -> Selection:
         """Return the entries that one value of an option selects.
 
+        Copied text is also recorded in `copied_texts` and `found_passages`.
+
         Raises:
             ConfigError: The value matches nothing, or only catalogs of other locales.
         """
@@ -92,6 +94,7 @@ class Selectors:
             return selection
         if pages := self._pages.find(value):
             return self._select_pages(pages, value, option)
+        # `*` gets here if the catalogs are empty.
         # A harvested page is forgotten once its proposals are accepted, and naming it again is no mistake.
         if value == "*" or os.path.isfile(value):  # noqa: PTH113
             return set()
@@ -141,7 +144,7 @@ class Selectors:
             raise ConfigError(f"{quoted} matches no text, {names}. {advice}", where=option)
         self.found_passages.update(dict.fromkeys(passages))
         self.copied_texts.add(value)
-        return {(passage.locale, passage.key) for passage in passages if not passage.page}
+        return {(passage.locale, passage.key) for passage in passages if not passage.is_hand_written}
 
     def _list_names(self) -> list[str]:
         names = {*self._keys_by_kind, *self._pages.names}
@@ -158,15 +161,15 @@ class Selectors:
         for locale in self._locales:
             inherited = languages.inherited(locale)
             # A locale whose built-in labels are complete has no entries for them.
-            labels = dict(languages.shipped_labels(locale).by_key)
+            labels_without_entry = dict(languages.shipped_labels(locale).by_key)
             for _, entry in self._iter_entries(locale):
-                label = labels.pop(entry.key, None)
-                fallbacks = label.forms if label else (inherited.get(entry.key, ""),)
+                label = labels_without_entry.pop(entry.key, None)
                 texts = [entry.msgid, entry.msgid_plural, *entry.forms]
                 if not entry.is_published:
-                    texts += fallbacks
+                    # Pages show the built-in or shared translation in its place.
+                    texts += label.forms if label else (inherited.get(entry.key, ""),)
                 passages.append(SearchableText(locale, tuple(filter(None, texts)), entry.key))
-            for key, label in labels.items():
+            for key, label in labels_without_entry.items():
                 if key not in self._unused_labels:
                     passages.append(SearchableText(locale, (label.msgid, label.msgid_plural, *label.forms), key))
             passages += iter_page_passages(self._project, locale)

@@ -23,12 +23,13 @@ from apiglot.text.sentences import split_sentences
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import PARTIALS
 
-_MAX_MATCHES = 20
-"""In one language. With more, the text does not tell which place the user means."""
+_MAX_MATCHES_PER_LOCALE = 20
+"""With more, the text does not tell which place the user means."""
 _MIN_SENTENCE_LENGTH = 12
 _END_OF_PREFIX = re.compile(r": | ?\N{FULLWIDTH COLON}|\t| \(")
 """What separates a name from its description in copied text, such as the `: ` of `Retain: Keeps the volume.`"""
 _PARAGRAPH = re.compile(r"(?:^.*\S.*(?:\n|\Z))+", re.MULTILINE)
+"""A run of lines that are not blank."""
 
 
 class SearchableText(NamedTuple):
@@ -42,6 +43,11 @@ class SearchableText(NamedTuple):
     """The file of a paragraph, relative to the project. Empty for a message."""
     line: int = 0
 
+    @property
+    def is_hand_written(self) -> bool:
+        """Whether this is a paragraph of a page, and not a message."""
+        return bool(self.page)
+
 
 def find_passages(copied: str, passages: list[SearchableText], option: str) -> list[SearchableText]:
     """Return the passages that match a copied text best. A copy of several paragraphs finds each of them.
@@ -50,7 +56,7 @@ def find_passages(copied: str, passages: list[SearchableText], option: str) -> l
         ConfigError: Too many passages match.
     """
     matches = _find_best(copied, passages)
-    if (count := _count_per_locale(matches)) > _MAX_MATCHES:
+    if (count := _count_in_fullest_locale(matches)) > _MAX_MATCHES_PER_LOCALE:
         quoted = truncate_middle(" ".join(copied.split()), 80)
         raise ConfigError(f"{quoted!r} is in {count} places; copy more of the text, or use term:WORD", where=option)
     if matches:
@@ -70,7 +76,7 @@ def _find_sentence(sentence: str, passages: list[SearchableText]) -> list[Search
         is_non_ascii_ending = text != sentence and not text.isascii()
         if len(text) >= _MIN_SENTENCE_LENGTH or is_non_ascii_ending:
             matches = _find_best(text, passages)
-            if matches and _count_per_locale(matches) <= _MAX_MATCHES:
+            if matches and _count_in_fullest_locale(matches) <= _MAX_MATCHES_PER_LOCALE:
                 return matches
     return []
 
@@ -86,7 +92,7 @@ def _find_best(copied: str, passages: list[SearchableText]) -> list[SearchableTe
         # This is a label, or else a mistaken name, which must not select the texts that happen to have it.
         return select(Fit.WHOLE)
     with_sentence = select(Fit.SENTENCES)
-    if _count_per_locale(with_sentence) > _MAX_MATCHES:
+    if _count_in_fullest_locale(with_sentence) > _MAX_MATCHES_PER_LOCALE:
         # A label such as "Required" is also a sentence of many descriptions.
         return select(Fit.WHOLE) or with_sentence
     return with_sentence or _drop_loose_fits(select(Fit.PART), search)
@@ -100,7 +106,7 @@ def _drop_loose_fits(passages: list[SearchableText], search: TextSearch) -> list
     return [passage for passage, count in zip(passages, counts, strict=True) if count in {0, best}]
 
 
-def _count_per_locale(passages: Iterable[SearchableText]) -> int:
+def _count_in_fullest_locale(passages: Iterable[SearchableText]) -> int:
     """Return the number of passages in the locale that has most."""
     return max(Counter(passage.locale for passage in passages).values(), default=0)
 

@@ -74,11 +74,11 @@ class Separation:
     """Compares the translations that the places of each message were given.
 
     Attributes:
-        partial: The readings of messages that also have unread spots. The caller stores them for later harvests.
+        partial_readings: The readings of messages that also have unread spots, to be stored for later harvests.
     """
 
     def __init__(self, project: ProjectState, locale: str, merged: Merged, twins: Twins) -> None:
-        self.partial: set[Reading] = set()
+        self.partial_readings: set[Reading] = set()
         self._project = project
         self._locale = locale
         self._merged = merged
@@ -98,7 +98,7 @@ class Separation:
         Args:
             reports: The pages of the harvest.
             seen: The blocks that the pages have, or should have had.
-            earlier: The `partial` of earlier harvests.
+            earlier: The `partial_readings` of earlier harvests.
         """
         # A CRD is read through the model, which can have one message for places that the source tells apart.
         reports = _move_candidates(reports, self._keys_by_spot)
@@ -124,9 +124,9 @@ class Separation:
         self, languages: ProjectLanguages, divisions: Mapping[MessageKey, Division], reports: Sequence[PageReport]
     ) -> Merged:
         """Return the catalogs with an entry for each new context, and for each optional message that gets a text."""
-        pots = [_add_entries(pot, divisions) for pot in self._merged.pots]
+        pots = [_divide_entries(pot, divisions) for pot in self._merged.pots]
         catalogs = [
-            _add_entries(catalog, divisions, is_harvested=catalog.locale == self._locale)
+            _divide_entries(catalog, divisions, is_harvested_locale=catalog.locale == self._locale)
             for catalog in self._merged.catalogs
         ]
         with_text = {self._locale: set(rank_candidates(reports))}
@@ -136,7 +136,7 @@ class Separation:
 
         messages = list_catalog_messages(languages, catalogs, with_text)
         if messages == list_catalog_messages(self._project.languages, catalogs):
-            return self._merged
+            return self._merged  # The harvest adds no message.
         return merge_catalogs(pots, catalogs, messages, languages.layout, languages.find_earlier_text)
 
     def _collect_evidence(
@@ -155,8 +155,9 @@ class Separation:
         for spot, alternatives in candidates.items():
             ranking = next(iter(rank_candidates_of(alternatives).values()))
             best = ranking[0]
-            if best.previous and spot not in edited:
-                readings.pop(spot, None)  # It translates an earlier source text, and so says nothing about this one.
+            translates_earlier_text = best.previous and spot not in edited
+            if translates_earlier_text:
+                readings.pop(spot, None)  # It says nothing about the current source text.
             else:
                 _, msgid = best.key
                 translation = reduce_text(best.msgstr)
@@ -164,21 +165,21 @@ class Separation:
         return _Evidence(readings, edited, earlier)
 
     def _divide(self, key: MessageKey, occurrences: Sequence[Occurrence], evidence: _Evidence) -> Division | None:
-        """Return the new contexts of one message, or None if it needs none. This also adds to `partial`."""
-        readings = read_occurrences(occurrences, evidence.readings)
-        if not readings:
+        """Return the new contexts of one message, or None if it needs none. This also adds to `partial_readings`."""
+        read_now = read_occurrences(occurrences, evidence.readings)
+        if not read_now:
             return None
         _, msgid = key
         stored = self._get_stored_translation(key)
-        unread = [spot for spot in _list_expected_spots(occurrences, evidence) if spot not in readings]
-        edits = [spot for spot in readings if spot in evidence.edited]
+        unread = [spot for spot in _list_expected_spots(occurrences, evidence) if spot not in read_now]
+        edits = [spot for spot in read_now if spot in evidence.edited]
 
         # Pages can be harvested one at a time, so a later run needs to know what this one read.
         if unread and not edits:
-            for spot in readings:
+            for spot in read_now:
                 if spot in evidence.readings:  # The others were read through their links.
-                    self.partial.add(sign_reading(spot.place, msgid, evidence.readings[spot]))
-        readings = _recall_readings(occurrences, msgid, stored, evidence.earlier) | readings
+                    self.partial_readings.add(sign_reading(spot.place, msgid, evidence.readings[spot]))
+        readings = _recall_readings(occurrences, msgid, stored, evidence.earlier) | read_now
 
         if edits:
             # The other places of a generated document have the translation of the catalog.
@@ -202,15 +203,15 @@ class Separation:
 
     def _add_contexts(self, divisions: Mapping[MessageKey, Division]) -> ProjectState:
         """Return a copy of the project that has the new contexts, but still the stored catalogs."""
-        mixed = self._find_mixed_links()
+        ambiguous = self._find_ambiguous_links()
         changes: dict[Spot, MessageKey] = {}
         for key, division in divisions.items():
             _, msgid = key
             contexts = division.contexts
-            changes |= {spot: (context, msgid) for spot, context in contexts.items() if spot not in mixed}
+            changes |= {spot: (context, msgid) for spot, context in contexts.items() if spot not in ambiguous}
             for occurrence in self._occurrences[key]:
                 # A spot of a source inherits the context of its links, so the same context need not be recorded for it.
-                inherited = [contexts.get(link) for link in occurrence.links or () if link not in mixed]
+                inherited = [contexts.get(link) for link in occurrence.links or () if link not in ambiguous]
                 if contexts[occurrence.spot] in inherited:
                     changes[occurrence.spot] = ("", msgid)
         project = copy(self._project)
@@ -219,7 +220,7 @@ class Separation:
         project.languages.catalogs = self._project.languages.catalogs
         return project
 
-    def _find_mixed_links(self) -> set[Spot]:
+    def _find_ambiguous_links(self) -> set[Spot]:
         """Return the blocks of the model that stand for places with different messages. They keep their context."""
         keys_by_link: dict[Spot, set[MessageKey]] = {}
         for key, occurrences in self._occurrences.items():
@@ -238,10 +239,15 @@ class Separation:
 
 def _list_expected_spots(occurrences: Sequence[Occurrence], evidence: _Evidence) -> list[Spot]:
     """Return the spots that a complete harvest reads: those of the sources if it read any, else those of the model."""
-    in_sources = [occurrence.spot for occurrence in occurrences if occurrence.links is not None]
+    in_sources = [occurrence.spot for occurrence in occurrences if _is_in_source(occurrence)]
     if any(spot in evidence.readings for spot in in_sources):
         return in_sources
-    return [occurrence.spot for occurrence in occurrences if occurrence.links is None]
+    return [occurrence.spot for occurrence in occurrences if not _is_in_source(occurrence)]
+
+
+def _is_in_source(occurrence: Occurrence) -> bool:
+    """Return whether a block is in a source document, and not in the model."""
+    return occurrence.links is not None
 
 
 def _recall_readings(
@@ -272,7 +278,9 @@ def _iter_model_occurrences(project: ProjectState) -> Iterator[tuple[MessageKey,
             yield (context, msgid), Occurrence(spot, described.label)
 
 
-def _add_entries(catalog: Catalog, divisions: Mapping[MessageKey, Division], *, is_harvested: bool = False) -> Catalog:
+def _divide_entries(
+    catalog: Catalog, divisions: Mapping[MessageKey, Division], *, is_harvested_locale: bool = False
+) -> Catalog:
     """Replace the entry of each divided message with one for each context. Other languages keep their translation."""
     if catalog.domain == ARCHIVE:
         return catalog
@@ -285,7 +293,8 @@ def _add_entries(catalog: Catalog, divisions: Mapping[MessageKey, Division], *, 
         new_contexts = [context for context in division.contexts.values() if context]
         for context in dict.fromkeys((entry.msgctxt, *new_contexts)):
             is_untranslated_original = context == entry.msgctxt and not has_own_text(entry)
-            if not is_harvested or context in division.inheriting or is_untranslated_original:
+            keeps_translation = not is_harvested_locale or context in division.inheriting
+            if keeps_translation or is_untranslated_original:
                 entries.append(replace(entry, msgctxt=context))
             else:
                 entries.append(PoEntry(msgctxt=context, msgid=entry.msgid))

@@ -47,19 +47,19 @@ class Twins:
         source_root = (project.root / config.source_root).resolve() if config.source_root else None
         translated = load_documents(pages, config.limits, config.texts.prose_keys, source_root)
         self._edits = EditedDocuments(project, locale, pages)
-        self._edited = self._edits.load()
+        self._edited_twins = self._edits.load()
         # A document can be the original only of another document, not of Markdown pages.
-        source_pages = source_pages if translated else ()
-        self._originals = load_documents(source_pages, config.limits, config.texts.prose_keys, source_root)
+        original_files = source_pages if translated else ()
+        self._originals = load_documents(original_files, config.limits, config.texts.prose_keys, source_root)
         self.paths = {file.path for document in (*translated, *self._originals) for file in document.list_files()}
 
         self.paths |= self._edits.edited.keys()
 
-        self._twins = [twin for twin in translated if twin.root.file.path not in self._edits.generated]
-        self.edited_names = {twin.root.file.document.name for twin in self._edited}
-        harvested_paths = {twin.root.file.path for twin in (*self._twins, *self._edited)}
+        self._hand_written_twins = [twin for twin in translated if twin.root.file.path not in self._edits.generated]
+        self.edited_names = {twin.root.file.document.name for twin in self._edited_twins}
+        harvested_paths = {twin.root.file.path for twin in (*self._hand_written_twins, *self._edited_twins)}
         self.generated = [
-            HarvestedPage(twin.root.file.document.name, [], "")
+            _create_unread_page(twin.root.file.document.name)
             for twin in translated
             if twin.root.file.path not in harvested_paths
         ]
@@ -98,13 +98,15 @@ class Twins:
     def add_to(self, harvester: DocumentHarvester) -> list[HarvestedPage]:
         """Give each translated document to a harvester, and return a page for each, in the same order.
 
+        Call this before `iter_occurrences`, which then includes the sources of these documents.
+
         Raises:
             ConfigError: The originals describe another API, or there is neither an original nor a source.
         """
         pages = []
-        for twin in (*self._twins, *self._edited):
+        for twin in (*self._hand_written_twins, *self._edited_twins):
             file = twin.root.file.document
-            edits = self._edits if twin in self._edited else None
+            edits = self._edits if twin in self._edited_twins else None
             original = None if twin.root.kind == "crd" else require_original(twin, self._originals)
             if current := self._find_current(twin, original):
                 document, sources = current
@@ -117,7 +119,7 @@ class Twins:
                 pages.append(HarvestedPage(file.name, [], "", digest=digest_page(file.data), is_reference=True))
             else:
                 harvester.add_page(file.name, [], "it has no operation or schema of this API")
-                pages.append(HarvestedPage(file.name, [], ""))
+                pages.append(_create_unread_page(file.name))
         return pages
 
     def _find_current(
@@ -126,7 +128,7 @@ class Twins:
         """Return the source that a translation belongs to, with the reader of its texts."""
         try:
             sources = self._project.languages.source_prose
-        except ConfigError:
+        except ConfigError:  # The files of the project's sources are unknown or missing.
             if original is None:
                 message = "needs its original; pass it with --source-pages"
                 raise ConfigError(message, where=twin.root.file.document.name) from None
@@ -145,10 +147,15 @@ class Twins:
         An edited file is always among them: what the catalogs could not take is archived when it is replaced.
         """
         names = {digest_page(content): self._edits.generated[file].path for file, content in self._edits.edited.items()}
-        for twin in self._twins:
+        for twin in self._hand_written_twins:
             if digest_page(twin.root.file.document.data) in replaceable:
                 names |= {digest_page(file.document.data): file.document.name for file in twin.list_files()}
         return names
+
+
+def _create_unread_page(name: str) -> HarvestedPage:
+    """Return a page that only names a document. It has no digest, so it is not recorded as harvested."""
+    return HarvestedPage(name, [], "")
 
 
 def _describe(prose: PlacedProse, document: ProseDocument, sources: SourceProse) -> CurrentText:

@@ -23,7 +23,7 @@ from apiglot.commands.translating.catalog_merge import (
     merge_project,
     plan_catalogs,
     read_marked_labels,
-    read_recorded_labels,
+    read_marked_labels_outside_api,
 )
 from apiglot.commands.translating.lost_drafts import check_lost_drafts
 from apiglot.commands.translating.reviewing import (
@@ -62,6 +62,8 @@ from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 
 _Located = TypeVar("_Located", ReviewItem, TermUse)
+_BUILT_IN_PROPOSALS = ""
+"""The value of `UpdateOptions.proposals` that names no project."""
 
 
 class UpdateOptions(Record, frozen=True, kw_only=True):
@@ -186,14 +188,16 @@ def _merge_and_review(
     values = options.review
     merge = partial(merge_project, project, unused_labels=unused_labels, restore_drafts=options.draft)
     # A locale with complete built-in labels has no entries for them, unless someone asks or it has them as drafts.
-    drafting_locales = [locale for locale in locales if options.draft and has_drafted_labels(project, locale)]
+    locales_with_drafted_labels = [
+        locale for locale in locales if options.draft and has_drafted_labels(project, locale)
+    ]
     selects_ui_file = any(Path(value).name in {UI, f"{UI}.po"} for value in values)
     if selects_ui_file:
         # `--review ui` selects the entries of a file, so each label needs one first.
         unlisted_labels = {locale: find_unlisted_labels(project, locale) for locale in locales}
         result = merge(unlisted_labels)
     else:
-        unlisted_labels = {locale: find_unlisted_labels(project, locale) for locale in drafting_locales}
+        unlisted_labels = {locale: find_unlisted_labels(project, locale) for locale in locales_with_drafted_labels}
         result = merge()
 
     selectors = Selectors(project, result.catalogs, locales, unused_labels)
@@ -202,22 +206,23 @@ def _merge_and_review(
     selection = by_term | by_name
 
     # A selected built-in label needs an entry before it can be copied, which takes a second merge.
+    # That merge starts from the stored catalogs, so it also drops the entries that were added only for selecting.
     labels_to_add = {}
     for locale in locales:
-        left_out = project.languages.shipped_labels(locale).by_key.keys() - unused_labels
-        labels_to_add[locale] = {key for key in left_out if (locale, key) in selection}
-    new_drafts: Selection = set()
-    for locale in drafting_locales:
+        built_in_labels = project.languages.shipped_labels(locale).by_key.keys() - unused_labels
+        labels_to_add[locale] = {key for key in built_in_labels if (locale, key) in selection}
+    new_label_drafts: Selection = set()
+    for locale in locales_with_drafted_labels:
         labels_to_add[locale] |= unlisted_labels[locale]
-        new_drafts.update((locale, key) for key in unlisted_labels[locale])
+        new_label_drafts.update((locale, key) for key in unlisted_labels[locale])
     if selects_ui_file or any(labels_to_add.values()):
         result = merge(labels_to_add)
 
-    catalogs = copy_for_review(project, result.catalogs, selection | new_drafts)
-    catalogs = tuple(publish_copies(catalog, new_drafts) for catalog in catalogs)
+    catalogs = copy_for_review(project, result.catalogs, selection | new_label_drafts)
+    catalogs = tuple(publish_copies(catalog, new_label_drafts) for catalog in catalogs)
     places = list(list_review_places(project, catalogs, selection, selectors.found_passages))
     term_uses = list(find_term_uses(project, catalogs, by_term)) if by_term else []
-    return _Review(_replace_catalogs(result, catalogs, "proposed"), selection, places, term_uses)
+    return _Review(_record_step(result, catalogs, "proposed"), selection, places, term_uses)
 
 
 def _collect_changes(before: Merged, after: Merged) -> Selection:
@@ -248,7 +253,8 @@ def _accept(
             still_valid |= published
     selected = set().union(*selections.values())
     held = dict(find_held_drafts(project, result.catalogs, requested))
-    if not options.locales:
+    names_locales = bool(options.locales)
+    if not names_locales:
         by_name = (selections[value] for value in selections.keys() - selectors.copied_texts)
         only_by_sentence = selected.difference(*by_name)
         held.update(find_held_model_written(result.catalogs, only_by_sentence))
@@ -263,37 +269,37 @@ def _accept(
         still_valid=still_valid,
     )
     accepted = collect_drafts(result.catalogs) - collect_drafts(catalogs)
-    warnings = () if options.locales else tuple(warn_of_several_languages(selections, accepted - still_valid))
-    return _replace_catalogs(result, catalogs, "accepted"), skipped, warnings
+    warnings = () if names_locales else tuple(warn_of_several_languages(selections, accepted - still_valid))
+    return _record_step(result, catalogs, "accepted"), skipped, warnings
 
 
 def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKey]:
-    """Return the unused labels: either found `anew`, or the recorded ones except those that a page shows by now."""
+    """Return the unused labels: either found `anew`, or the marked ones except those that a page shows by now."""
     if not project.languages.targets:
         return set()
     marked = read_marked_labels(project.languages)
-    recorded = read_recorded_labels(project.languages)
+    outside_api = read_marked_labels_outside_api(project.languages)
     try:
         if anew:
             return find_unused_labels(project)
         # The marks are still right if no marked label has become a text of the API or appeared on a page.
-        if not marked or marked == recorded.difference(find_labels(project)):
+        if not marked or marked == outside_api.difference(find_labels(project)):
             return marked
         # Confirm with the full search of `update`, so that `check` reports nothing that `update` would not change.
         return marked & find_unused_labels(project)
     except ApiglotError:
         # A broken template must not hold up translators. The commands that write pages report it.
-        return recorded
+        return outside_api
 
 
 def _add_line_numbers(places: Iterable[_Located], project: ProjectState, plan: Plan) -> Iterator[_Located]:
     contents = dict(project.languages.catalogs.contents)
     contents.update((file.path, file.content) for file in (*plan.added, *plan.changed))
     for place in places:
-        if place.line:
+        if place.line:  # A paragraph of a hand-written page has its line already.
             yield place
         else:
-            entry = read_po(contents[place.file], place.file, "").by_key[place.key]
+            entry = read_po(contents[place.file], place.file, domain="").by_key[place.key]
             yield replace(place, line=entry.lineno)
 
 
@@ -322,7 +328,7 @@ def _add_sentence_drafts(result: Merged, project: ProjectState, locales: Sequenc
             catalog, memories[catalog.locale], inherited[catalog.locale], skipped_keys.get(catalog.where, ())
         )
 
-    return _replace_catalogs(result, _change_locales(result, locales, draft), "drafted")
+    return _record_step(result, _change_locales(result, locales, draft), "drafted")
 
 
 def _apply_fixes(catalog: Catalog) -> Catalog:
@@ -343,7 +349,8 @@ def _change_locales(
 
 
 def _add_proposals(result: Merged, folder: str, locales: Sequence[str]) -> Merged:
-    if folder:
+    names_other_project = bool(folder)
+    if names_other_project:
         root = Path(folder)
         other = read_catalogs(root, Layout(locales=tuple(locales))).readable()
     else:
@@ -352,11 +359,11 @@ def _add_proposals(result: Merged, folder: str, locales: Sequence[str]) -> Merge
     if not other.pots:
         raise ConfigError("contains no locales/*.pot; pass the directory of an Apiglot project", where=str(root))
     catalogs = with_proposals(result.pots, result.catalogs, other.pots, other.catalogs)
-    return _replace_catalogs(result, catalogs, "proposed")
+    return _record_step(result, catalogs, "proposed")
 
 
 def _count_offers(result: Merged, project: ProjectState, locales: Sequence[str]) -> Iterator[tuple[str, int]]:
-    proposed = _add_proposals(result, "", locales)
+    proposed = _add_proposals(result, _BUILT_IN_PROPOSALS, locales)
     for before, after in zip(result.report.locales, proposed.report.locales, strict=True):
         inherited = project.languages.inherited(after.locale)
         # The report starts with the copies that `--review` made.
@@ -365,7 +372,7 @@ def _count_offers(result: Merged, project: ProjectState, locales: Sequence[str])
             yield after.locale, count
 
 
-def _replace_catalogs(
+def _record_step(
     result: Merged, catalogs: tuple[Catalog, ...], step: Literal["drafted", "proposed", "accepted"]
 ) -> Merged:
     """Put the catalogs after a step into a merge, and report the messages that the step changed."""

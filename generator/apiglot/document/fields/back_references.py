@@ -46,11 +46,10 @@ def find_back_references(
             (references.referrers(name), phrases.NAMED_BY, phrases.NAMED_BY_MORE, MAX_UNFOLDED_FIELDS),
         )
         # The field paths already show the uses on the type's own page.
-        own_page = {paths[name].paths[0].src_uri} if name in paths else set()
+        own_page = paths[name].paths[0].src_uri if name in paths else None
         uses = []
         for links, label, folded_title, limit in lines:
-            linked_pages = {link.src_uri for link in links}
-            if links and linked_pages != own_page:
+            if any(link.src_uri != own_page for link in links):
                 uses.append(fold_links(links, label, folded_title, limit))
         by_type[name] = tuple(uses)
     return by_type
@@ -114,6 +113,7 @@ def _containing_kinds(api: Api, sitemap: SiteMap) -> Mapping[str, tuple[Link, ..
     """Return the kinds that contain each type, unless only the kind of the type's own page does."""
     definitions = {definition.name: definition for definition in api.definitions()}
     kinds_by_type: dict[str, dict[tuple[str, str], Link]] = {}
+    # A family is the versions of one kind.
     name_counts = Counter(family[0].kind for family in sitemap.families)
     for family in sorted(sitemap.families, key=lambda family: family[0].kind):
         group, kind = family[0].group, family[0].kind
@@ -126,7 +126,8 @@ def _containing_kinds(api: Api, sitemap: SiteMap) -> Mapping[str, tuple[Link, ..
                 kinds_by_type.setdefault(name, {}).setdefault((group, kind), link)
     for resource in api.resources:
         for definition in resource.definitions:
-            if kinds_by_type.get(definition.name, {}).keys() == {(resource.group, resource.kind)}:
+            is_only_in_own_kind = kinds_by_type.get(definition.name, {}).keys() == {(resource.group, resource.kind)}
+            if is_only_in_own_kind:
                 del kinds_by_type[definition.name]
     return {name: tuple(links.values()) for name, links in kinds_by_type.items()}
 

@@ -60,7 +60,7 @@ _MAX_DEFAULT_LENGTH = 32
 """The longest JSON of a schema's default that `add_short_default` shows as a badge."""
 
 # The wordings of a stage, by the badge's name.
-_GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
+_GATE_WORDINGS_BY_STAGE = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
 _UNCONFIRMED = {"alpha": phrases.ALPHA_UNCONFIRMED, "beta": phrases.BETA_UNCONFIRMED}
 _DATED_STAGES = {"alpha": phrases.ALPHA_AS_OF, "beta": phrases.BETA_AS_OF}
 _STABLE = {"stable": phrases.STABLE_SINCE, "ungated": phrases.UNGATED_SINCE}
@@ -146,7 +146,7 @@ def describe_feature_gate(resolved: tuple[BadgeFact, ...]) -> Iterator[Phrase]:
         disabled_gates = disabled.gates if disabled else ()
         other_gates = tuple(gate for gate in needed.gates if gate not in disabled_gates)
         if other_gates:
-            stage = next((name for name in by_name if name in _GATES), "")
+            stage = next((name for name in by_name if name in _GATE_WORDINGS_BY_STAGE), "")
             yield _describe_needed_gates(needed, other_gates, stage)
     if disabled:
         for gate in disabled.gates:
@@ -166,7 +166,7 @@ def _describe_needed_gates(badge: BadgeFact, gates: tuple[str, ...], stage: str)
         return phrases.FEATURE_GATE_ON.filled(gate=gates, release=badge.release)
     if badge.is_unconfirmed:
         return phrases.FEATURE_GATE_UNCONFIRMED.filled(gate=gates)
-    return _GATES.get(stage, phrases.FEATURE_GATE).filled(gate=gates)
+    return _GATE_WORDINGS_BY_STAGE.get(stage, phrases.FEATURE_GATE).filled(gate=gates)
 
 
 def _describe_disabled_gate(badge: BadgeFact, gate: str) -> Phrase:
@@ -195,6 +195,7 @@ def _choose_label(badge: BadgeFact, labels: Mapping[str, Phrase]) -> Phrase:
     """Return the UI string of a badge with its values. A badge that has no special case here takes it from `labels`."""
     if badge.name == "since":
         return phrases.SINCE.filled(release=badge.release)
+    # With a known history, a label says as of which release it is true.
     if badge.name == "off-by-default":
         return phrases.OFF_BY_DEFAULT_AS_OF.filled(release=badge.release) if badge.history else phrases.OFF_BY_DEFAULT
     if badge.is_unconfirmed:

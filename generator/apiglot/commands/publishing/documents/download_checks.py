@@ -28,6 +28,7 @@ def require_no_patches(project: ProjectState, source: str) -> None:
     if _describe_structure(project.api, source) == imported:
         return
     message = "changes more than texts, so the pages differ from the source; make the change in the source"
+    # Name the overlay that is at fault, or their folder if only their combination is.
     for overlay in project.overlays:
         if _describe_structure(apply_overlays(project.imported, (overlay,)), source) != imported:
             raise SourceError(message, where=overlay.where)
@@ -58,7 +59,7 @@ def require_placed_corrections(project: ProjectState, sources: SourceProse, show
     originals, visible = index_texts(project.imported), index_texts(_select_source(shown, source))
     for path in unplaced:
         if originals.get(path) and path in visible:
-            where = str(path.at(1)).removesuffix(":1")
+            where = str(path.at(1)).removesuffix(":1")  # The path without a block number.
             raise SourceError("an overlay corrects this text, but its place in the source is unknown", where=where)
 
 

@@ -28,12 +28,16 @@ def replace_servers(bundle: JsonObject, urls: tuple[str, ...], shown: Iterable[O
     """
     # The server lists that the setting has not replaced on the pages.
     kept = {frozenset(operation.servers) for operation in shown if operation.servers not in (urls, ())}
+
+    def keeps_servers(owner: JsonObject) -> bool:
+        return frozenset(index_servers(owner)) in kept
+
     owners = [bundle]
     for _, item in iter_paths(bundle):
         owners += [item, *list_operations(item).values()]
 
     if "swagger" in bundle:
-        if frozenset(index_servers(bundle)) not in kept:
+        if not keeps_servers(bundle):
             for owner in owners:
                 owner.pop("schemes", None)
             first = urlsplit(urls[0])  # Swagger has room for one host.
@@ -46,7 +50,7 @@ def replace_servers(bundle: JsonObject, urls: tuple[str, ...], shown: Iterable[O
         declared |= {url.rstrip("/"): server for url, server in index_servers(owner).items()}
     for owner in owners:
         declares_servers = owner is bundle or owner.get("servers")
-        if declares_servers and frozenset(index_servers(owner)) not in kept:
+        if declares_servers and not keeps_servers(owner):
             owner["servers"] = [declared.get(url, {}) | {"url": url} for url in urls]
 
 

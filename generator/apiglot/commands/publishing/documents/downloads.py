@@ -120,7 +120,7 @@ class _SourceCopier:
                 yield from self._read_files(name)
 
     def render(self, locale: str) -> list[tuple[str, bytes]]:
-        """Return the original title and the content of each document that has operations to show.
+        """Return the original title and the content of each document that has operations to show, and set `warnings`.
 
         Raises:
             ConfigError: The files of the source are unknown or missing.
@@ -130,7 +130,8 @@ class _SourceCopier:
         translations = project.languages.translations(locale)
         edits: dict[Any, Any] = {}
         self.warnings = []
-        if translations.has_messages or project.overlays or project.config.texts.drop_internal:
+        texts_can_change = translations.has_messages or project.overlays or project.config.texts.drop_internal
+        if texts_can_change:
             translation = SourceTranslation(prose, translations, load_attributions(locale, project.root))
             edits = translation.edits
             self.warnings = [
@@ -147,6 +148,7 @@ class _SourceCopier:
                     replace_servers(bundle, urls, self._operations)
                 content = _encode(bundle, self.name)
                 if withheld and document not in self._verified:
+                    # Every locale's copy has the same parts, so only the first is checked.
                     copy = InputFile(name="openapi.json", source=self.name, data=content)
                     download_checks.require_only_shown_parts(project, copy, prose.shown.api)
                     self._verified.add(document)

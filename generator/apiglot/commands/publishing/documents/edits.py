@@ -36,7 +36,7 @@ from apiglot.workspace.state import ProjectState
 
 
 class DocumentFolder:
-    """One folder of translated documents. Review its files, then plan it.
+    """One folder of translated documents. Call `write`, `keep` or `remove` for each file, and then `plan`.
 
     Attributes:
         recorded: The files that its record lists.
@@ -54,7 +54,7 @@ class DocumentFolder:
         """The recorded files that stay as they are."""
         self._edited: dict[str, str] = {}
         """The advice for each file that stays because it was edited."""
-        self._reviewed: dict[str, bytes] = {}
+        self._inspected: dict[str, bytes] = {}
         """The content of the files that may be replaced or removed."""
         self._unedited: set[str] = set()
         """The files that are proven to have only generated text, and so need no backup."""
@@ -62,7 +62,7 @@ class DocumentFolder:
         """The files whose present content `harvest` has read."""
         self._foreign: list[str] = []
         """The files in the way that are neither recorded nor harvested."""
-        self._copies: list[File] = []
+        self._backups: list[File] = []
         """The backups that are written beside their files, for a command without a project."""
         self._warnings: list[str] = []
 
@@ -76,8 +76,9 @@ class DocumentFolder:
         old = read_files(self._root, [name]).get(name)
         if old is None or digest_page(old) == digest_page(content):
             return
-        self._reviewed[name] = old
-        if digest_page(old) == digest_page(content.partition(b"\n")[2]):
+        self._inspected[name] = old
+        _, _, without_first_line = content.partition(b"\n")
+        if digest_page(old) == digest_page(without_first_line):
             return  # It lacks only the comment that says that it is generated.
 
         evidence = Evidence(generated=[], edited=[], unproven=[], contested=[])
@@ -124,8 +125,8 @@ class DocumentFolder:
         old = read_files(self._root, [name]).get(name)
         if old is None:
             return
-        self._reviewed[name] = old
-        evidence = weigh_passages(self._project, Listing("source", self._root, name), locale, old, b"")
+        self._inspected[name] = old
+        evidence = weigh_passages(self._project, Listing("source", self._root, name), locale, old, new=b"")
         if evidence.edited:
             self._keep_edited(name, f"was edited, and is no longer among the documents in {locale}; move or delete it")
         elif evidence.unproven:
@@ -152,15 +153,15 @@ class DocumentFolder:
             "",
             "source",
             self._desired | self._kept,
-            recognize=tuple,
-            taken_in=self._reviewed,
+            recognize=lambda: (),
+            taken_in=self._inspected,
             given_up=given_up,
         )
         plan = replace(
             plan,
-            first=(*self._copies, *plan.first),
-            # A file that changes after its review must not be overwritten.
-            read=tuple((name, self._reviewed.get(name, content)) for name, content in plan.read),
+            first=(*self._backups, *plan.first),
+            # A file that changes after its inspection must not be overwritten.
+            read=tuple((name, self._inspected.get(name, content)) for name, content in plan.read),
             documents=tuple(File(path=name, content=content) for name, content in self._desired.items()),
             unchanged=plan.unchanged - len(self._kept),
             edited=tuple(self._edited.items()),
@@ -172,26 +173,27 @@ class DocumentFolder:
     def _add_checksums(self, plan: Plan) -> Plan:
         """Add the checksum file of each document to a plan. Empty content removes the file."""
         gone = self.recorded - self._desired.keys() - self._kept.keys()
-        desired = dict.fromkeys(gone, b"")
+        checksums_by_document = dict.fromkeys(gone, b"")
         for name, content in self._desired.items():
-            desired[name] = checksums.format_checksums(
+            checksums_by_document[name] = checksums.format_checksums(
                 checksums.list_passages(name, content, self._project.config.limits)
             )
-        existing = read_files(self._root, map(checksums.name_checksums, desired))
-        touched = {*gone, *list_paths((*plan.added, *plan.changed))}
+        existing = read_files(self._root, map(checksums.name_checksums, checksums_by_document))
+        changing_documents = {*gone, *list_paths((*plan.added, *plan.changed))}
 
         unreported: list[File] = []
         stale: list[File] = []
-        for name, content in desired.items():
+        for name, content in checksums_by_document.items():
             file = File(path=checksums.name_checksums(name), content=content)
             stored = existing.get(file.path, b"")
-            if stored.replace(b"\r\n", b"\n") != content:
+            if stored.replace(b"\r\n", b"\n") == content:
+                continue
+            has_current_format = checksums.read_format(stored, file.path) == checksums.FORMAT
+            if has_current_format and name not in changing_documents:
                 # `check` must report checksums that were not committed with their document.
-                is_stale = checksums.read_format(stored, file.path) == checksums.FORMAT and name not in touched
-                if is_stale:
-                    stale.append(file)
-                else:
-                    unreported.append(file)
+                stale.append(file)
+            else:
+                unreported.append(file)
         return replace(plan, changed=(*plan.changed, *stale), last=(*unreported, *plan.last))
 
     def _keep_edited(self, name: str, remedy: str) -> None:
@@ -229,11 +231,12 @@ class DocumentFolder:
         """Save a copy of a file that may have edits and cannot be archived, unless git has its content."""
         if digest_page(old) == digest_page(read_committed_file(self._root / name, "HEAD")):
             return
-        where = f"{REPLACED_DIR}/"  # Applying the plan saves its replaced `outputs` there.
         if self._project.reads_sources_directly:
             folder, file_name = posixpath.split(name)
             where = name_version(posixpath.join(folder, f".edited-{file_name}"), old)
-            self._copies.append(File(path=where, content=old))
+            self._backups.append(File(path=where, content=old))
+        else:
+            where = f"{REPLACED_DIR}/"  # Applying the plan saves its replaced `outputs` there.
         self._warn_of_kept_text(name, where)
 
     def _warn_of_kept_text(self, name: str, where: str) -> None:

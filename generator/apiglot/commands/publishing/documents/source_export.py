@@ -29,7 +29,7 @@ from apiglot.workspace.document_outputs import WrittenDocument, iter_written_doc
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
-_NAMED = 5
+_MAX_NAMES_SHOWN = 5
 
 
 class _Copy(NamedTuple):
@@ -56,8 +56,11 @@ class SourceExport:
         self.replacements: dict[str, list[ReplacedDocument]] = {}
         self._project = project
         self._replace_harvested = replace_harvested
-        is_configured = project.config.exports_sources
-        self._languages = project.languages if is_configured else ProjectLanguages(project, with_source_texts=True)
+        if project.config.exports_sources:
+            self._languages = project.languages
+        else:
+            # Without a `source` output in the settings, the messages lack the texts that only the sources have.
+            self._languages = ProjectLanguages(project, with_source_texts=True)
         self._sources = self._languages.source_prose
         self._renderer = SourceRenderer(project, self._languages)
         self._rewriters = self._renderer.rewriters
@@ -86,7 +89,7 @@ class SourceExport:
             if document.output.is_file:
                 shared_folders.add(document.folder)
 
-        needed = {locale for files in folders.values() for locale, _ in files.values()}
+        needed = {copy.locale for files in folders.values() for copy in files.values()}
         translations = {locale: self._renderer.translate(locale) for locale in locales if locale in needed}
         warnings = list(self._warn_of_omissions())
         for folder, files in folders.items():
@@ -112,16 +115,18 @@ class SourceExport:
 
     def _name_files(self, output: Output, locale: str) -> tuple[str, dict[SourceFile, str]]:
         """Return the folder of an output in one locale, and the path of each file in it."""
-        folder = output.folder.replace("{locale}", locale)
-        names = self._relative_paths
+        destination = output.folder.replace("{locale}", locale)
+        relative_paths = self._relative_paths
         if output.is_file:
             self._require_one_file(output)
-            folder, name = posixpath.split(Path(folder).as_posix())
-            names = dict.fromkeys(names, name)
+            folder, name = posixpath.split(Path(destination).as_posix())
+            names = dict.fromkeys(relative_paths, name)
+        else:
+            folder, names = destination, relative_paths
 
         root = (self._project.root / folder).resolve()
         # As in `en/openapi.json` and `zh/openapi.json`, the source itself can be the file of its language.
-        is_source_locale = locale == self._project.config.locale_codes[0]
+        is_source_locale = locale == self._project.config.source_locale
         if is_source_locale and all(root / name == file.path for file, name in names.items()):
             return folder or ".", {}
         source_paths = {file.path for file in names}
@@ -143,7 +148,7 @@ class SourceExport:
 
     def _require_one_file(self, output: Output) -> None:
         if len(self._rewriters) > 1:
-            names = format_list(list(self._relative_paths.values()), _NAMED)
+            names = format_list(list(self._relative_paths.values()), _MAX_NAMES_SHOWN)
             message = f"names one file, but the sources have several ({names}); use a folder with {{locale}}"
             raise ConfigError(message, where=output.folder)
         (file,) = self._rewriters
@@ -160,7 +165,7 @@ class SourceExport:
         *,
         is_shared: bool,
     ) -> Plan:
-        """Plan the given files and the removal of the orphans, each with its locale.
+        """Plan the given files and the removal of the orphans, each with its locale. This adds to `replacements`.
 
         In a folder that languages share, other recorded files stay, since they may be those of another export.
         """
@@ -180,6 +185,7 @@ class SourceExport:
             elif is_shared:
                 documents.keep(name)
             else:
+                # A folder that is not shared has the files of one locale.
                 folder_locale = next(iter(files.values())).locale
                 documents.remove(name, folder_locale)
         plan = documents.plan(given_up=given_up, replace_harvested=self._replace_harvested)
@@ -202,7 +208,7 @@ class SourceExport:
 
     def _warn_of_omissions(self) -> Iterator[str]:
         if paths := self._sources.list_unplaced_corrections():
-            names = format_list([str(path.at(1)).removesuffix(":1") for path in paths], _NAMED)
+            names = format_list([str(path.at(1)).removesuffix(":1") for path in paths], _MAX_NAMES_SHOWN)
             yield f"the sources have no place for some texts of the overlays ({names}); write those into the sources"
         has_catalogs_for_them = self._project.config.exports_sources or self._project.reads_sources_directly
         if not has_catalogs_for_them and (count := len(self._languages.source_messages)):

@@ -40,7 +40,7 @@ _CRD_LIMITS = (
     (1_572_864, "etcd stores by default; translate less of it, or install the original CRD"),
     (262_144, "`kubectl apply` can keep in its annotation; use `kubectl apply --server-side`"),
 )
-"""Sizes of a CRD as JSON, each with the end of its warning."""
+"""Sizes of a CRD as JSON, largest first, each with the end of its warning."""
 
 
 class SourceTranslation:
@@ -67,32 +67,35 @@ class SourceTranslation:
         translated = [self._translate(prose, document.find_syntax(prose.place), used) for prose in texts]
         for prose, text in zip(texts, _relink_headings(texts, translated), strict=True):
             place = prose.place
-            if place.owner is document.root and place.key.endswith(DISPLAY_NAME):
-                # Operations use this tag, but the document's `tags` lack it.
+            # Operations use such a tag, but the document's `tags` lack it.
+            is_undeclared_tag = place.owner is document.root and place.key.endswith(DISPLAY_NAME)
+            if is_undeclared_tag:
                 tag = {"name": place.text}
                 if text != place.text:
                     tag[DISPLAY_NAME] = text
                 undeclared_tags.append(tag)
             elif text != place.text:
                 self.edits[place.file][place.pointer] = text
-        self._translate_examples(document, used)
+        used += self._translate_examples(document)
         # All are declared, because renderers put the declared tags before the others.
         if any(DISPLAY_NAME in tag for tag in undeclared_tags):
             self._declare_tags(document, undeclared_tags)
-        if notice := self._compose_notice(used):
+        if notice := self._list_notice_lines(used):
             self._add_notice(document, notice)
 
-    def _translate_examples(self, document: ProseDocument, used: list[Localized]) -> None:
-        """Replace the example strings that have a translation. Renderers show them as data, so nothing is escaped."""
+    def _translate_examples(self, document: ProseDocument) -> list[Localized]:
+        """Add edits for the example strings, and return their translations. They are data, so nothing is escaped."""
+        used = []
         examples = self._sources.list_examples(document) if self._translations.has_examples else {}
         for (context, text), place in examples.items():
             translation = self._translations.lookup(text, context)
             if translation.origin:
                 self.edits[place.file][place.pointer] = translation.text
                 used.append(translation)
+        return used
 
     def _translate(self, prose: PlacedProse, syntax: Syntax, used: list[Localized]) -> str:
-        """Return a text in this language, and add the translations that it has to `used`."""
+        """Return a text in this language. Add its translations to `used`, and those left out to `withheld`."""
         locale, source = self._translations.locale, self._translations.source.locale
         if not self._translations.has_messages:
             return prose.source_text
@@ -101,24 +104,25 @@ class SourceTranslation:
         # A translation of the whole description wins over those of its paragraphs.
         context, msgid = create_whole_key(prose.source_text, prose.contexts[0] if prose.contexts else "")
         whole = self._translations.lookup(msgid, context)
-        if whole.origin:
+        is_translated_whole = bool(whole.origin)
+        if is_translated_whole:
             blocks = [whole]
         else:
             blocks = [self._translations.lookup(text, msgctxt) for msgctxt, text in prose.list_blocks()]
         # None leaves a block as it is.
-        texts = tuple(block.text if block.text != block.source else None for block in blocks)
-        if not any(texts):
+        replacements = tuple(block.text if block.text != block.source else None for block in blocks)
+        if not any(replacements):
             return prose.source_text
 
         languages = primary_language(source), primary_language(locale)
-        if whole.origin:
+        if is_translated_whole:
             insertion = insert_whole(prose.source_text, whole.text, syntax, languages)
         else:
-            insertion = insert_translations(prose.source_text, texts, syntax, languages)
+            insertion = insert_translations(prose.source_text, replacements, syntax, languages)
         for index, block in enumerate(blocks):
             if index in insertion.withheld:
                 self.withheld.setdefault(block, prose.place)
-            elif texts[index]:
+            elif replacements[index]:
                 used.append(block)
         return insertion.text
 
@@ -132,7 +136,7 @@ class SourceTranslation:
                 for index, tag in enumerate(tags, len(declared.value)):
                     self.edits[declared.file][*declared.pointer, index] = tag
 
-    def _compose_notice(self, used: Sequence[Localized]) -> list[str]:
+    def _list_notice_lines(self, used: Sequence[Localized]) -> list[str]:
         if not used:
             return []
         translate = self._translations.ui
@@ -142,7 +146,7 @@ class SourceTranslation:
             lines.insert(0, translate(DRAFTS_IN_FILE))
         return [" ".join(normalize_text(line).split()) for line in lines]
 
-    def _write_notice(self, lines: Sequence[str], syntax: Syntax) -> str:
+    def _join_notice_lines(self, lines: Sequence[str], syntax: Syntax) -> str:
         """Join the lines of a notice. Translators can edit them, so only the URLs of the credits may become links."""
         if syntax == "commonmark":
             addresses = " ".join(f"{credit.url} {credit.license_url}" for credit in self._attributions)
@@ -156,7 +160,7 @@ class SourceTranslation:
             for place in document.list_places(node):
                 if place.key == "description":
                     text = self.edits[place.file].get(place.pointer, place.text)
-                    notice = self._write_notice(lines, document.find_syntax(place))
+                    notice = self._join_notice_lines(lines, document.find_syntax(place))
                     ending = "\n" if text.endswith("\n") else ""
                     self.edits[place.file][place.pointer] = f"{text.rstrip()}\n\n{notice}{ending}".lstrip("\n")
 
@@ -201,7 +205,7 @@ def _relink_headings(texts: Sequence[PlacedProse], translated: Sequence[str]) ->
         new = list_headings(copy_syntax(prose.source_text, translation))
         # Headings are paired by position, which needs the same number in both texts.
         heading_pairs = zip(old, new, strict=True) if len(old) == len(new) else ()
-        headings.add(heading_pairs, (tag, tag))
+        headings.add(heading_pairs, tags=(tag, tag))  # A translated tag keeps its name.
     pairs = zip(texts, translated, strict=True)
     return [headings.translate(text) if isinstance(prose.source_text, CommonMark) else text for prose, text in pairs]
 
@@ -216,7 +220,8 @@ def list_possible_notices(project: ProjectState, locale: str) -> list[str]:
 def _iter_top_nodes(document: ProseDocument) -> Iterator[SourceNode]:
     """Yield the `info` of an OpenAPI document, or the schema of each version of a CRD."""
     waiting = [document.root]
-    for node in waiting:
+    while waiting:
+        node = waiting.pop(0)
         if node.kind in ("info", "schema"):
             yield document.resolve(node)
         else:

@@ -33,7 +33,8 @@ def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
     """Return the pages of an export and their files."""
     outline = omit_parameters_page(project.outline)
     api = project.visible.api
-    if output.format != "hugo" or not any(map(is_built_in_kind, api.resources)):
+    follows_kubernetes_io = output.format == "hugo" and any(map(is_built_in_kind, api.resources))
+    if not follows_kubernetes_io:
         is_one_file = output.format == "markdown" and output.by == "all"
         if not is_one_file:
             outline = copy_shared_specs(outline, api)

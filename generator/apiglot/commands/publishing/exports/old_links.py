@@ -64,12 +64,12 @@ class _Export:
         is_replaceable = is_generated_page if carrier else is_forwarding_page
         content = read_files(self.docs, [page.src_uri]).get(page.src_uri)
         if content is not None and not is_replaceable(content):
-            return f"the old page is still there; {_advise_replacing(page.src_uri, carrier)}"
+            return f"the old page is still there; {_advise_replacing(page.src_uri, has_carrier=bool(carrier))}"
         for old_file in map((self.docs / page.src_uri).with_suffix, _OTHER_SUFFIXES):
             if old_file.is_file():
                 return f"the old page {old_file.name} is still there; delete it and export again"
         if carrier and find_hand_edited(self.docs, [carrier]):
-            return f"your page {carrier} has the same URL; {_advise_replacing(carrier, carrier)}"
+            return f"your page {carrier} has the same URL; {_advise_replacing(carrier, has_carrier=True)}"
         return ""
 
     def render(self, page: ForwardingPage) -> str:
@@ -96,16 +96,16 @@ class _Export:
         return self.folder.is_relative_to(index.parent) or not adopted.issuperset(index.parent.rglob("*.md"))
 
 
-def _advise_replacing(file: str, carrier: str) -> str:
+def _advise_replacing(file: str, *, has_carrier: bool) -> str:
     """Say how to let an export replace a file. Deleting a Hugo index would cost its section the title and weight."""
     if Path(file).name != INDEX_FILE:
         return "delete it and export again"
-    marks = "`generated_by: apiglot`" if carrier else "`generated_by: apiglot`, `forwards_anchors: true`"
+    marks = "`generated_by: apiglot`" if has_carrier else "`generated_by: apiglot`, `forwards_anchors: true`"
     return f"to replace only its text, add {marks} and `{KEEP_FRONT_MATTER}` to its YAML front matter, and export again"
 
 
 def add_old_anchors(project: ProjectState, output: Output, locale: str, files: dict[str, str]) -> None:
-    """Append the anchors of each adopted page to the file of an export that has its URL, if there is one."""
+    """Append the anchors of each adopted page to the export's file that has its URL, if any. This changes `files`."""
     if not project.adoption.pages:
         return
     export = _Export(project, output, locale, project.root / output.folder.replace("{locale}", locale))
@@ -128,20 +128,21 @@ def plan_old_links(
         if all(export.locale not in locales for export in exports):
             continue
         files = {}
-        for page, export in _pair_pages(exports):
-            if not (export.find_carrier(page) or export.find_obstacle(page)):
+        for page, export in _pair_pages_with_exports(exports):
+            needs_own_file = not export.find_carrier(page)
+            if needs_own_file and not export.find_obstacle(page):
                 files[page.src_uri] = _read_nearer_forwarding(page, export) or export.render(page)
         name = str(docs) if exports[0].is_absolute else os.path.relpath(docs, project.root.resolve())
         with locate_errors_in(name):
             files = keep_front_matter(docs, files)
-            plan = plan_output(docs, "", "forwarding", files, recognize=tuple, has_marker=is_forwarding_page)
+            plan = plan_output(docs, "", "forwarding", files, recognize=lambda: (), has_marker=is_forwarding_page)
         yield name, plan
 
 
 def find_unforwarded_pages(project: ProjectState, root: Path, outputs: tuple[Output, ...]) -> Iterator[str]:
     """Yield a warning for each adopted page that an export cannot forward. `outputs` are relative to `root`."""
     for docs, exports in _group_exports(project, root, outputs, project.config.locale_codes).items():
-        for page, export in _pair_pages(exports):
+        for page, export in _pair_pages_with_exports(exports):
             if obstacle := export.find_obstacle(page):
                 yield f"{relative_path(docs / page.src_uri)}: its links are not forwarded, because {obstacle}"
 
@@ -155,7 +156,9 @@ def _group_exports(
         if output.format == "source":
             continue
         for locale in project.config.select_locales(output.locales):
-            if "{locale}" not in output.folder and locale not in locales:
+            # The exports of unselected locales compete for the old pages too, if they have their own folders.
+            has_own_folder = "{locale}" in output.folder
+            if locale not in locales and not has_own_folder:
                 continue
             folder = root / output.folder.replace("{locale}", locale)
             docs = find_docs_folder(folder, project)
@@ -164,12 +167,12 @@ def _group_exports(
     return exports
 
 
-def _pair_pages(exports: list[_Export]) -> Iterator[tuple[ForwardingPage, _Export]]:
+def _pair_pages_with_exports(exports: list[_Export]) -> Iterator[tuple[ForwardingPage, _Export]]:
     """Pair each old page with the nearest export: `de/api.md` with `de/kinds`. Of equally near ones, the first wins."""
     for export in exports:
         for page in export.pages:
             url = export.docs / _derive_url(page.src_uri)
-            if _choose_export(page, url, exports) is export and not _is_exported(url, export):
+            if _choose_export(page, url, exports) is export and not _is_index_of_other_export(url, export):
                 yield page, export
 
 
@@ -178,7 +181,7 @@ def _choose_export(page: ForwardingPage, url: Path, exports: list[_Export]) -> _
     return max(carrying or exports, key=lambda export: _measure_nearness(url, export.folder))
 
 
-def _is_exported(url: Path, export: _Export) -> bool:
+def _is_index_of_other_export(url: Path, export: _Export) -> bool:
     """Return whether an old URL is now the index of another command's export, which carries its anchors."""
     indexes = read_files(url, ["index.md", INDEX_FILE]).values()
     has_index = any(is_generated_page(index) and not is_forwarding_page(index) for index in indexes)
@@ -192,12 +195,14 @@ def _read_nearer_forwarding(page: ForwardingPage, export: _Export) -> str:
     """
     file = export.docs / page.src_uri
     content = read_files(export.docs, [page.src_uri]).get(page.src_uri, b"").decode(errors="replace")
-    # Any export below this folder shares more of the page's path than this export does.
-    branch = Path(*file.parts[: _measure_nearness(file, export.folder) + 1])
-    for record in branch.rglob(record_name("export")):
+    # For the page `docs/de/api.md` and an export in `docs/kinds`, any export below `docs/de` is nearer.
+    shared_depth = _measure_nearness(file, export.folder)
+    nearer_folder = Path(*file.parts[: shared_depth + 1])
+    for record in nearer_folder.rglob(record_name("export")):
         link = Path(os.path.relpath(record.parent, file.parent)).as_posix()
+        is_in_that_export = link == "."
         # The page links to that export in Markdown, as in `(kinds/...)`, or in a quoted string.
-        if link == "." or f"({link}/" in content or f'"{link}/' in content:
+        if is_in_that_export or f"({link}/" in content or f'"{link}/' in content:
             return content
     return ""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from functools import cache, partial
 from pathlib import Path
 
@@ -59,21 +59,21 @@ def plan_exports(
         export = SourceExport(project, replace_harvested=replace_harvested)
         source_plans = list(export.plan(source_outputs, locales))
         replaced_documents = export.replacements
-        outputs = tuple(output for output in outputs if output.format != "source")
 
-    plans = list(_plan_each_export(project, locales, outputs, replace_harvested=replace_harvested))
+    page_outputs = tuple(output for output in outputs if output.format != "source")
+    plans = list(_plan_each_export(project, locales, page_outputs, replace_harvested=replace_harvested))
     if replace_harvested or replaced_documents:
         from apiglot.commands.publishing.exports.archiving import plan_archiving  # noqa: PLC0415 - loads the harvester
 
         archives = []
         for locale in locales:
-            exports = [plan for plan_locale, _, plan in plans if plan_locale == locale]
+            exports = [plan for plan_locale, _folder, plan in plans if plan_locale == locale]
             archives.append(plan_archiving(project, locale, exports, replaced_documents.get(locale, ())))
         if archiving := merge_plans(*archives):
             yield project.config.paths.locales, archiving
     yield from source_plans
     yield from ((folder, plan) for _, folder, plan in plans)
-    yield from plan_old_links(project, locales, outputs)
+    yield from plan_old_links(project, locales, page_outputs)
 
 
 def _plan_each_export(
@@ -93,11 +93,10 @@ def _plan_each_export(
             for handwritten_index in find_hand_edited(project.root / folder, lay_out(output).list_indexes()):
                 del files[handwritten_index]
             harvested = read_harvested(project.root, project.config.paths.locales, locale)
-            unlisted = partial(find_unlisted_exports, project, output)
             root = project.root / folder
             with locate_errors_in(folder):
                 files = keep_front_matter(root, files)
-                plan = _plan_export(root, files, unlisted, harvested, replace_harvested=replace_harvested)
+                plan = _plan_export(project, output, root, files, harvested, replace_harvested=replace_harvested)
             yield locale, folder, plan
 
 
@@ -112,17 +111,18 @@ def render_export(project: ProjectState, document: Document, output: Output, lay
     )
 
 
-def _plan_export(
+def _plan_export(  # noqa: PLR0913 - an export, its files, and the pages that they may replace
+    project: ProjectState,
+    output: Output,
     root: Path,
     files: Mapping[str, str],
-    find_unlisted: Callable[..., dict[str, bool]],
     harvested: Collection[str],
     *,
     replace_harvested: bool,
 ) -> Plan:
     """Plan one folder. A hand-edited page is replaced only on request, and only if `harvested` has its digest."""
     recognize = partial(_find_exported_pages, root)
-    unlisted = partial(find_unlisted, root, recognize)
+    unlisted = partial(find_unlisted_exports, project, output, root, recognize)
     plan_folder = partial(
         plan_output,
         root,
