@@ -1,5 +1,6 @@
 """The shortcuts of `sync` and `check` give the results of the work that they skip."""
 
+import re
 import shutil
 import subprocess
 import sys
@@ -8,11 +9,20 @@ from unittest.mock import Mock
 import pytest
 from apiglot import Project
 from apiglot.commands.publishing import label_recording
+from apiglot.errors import CatalogError
 from apiglot.i18n.built_in import descriptions
 from apiglot.i18n.built_in.passage_files import list_group_files
+from apiglot.i18n.checks.pair import to_ascii_digits
+from apiglot.i18n.extraction.messages import PATTERNS, match_pattern
+from apiglot.i18n.po import entries
+from apiglot.i18n.po.files import read_po
+from apiglot.i18n.po.updating import WIDTH, Wrapping
+from apiglot.project import commands
+from apiglot.text import stand_ins
+from apiglot.text.sentences import split_sentences
 
 from tests.conftest import ROOT
-from tests.i18n.projects import make_project
+from tests.i18n.projects import DESCRIPTIONS, make_project, run, write_crd
 
 
 @pytest.mark.parametrize("language", ["uk", "ko"])
@@ -90,3 +100,74 @@ def test_sync_finds_the_labels_once_for_a_source_in_another_language(tmp_path, r
 
     assert Project.load(project).config.source_locale == "pl"
     render_with_labels.assert_called_once()
+
+
+def test_an_update_sees_the_model_that_was_imported_while_it_waited_for_the_lock(tmp_path, monkeypatch):
+    project = make_project(tmp_path, "en,pl")
+    write_project = commands.write_project
+
+    def wait_for_import(*arguments):
+        monkeypatch.setattr(commands, "write_project", write_project)
+        run(project, "import", "--update", write_crd(project, DESCRIPTIONS | {"shade": "The shade of the lamp."}))
+        return write_project(*arguments)
+
+    monkeypatch.setattr(commands, "write_project", wait_for_import)
+    Project.load(project).update_catalogs()
+
+    assert any(b"The shade of the lamp." in file.read_bytes() for file in project.glob("locales/pl/*/*.po"))
+
+
+@pytest.mark.parametrize("remark", ["", "Ask Olha.\n"])
+@pytest.mark.parametrize(
+    ("note", "state"),
+    [
+        (entries.OUTDATED, "outdated"),
+        (entries.MAYBE_OUTDATED, "outdated"),
+        (entries.DOUBTFUL, "doubtful"),
+        (entries.INCOMPLETE, "incomplete"),
+        (entries.PROPOSED_FROM, "unverified"),
+        (f"Not {entries.DOUBTFUL}", "draft"),
+    ],
+)
+def test_a_status_counts_at_the_start_of_any_comment_line(remark, note, state):
+    assert entries.PoEntry(msgid="Lamp", msgstr="Lampa", flags=("fuzzy",), notes=remark + note).state == state
+
+
+@pytest.mark.parametrize(("before", "lineno"), [(b"", 1), (b"\n", 2), (b"#\r\n#\r", 3)])
+def test_a_conflict_marker_is_reported_at_its_line(before, lineno):
+    with pytest.raises(CatalogError, match="conflict markers") as raised:
+        read_po(before + b"<<<<<<< HEAD", "ui.po", "ui", "pl")
+
+    assert raised.value.lineno == lineno
+
+
+@pytest.mark.parametrize(
+    ("text", "is_too_wide"), [("a" * (WIDTH - len('msgstr ""')), False), ("가" * (WIDTH // 2), True)]
+)
+def test_only_a_line_that_is_too_wide_counts_against_wrapping(text, is_too_wide):
+    wrapping = Wrapping(f'msgid ""\n"A "\n"lamp"\nmsgstr "{text}"\n')
+
+    assert (len(wrapping.format_string("msgid", "word " * WIDTH)) == 1) == is_too_wide
+
+
+def test_every_shared_wording_with_an_article_also_matches_with_an():
+    wordings = [msgid for msgid in PATTERNS if re.search(r"\b[aA] \{kind\}", msgid) and msgid.count("{") == 1]
+
+    assert wordings
+    for msgid in wordings:
+        assert match_pattern(msgid.replace(" {kind}", "n Ingress")) == (msgid, {"kind": "Ingress"})
+
+
+@pytest.mark.parametrize("first", ["Use `a. B` now.", "Use **a. B** now.", "Wait…", "Why?", "Stop!", "「はい。」"])
+def test_each_stop_and_mask_works_alone(first):
+    assert split_sentences(f"{first} Next") == [first, "Next"]
+
+
+@pytest.mark.parametrize(("text", "expected"), [("\u0665", "5"), ("1\uff0e5", "1.5"), ("5\uff05", "5%")])
+def test_a_local_digit_or_sign_is_converted_alone(text, expected):
+    assert to_ascii_digits(text) == expected
+
+
+def test_each_stand_in_is_restored_alone():
+    for code in stand_ins._AS_TYPED:  # noqa: SLF001
+        assert stand_ins.restore_signs(chr(code)).isascii()

@@ -375,8 +375,10 @@ class ProjectCommands(ProjectState):
             draft=True,
             mark_labels=True,
         )
-        self._reuse_page_labels()
-        result = self._write_catalogs(options, migrates_model=True)
+        with self.writing():
+            # This reads the model, which another command may be changing until this one has the lock.
+            self._reuse_page_labels()
+            result = self._write_catalogs(options, migrates_model=True)
         self._forget_model()
         return result
 
