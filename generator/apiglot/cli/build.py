@@ -86,20 +86,25 @@ def build(
             on_generated=None if sources else lambda plan: run.info(summarize_plan(plan, project.config.paths.docs)),
             site_url=site_url,
         )
-    kinds = ((str(each), "" if verbose else each.message) for each in report.warnings)
-    page_warnings = limit_repeats(kinds, "--verbose lists them")
+
+    # Warnings with the same message are of one kind. With an empty kind, all are listed.
+    with_kinds = ((str(warning), "" if verbose else warning.message) for warning in report.warnings)
+    page_warnings = limit_repeats(with_kinds, "--verbose lists them")
     for warning in filter(None, (report.source_warning, *report.release_warnings, *page_warnings)):
         click.echo(sanitize_line(f"warning: {warning}"))
     print_wrong_examples(report.wrong_examples, has_project=not sources, is_verbose=verbose)
-    for detail in (*report.rebuild_reasons, *report.details) if verbose else ():
-        click.echo(sanitize_line(detail), err=True)
+    if verbose:
+        for detail in (*report.rebuild_reasons, *report.details):
+            click.echo(sanitize_line(detail), err=True)
     for notice in report.notices:
         run.info(sanitize_line(f"notice: {notice}"))
     print_layout_hints(run, project, report.layout_hints, layout)
     if not report.published:
         run.info("The previous site was kept. Fix the warnings, or build without --strict.")
         sys.exit(FINDINGS)
-    folder = site_dir or (Path() if sources else project.root) / project.config.paths.site
+
+    root = Path() if sources else project.root
+    folder = site_dir or root / project.config.paths.site
     server = f"python -m http.server --bind 127.0.0.1 -d {shlex.quote(str(folder))}"
     preview = shlex.join(("apiglot", "serve", *sources))
     run.info(f"{format_count(report.pages, 'page')} in {folder}; view them with `{server}`, or with `{preview}`")

@@ -43,12 +43,12 @@ def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) ->
         warn_of_no_effect("--verbose", "with --format github; the text and JSON formats can list every finding")
 
     project = run.project()
-    found = project.check(only=only)
+    findings = project.check(only=only)
     if form == "github":
-        found = point_at_committed_lines(project.root, found)
-    if text := _format_report(found, form, verbose=verbose, below=path_in_repository(project.root)):
+        findings = point_at_committed_lines(project.root, findings)
+    if text := _format_report(findings, form, verbose=verbose, below=path_in_repository(project.root)):
         click.echo(text)
-    errors = [finding for finding in found if finding.severity == "error"]
+    errors = [finding for finding in findings if finding.severity == "error"]
     if any(finding.check == "catalog-broken" for finding in errors):
         sys.exit(FAILED)
     if errors:
@@ -56,13 +56,13 @@ def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) ->
     run.info("no errors")
 
 
-def _format_report(found: tuple[Finding, ...], form: str, *, verbose: bool, below: str) -> str:
+def _format_report(findings: tuple[Finding, ...], form: str, *, verbose: bool, below: str) -> str:
     """Format the findings for printing. `below` is the project's path in its repository, for GitHub."""
     from apiglot.i18n.checks.report import format_github, format_json, format_text
 
     if form == "json":
-        return sanitize_json(format_json(found).rstrip("\n"))
+        return sanitize_json(format_json(findings).rstrip("\n"))
     if form == "github":
         # These workflow commands are safe to print, because `annotation` escapes their values.
-        return escape_control_codes(format_github(found, below).rstrip("\n"))
-    return sanitize_text(format_text(found, verbose=verbose).rstrip("\n"))
+        return escape_control_codes(format_github(findings, below).rstrip("\n"))
+    return sanitize_text(format_text(findings, verbose=verbose).rstrip("\n"))

@@ -127,7 +127,7 @@ def diff(
         ("--record", record),
         ("--released", released),
         ("--render", render),
-        *(("SOURCE", each) for each in sources),
+        *(("SOURCE", source) for source in sources),
     ):
         if value is not None and not value.strip():
             # An unset shell variable must not pass for "no changes".
@@ -159,12 +159,21 @@ def diff(
     for file, file_format in outputs.items():
         write_report(report, file_format, locator, file)
     for line in render_report(report, form, locator, colorize):
-        # The HTML file declares UTF-8, whatever the encoding of the terminal.
-        click.echo(line.encode() if form == "html" else sanitize_json(line) if form == "json" else line)
+        _print_report_line(line, form)
     if written:
         run.info(written)
     if reaches_threshold(report, report.fail_on):
         sys.exit(FINDINGS)
+
+
+def _print_report_line(line: str, form: str) -> None:
+    if form == "html":
+        # The HTML file declares UTF-8, whatever the encoding of the terminal.
+        click.echo(line.encode())
+    elif form == "json":
+        click.echo(sanitize_json(line))
+    else:
+        click.echo(line)
 
 
 def _point_at_commit(project: Project, report: Report) -> Report:

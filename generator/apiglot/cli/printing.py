@@ -61,12 +61,13 @@ def summarize_plan(plan: Plan, folder: str | Path) -> str:
 
 
 def print_plan(plan: Plan, folder: str, limit: int = 0) -> None:
-    """Print one line per affected file, up to `limit` lines."""
+    """Print one line per affected file, up to `limit` lines. A limit of 0 prints all."""
     rows = [("added", file.path) for file in plan.added]
     rows += [("changed", file.path) for file in plan.changed]
     rows += [("removed", path) for path in plan.removed]
+    prefix = "" if folder in ("", ".") else f"{folder}/"
     for word, path in rows[: limit or None]:
-        click.echo(sanitize_line(f"{word} {folder}/{path}" if folder not in ("", ".") else f"{word} {path}"))
+        click.echo(sanitize_line(f"{word} {prefix}{path}"))
     if limit and len(rows) > limit:
         click.echo(f"... and {len(rows) - limit} more")
 

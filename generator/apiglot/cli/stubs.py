@@ -42,7 +42,8 @@ def stubs(run: Run, config_file: Path | None, *, check: bool) -> None:
     reference = load_reference(site.settings, site.root)
     plan = update_stubs(site, reference.select_renderer(site.language), dry_run=check)
     if check and plan:
-        for path in sorted((*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)):
+        written = [file.path for file in (*plan.added, *plan.changed)]
+        for path in sorted((*written, *plan.removed)):
             click.echo(sanitize_line(f"{site.docs_dir}/{path}: out of date; run `apiglot stubs`"))
         click.get_current_context().exit(exit_codes.FINDINGS)
     if not run.quiet:

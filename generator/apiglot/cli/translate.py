@@ -101,18 +101,23 @@ def translate(run: Run, /, locales: tuple[str, ...], form: str, *, dry_run: bool
     if dry_run:
         if form != "text":
             warn_of_no_effect("--format", "with --dry-run")
-        tasks = project.list_untranslated(locales, **{name: options[name] for name in ("domains", "kinds", "redo")})
+        tasks = project.list_untranslated(
+            locales, domains=options["domains"], kinds=options["kinds"], redo=options["redo"]
+        )
         for locale in dict.fromkeys(locales or project.languages.targets):
             _print_counts(locale, [task for task in tasks if task.catalog.locale == locale])
         return
 
     settings = project.config.translations.machine
-    if not ((options["base_url"] or settings.base_url) and (options["model"] or settings.model)):
+    base_url = options["base_url"] or settings.base_url
+    model = options["model"] or settings.model
+    if not base_url or not model:
         raise click.UsageError(
             "Give --base-url and --model, or set them under `translations.machine`; there is no default endpoint."
         )
     options["api_key"] = _read_key(options.pop("api_key_env"))
 
+    # The report of each locale, with the number of messages that it had to translate.
     finished: list[tuple[TranslationReport, int]] = []
     try:
         with progress_bars(quiet=run.quiet, with_counts=True) as show:

@@ -23,7 +23,6 @@ from apiglot.site.cache import digest, digest_values, read_entry, write_entry
 
 _OTHER_NAMES = frozenset(
     {
-        ("apiglot.i18n.extraction.texts", "Path"),
         ("apiglot.model.types", "Json"),
         ("apiglot.model.types", "parse_type"),
         ("apiglot.text.commonmark", "CommonMark"),
@@ -124,5 +123,8 @@ def restore_parsed_model(project: ProjectState, data: bytes) -> None:
     parsed = unpickle_record(data, _ParsedModel)
     if parsed is None:
         return
-    project.imported, project.api, project.visible = parsed.imported, parsed.api, parsed.visible
-    project.outline, project.languages.api_messages = parsed.outline, parsed.messages
+    project.imported = parsed.imported
+    project.api = parsed.api
+    project.visible = parsed.visible
+    project.outline = parsed.outline
+    project.languages.api_messages = parsed.messages

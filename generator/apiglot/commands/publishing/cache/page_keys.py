@@ -28,6 +28,7 @@ class PageKeys:
         templates = read_tree(project.template_folders[0], suffixes=(".j2",))
         is_overridden = not all(is_built_in_template(name, content) for name, content in templates.items())
         self._common = ""
+        """A digest of the translations that any page may show, or "" if the pages get no keys."""
         self._partials: dict[str, str] = {}
         if translations.locale in project.languages.targets and not is_overridden:
             ui_strings = _read_ui_strings(project, translations)
