@@ -118,7 +118,7 @@ def _compare_with_archive(catalogs: Sequence[Catalog], contents: Mapping[str, by
 
 def _is_export_without_flags(content: bytes, path: str) -> bool:
     try:
-        file = read_po(content, path, domain="")
+        file = read_po(content, path, "")
     except CatalogError:
         return False
     return is_rebuilt_by_tool(file) and not any(entry.fuzzy and entry.has_text for entry in file.entries)

@@ -299,7 +299,7 @@ def _add_line_numbers(places: Iterable[_Located], project: ProjectState, plan: P
         if place.line:  # A paragraph of a hand-written page has its line already.
             yield place
         else:
-            entry = read_po(contents[place.file], place.file, domain="").by_key[place.key]
+            entry = read_po(contents[place.file], place.file, "").by_key[place.key]
             yield replace(place, line=entry.lineno)
 
 
