@@ -44,6 +44,11 @@ class Location(Record, frozen=True, kw_only=True):
     stages: StageLookup = _NO_STAGES
     """Knows which fields of the base are behind a feature gate."""
 
+    @property
+    def is_rest(self) -> bool:
+        """Whether the value is judged as part of a REST API. Only such a value has a direction."""
+        return bool(self.direction)
+
     def create_change(
         self, rule: str, base: object = "", revision: object = "", *, variant: str = "", adjustment: str = ""
     ) -> Change:
@@ -114,9 +119,9 @@ class Location(Record, frozen=True, kw_only=True):
     def enter_field(self, name: str, old: SchemaNode, new: SchemaNode) -> Location:
         """Return the location of a field. A REST field travels in one direction if it is read-only or write-only."""
         direction = self.direction
-        if direction and old.keywords.read_only and new.keywords.read_only:
+        if self.is_rest and old.keywords.read_only and new.keywords.read_only:
             direction = "response"
-        elif direction and WRITE_ONLY in old.keywords.other_rules and WRITE_ONLY in new.keywords.other_rules:
+        elif self.is_rest and WRITE_ONLY in old.keywords.other_rules and WRITE_ONLY in new.keywords.other_rules:
             direction = "request"
         context = SurroundingSchemas(old, new, self.context.is_crd, self.context, name)
         opposes_parent = {self.direction, direction} == {"request", "response"}

@@ -117,7 +117,7 @@ class Index:
             declared = {server.url: server for server in source.servers}
             for omission in source.left_out:
                 if omission.reason == SECOND_SERVER:
-                    request, _, url = omission.what.rpartition(" on ")
+                    request, _, url = omission.what.rpartition(" on ")  # `GET /pets on https://example.com`
                     servers[request].append(declared.get(url) or Server(url=url))
         return servers
 
@@ -141,7 +141,7 @@ class Index:
         sent: list[Part] = []
         received: list[Part] = []
         for operation, location in self.operations.values():
-            if not location.direction:
+            if not location.is_rest:
                 continue
             if operation.webhook:  # The server calls the client, so the roles are swapped.
                 received += self.iter_request_parts(operation)
@@ -168,12 +168,15 @@ class Index:
         # A discriminator can select a subtype that nothing refers to. Repeat until the subtypes lead to no new type.
         while newly_used := self._find_reachable(parts, skip=lambda _: False) - used:
             used |= newly_used
-            selectable = {name for name in newly_used if self.get_node(name).keywords.discriminator}
-            parts = []
-            for name, definition in self.definitions.items():
-                if not selectable.isdisjoint((*definition.bases, *iter_references(definition.type))):
-                    parts.append(Body(type=Ref(name)))
+            discriminated = {name for name in newly_used if self.get_node(name).keywords.discriminator}
+            parts = [Body(type=Ref(name)) for name in self._iter_subtypes(discriminated)]
         return used
+
+    def _iter_subtypes(self, parents: set[str]) -> Iterator[str]:
+        """Yield the definitions that extend one of the parents, or whose own type refers to one."""
+        for name, definition in self.definitions.items():
+            if parents.intersection((*definition.bases, *iter_references(definition.type))):
+                yield name
 
     def iter_request_parts(self, operation: Operation) -> Iterator[Part]:
         """Yield the body and the parameters of an operation."""
@@ -270,6 +273,7 @@ class ModelPair:
             ComparisonHalf("removed", self.base, self.revision),
             ComparisonHalf("added", self.revision, self.base),
         )
+        # Add a definition to each index for the objects that have fields only in the other, on their owner's page.
         for side in self.sides:
             owners = define_empty_objects(side.model.definitions, side.other.definitions)
             for name, owner in owners.items():
@@ -289,9 +293,10 @@ class ModelPair:
         is_crd = any(self._is_crd_page(index.pages[name]) for index in indexes)
         lacks_enums = any(index.pages[name].source in index.sources_without_enums for index in indexes)
 
-        # Existing clients were written against the base, so its direction counts.
         using_kinds = self._users[name]
+        # A type that a kind uses has no direction. For others, the base counts, since clients were written against it.
         direction = "" if using_kinds else oldest.directions.get(name, "")
+        is_built_in_kubernetes = not is_crd and not direction
         return _locate_page(
             newest.pages[name],
             type=name,
@@ -299,7 +304,7 @@ class ModelPair:
             label=newest.definitions[name].short_name,
             used_by=len(using_kinds),
             direction=direction,
-            enums_unpublished=lacks_enums and not is_crd and not direction,
+            enums_unpublished=lacks_enums and is_built_in_kubernetes,
             context=SurroundingSchemas(self.base.get_node(name), self.revision.get_node(name), is_crd),
             stages=self._stages,
         )

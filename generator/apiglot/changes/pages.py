@@ -191,6 +191,11 @@ class PageProblem(Record, frozen=True, kw_only=True):
     """For an edited page, a hash of the changed lines."""
 
     @property
+    def is_accepted(self) -> bool:
+        """Whether the problem is acknowledged."""
+        return bool(self.reason)
+
+    @property
     def fingerprint(self) -> str:
         """A short hash that identifies the problem. Acknowledgement files store it, so its inputs must not change."""
         if self.edit:

@@ -88,8 +88,10 @@ def _find_unmatched_unserved(side: ComparisonHalf) -> Iterator[Change]:
             unserved[replace(served, version=version)] = index.resources[served]
     for gvk, resource in unserved.items():
         is_listed = gvk in other.resources or _is_unserved(gvk, other)
-        if is_listed or not _list_versions(other, gvk):
+        if is_listed:
             continue
+        if not _list_versions(other, gvk):
+            continue  # The whole kind is reported as added or removed.
         location = replace(locate_resource(resource), path=str(gvk), stage=get_stage(gvk.version))
         if verb == "removed":
             yield location.create_change("unserved-version-removed", base=gvk.version)
@@ -139,7 +141,8 @@ def _compare_storage(models: ModelPair) -> Iterator[Change]:
             location = _locate_storage(models, GroupVersionKind(group=group, version=after or before, kind=kind))
             # The objects to migrate are in the base's version, so its stability counts.
             location = replace(location, stage=get_stage(before))
-            variant = "" if before and after else "first-stated"
+            are_both_known = before and after
+            variant = "" if are_both_known else "first-stated"
             yield location.create_change("storage-version-changed", before, after, variant=variant)
 
 

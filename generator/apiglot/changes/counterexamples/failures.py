@@ -126,7 +126,8 @@ class FailureMatcher:
         if problem.keyword == "required":
             return self._change.field in problem.missing
         # A default decides whether the field is set, which matters to keywords such as `maxProperties` and `oneOf`.
-        return self._change.adjustment == "undecided" and problem.keyword.endswith(("Properties", "Of", "not"))
+        depends_on_set_fields = problem.keyword.endswith(("Properties", "Of", "not"))
+        return depends_on_set_fields and self._change.adjustment == "undecided"
 
 
 def is_shown_by_omission(change: Change) -> bool:
@@ -155,7 +156,8 @@ def find_route(change: Change, gvk: GroupVersionKind, models: ModelPair) -> Rout
         owner += f".{change.field}"
     # The path `Lamp.grid[][] maximum` is two lists below its owner, `Lamp.grid`.
     brackets, _, _ = change.path.removeprefix(owner).partition(" ")
-    return route + (None,) * brackets.count("[]")
+    item_steps = (None,) * brackets.count("[]")
+    return route + item_steps
 
 
 def _find_route_to_type(root: SchemaNode, type_name: str) -> Route | None:
@@ -205,5 +207,6 @@ def _get_error_depth(change: Change) -> float:
 
 def _is_at(path: Path, route: Route, max_depth: float = 0) -> bool:
     """Return whether a path follows a route to its end, and goes at most `max_depth` steps further."""
+    # In a route, None matches any index or key.
     follows_route = all(step in (None, key) for step, key in zip(route, path, strict=False))
     return follows_route and 0 <= len(path) - len(route) <= max_depth

@@ -3,7 +3,7 @@
 This is random testing with boundary values. If `maxLength` goes from 10 to 5, the draws include strings of 4, 5 and 6
 characters. The caller validates each value against both schemas.
 
-Throughout, `binding` are the subschemas that the value must satisfy. `parts` are all subschemas that suggest values,
+Throughout, `binding` are the subschemas that the value must satisfy. `suggesting` are all that suggest values,
 including those of the other schema, of `not`, and of the alternatives that were not chosen.
 """
 
@@ -25,7 +25,8 @@ from apiglot.schema.validation import is_valid, list_property_schemas
 
 _TYPES = ("string", "integer", "number", "boolean", "null", "array", "object")
 _BOUNDS = ("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf")
-_MAX_PARTS = 64
+_MAX_SUBSCHEMAS = 64
+_MAX_EXTENDED_STRINGS = 64
 _MAX_ITEMS = 300
 _MAX_OPTIONAL_DEPTH = 4
 _MAX_OPTIONAL_FIELDS = 3
@@ -50,25 +51,25 @@ class ValueSampler:
         self._budget -= 1
         if self._budget < 0:
             raise BudgetError
-        binding = list(islice(self._iter_binding_parts(schemas), _MAX_PARTS))
-        parts = list(islice(_iter_parts([*hints, *schemas]), _MAX_PARTS))
+        binding = list(islice(self._iter_binding(schemas), _MAX_SUBSCHEMAS))
+        suggesting = list(islice(_iter_suggesting([*hints, *schemas]), _MAX_SUBSCHEMAS))
         for schema in binding:
             if allowed := _list_constants(schema):
                 return self._random.choice(allowed)
-        suggested = [value for part in parts for value in _list_constants(part)]
+        suggested = [value for schema in suggesting for value in _list_constants(schema)]
         # These constants bind nothing, so half of the draws ignore them.
         if suggested and self._random.randrange(2):
             return self._random.choice(suggested)
 
-        match self._random.choice(_list_type_choices(binding, parts)):
+        match self._random.choice(_list_type_choices(binding, suggesting)):
             case "object":
-                return self._draw_object(binding, parts, depth)
+                return self._draw_object(binding, suggesting, depth)
             case "array":
-                return self._draw_array(binding, parts, depth)
+                return self._draw_array(binding, suggesting, depth)
             case name:
-                return self._random.choice(_list_scalars(name, parts))
+                return self._random.choice(_list_scalars(name, suggesting))
 
-    def _iter_binding_parts(self, schemas: list[Any]) -> Iterator[JsonSchema]:
+    def _iter_binding(self, schemas: list[Any]) -> Iterator[JsonSchema]:
         """Yield the schemas that apply to a value, with one branch of each choice."""
         pending = list(schemas)
         for schema in pending:
@@ -90,27 +91,27 @@ class ValueSampler:
                 break
         return value
 
-    def _draw_array(self, binding: list[JsonSchema], parts: list[JsonSchema], depth: int) -> list[Any]:
+    def _draw_array(self, binding: list[JsonSchema], suggesting: list[JsonSchema], depth: int) -> list[Any]:
         """Draw a list that is short, or whose length is next to a limit or to the end of `prefixItems`."""
         size = max((schema.get("minItems", 0) for schema in binding), default=0)
         if depth < _MAX_OPTIONAL_DEPTH:
             sizes = [0, 1, 2]
-            for prefix_items in _collect_values(parts, "prefixItems"):
+            for prefix_items in _collect_values(suggesting, "prefixItems"):
                 sizes += [len(prefix_items), len(prefix_items) + 1]
-            sizes += _list_sizes(parts, ("minItems", "maxItems", "minContains", "maxContains"), _MAX_ITEMS)
+            sizes += _list_sizes(suggesting, ("minItems", "maxItems", "minContains", "maxContains"), _MAX_ITEMS)
             size = max(size, self._random.choice(sizes))
 
-        contained = _collect_values(parts, "contains")
+        contained = _collect_values(suggesting, "contains")
         items = []
         for index in range(min(int(size), _MAX_ITEMS)):
-            hints = _list_item_schemas(parts, index) + contained
+            hints = _list_item_schemas(suggesting, index) + contained
             items.append(self._draw_child(_list_item_schemas(binding, index), hints, depth))
         return items
 
-    def _draw_object(self, binding: list[JsonSchema], parts: list[JsonSchema], depth: int) -> dict[str, Any]:
+    def _draw_object(self, binding: list[JsonSchema], suggesting: list[JsonSchema], depth: int) -> dict[str, Any]:
         """Draw an object with its required properties, a few optional ones, and their `dependentRequired`."""
         names = [name for schema in binding for name in schema.get("required", ())]
-        optional = _list_names(parts)
+        optional = _list_names(suggesting)
         if depth == 0:
             optional = [name for name in optional if name not in self._excluded]
         count = self._random.randint(0, _MAX_OPTIONAL_FIELDS) if depth < _MAX_OPTIONAL_DEPTH else 0
@@ -124,11 +125,11 @@ class ValueSampler:
         properties = {}
         for name in dict.fromkeys(names):
             schemas = _list_schemas_of_property(binding, name)
-            properties[name] = self._draw_child(schemas, _list_schemas_of_property(parts, name), depth)
+            properties[name] = self._draw_child(schemas, _list_schemas_of_property(suggesting, name), depth)
         return properties
 
 
-def _iter_parts(schemas: list[Any]) -> Iterator[JsonSchema]:
+def _iter_suggesting(schemas: list[Any]) -> Iterator[JsonSchema]:
     """Yield every schema that says something about a value, whether or not the value must satisfy it."""
     pending = list(schemas)
     for schema in pending:
@@ -164,13 +165,13 @@ def _list_types(schema: JsonSchema) -> list[str]:
     return [stated] if isinstance(stated, str) else stated
 
 
-def _list_type_choices(binding: list[JsonSchema], parts: list[JsonSchema]) -> list[str]:
+def _list_type_choices(binding: list[JsonSchema], suggesting: list[JsonSchema]) -> list[str]:
     for schema in binding:
         if stated := _list_types(schema):
             is_nullable = any(_collect_values(binding, "nullable"))
             return [*stated, "null"] if is_nullable else stated
     # Repetition weights the choice towards the types that some subschema mentions.
-    mentioned = [name for part in parts for name in _list_types(part)]
+    mentioned = [name for schema in suggesting for name in _list_types(schema)]
     return mentioned * 4 + list(_TYPES)
 
 
@@ -186,10 +187,10 @@ def _list_schemas_of_property(owners: list[JsonSchema], name: str) -> list[Any]:
     return [schema for owner in owners for schema in list_property_schemas(owner, name)]
 
 
-def _list_sizes(parts: list[JsonSchema], keywords: tuple[str, ...], largest: int) -> list[int]:
+def _list_sizes(suggesting: list[JsonSchema], keywords: tuple[str, ...], largest: int) -> list[int]:
     """Return each limit with its neighbors: 4, 5 and 6 for `maxItems: 5`."""
     sizes = []
-    for limit in _collect_values(parts, *keywords):
+    for limit in _collect_values(suggesting, *keywords):
         if math.isfinite(limit):
             sizes += [limit - 1, limit, limit + 1]
     return [int(size) for size in sizes if 0 <= size <= largest]
@@ -198,26 +199,26 @@ def _list_sizes(parts: list[JsonSchema], keywords: tuple[str, ...], largest: int
 def exceeds_sampled_sizes(schema: JsonSchema) -> bool:
     """Return whether a schema has a limit that no drawn value can reach."""
     limits = {"maxLength": MAX_LENGTH, "maxItems": _MAX_ITEMS, "maxProperties": _MAX_OPTIONAL_FIELDS}
-    parts = islice(_iter_parts([schema]), _MAX_PARTS)
-    return any(part.get(keyword, 0) >= limit for part in parts for keyword, limit in limits.items())
+    suggesting = islice(_iter_suggesting([schema]), _MAX_SUBSCHEMAS)
+    return any(subschema.get(keyword, 0) >= limit for subschema in suggesting for keyword, limit in limits.items())
 
 
-def _list_names(parts: list[JsonSchema]) -> list[str]:
+def _list_names(suggesting: list[JsonSchema]) -> list[str]:
     """Return the property names that the schemas mention or describe."""
     names: list[str] = []
-    for part in parts:
+    for schema in suggesting:
         dependencies = (
-            part.get("dependencies", {}) | part.get("dependentSchemas", {}) | part.get("dependentRequired", {})
+            schema.get("dependencies", {}) | schema.get("dependentSchemas", {}) | schema.get("dependentRequired", {})
         )
-        names += (*dependencies, *part.get("required", ()), *part.get("properties", ()))
+        names += (*dependencies, *schema.get("required", ()), *schema.get("properties", ()))
         for dependents in dependencies.values():
             if isinstance(dependents, list):
                 names += dependents
-        for pattern in part.get("patternProperties", ()):
+        for pattern in schema.get("patternProperties", ()):
             sample = sample_string(pattern)
             names += [sample, sample + "a"]
 
-    name_schemas = list(islice(_iter_parts(_collect_values(parts, "propertyNames")), _MAX_PARTS))
+    name_schemas = list(islice(_iter_suggesting(_collect_values(suggesting, "propertyNames")), _MAX_SUBSCHEMAS))
     if name_schemas:
         for schema in name_schemas:
             names += [name for name in _list_constants(schema) if isinstance(name, str)]
@@ -225,24 +226,25 @@ def _list_names(parts: list[JsonSchema]) -> list[str]:
     return list(dict.fromkeys([*names, UNKNOWN_FIELD]))
 
 
-def _list_scalars(type_name: str, parts: list[JsonSchema]) -> list[Any]:
+def _list_scalars(type_name: str, suggesting: list[JsonSchema]) -> list[Any]:
     """Return the candidates for a scalar type. A repeated candidate is drawn more often."""
     if type_name in ("integer", "number"):
-        numbers = list(iter_numbers([0, 1000, *_collect_values(parts, *_BOUNDS)]))
+        numbers = list(iter_numbers([0, 1000, *_collect_values(suggesting, *_BOUNDS)]))
         return list(map(math.floor, numbers)) if type_name == "integer" else numbers
     if type_name == "string":
-        return _list_strings(parts)
+        return _list_strings(suggesting)
     return [True, False] if type_name == "boolean" else [None]
 
 
-def _list_strings(parts: list[JsonSchema]) -> list[str]:
+def _list_strings(suggesting: list[JsonSchema]) -> list[str]:
     """Return a sample of each pattern and format, variations of those, and a few plain strings."""
-    patterns = _collect_values(parts, "pattern")
+    patterns = _collect_values(suggesting, "pattern")
     samples = [sample_string(pattern) for pattern in patterns]
-    samples += [REST_SAMPLES[name] for name in _collect_values(parts, "format") if name in REST_SAMPLES]
+    samples += [REST_SAMPLES[name] for name in _collect_values(suggesting, "format") if name in REST_SAMPLES]
 
-    lengths = _list_sizes(parts, ("minLength", "maxLength"), MAX_LENGTH)
+    lengths = _list_sizes(suggesting, ("minLength", "maxLength"), MAX_LENGTH)
     resized = [next(iter_resized(sample, length)) for sample, length in product(["a", *samples], lengths)]
     pattern_characters = dict.fromkeys(re.findall(r"\w", "".join(patterns)))
     extended = [sample + character for sample, character in product(samples, pattern_characters)]
-    return samples * 3 + resized + extended[:_MAX_PARTS] + ["a", "", "A", "0", "a-b c"]
+    weighted_samples = samples * 3  # A repeated candidate is drawn more often.
+    return weighted_samples + resized + extended[:_MAX_EXTENDED_STRINGS] + ["a", "", "A", "0", "a-b c"]

@@ -48,7 +48,7 @@ class ManifestBuilder:
             parent = self._root.follow(route[:depth])
             if value is UNSET or parent is None:
                 return UNSET
-            if step is None:
+            if step is None:  # A list item or map value.
                 value = self._sampler.wrap_item(parent, value)
             elif depth > 0:
                 value = self._sampler.complete_object(parent, {step: value})
@@ -75,7 +75,8 @@ class ManifestBuilder:
 
     def _derive_names(self, fixed: dict[str, Any]) -> list[str]:
         """Return the object names that the kind's CEL rules compute from other fields, such as those of `spec`."""
-        if self._definition.validations and "spec" in self._root.fields and "spec" not in fixed:
+        lacks_spec = "spec" in self._root.fields and "spec" not in fixed
+        if self._definition.validations and lacks_spec:
             spec = self._sampler.find_simplest(self._root.get_child("spec"))
             if spec is UNSET:
                 return []

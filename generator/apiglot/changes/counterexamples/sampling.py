@@ -109,7 +109,7 @@ def extract_hints(*texts: str) -> Hints:
 
 def _sample_patterns(tokens: list[str]) -> Iterator[str]:
     """Yield a match for the pattern in each call such as `matches('^v[0-9]+$')`."""
-    for function, argument in zip(tokens, tokens[2:], strict=False):
+    for function, argument in zip(tokens, tokens[2:], strict=False):  # The token between them is `(`.
         if function in ("matches", "find", "findAll") and argument.endswith(("'", '"')):
             is_raw = argument[0] in "rR"
             quote = argument[-1]
@@ -143,13 +143,13 @@ class Sampler:
     """Generates values within a budget of steps, so that results do not depend on the speed of the machine.
 
     Attributes:
-        budget: The remaining steps. A step is one validation of a small value.
-        work: The same, with extra steps for unusually long enums and lists of rules.
+        steps_left: The remaining steps. A step is one validation of a small value.
+        weighted_steps_left: The same, with extra steps for unusually long enums and lists of rules.
         obstacle: Why the last candidate that may be valid could not be confirmed, if a CEL rule was the reason.
     """
 
     def __init__(self) -> None:
-        self.budget = self.work = 0
+        self.steps_left = self.weighted_steps_left = 0
         self.obstacle = ""
         self._examples: defaultdict[SchemaNode, list[Any]] = defaultdict(list)
         self._simplest: dict[SchemaNode, tuple[Any, str]] = {}
@@ -166,37 +166,37 @@ class Sampler:
             for inner in value:
                 self.add_example(node.item, inner)
 
-    def charge(self, node: SchemaNode | None, value: Any) -> None:
-        """Spend the steps for validating a value, or for recalling a result if `node` is None.
+    def charge(self, node: SchemaNode, value: Any, *, is_cached: bool = False) -> None:
+        """Spend the steps for validating a value. A cached result costs no extra steps.
 
         Raises:
             BudgetError: No steps are left.
         """
         steps = 1 + len(repr(value)) // _CHARACTERS_PER_STEP
-        self.budget -= steps
-        self.work -= steps + (_count_extra_steps(node, value) if node else 0)
-        if self.budget < 0 or self.work < 0:
+        self.steps_left -= steps
+        extra_steps = 0 if is_cached else _count_extra_steps(node, value)
+        self.weighted_steps_left -= steps + extra_steps
+        if self.steps_left < 0 or self.weighted_steps_left < 0:
             raise BudgetError
 
     def validate(self, node: SchemaNode, value: Any, old: Any = UNSET) -> Result:
         """Validate a value against one schema."""
         key = (node, repr((value, old)))
-        if key in self._results:
-            self.charge(None, value)
-        else:
-            self.charge(node, value)
+        is_cached = key in self._results
+        self.charge(node, value, is_cached=is_cached)
+        if not is_cached:
             validator = Validator(node.definitions)
             self._results[key] = validator.validate_value(node.declared_type, node.declared_keywords, value, old)
         return self._results[key]
 
     def iter_valid(self, node: SchemaNode, hints: Hints = NO_HINTS) -> Iterator[Any]:
-        """Yield distinct valid values, simplest first."""
+        """Yield distinct valid values, simplest first. A candidate that cannot be evaluated sets `obstacle`."""
         schema_hints = _extract_schema_hints(node)
-        hints = Hints(hints.numbers + schema_hints.numbers, hints.strings + schema_hints.strings, hints.words)
+        all_hints = Hints(hints.numbers + schema_hints.numbers, hints.strings + schema_hints.strings, hints.words)
         declared = [
             stated.value for stated in (node.keywords.example, node.keywords.default) if isinstance(stated, Json)
         ]
-        generated = self._iter_candidates(node, hints)
+        generated = self._iter_candidates(node, all_hints)
         seen = set()
         # The simplest generated value, then the author's values, then all other generated ones.
         for value in chain(islice(generated, 1), self._examples[node], declared, generated):
@@ -218,7 +218,7 @@ class Sampler:
                 return
 
     def find_simplest(self, node: SchemaNode) -> Any:
-        """Return a valid value, or UNSET."""
+        """Return a valid value, or UNSET. A cached failure sets `obstacle` again, as its search did."""
         if node not in self._simplest:
             simplest = next(self.iter_valid(node), UNSET)
             self._simplest[node] = simplest, self.obstacle
@@ -250,14 +250,14 @@ class Sampler:
 
     def _iter_collections(self, node: SchemaNode, hints: Hints) -> Iterator[Any]:
         """Yield lists or maps: first of each interesting size, then with each interesting key and item."""
-        low, high = node.size_range
-        if not low:
+        min_size, max_size = node.size_range
+        if min_size == 0:
             yield _make_collection(node, [])
         first = self.find_simplest(node.item)
         if first is UNSET:
             return
-        for size in sorted({low, 1, 2, *hints.sizes}):
-            if max(low, 1) <= size <= min(high, _MAX_ITEMS):
+        for size in sorted({min_size, 1, 2, *hints.sizes}):
+            if max(min_size, 1) <= size <= min(max_size, _MAX_ITEMS):
                 yield _make_collection(node, [first] * size)
                 yield _make_collection(node, list(islice(self._iter_distinct(node, first), size)))
         if isinstance(node.type, Map):
@@ -282,7 +282,8 @@ class Sampler:
 
     def _iter_other_values(self, node: SchemaNode, first: Any) -> Iterator[Any]:
         """Return values other than `first`: a series such as `a1`, `a2` if its start is valid, or else samples."""
-        if isinstance(first, str | int) and not node.keywords.enum and node.scalar != "boolean":
+        has_fixed_values = node.keywords.enum or node.scalar == "boolean"
+        if isinstance(first, str | int) and not has_fixed_values:
             series = [f"{first}{step}" if isinstance(first, str) else first + step for step in range(1, _MAX_ITEMS)]
             if self.validate(node, series[0]).is_valid:
                 return iter(series)
@@ -353,7 +354,7 @@ class Sampler:
                     return edited
                 if remaining < errors:
                     best, errors = edited, remaining
-            if best is value:
+            if best is value:  # No edit removed an error.
                 break
             value = best
         return UNSET

@@ -52,8 +52,8 @@ STEPS_PER_RUN = 100_000
 """A step is roughly one validation of a small value."""
 _MIN_STEPS = 50
 """What each change still gets once the steps of the run are spent."""
-_MAX_STEPS = STEPS_PER_RUN // 4
-"""The most that one change takes from the run, with the extra steps that `Sampler.work` counts."""
+_MAX_WEIGHTED_STEPS = STEPS_PER_RUN // 4
+"""The most that one change takes from the run, as `Sampler.weighted_steps_left` counts steps."""
 _MAX_HINT_RULES = 8
 _MAX_BASE_VALUES = 8
 _MAX_UPDATE_VALUES = 8
@@ -100,6 +100,7 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
     # Changes whose verdict depends on the search go first, while steps remain.
     for position in sorted(searches, key=lambda position: searches[position].is_certain):
         gvk = kinds_by_position[position]
+        # The sampler gets the examples of a kind once, before its first search.
         for example in examples_by_kind.pop(str(gvk), ()):
             sampler.add_example(models.base.get_root(gvk), example)
         result[position] = searches[position].judge(budget)
@@ -144,10 +145,10 @@ class _RunBudget:
     def lend(self, max_steps: int) -> Iterator[None]:
         """Give the sampler steps for one task, and then deduct those that it spent."""
         granted = max(_MIN_STEPS, min(self._remaining, max_steps))
-        self._sampler.budget = STEPS_PER_CHANGE
-        self._sampler.work = granted
+        self._sampler.steps_left = STEPS_PER_CHANGE
+        self._sampler.weighted_steps_left = granted
         yield
-        self._remaining -= granted - self._sampler.work
+        self._remaining -= granted - self._sampler.weighted_steps_left
 
 
 class _Search:
@@ -174,7 +175,8 @@ class _Search:
 
         self._subresource = ""
         # The main endpoint ignores `status` here. The manifest must go to `/status`, so validation has to keep it.
-        if self._route[:1] == ("status",) and self._old_kind.status_subresource and self._new_kind.status_subresource:
+        is_in_status = self._route[:1] == ("status",)
+        if is_in_status and self._old_kind.status_subresource and self._new_kind.status_subresource:
             self._subresource = "status"
             self._old_kind = replace(self._old_kind, status_subresource=False)
             self._new_kind = replace(self._new_kind, status_subresource=False)
@@ -188,12 +190,12 @@ class _Search:
         """The changed constraint refused such a value."""
         self._has_undecided_value = False
         """Such a value failed only as an update, or the changed rule could not be evaluated for it."""
-        self._obstacle = ""
+        self._revision_obstacle = ""
         """Why the changed rule could not be evaluated for a manifest that the base accepts."""
 
     @property
     def is_certain(self) -> bool:
-        """Whether the change is known to be breaking even without a whole manifest."""
+        """Whether the change is known to be breaking even without a whole manifest. The search can change this."""
         if self._change.effect != "breaking":
             return False
         return not may_be_restated(self._change, self._old_root, self._route, refuses_a_value=self._refuses_a_value)
@@ -209,7 +211,7 @@ class _Search:
     def judge(self, budget: _RunBudget) -> Change:
         """Search, and return the change with its final verdict."""
         self._sampler.obstacle = ""
-        with budget.lend(_MAX_STEPS):
+        with budget.lend(_MAX_WEIGHTED_STEPS):
             counterexample = self._find_counterexample()
         change = self._classify(counterexample)
 
@@ -227,15 +229,14 @@ class _Search:
             return classify(replace(change, counterexample=counterexample), adjustment)
         if self.is_certain:
             return change
-        if self._obstacle:
-            return _mark_unchecked(change, self._obstacle)
+        if self._revision_obstacle:
+            return _mark_unchecked(change, self._revision_obstacle)
         return classify(change, "unproven") if change.effect == "breaking" else change
 
     def _can_satisfy_base(self) -> bool:
         """Return whether the base accepts some manifest that has the changed value, or its object if it is absent."""
-        route = self._route
-        if is_shown_by_omission(self._change) or not self._old_root.follow(route):
-            route = route[:-1]
+        is_absent = is_shown_by_omission(self._change) or not self._old_root.follow(self._route)
+        route = self._route[:-1] if is_absent else self._route
         node = self._old_root.follow(route)
         if not node:
             return False
@@ -254,7 +255,8 @@ class _Search:
                 if manifest is UNSET or previous is UNSET:
                     continue
                 if counterexample := self._confirm(manifest, previous):
-                    return counterexample if previous else self._minimize(counterexample)
+                    is_update = bool(previous)  # `_minimize` handles only a single manifest.
+                    return counterexample if is_update else self._minimize(counterexample)
         return None
 
     def _iter_candidates(self) -> Iterator[_Candidate]:
@@ -268,10 +270,12 @@ class _Search:
         elif change.rule == "enum-value-removed":
             yield _Candidate(self._build_with_value(json.loads(change.base)))
         else:
+            # A field that the base does not declare could have any value. `new` is None for a removed field.
             old = self._old_root.follow(self._route) or SchemaNode(AnyType(), None, {})
             new = self._new_root.follow(self._route)
             hints = self._collect_hints(old, new)
-            if new and "oldSelf" in change.revision_expression:
+            is_transition_rule = "oldSelf" in change.revision_expression
+            if new and is_transition_rule:
                 yield from self._iter_updates(old, new, hints)
             for value in self._sampler.iter_valid(old, hints):
                 # Building the whole manifest is the expensive part, so test the value alone first.
@@ -341,12 +345,12 @@ class _Search:
 
     def _meets_first_obstacle(self, result: Result) -> bool:
         """Return whether the changed rule could not be evaluated for a value. One confirmed case is enough."""
-        if self._obstacle:
+        if self._revision_obstacle:
             return False
         return any(problem.obstacle and self._matcher.matches_in_value(problem) for problem in result.unchecked)
 
     def _validate_in_base(self, manifest: Any, previous: Any = None) -> Result | None:
-        """Return the result for a manifest that the base fully accepts."""
+        """Return the result for a manifest that the base fully accepts, and record that in `_has_valid_base`."""
         self._sampler.charge(self._old_root, manifest)
         before = self._old_validator.validate(self._old_kind, manifest, previous)
         self._sampler.note_obstacle(before)
@@ -358,14 +362,17 @@ class _Search:
         return before
 
     def _confirm(self, manifest: Any, previous: Any = None) -> Counterexample | None:
-        """Return a counterexample if the base accepts a manifest and this change makes it fail."""
+        """Return a counterexample if the base accepts a manifest and this change makes it fail.
+
+        The first manifest for which the changed rule cannot be evaluated sets `_revision_obstacle`.
+        """
         before = self._validate_in_base(manifest, previous)
         if not before:
             return None
         after = self._new_validator.validate(self._new_kind, manifest, previous)
         for problem in after.unchecked:
-            if not self._obstacle and self._matcher.matches(problem):
-                self._obstacle = problem.obstacle
+            if not self._revision_obstacle and self._matcher.matches(problem):
+                self._revision_obstacle = problem.obstacle
         failure = self._matcher.find_failure(before, after)
         if not failure:
             return None

@@ -60,7 +60,8 @@ def list_advice(report: Report) -> list[str]:
 
 def _advise_on_generator(report: Report) -> Iterator[str]:
     failing = list_failing_levels(report.fail_on)
-    if any(change.group and not change.embedded and change.level in failing for change in report.changes):
+    from_generator = [change for change in report.changes if change.group and not change.embedded]
+    if any(change.level in failing for change in from_generator):
         yield (
             "Embedded Kubernetes types now have the defaults, list types or map types that Kubernetes has, but their "
             "fields do not show the update that brought them. A newer generator, such as controller-gen, has this "
@@ -138,9 +139,11 @@ def format_acknowledgements(report: Report) -> list[str]:
     failing = list_failing_levels(report.fail_on)
     unchecked = {notice.fingerprint for notice in report.notices if notice.level in failing}
     changes = [change for change in report.changes if change.level in failing or change.fingerprint in unchecked]
-    subjects = {change.group: _name_group(change) for change in changes if change.group}
+    ungrouped = [change for change in changes if not change.group]
+    # The entries of subtrees come first. All others are collected in `subjects`, by fingerprint.
     lines: list[str] = []
-    for subtree, members in _group_by_subtree([change for change in changes if not change.group]):
+    subjects = {change.group: _name_group(change) for change in changes if change.group}
+    for subtree, members in _group_by_subtree(ungrouped):
         if subtree:
             fingerprint = fingerprint_subtree(subtree, report.all_changes)
             lines += format_entry(fingerprint, f"{format_count(len(members), 'change')} in {subtree}", subtree)
@@ -179,7 +182,7 @@ def _name_changes(changes: Sequence[Change]) -> Iterator[tuple[str, str]]:
 def _has_entries(report: Report) -> bool:
     """Return whether the run read an acknowledgement file with at least one entry."""
     problems = report.pages.problems if report.pages else ()
-    has_accepted_problem = any(problem.reason for problem in problems)
+    has_accepted_problem = any(problem.is_accepted for problem in problems)
     return bool(report.ack_count or report.acknowledged or report.unused or has_accepted_problem)
 
 
@@ -213,4 +216,5 @@ def _find_common_label(changes: Sequence[Change]) -> str:
 
 def _split_label(change: Change) -> tuple[str, ...]:
     """Split a label into names, without a final `[]` or keyword: `Oven.racks[]` gives `("Oven", "racks")`."""
-    return tuple(re.sub(r"(\[\])*( .*)?\Z", "", change.label).split("."))
+    dotted_name = re.sub(r"(\[\])*( .*)?\Z", "", change.label)  # Removes `[][]`, ` maximum` or both.
+    return tuple(dotted_name.split("."))

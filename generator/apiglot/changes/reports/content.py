@@ -182,6 +182,11 @@ class ReportEntry(Record, frozen=True, kw_only=True):
     """For an embedded type, all its changes. `change` is then the most severe one, at the highest level."""
 
     @property
+    def is_embedded_type(self) -> bool:
+        """Whether the entry stands for all changes to an embedded Kubernetes type."""
+        return bool(self.members)
+
+    @property
     def changes(self) -> tuple[Change, ...]:
         """All changes that the entry stands for."""
         return self.members or (self.change, *self.also)
@@ -304,7 +309,7 @@ def select_level(changes: Iterable[Change], level: Level) -> list[Change]:
 
 def identify_entry(entry: ReportEntry) -> tuple[str, str]:
     """Return the rule and the fingerprint that a report shows beside an entry."""
-    if entry.members:
+    if entry.is_embedded_type:
         return "embedded", entry.change.group
     return entry.change.rule, entry.change.fingerprint
 
@@ -320,8 +325,10 @@ def _group_equal_changes(visible: list[Change]) -> tuple[ReportEntry, ...]:
     for number, change in enumerate(visible):
         if change.rule == ENUM_GROWTH:
             # In a REST API, enums with the same new values are grouped whatever their fields are called.
-            name = "" if change.direction else change.field
-            groups[change.rule, change.level, change.adjustment, name, growth[identify_place(change)]].append(change)
+            is_rest = bool(change.direction)
+            name = "" if is_rest else change.field
+            added_values = growth[identify_place(change)]
+            groups[change.rule, change.level, change.adjustment, name, added_values].append(change)
         else:
             groups[_group_key(change, number)].append(change)
     return tuple(ReportEntry(change=first, also=tuple(others)) for first, *others in groups.values())
@@ -335,10 +342,15 @@ def identify_place(change: Change) -> object:
 def _group_key(change: Change, number: int) -> tuple[str, ...]:
     """Return the key that the changes of one entry share. The unique `number` keeps a change by itself."""
     has_operands = change.base or change.revision
-    if not change.type or not has_operands or change.rule.startswith(("gvk-", "version-")):
+    is_about_versions = change.rule.startswith(("gvk-", "version-"))
+    can_be_grouped = change.type and has_operands and not is_about_versions
+    if not can_be_grouped:
         return (str(number),)
     # Equal descriptions are grouped everywhere, equal constraints only for fields of the same name.
     name = "" if change.rule == "description-changed" else change.field
+    # Inside a replaced type, the inner field counts, and not the field that has the type.
+    field_key = change.inner_field or (name,)
+    announcement = (change.deprecated, change.deprecated_since, change.sunset, change.unstable)
     return (
         change.rule,
         change.level,
@@ -346,8 +358,8 @@ def _group_key(change: Change, number: int) -> tuple[str, ...]:
         change.variant,
         change.detail,
         change.unreleased,
-        *map(str, (change.deprecated, change.deprecated_since, change.sunset, change.unstable)),
-        *(change.inner_field or (name,)),  # Inside a replaced type, the inner field counts, and not its user.
+        *map(str, announcement),
+        *field_key,
         change.base,
         change.revision,
     )
@@ -387,7 +399,7 @@ def format_heading(change: Change) -> str:
 
 
 def _entry_order(entry: ReportEntry) -> tuple[int, bool, str, str]:
-    return (LEVELS.index(entry.change.level), bool(entry.members), entry.change.label, entry.change.rule)
+    return (LEVELS.index(entry.change.level), entry.is_embedded_type, entry.change.label, entry.change.rule)
 
 
 def format_counts(counts: dict[Level, int]) -> str:

@@ -172,12 +172,12 @@ def _render_within(report: Report, where: Locator, limit: int, measure: _Measure
     warnings = _list_level(others, "warning", where)
     infos = _list_level(others, "info", where)
     notes = _list_level(others, "note", where)
-    offer = _offer_acknowledgements(report)
-    omissions = _list_not_compared(report)
+    acknowledgement_offer = _offer_acknowledgements(report)
+    api_omissions = _list_not_compared(report)
     accepted = _list_acknowledgements(report)
     footer = list(_count_notes_without_effect(report))
     pages = report.pages or PageDiff()
-    problems, skipped = _convert_lists(list_page_problems(pages))
+    problems, page_omissions = _convert_lists(list_page_problems(pages))
     details = _convert_lists(list_page_details(pages))
     # The page diff lists outdated translations itself.
     impacts = None if pages.translations else report.translations
@@ -185,17 +185,17 @@ def _render_within(report: Report, where: Locator, limit: int, measure: _Measure
 
     room = limit - _RESERVE - measure("\n".join([*head, *tables, *footer]))
     # These two lists give the priority for space. The order on the page is that of `lines`.
-    major = [errors, problems, breaks, omissions, skipped, warnings, offer]
+    major = [errors, problems, breaks, api_omissions, page_omissions, warnings, acknowledgement_offer]
     minor = [*details, accepted, messages, infos, notes]
     new_pages = [_convert_new_page(page) for page in list_new_pages(pages)]
     # The text of new pages may take a third of the room from the minor parts, and whatever those leave.
     new_pages_size = sum(sum(part.measure_items(measure)) for part in new_pages)
     reserved = min(new_pages_size, max(room, 0) // 3)
-    left_out, room = _fit(major, minor, room, reserved, measure)
-    left_out += _fit_new_pages(new_pages, room, measure)
+    left_out, room_left = _fit(major, minor, room, reserved, measure)
+    left_out += _fit_new_pages(new_pages, room_left, measure)
 
-    lines = [*head, *_render_parts(errors, breaks, problems, offer), "", *tables]
-    lines += _render_parts(warnings, omissions, skipped, infos, notes, *details, messages, accepted)
+    lines = [*head, *_render_parts(errors, breaks, problems, acknowledgement_offer), "", *tables]
+    lines += _render_parts(warnings, api_omissions, page_omissions, infos, notes, *details, messages, accepted)
     lines += _render_parts(*new_pages)
     lines += ["", *footer]
     if left_out:
@@ -219,6 +219,7 @@ def _convert_lists(lists: list[PageList]) -> list[_Part]:
 def _fit(major: list[_Part], minor: list[_Part], room: int, reserved: int, measure: _Measure) -> tuple[list[str], int]:
     """Give room to the major parts, their counterexamples and the minor parts in turn.
 
+    This sets `shown_items` and `shown_counterexamples` of each part, without which a part renders nothing.
     Once something does not fit, nothing after it is shown. The minor parts leave `reserved` free.
 
     Returns:
@@ -231,7 +232,8 @@ def _fit(major: list[_Part], minor: list[_Part], room: int, reserved: int, measu
         nonlocal room
         taken = 0
         for size in sizes:
-            if missing or room - size < floor:
+            is_full = bool(missing)
+            if is_full or room - size < floor:
                 missing[noun] += 1
             else:
                 room -= size
@@ -262,14 +264,16 @@ def _wrap_line(line: str) -> list[str]:
 
 
 def _fit_new_pages(parts: list[_Part], room: int, measure: _Measure) -> list[str]:
-    """Give each added page a fair share of the room, as far as each gets enough to read. Return what is left out."""
+    """Set `shown_items` of each added page to fill a fair share of the room. Return what is left out."""
     sizes = [list(part.measure_items(measure)) for part in parts]
     totals = [sum(item_sizes) for item_sizes in sizes]
     if sum(totals) > room:
+        # Later pages get no share, so that the first ones get enough to read.
         max_pages = max(room // _SHORTEST_EXCERPT, 1)
         totals = totals[:max_pages]
     for part, item_sizes, share in zip(parts, sizes, share_room(totals, room), strict=False):
-        part.shown_items = sum(used <= share for used in accumulate(item_sizes))
+        fitting = [used for used in accumulate(item_sizes) if used <= share]
+        part.shown_items = len(fitting)
     missing = sum(len(part.items) - part.shown_items for part in parts)
     return [f"{format_count(missing, 'line')} of added pages"] if missing else []
 
@@ -342,13 +346,13 @@ def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> _Item:
     at = f", {code_span(format_place(place))}" if place else ""
     rule, fingerprint = identify_entry(entry)
     line = f"- {_render_sentence(entry)} (`{rule}` `{fingerprint}`{at})"
-    if entry.members:
+    if entry.is_embedded_type:
         return _Item("\n".join([line, *_render_members(entry)]), heading)
     text = "\n".join([line, *_render_difference(*extract_changed_sentences(change))])
     if not change.counterexample:
         return _Item(text, heading)
-    manifest = (f"  {line}" for line in format_counterexample(change.counterexample))
-    return _Item(text, heading, "\n".join(["", "", "  ```yaml", *manifest, "  ```"]))
+    manifest = (f"  {row}" for row in format_counterexample(change.counterexample))
+    return _Item(text, heading, counterexample="\n".join(["", "", "  ```yaml", *manifest, "  ```"]))
 
 
 def _count_notes_without_effect(report: Report) -> Iterator[str]:

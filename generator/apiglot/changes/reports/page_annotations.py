@@ -9,9 +9,9 @@ from apiglot.changes.pages import PageDiff, PageProblem, TranslationChange
 from apiglot.changes.reports.page_summary import PROBLEM_TITLES, list_problems, name_languages
 from apiglot.output import AnnotationLevel, format_annotation, format_count, sanitize_value, truncate_middle
 
-_ANNOTATED = 5
+_MAX_ERRORS_AND_WARNINGS = 5
 """GitHub shows ten annotations of a level, and API changes need some."""
-_NOTICES = 4
+_MAX_NOTICES = 4
 """For each kind of loss."""
 _LOST = "translation-lost"
 _EDITED = "page-edited"
@@ -28,8 +28,8 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
     """Yield the level and the annotation of the first few errors and warnings, then those of the other losses."""
     if diff is None:
         return
-    for problem in list_problems(diff)[:_ANNOTATED]:
-        if problem.level in {"error", "warning"} and not problem.reason:
+    for problem in list_problems(diff)[:_MAX_ERRORS_AND_WARNINGS]:
+        if problem.level in {"error", "warning"} and not problem.is_accepted:
             level: AnnotationLevel = "error" if problem.level == "error" else "warning"
             yield level, format_annotation(level, _describe(problem), title=problem.rule)
 
@@ -52,14 +52,15 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
 def _is_replaced_by_inherited(change: TranslationChange) -> bool:
     """Return whether the project's translation was removed, and a built-in or shared one now shows in its place."""
     before, after = change.before, change.after
-    if before is None or after is None or change.previous_english:
+    has_new_source_text = bool(change.previous_english)
+    if before is None or after is None or has_new_source_text:
         return False
     return before.origin == "project" and after.origin != "project" and before.text != after.text
 
 
 def _annotate_losses(losses: list[_Loss], rule: str, noun: str) -> Iterator[tuple[AnnotationLevel, str]]:
     """Yield a notice for each of the first losses, and one that counts the others."""
-    named = losses if len(losses) <= _NOTICES else losses[: _NOTICES - 1]
+    named = losses if len(losses) <= _MAX_NOTICES else losses[: _MAX_NOTICES - 1]
     for text, file, line in named:
         yield "notice", format_annotation("notice", text, file=sanitize_value(file), line=line, title=rule)
     if rest := len(losses) - len(named):

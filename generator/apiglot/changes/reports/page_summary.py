@@ -96,7 +96,8 @@ def _format_states(counts: Counter[str], states: Iterable[str], noun: str) -> st
 
 def format_page_summary(diff: PageDiff) -> str:
     """Return the counts over all locales; empty if everything was compared and nothing differs."""
-    if not diff.locales:
+    was_compared = bool(diff.locales)
+    if not was_compared:
         return "pages not compared"
     lost_urls = sum(problem.rule == "url-removed" for problem in diff.problems)
     errors = sum(problem.level == "error" for problem in diff.open_problems)
@@ -123,7 +124,7 @@ def list_problems(diff: PageDiff) -> list[PageProblem]:
         is_minor_loss = problem.rule == "translation-lost" and problem.level == "note"
         if problem.level != "hidden" and not is_minor_loss:
             shown.append(problem)
-    return sorted(shown, key=lambda problem: (bool(problem.reason), LEVELS.index(problem.level)))
+    return sorted(shown, key=lambda problem: (problem.is_accepted, LEVELS.index(problem.level)))
 
 
 def sort_pages(pages: Iterable[PageChange]) -> list[PageChange]:
@@ -175,7 +176,8 @@ def describe_origins(change: TranslationChange) -> str:
     if change.outcome == "approved":
         return ""
     before, after = _name_origin(change.before), _name_origin(change.after)
-    if before and after and before != after and change.outcome != "corrected":
+    has_new_origin = before and after and before != after
+    if has_new_origin and change.outcome != "corrected":
         return f"was {before}, now {after}"
     latest = change.after or change.before
     if latest and latest.origin == "project" and not latest.is_draft:
@@ -222,7 +224,7 @@ def _excerpt_change(segment: Segment) -> Iterator[tuple[str, str]]:
 def _shorten(text: str, head: int, tail: int) -> str:
     """Keep about `head` characters at the start and `tail` at the end, cutting at spaces."""
     line = text.replace("\n", " ¶ ")
-    if len(line) <= head + tail + _CONTEXT // 2:
+    if len(line) <= head + tail + _CONTEXT // 2:  # A cut would save too little.
         return line
     start, end = line[:head], line[len(line) - tail :]
     first_words, _, _ = start.rpartition(" ")

@@ -136,7 +136,7 @@ def _list_problems_text(diff: PageDiff) -> Iterator[Line]:
     shown = _limit_problems(problems)
     for problem in shown:
         yield (
-            Styled("  accepted ", "faint") if problem.reason else Styled(f"  {problem.level:<8}", problem.level),
+            Styled("  accepted ", "faint") if problem.is_accepted else Styled(f"  {problem.level:<8}", problem.level),
             Styled(f"{PROBLEM_TITLES[problem.rule]}: "),
             Styled(truncate_middle(sanitize_value(problem.path)), "code"),
             Styled(_sanitize_part(name_languages(problem))),
@@ -196,9 +196,10 @@ def list_page_details(diff: PageDiff) -> list[PageList]:
 
 
 def _render_problem(problem: PageProblem, diff: PageDiff) -> str:
-    level = f"accepted ({code_span(problem.reason)})" if problem.reason else f"**{problem.level}**"
+    level = f"accepted ({code_span(problem.reason)})" if problem.is_accepted else f"**{problem.level}**"
     subject = code_span(truncate_middle(problem.path))
-    if name_languages(problem):
+    needs_languages = bool(name_languages(problem))
+    if needs_languages:
         subject += f" in {code_span(', '.join(problem.locales))}"
     line = f"- {level} {PROBLEM_TITLES[problem.rule]}: {subject} (`{problem.rule}` `{problem.fingerprint}`)"
     edits = [_tag_words(generated, committed) for generated, committed in _list_edits(problem, diff)]
@@ -259,7 +260,8 @@ def _tag_words(before: Runs, after: Runs) -> str:
         # The exclamation marks keep the spaces at both ends.
         escaped = html_code(f"!{text}!").removeprefix("<code>!").removesuffix("!</code>")
         parts.append(_WORD_TAGS[state].format(escaped))
-    return f"<code>{''.join(parts).replace('</del><ins>', '</del> <ins>')}</code>"
+    spaced = "".join(parts).replace("</del><ins>", "</del> <ins>")
+    return f"<code>{spaced}</code>"
 
 
 def convert_pages(diff: PageDiff) -> dict[str, Any]:
@@ -307,8 +309,9 @@ def _convert_texts(before: Runs, after: Runs) -> dict[str, Any]:
 
 def _limit_problems(problems: Sequence[PageProblem]) -> Sequence[PageProblem]:
     """Return the first few problems, and more if they are errors."""
-    errors = sum(problem.level == "error" and not problem.reason for problem in problems)
-    return problems[: min(max(errors, _LISTED), _LISTED_ERRORS)]
+    errors = sum(problem.level == "error" and not problem.is_accepted for problem in problems)
+    listed_errors = min(errors, _LISTED_ERRORS)
+    return problems[: max(listed_errors, _LISTED)]
 
 
 def _list_edits(problem: PageProblem, diff: PageDiff) -> list[tuple[Runs, Runs]]:

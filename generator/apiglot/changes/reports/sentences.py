@@ -44,7 +44,7 @@ def describe_entry(entry: ReportEntry, max_operations: int | None = None) -> Ite
 
     It names all operations whose clients may break, or `max_operations` of them.
     """
-    return _describe_embedded_type(entry) if entry.members else _describe_change(entry, max_operations)
+    return _describe_embedded_type(entry) if entry.is_embedded_type else _describe_change(entry, max_operations)
 
 
 def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator[SentencePart]:
@@ -124,6 +124,7 @@ def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
     """Name the first few other places with the same change."""
     others = list(entry.also)
     if entry.change.rule == ENUM_GROWTH:
+        # Each new value is a change, but each enum is named once.
         places = {identify_place(change): change for change in others}
         others = [change for place, change in places.items() if place != identify_place(entry.change)]
     names = []

@@ -42,7 +42,7 @@ def format_verdict(report: Report) -> str:
     else:
         verdict = "Passed: no API errors" if report.is_api_only else "Passed: no errors"
     problems = report.pages.problems if report.pages else ()
-    accepted = len(report.acknowledged) + sum(1 for problem in problems if problem.reason)
+    accepted = len(report.acknowledged) + sum(1 for problem in problems if problem.is_accepted)
     if accepted:
         verdict += f" ({format_count(accepted, 'change')} acknowledged)"
     if caveats := _list_caveats(report.notices):
@@ -59,12 +59,14 @@ def _list_caveats(notices: Sequence[DiffNotice]) -> list[str]:
 
 def _count_tolerated_breaks(report: Report, counted: Sequence[Level]) -> str:
     """Return `2 breaking changes below error level` for those that the counted levels leave out, or ""."""
-    changes = [entry.change for entry in group_entries(report.changes)]
-    changes += (change for change in report.changes if change.level == "hidden" and not change.cause)
+    listed = [entry.change for entry in group_entries(report.changes)]
+    hidden_by_policy = [change for change in report.changes if change.level == "hidden" and not change.cause]
+    changes = listed + hidden_by_policy
     breaks = [change for change in changes if change.effect == "breaking" and change.level not in counted]
     if not breaks:
         return ""
-    text = f"{format_count(len(breaks), 'breaking change')} below {counted[-1]} level"
+    lowest_counted = counted[-1]
+    text = f"{format_count(len(breaks), 'breaking change')} below {lowest_counted} level"
     reasons = Counter(map(_explain_tolerance, breaks))
     shares = [f"{reasons[reason]} {reason}" for reason in _TOLERANCES if reasons[reason]]
     return f"{text} ({', '.join(shares)})" if shares else text

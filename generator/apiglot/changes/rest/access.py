@@ -54,28 +54,28 @@ def _format_requirements(requirements: set[frozenset[str]]) -> str:
 
 def _compare_servers(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
     """Yield the servers on which only one side has the operation's URL. A prefix may move between server and path."""
-    old, new = list_servers(base, models.base), list_servers(revision, models.revision)
-    # The name of a callback is no part of its URL.
-    base = replace(base, path=revision.path) if base.webhook else base
-    old_urls = {join_url(server, base): server for server in old or [DEFAULT_SERVER]}
-    new_urls = {join_url(server, revision): server for server in new or [DEFAULT_SERVER]}
+    old_servers, new_servers = list_servers(base, models.base), list_servers(revision, models.revision)
+    # The `path` of a callback is its name, which is no part of its URL, so a new name must not count.
+    comparable_base = replace(base, path=revision.path) if base.webhook else base
+    old_urls = {join_url(server, comparable_base): server for server in old_servers or [DEFAULT_SERVER]}
+    new_urls = {join_url(server, revision): server for server in new_servers or [DEFAULT_SERVER]}
 
     # A document that gains its first server, as from `/pets` to `https://example.com/pets`, has removed no URL.
-    only_names_host = False
-    if not old:
+    only_gains_host = False
+    if not old_servers:
         new_paths = {strip_origin(url) for url in new_urls}
-        only_names_host = bool(base.webhook) or new_paths.issuperset(old_urls)
-    removed_urls = [] if only_names_host else sorted(old_urls.keys() - new_urls.keys())
+        only_gains_host = bool(base.webhook) or new_paths.issuperset(old_urls)
+    removed_urls = [] if only_gains_host else sorted(old_urls.keys() - new_urls.keys())
     for url in removed_urls:
-        if old and new:
-            is_certain = not any(may_be_same_url(url, other) for other in new_urls)
-        elif base.webhook and not new:
-            is_certain = False
+        if old_servers and new_servers:
+            is_surely_gone = not any(may_be_same_url(url, other) for other in new_urls)
+        elif base.webhook and not new_servers:
+            is_surely_gone = False  # Without a server, a webhook has only a name, and no URL to compare.
         else:
             # Often, a side without servers just does not say where the API is. Only URLs of one form are comparable.
-            is_certain = all(_describe_origin(other) == _describe_origin(url) for other in new_urls)
-        yield location.compare_optional("server", old_urls[url], None, adjustment="" if is_certain else "undecided")
-    if new:
+            is_surely_gone = all(_describe_origin(other) == _describe_origin(url) for other in new_urls)
+        yield location.compare_optional("server", old_urls[url], None, adjustment="" if is_surely_gone else "undecided")
+    if new_servers:  # The default server is never reported as added.
         for url in sorted(new_urls.keys() - old_urls.keys()):
             yield location.compare_optional("server", None, new_urls[url])
 

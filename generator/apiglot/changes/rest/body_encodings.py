@@ -27,6 +27,7 @@ from apiglot.model.types import AnyType, Array, Map, Object, OneOf
 _RULE = "serialization-changed"
 _FORM_KEYWORDS = SERIALIZATION_KEYWORDS - {"xml"}
 _EXPLODED = "form, exploded"
+_NO_STYLE = ""
 _Payload = TypeVar("_Payload", Body, Response)
 
 
@@ -49,14 +50,10 @@ class EncodingComparer:
 
     def compare(self, base: Operation, revision: Operation, request: Location, response: Location) -> Iterator[Change]:
         """Yield the changes to one operation. The locations carry the two directions."""
-        # Model format 1 has neither the source of an operation nor a list of omissions.
-        unknown = self._old_unknown.get(base.source, SERIALIZATION_KEYWORDS)
-        unknown |= self._new_unknown.get(revision.source, SERIALIZATION_KEYWORDS)
-        # A keyword that one import found misplaced also explains the other's omission.
-        unknown -= self._misplaced.get(base.source, set()) | self._misplaced.get(revision.source, set())
+        unknown = self._find_unknown_keywords(base, revision)
         knows_xml = "xml" not in unknown
 
-        for old, new, place in _pair_payloads(base, revision, request, response):
+        for old, new, payload_location in _pair_payloads(base, revision, request, response):
             for old_media, new_media in match_media_types(old, new):
                 compares_xml = find_syntax(old_media.name) == "xml" and knows_xml
                 compares_form = is_form(old_media.name) and unknown.isdisjoint(_FORM_KEYWORDS)
@@ -65,13 +62,22 @@ class EncodingComparer:
 
                 old_schema = _resolve(old, old_media, self._models.base)
                 new_schema = _resolve(new, new_media, self._models.revision)
-                location = place.with_schemas(old_schema, new_schema)
+                location = payload_location.with_schemas(old_schema, new_schema)
                 if compares_xml:
                     yield from self._xml.compare(location)
                 elif isinstance(old, Body) and isinstance(new, Body):
                     old_form = _read_form(old, old_media, self._models.base.sources[base.source], old_schema)
                     new_form = _read_form(new, new_media, self._models.revision.sources[revision.source], new_schema)
                     yield from self._compare_forms(old_form, new_form, location, knows_xml=knows_xml)
+
+    def _find_unknown_keywords(self, base: Operation, revision: Operation) -> frozenset[str]:
+        """Return the keywords that the import of either side may not have read."""
+        # Model format 1 has neither the source of an operation nor a list of omissions, so all keywords are unknown.
+        in_base = self._old_unknown.get(base.source, SERIALIZATION_KEYWORDS)
+        in_revision = self._new_unknown.get(revision.source, SERIALIZATION_KEYWORDS)
+        # A keyword that one import found misplaced also explains the other's omission.
+        misplaced = self._misplaced.get(base.source, set()) | self._misplaced.get(revision.source, set())
+        return (in_base | in_revision) - misplaced
 
     def _compare_forms(
         self, base: dict[str, _FormField], revision: dict[str, _FormField], form: Location, *, knows_xml: bool
@@ -96,7 +102,7 @@ def _list_unknown_keywords(source: Source, index: Index) -> frozenset[str]:
     """Return the keywords that the import may not have read, as those before model format 4 did not.
 
     Since format 5, an import records which of its omissions were only misplaced. For an import of format 4, a stored
-    encoding or XML name is the proof.
+    encoding or XML name proves that it read all of these keywords.
     """
     omitted = {omission.what for omission in source.left_out}
     unknown = SERIALIZATION_KEYWORDS.intersection(omitted).difference(source.misplaced_keywords)
@@ -175,11 +181,12 @@ def _compare_value_encodings(old: Encoding, new: Encoding, value: SchemaNode, lo
     old_types, new_types = _list_content_types(old, value), _list_content_types(new, value)
     if old_style != new_style:
         # Editions of OpenAPI disagree on whether an object without a style is exploded or sent as JSON.
-        is_default = {old_style, new_style} == {"", _EXPLODED} and not (old.content_type or new.content_type)
+        may_be_same = {old_style, new_style} == {_NO_STYLE, _EXPLODED} and not (old.content_type or new.content_type)
         before = old_style or ", ".join(old_types)
         after = new_style or ", ".join(new_types)
-        return location.create_change(_RULE, before, after, adjustment="undecided" if is_default else "")
+        return location.create_change(_RULE, before, after, adjustment="undecided" if may_be_same else "")
 
+    # An old client sends the old types in a request, and accepts only those in a response.
     sent, accepted = (new_types, old_types) if location.direction == "response" else (old_types, new_types)
     if all(find_successor(name, accepted) for name in sent):
         return None
@@ -188,11 +195,12 @@ def _compare_value_encodings(old: Encoding, new: Encoding, value: SchemaNode, lo
 
 
 def _format_style(encoding: Encoding, node: SchemaNode) -> str:
-    """Return the style of a form's field, or "" if it is sent as one value in its content type."""
+    """Return the style of a form's field, or `_NO_STYLE` if it is sent as one value in its content type."""
     has_style = encoding.style or encoding.explode is not None or encoding.allow_reserved
     is_object = isinstance(node.type, Map | Object)
-    if not (isinstance(node.type, Array) or (is_object and has_style)):
-        return ""
+    uses_style = isinstance(node.type, Array) or (is_object and has_style)
+    if not uses_style:
+        return _NO_STYLE
 
     style = encoding.style or "form"
     explodes_by_default = style == "form"

@@ -20,7 +20,11 @@ from apiglot.model.api import Api, Body, MediaType, Operation, Response
 from apiglot.model.types import AnyType, iter_references
 
 _Payload = TypeVar("_Payload", Body, Response)
-_INLINE_ROOT = re.compile(r"(?P<stem>operations\..+?\.(?:body|response\.[^.]+))(?:\.\d+)?(?=\.|\Z)")
+_INLINE_ROOT = re.compile(
+    r"(?P<stem>operations\..+?\.(?:body|response\.[^.]+))"  # `operations.addPet.body`, `operations.getPet.response.200`
+    r"(?:\.\d+)?"  # `.2` for the second schema of the payload
+    r"(?=\.|\Z)"  # The name of a nested type goes on, as in `.owner`.
+)
 """Matches the name of an inline payload, such as `operations.addPet.body.2`."""
 
 
@@ -73,9 +77,10 @@ def _index_media_types(operation: Operation) -> dict[str, set[str]]:
 
 
 def _report_removal(name: str, remaining: Collection[str], location: Location) -> Change:
+    is_range = "*" in name  # `image/*` does not say which types clients use.
     if find_successor(name, remaining) is not None:
         adjustment = "implied"
-    elif "*" in name or not remaining:
+    elif is_range or not remaining:
         adjustment = "undecided"
     else:
         adjustment = ""
@@ -101,13 +106,14 @@ def _normalize(name: str) -> str:
 def pair_by_media_type(base: _Payload, revision: _Payload) -> Iterator[tuple[str, _Payload, _Payload]]:
     """Yield a suffix for the path, and both payloads with one schema each. Only the first pair keeps their texts."""
     has_schema_per_type = any(media.type for media in (*base.content, *revision.content))
-    if not (base.content and revision.content and has_schema_per_type):
+    both_list_media_types = base.content and revision.content
+    if not (both_list_media_types and has_schema_per_type):
         yield "", base, revision
         return
     # Media types with the same two schemas are compared once, under the name of the first.
     names: dict[tuple[_Payload, _Payload], str] = {}
     for old, new in match_media_types(base, revision):
-        names.setdefault((_select(base, old), _select(revision, new)), old.name)
+        names.setdefault((_narrow_to_media_type(base, old), _narrow_to_media_type(revision, new)), old.name)
     # Without a common media type there are no schemas to compare, but the texts can still differ.
     if not names:
         yield "", replace(base, type=AnyType(), facts=None), replace(revision, type=AnyType(), facts=None)
@@ -133,7 +139,8 @@ def match_media_types(base: Body | Response, revision: Body | Response) -> Itera
                 yield old, new
 
 
-def _select(payload: _Payload, media: MediaType) -> _Payload:
+def _narrow_to_media_type(payload: _Payload, media: MediaType) -> _Payload:
+    """Return a payload with only the schema of one media type. One without a `type` shares the payload's schema."""
     owner = media if media.type else payload
     return replace(payload, type=owner.type or AnyType(), facts=owner.facts, content=())
 
@@ -178,7 +185,8 @@ def _align_roots(old: dict[str, _InlineRoot], new: dict[str, _InlineRoot]) -> di
     """
     roots = {*old.values(), *new.values()}
     stems = {root.stem for root in roots}
-    if len(stems) != 1 or len(roots) == 1:
+    differ_only_in_number = len(stems) == 1 and len(roots) > 1
+    if not differ_only_in_number:
         return {}
     stem = stems.pop()
 

@@ -27,6 +27,7 @@ def match_operations(base: Index, revision: Index) -> dict[str, str]:
     `GET /api/pets/{id}` matches `GET /pets/{petId}` on the server `/api`. An operation whose URL is gone still
     matches one with its method and path, so that the report names the server that changed.
     """
+    # The usual case: an operation keeps its method, its path and at least one URL.
     matches = {}
     for request in base.operations.keys() & revision.operations.keys():
         old, _ = base.operations[request]
@@ -125,7 +126,7 @@ def list_servers(operation: Operation, index: Index) -> set[str]:
     for position, template in enumerate(operation.servers):
         servers = [server for server in declared if server.url == template]
         # Several servers can share a URL template and differ in the defaults of its variables.
-        if position == 0 and operation.server_defaults:
+        if position == 0 and operation.server_defaults:  # An operation stores them only for its first server.
             with_same_defaults = [server for server in servers if _list_defaults(server) == operation.server_defaults]
             servers = with_same_defaults or servers
         urls |= _expand_variables(servers[0] if servers else Server(url=template))

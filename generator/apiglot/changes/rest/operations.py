@@ -104,23 +104,16 @@ def _compare_operation(
     base: Operation, revision: Operation, location: Location, models: ModelPair, encodings: EncodingComparer
 ) -> Iterator[Change]:
     """Yield the changes to one operation, with paths relative to it."""
-    # First remove the differences that come from how each side was imported, and not from the API.
-    if _has_derived_id(base) and _has_derived_id(revision):
-        base = replace(base, id=revision.id)
-    revision = drop_unread_parts(base, revision, models)
-    if _mixes_model_formats(base, revision):
-        base, revision = _strip_to_format_1(base), _strip_to_format_1(revision)
-    if base.tag and revision.tag and base.is_rest != revision.is_rest:
-        base, revision = _strip_rest_attributes(base), _strip_rest_attributes(revision)
+    base, revision = _remove_import_differences(base, revision, models)
     # Media types are compared per response where possible. The row for `produces` must then find no difference.
     remaining = base
-    if location.direction and knows_each_response(base) and knows_each_response(revision):
+    if location.is_rest and knows_each_response(base) and knows_each_response(revision):
         yield from compare_response_media_types(base, revision, location)
         remaining = replace(base, produces=revision.produces)
     yield from compare_records(_join_texts(remaining), _join_texts(revision), location, OPERATION)
 
     request = response = location
-    if location.direction:
+    if location.is_rest:
         request = replace(location, direction="request")
         response = replace(location, direction="response")
     # The API sends a webhook's request, and the client sends its response.
@@ -134,6 +127,28 @@ def _compare_operation(
     if base.responses != revision.responses:
         yield from _compare_responses(base, revision, response, models)
     yield from encodings.compare(base, revision, request, response)
+
+
+def _remove_import_differences(base: Operation, revision: Operation, models: ModelPair) -> tuple[Operation, Operation]:
+    """Return both operations without the differences that come from how each was imported, and not from the API."""
+    if _has_derived_id(base) and _has_derived_id(revision):
+        base = replace(base, id=revision.id)
+    revision = drop_unread_parts(base, revision, models)
+    if _mixes_model_formats(base, revision):
+        base, revision = _strip_to_format_1(base), _strip_to_format_1(revision)
+    if _mixes_api_types(base, revision):
+        base, revision = _strip_rest_attributes(base), _strip_rest_attributes(revision)
+    return base, revision
+
+
+def _mixes_api_types(base: Operation, revision: Operation) -> bool:
+    """Return whether one import classified the operation as REST, and the other as Kubernetes.
+
+    Imports before model format 5 took any path such as `/apis/x/v1` for Kubernetes, and dropped its servers.
+    """
+    # An import chooses the `api_type` only of an operation with a tag. Without one, `is_rest` is always false.
+    are_both_classified = bool(base.tag and revision.tag)
+    return are_both_classified and base.is_rest != revision.is_rest
 
 
 def _has_derived_id(operation: Operation) -> bool:
@@ -151,7 +166,7 @@ def _compare_parameters(
 ) -> Iterator[Change]:
     old = _index_parameters(base, models.base)
     new = _index_parameters(revision, models.revision)
-    if _mixes_model_formats(base, revision) and location.direction:
+    if _mixes_model_formats(base, revision) and location.is_rest:
         old = {key: _strip_serialization(parameter) for key, parameter in old.items()}
         new = {key: _strip_serialization(parameter) for key, parameter in new.items()}
 
@@ -218,7 +233,7 @@ def _compare_presence(
     old_type = base.type if base else None
     new_type = revision.type if revision else None
     change = location.compare_optional(subject, old_type, new_type, variant=variant)
-    if not isinstance(base, Keywords):
+    if not isinstance(base, Keywords):  # Only a removed parameter or header can have been deprecated.
         return change
     resolved = SchemaNode(base.type, base, models.base.definitions)
     return replace(change, deprecated=base.deprecated, sunset=resolved.keywords.sunset)
@@ -243,7 +258,7 @@ def _compare_responses(base: Operation, revision: Operation, location: Location,
         if code not in old:
             yield location.compare_optional("response", None, code)
         elif code not in new:
-            loses_success = location.direction and code.startswith("2") and "2XX" not in new
+            loses_success = location.is_rest and code.startswith("2") and "2XX" not in new
             yield location.compare_optional("response", code, None, variant="success" if loses_success else "")
         else:
             response_location = location.extend(f" response {code}")
@@ -300,16 +315,28 @@ def _accepts_old_text(parameter: Parameter, old: SchemaNode, new: SchemaNode) ->
     """Return whether a parameter still accepts every old value. Numbers and booleans were always sent as text."""
     are_inline_lists = isinstance(old.type, Array) and isinstance(new.type, Array) and not (old.names or new.names)
     if are_inline_lists:
-        old, new = old.item, new.item
-    elif isinstance(new.type, Array) and parameter.serialization == ("form", True):
-        # In the exploded form style, `shop=1` is also a list of one item.
-        fewest, most = new.size_range
-        allows_one_item = fewest <= 1 <= most
-        if not allows_one_item or new.keywords.enum or new.keywords.other_rules:
-            return False
-        new = new.item
-        if old.scalar and new.type == old.type and new.inline_keywords() == Keywords():
-            return True
+        return _becomes_any_string(old.item, new.item)
+    # In the exploded form style, `shop=1` is also a list of one item.
+    if isinstance(new.type, Array) and parameter.serialization == ("form", True):
+        return _fits_as_only_item(old, new)
+    return _becomes_any_string(old, new)
+
+
+def _fits_as_only_item(old: SchemaNode, new_list: SchemaNode) -> bool:
+    """Return whether a list accepts each old value as its only item."""
+    fewest, most = new_list.size_range
+    allows_one_item = fewest <= 1 <= most
+    if not allows_one_item or new_list.keywords.enum or new_list.keywords.other_rules:
+        return False
+    item = new_list.item
+    is_same_scalar = old.scalar and item.type == old.type
+    if is_same_scalar and item.inline_keywords() == Keywords():
+        return True
+    return _becomes_any_string(old, item)
+
+
+def _becomes_any_string(old: SchemaNode, new: SchemaNode) -> bool:
+    """Return whether a single value, such as an integer, becomes a string without constraints."""
     is_restricted = (
         new.keywords.enum or new.keywords.pattern or new.keywords.other_rules or new.size_range != (0, math.inf)
     )
@@ -335,6 +362,7 @@ def _compare_serialization(base: Parameter, revision: Parameter, location: Locat
         _format_serialization(revision),
         adjustment="equivalent" if is_equivalent else "",
     )
+    # Stating a default changes nothing, but a row that yields nothing would be reported as `unclassified`.
     yield replace(change, level="hidden") if is_identical else change
 
 
@@ -346,7 +374,8 @@ def _format_serialization(parameter: Parameter) -> str:
 PARAMETER: tuple[Comparison, ...] = (
     flag_row("required", "parameter-became-required", "parameter-became-optional"),
     (("style", "explode"), _compare_serialization),
-    (("key", "name", "location", "type", "allow_reserved"), None),
+    (("type",), None),  # `SchemaComparer` compares it.
+    (("key", "name", "location", "allow_reserved"), None),  # Ignored once two parameters are paired.
 )
 """The attributes that a parameter adds to `Keywords`."""
 
@@ -359,9 +388,10 @@ OPERATION: tuple[Comparison, ...] = (
     value_row("sunset", "sunset-changed"),
     media_type_row("consumes"),
     media_type_row("produces"),
-    (("servers", "server_defaults", "security"), None),
-    (("code_samples", "internal"), None),
-    (("method", "path", "parameters", "body", "responses", "tag", "other_tags", "badges", "source"), None),
-    (("api_type", "unread_parameters"), None),
+    (("servers", "server_defaults", "security"), None),  # `compare_access` compares these.
+    (("parameters", "body", "responses"), None),  # `_compare_operation` compares these.
+    (("method", "path"), None),  # `match_operations` pairs operations by these.
+    # These describe the page or the import, not the API.
+    (("code_samples", "internal", "tag", "other_tags", "badges", "source", "api_type", "unread_parameters"), None),
 )
 """How each attribute of an operation is compared."""

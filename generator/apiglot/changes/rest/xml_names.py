@@ -44,7 +44,7 @@ class _Value(NamedTuple):
 
     usage: Location
     """The value as reached from the body, with its schemas and its direction."""
-    place: Location
+    report_at: Location
     """Where its changes are reported."""
     name: str
     """Its name unless the schema states one. Empty for a body, which is named after its type."""
@@ -55,17 +55,17 @@ class XmlComparer:
 
     def __init__(self, models: ModelPair) -> None:
         self._models = models
-        self._entered: set[object] = set()
+        self._visited: set[object] = set()
 
     def compare(self, location: Location, name: str = "") -> Iterator[Change]:
         """Yield the changes to a body, or to the part of a form that has this name."""
-        pending = deque([_Value(location, location, name)])
+        pending = deque([_Value(usage=location, report_at=location, name=name)])
         while pending:
             value = pending.popleft()
             for old, new in _pair_elements(value):
                 if self._has_moved(old, new):
                     yield self._report(old, new, value)
-                pending += self._enter(value.usage.with_schemas(old.node, new.node), value.place)
+                pending += self._iter_unvisited_children(value.usage.with_schemas(old.node, new.node), value.report_at)
 
     @cached_property
     def _namespaces(self) -> tuple[dict[str, str], dict[str, str]]:
@@ -88,30 +88,33 @@ class XmlComparer:
         is_body = not value.name
         type_names = value.usage.context.new.names
         if renaming_type:
-            place = self._models.locate_definition(renaming_type)
+            report_at = self._models.locate_definition(renaming_type)
             old_path, new_path = old_path[-1:], new_path[-1:]  # The wrappers belong to the type's users.
         elif is_body and type_names:
-            place = self._models.locate_definition(type_names[0])
+            report_at = self._models.locate_definition(type_names[0])
         else:
-            place = value.place
+            report_at = value.report_at
 
         # A type may have been renamed in the document alone.
         is_renamed_type = old.is_named_by_type and new.is_named_by_type and old_path[0].name != new_path[0].name
         before, after = _format_path(old_path), _format_path(new_path)
         adjustment = "undecided" if is_renamed_type else ""
-        return place.create_change("serialization-changed", before, after, adjustment=adjustment)
+        return report_at.create_change("serialization-changed", before, after, adjustment=adjustment)
 
-    def _enter(self, usage: Location, place: Location) -> Iterator[_Value]:
-        """Yield the values inside an element, and inside the subtypes that can take its place."""
+    def _iter_unvisited_children(self, usage: Location, report_at: Location) -> Iterator[_Value]:
+        """Yield the values inside an element, and inside the subtypes that can take its place.
+
+        A pair of named types is marked as visited, and yields nothing the next time.
+        """
         old, new = usage.context.old, usage.context.new
         if old.names and new.names:
             key = (tuple(old.names), tuple(new.names), usage.direction)
-            if key in self._entered:
+            if key in self._visited:
                 return
-            self._entered.add(key)
+            self._visited.add(key)
 
         if isinstance(old.type, Map) and isinstance(new.type, Map):
-            yield _Value(usage.enter_items(), place, _UNKNOWN_NAME)
+            yield _Value(usage.enter_items(), report_at, _UNKNOWN_NAME)
         for name in sorted(old.fields.keys() & new.fields.keys()):
             field = usage.enter_field(name, old.get_child(name), new.get_child(name))
             if not field.is_unused:
@@ -119,7 +122,7 @@ class XmlComparer:
                 yield _Value(field, owner.enter_field(name, field.context.old, field.context.new), name)
         for name in sorted(list_subtypes(old) & list_subtypes(new)):
             subtypes = self._models.base.get_node(name), self._models.revision.get_node(name)
-            yield from self._enter(usage.with_schemas(*subtypes), place)
+            yield from self._iter_unvisited_children(usage.with_schemas(*subtypes), report_at)
 
 
 def iter_hints(definition: Definition) -> Iterator[Xml]:
@@ -146,14 +149,16 @@ def _pair_elements(value: _Value) -> Iterator[tuple[_Element, _Element]]:
     """Pair the elements that a value can be. Alternatives are matched by their type, or else by their fields."""
     base = list(_iter_elements(value.usage.context.old, value.name, set()))
     revision = list(_iter_elements(value.usage.context.new, value.name, set()))
+    has_alternatives = len(base) > 1 or len(revision) > 1
     old_types = {old.node.declared_type for old in base}
     for old in base:
         candidates = [new for new in revision if new.depth == old.depth]
-        if len(base) > 1 or len(revision) > 1:
+        if has_alternatives:
             candidates = _select_same_alternative(old, candidates, old_types)
         if candidates:
             # Several lists among the alternatives can have the same items.
-            yield old, next((new for new in candidates if new.path == old.path), candidates[0])
+            at_same_path = (new for new in candidates if new.path == old.path)
+            yield old, next(at_same_path, candidates[0])
 
 
 def _select_same_alternative(old: _Element, candidates: list[_Element], old_types: set[Type]) -> list[_Element]:
@@ -170,33 +175,36 @@ def _has_same_shape(old: SchemaNode, new: SchemaNode) -> bool:
 
 
 def _iter_elements(node: SchemaNode, name: str, outer_types: set[Type]) -> Iterator[_Element]:
-    """Yield the elements that a value can be, looking through lists and alternatives."""
+    """Yield the elements that a value can be, looking through lists and alternatives.
+
+    `name` is as in `_Value`. `outer_types` are the lists and choices that the recursion is inside.
+    """
     if node.type in outer_types:  # A list can be its own item.
         return
     hints = merge_xml(node.layers)
-    step = replace(hints, name=hints.name or name or _get_type_name(node))
+    named = replace(hints, name=hints.name or name or _get_type_name(node))
     is_named_by_type = not (hints.name or name)
 
     if isinstance(node.type, Array):
         # The name of a list counts only if it is wrapped.
-        item_name = step.name if hints.wrapped else name
+        item_name = named.name if hints.wrapped else name
         items = list(_iter_elements(node.item, item_name, outer_types | {node.type}))
         if not hints.wrapped:
             yield from (item._replace(depth=item.depth + 1) for item in items)
             return
-        wrapper = replace(step, attribute=False)
+        wrapper = replace(named, attribute=False)
         for item in items:
             yield _Element(item.node, (wrapper, *item.path), item.depth + 1, is_named_by_type)
         if not items:  # A list of itself has only wrappers.
-            yield _Element(node, (wrapper,), 1, is_named_by_type)
+            yield _Element(node, (wrapper,), depth=1, is_named_by_type=is_named_by_type)
     elif isinstance(node.type, OneOf):
         for option in node.type.options:
             alternative = SchemaNode(option, Keywords(xml=hints), node.definitions)
             yield from _iter_elements(alternative, name, outer_types | {node.type})
         if node.fields:  # All alternatives have these.
-            yield _Element(node, (step,), 0, is_named_by_type)
+            yield _Element(node, (named,), depth=0, is_named_by_type=is_named_by_type)
     else:
-        yield _Element(node, (step,), 0, is_named_by_type)
+        yield _Element(node, (named,), depth=0, is_named_by_type=is_named_by_type)
 
 
 def _get_type_name(node: SchemaNode) -> str:

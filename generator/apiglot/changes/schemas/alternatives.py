@@ -34,8 +34,9 @@ def align_alternatives(base: Api, revision: Api) -> Api:
     while renames := find_retitled(base, revision):
         base = _rename(base, renames)
     old, new = _group_alternatives(base), _group_alternatives(revision)
+    # Outer owners sort first. Renaming their alternatives also renames the nested owners, so `old` is rebuilt.
     for owner in sorted(new):
-        if renames := _match(owner, old[owner], new[owner]):
+        if renames := _renumber(owner, old[owner], new[owner]):
             base = _rename(base, renames)
             old = _group_alternatives(base)
     return base
@@ -58,7 +59,7 @@ def _collect_features(definition: Definition) -> set[object]:
     return features
 
 
-def _match(owner: str, old: _Alternatives, new: _Alternatives) -> dict[str, str]:
+def _renumber(owner: str, old: _Alternatives, new: _Alternatives) -> dict[str, str]:
     """Return the new names of one owner's alternatives, by greedy matching.
 
     The pair with the fewest differing features goes first. In a tie, an alternative keeps its number.
@@ -117,9 +118,9 @@ def find_retitled(base: Api, revision: Api) -> dict[str, str]:
     if not removed or not added:
         return {}
 
-    successors = _index_options(revision)
+    successors = _index_alternatives(revision)
     renames = {}
-    for position, name in _index_options(base).items():
+    for position, name in _index_alternatives(base).items():
         successor = successors.get(position, "")
         if name not in removed or successor not in added:
             continue
@@ -133,7 +134,7 @@ def _summarize_shape(definition: Definition) -> object:
     return definition.enum, [(field.name, field.enum) for field in definition.fields]
 
 
-def _index_options(api: Api) -> dict[tuple[str, int], str]:
+def _index_alternatives(api: Api) -> dict[tuple[str, int], str]:
     """Return the name of each alternative by its owner and its position."""
     types: list[Type | None] = [parameter.type for parameter in api.parameters]
     for definition in api.definitions():
@@ -145,19 +146,19 @@ def _index_options(api: Api) -> dict[tuple[str, int], str]:
 
     options = {}
     for type_ in types:
-        for index, name in _iter_options(type_):
+        for index, name in _iter_alternatives(type_):
             owner, _, _ = name.rpartition(".")
             options[owner, index] = name
     return options
 
 
-def _iter_options(type_: Type | None, index: int | None = None) -> Iterator[tuple[int, str]]:
+def _iter_alternatives(type_: Type | None, index: int | None = None) -> Iterator[tuple[int, str]]:
     """Yield the position and the name of each alternative in a type. `index` is the type's own position in a choice."""
     match type_:
         case OneOf(options):
             for position, option in enumerate(options):
-                yield from _iter_options(option, position)
+                yield from _iter_alternatives(option, position)
         case Array(inner) | Map(inner):
-            yield from _iter_options(inner, index)
+            yield from _iter_alternatives(inner, index)
         case Ref(name) if index is not None:
             yield index, name

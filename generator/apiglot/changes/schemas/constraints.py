@@ -41,7 +41,7 @@ def _compare_enums(base: Keywords, revision: Keywords, location: Location) -> It
 def _find_field_description(location: Location) -> str:
     """Return the old description of the nearest field. It also describes that field's list items and map values."""
     context = location.context
-    while not context.name and context.parent:
+    while not context.name and context.parent:  # Items and map values have no name.
         context = context.parent
     return context.old.keywords.description
 
@@ -173,7 +173,8 @@ def _compare_patterns(base: Keywords, revision: Keywords, location: Location) ->
     if base.pattern == "" and change.effect == "may-break" and location.direction == "response":
         change = classify(change, "response-only")  # The empty pattern allowed every string.
 
-    is_undecided = change.effect == "may-break" and base.pattern is not None and revision.pattern
+    is_replaced = base.pattern is not None and bool(revision.pattern)
+    is_undecided = is_replaced and change.effect == "may-break"
     is_sent = location.direction in ("request", "both")
     if is_undecided and is_sent:
         refused = find_refused_string(location.context)
@@ -187,7 +188,7 @@ def _compare_other_rules(base: Keywords, revision: Keywords, location: Location)
     """Compare raw JSON Schema. `writeOnly` restricts responses, unlike every other keyword."""
     old, new = set(base.other_rules), set(revision.other_rules)
     changes = list(location.compare_sets("schema-rule", old - {WRITE_ONLY}, new - {WRITE_ONLY}))
-    if location.direction and not location.is_unused:
+    if location.is_rest and not location.is_unused:
         yield from judge_raw_rules(changes, location)
     else:
         yield from changes
@@ -217,7 +218,7 @@ def _compare_read_only(_base: Keywords, revision: Keywords, location: Location) 
     if revision.read_only:
         yield location.create_change("read-only-added")
     else:
-        is_required = location.direction and getattr(revision, "required", False)
+        is_required = location.is_rest and getattr(revision, "required", False)
         yield location.create_change("read-only-removed", variant="required" if is_required else "")
 
 

@@ -23,12 +23,14 @@ def compare_discriminators(location: Location) -> Iterator[Change]:
     old_field, new_field = _find_field(old), _find_field(new)
     if old_field != new_field:
         is_added_or_removed = old_field is None or new_field is None
-        is_redundant = is_added_or_removed and _members_identify_themselves(old if old_field else new)
+        side_with_field = old if old_field else new
+        is_redundant = is_added_or_removed and _members_identify_themselves(side_with_field)
         adjustment = "implied" if is_redundant else ""
         yield location.compare_optional("discriminator", old_field, new_field, adjustment=adjustment)
         return
 
     old_targets, new_targets = map_values(old), map_values(new)
+    # The name of a subtype selects it without a mapping, so such an entry may come and go.
     removed = [value for value in old_targets if value not in new_targets and not _selects_subtype(value, new)]
     added = [value for value in new_targets if value not in old_targets and not _selects_subtype(value, old)]
     for value in removed:
@@ -55,7 +57,8 @@ def map_values(node: SchemaNode) -> dict[str, str]:
         # An inline member has a heading, and no name that a client could send.
         public_names = [name for name in member.names if not node.definitions[name].heading]
         implicit_values = public_names[:1]
-        if type_name not in mapped and mapped.isdisjoint(implicit_values):
+        is_mapped = any(name in mapped for name in (type_name, *implicit_values))
+        if not is_mapped:
             for value in _list_enum_values(member, discriminator.field) or implicit_values:
                 values[value] = type_name
     return dict(sorted(values.items()))

@@ -29,11 +29,17 @@ def define_empty_objects(own: dict[str, Definition], other: Mapping[str, Definit
     owners: dict[str, str] = {}
 
     def define(holder: _Holder, other_type: Type, owner: str) -> _Holder:
-        """Point a field or definition at a new, empty definition, if only the other side defines its object."""
+        """Point a field or definition at a new, empty definition, if only the other side defines its object.
+
+        The new definition is added to `own` and `owners`.
+        """
         leaf, depth = _find_leaf(other_type)
-        # An inline type is named after its owner. A type with a name of its own is a real change of type.
-        if not isinstance(leaf, Ref) or leaf.name in own or not leaf.name.startswith(f"{owner}."):
+        if not isinstance(leaf, Ref) or leaf.name in own:
             return holder
+        # An inline type is named after its owner. A type with a name of its own is a real change of type.
+        if not leaf.name.startswith(f"{owner}."):
+            return holder
+        # Without its fields, the other side's `[]Lamp.bulbs` would be `[]object`. This side must have that type.
         target = other.get(leaf.name)
         if target is None or _replace_leaf(other_type, target.type) != holder.type:
             return holder
@@ -46,7 +52,8 @@ def define_empty_objects(own: dict[str, Definition], other: Mapping[str, Definit
         if own[name] != other[name]:
             other_types = {field.name: field.type for field in other[name].fields}
             fields = tuple(define(field, other_types.get(field.name, field.type), name) for field in own[name].fields)
-            own[name] = replace(define(own[name], other[name].type, name), fields=fields)
+            definition = define(own[name], other[name].type, name)  # It can itself be a list of objects.
+            own[name] = replace(definition, fields=fields)
     return owners
 
 

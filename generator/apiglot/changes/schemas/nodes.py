@@ -43,6 +43,7 @@ class SchemaNode(ResolvedType):
         self.declared_keywords = keywords or NO_KEYWORDS
         super().__init__(type_, self.declared_keywords, definitions)
         self._children: dict[str, SchemaNode] = {}
+        # Both steps can replace `type` with a simpler one, and the second sees the result of the first.
         self._normalize_open_choice()
         if isinstance(self.type, OneOf | AnyType):
             self._normalize_enum()
@@ -73,20 +74,26 @@ class SchemaNode(ResolvedType):
 
     def _normalize_enum(self) -> None:
         """Read a choice between string constants, or an enum of strings without a type, as an enum of strings."""
-        enum = next((layer.enum for layer in self.layers if layer.enum), ())
-        if isinstance(self.type, OneOf):
-            if enum:
-                return
-            values: list[Json] = []
-            for option in self.type.options:
-                definition = self._get_definition(option)
-                if definition is None or not _is_plain_enum(definition):
-                    return
-                values += definition.enum
-            enum = tuple(values)
+        stated = next((layer.enum for layer in self.layers if layer.enum), ())
+        if not isinstance(self.type, OneOf):
+            enum = stated
+        elif stated:
+            return  # Both the enum and the alternatives restrict the value.
+        else:
+            enum = self._join_plain_enums(self.type)
         if enum and all(isinstance(member.value, str) for member in enum):
             self.type = Scalar("string")
             self.layers.append(Keywords(enum=enum))
+
+    def _join_plain_enums(self, choice: OneOf) -> tuple[Json, ...]:
+        """Return the values of all alternatives, or nothing unless each alternative is a plain enum."""
+        values: list[Json] = []
+        for option in choice.options:
+            definition = self._get_definition(option)
+            if definition is None or not _is_plain_enum(definition):
+                return ()
+            values += definition.enum
+        return tuple(values)
 
     @cached_property
     def keywords(self) -> Keywords:
@@ -98,6 +105,7 @@ class SchemaNode(ResolvedType):
                 if name in _CUMULATIVE:
                     merged[name] = merged.get(name, ()) + value
                 elif name in _TEXTS or value != getattr(NO_KEYWORDS, name):
+                    # The first layer sets every text, even an empty one, so that no later layer can.
                     merged.setdefault(name, value)
         merged["other_rules"] = tuple(rule for rule in merged["other_rules"] if not self.has_applied(rule))
         return Keywords(**merged)
@@ -126,7 +134,7 @@ class SchemaNode(ResolvedType):
         return node
 
     def inline_keywords(self, depth: int = 4) -> Keywords:
-        """Return the constraints, with those of referenced item types inlined too."""
+        """Return the constraints, with those of referenced item types inlined too, up to `depth` lists or maps down."""
         if depth and isinstance(self.type, Array | Map):
             items = self.item.inline_keywords(depth - 1)
             return replace(self.keywords, items=None if items == NO_KEYWORDS else items)

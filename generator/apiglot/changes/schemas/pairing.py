@@ -132,10 +132,12 @@ def _rule_similarity(base: Validation, revision: Validation) -> float:
     if base.message and base.message == revision.message:
         return 2
     old, new = _count_words(base.rule), _count_words(revision.rule)
-    if _overlap(old, new) < _MIN_OVERLAP:
+    if _share_of_longer(old, new) < _MIN_OVERLAP:
         return 0
     # The expressions of one list look alike; their messages tell them apart.
-    return (_containment(old, new) + _containment(_count_words(base.message), _count_words(revision.message))) / 2
+    return (
+        _share_of_shorter(old, new) + _share_of_shorter(_count_words(base.message), _count_words(revision.message))
+    ) / 2
 
 
 @lru_cache(maxsize=512)
@@ -143,12 +145,12 @@ def _count_words(text: str) -> Counter[str]:
     return Counter(_WORD.findall(text))
 
 
-def _containment(base: Counter[str], revision: Counter[str]) -> float:
+def _share_of_shorter(base: Counter[str], revision: Counter[str]) -> float:
     """Return the fraction of the shorter text's words that the other has too."""
     return (base & revision).total() / max(min(base.total(), revision.total()), 1)
 
 
-def _overlap(base: Counter[str], revision: Counter[str]) -> float:
+def _share_of_longer(base: Counter[str], revision: Counter[str]) -> float:
     """Return the fraction of the longer text's words that the other has too."""
     return (base & revision).total() / max(base.total(), revision.total(), 1)
 
@@ -167,7 +169,8 @@ class _Choice(NamedTuple):
 def _iter_choices(keywords: Keywords) -> Iterator[_Choice]:
     for union in keywords.unions:
         members = {f"{field} ({value})" if value else field for field, value in union.fields}
-        yield _Choice(f" union {union.discriminator}".rstrip(), tuple(sorted(members)), bool(union.discriminator))
+        name = f" union {union.discriminator}".rstrip()
+        yield _Choice(name, tuple(sorted(members)), discriminated=bool(union.discriminator))
     for choice in keywords.required_sets:
         yield _convert_required_set(choice)
 
@@ -179,9 +182,9 @@ def _convert_required_set(choice: RequiredSet) -> _Choice:
 
 def compare_choices(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:
     """Yield the added and removed choices, and the changes to the members of the others."""
-    enforced = {_convert_required_set(choice): choice for choice in revision.required_sets}
+    required_sets = {_convert_required_set(choice): choice for choice in revision.required_sets}
     for old, new in _pair_by_similarity(_iter_choices(base), _iter_choices(revision), _choice_similarity):
-        adjustment = judge_required_set(enforced[new], location.context) if new in enforced else ""
+        adjustment = judge_required_set(required_sets[new], location.context) if new in required_sets else ""
         if old and new:
             yield from _compare_members(old, new, location, adjustment)
         elif old:
@@ -196,9 +199,10 @@ def _compare_members(old: _Choice, new: _Choice, owner: Location, adjustment: st
     common = ", ".join(sorted(old_members & new_members))
     location = owner.extend(f"{old.name} ({common})")
     for member in sorted(old_members ^ new_members):
+        names_fields = bool(member)  # An alternative that requires nothing is the empty string.
         if member in old_members:
             yield location.create_change("one-of-member-removed", base=member, adjustment=adjustment)
-        elif member and adjustment == "implied":
+        elif names_fields and adjustment == "implied":
             # A new alternative that breaks nothing keeps its warning, because readers may not know it.
             yield location.create_change("one-of-member-added", revision=member)
         else:
@@ -208,5 +212,6 @@ def _compare_members(old: _Choice, new: _Choice, owner: Location, adjustment: st
 def _choice_similarity(base: _Choice, revision: _Choice) -> float:
     if base.name != revision.name:
         return 0
-    overlap = _overlap(Counter(base.members), Counter(revision.members))
+    overlap = _share_of_longer(Counter(base.members), Counter(revision.members))
+    # Unions with the same discriminator are a pair even without a common member.
     return overlap + 1 if base.discriminated else overlap

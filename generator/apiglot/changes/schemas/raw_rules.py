@@ -58,27 +58,28 @@ def judge_raw_rules(changes: list[Change], location: Location) -> Iterator[Chang
     rules = [Json(json.loads(change.base or change.revision)) for change in effective]
     refused = _find_witnesses(old, new, rules) if location.direction != "response" else []
     unexpected = _find_witnesses(new, old, rules) if location.direction != "request" else []
-    added: set[str] = set()
-    removed: set[str] = set()
+    added_keywords: set[str] = set()
+    removed_keywords: set[str] = set()
     for change in changes:
         if change.revision:
-            added |= _list_keywords(change.revision)
+            added_keywords |= _list_keywords(change.revision)
         if change.base:
-            removed |= _list_keywords(change.base)
+            removed_keywords |= _list_keywords(change.base)
 
     for change in changes:
-        keywords: set[str] = set()
+        is_addition, is_removal = bool(change.revision), bool(change.base)
+        keywords: set[str] = set()  # No witness is blamed on a change without effect.
         if change.adjustment != "equivalent":
             keywords = _list_keywords(change.base or change.revision)
         # A replaced keyword is two changes. The new half answers for requests, and the old half for responses.
-        in_request = _select_witness(refused, keywords if change.revision else keywords - added)
-        in_response = _select_witness(unexpected, keywords if change.base else keywords - removed)
+        in_request = _select_witness(refused, keywords if is_addition else keywords - added_keywords)
+        in_response = _select_witness(unexpected, keywords if is_removal else keywords - removed_keywords)
         if in_request:
             yield classify(replace(change, detail=f"{in_request.value} is now refused"), "proven")
         elif in_response:
             adjustment = "breaks-readers" if in_response.breaks_guarantee else "surprises-readers"
             yield classify(replace(change, detail=f"{in_response.value} is now possible"), adjustment)
-        elif change.base and change.effect != "compatible" and is_implied(json.loads(change.base), new):
+        elif is_removal and change.effect != "compatible" and is_implied(json.loads(change.base), new):
             yield classify(change, "implied")
         else:
             yield change
@@ -108,8 +109,10 @@ def _find_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -
         is_new_restriction = rule in target.keywords.other_rules and not is_implied(rule.value, source)
         if is_new_restriction or _exempts_values(rule):
             keywords.update(_list_keywords(rule.text))
+    if not keywords:
+        return []
     witnesses = (witness for witness in _iter_witnesses(source, target, rules) if witness.keywords & keywords)
-    return list(islice(witnesses, _ENOUGH_WITNESSES)) if keywords else []
+    return list(islice(witnesses, _ENOUGH_WITNESSES))
 
 
 def _exempts_values(rule: Json) -> bool:
@@ -134,7 +137,7 @@ def _iter_valid_values(source: SchemaNode, target: SchemaNode, rules: Iterable[J
         owner = source if rule in source.keywords.other_rules else target
         hints.append(_convert(owner).convert_rule(rule))
     seen: set[Json] = set()
-    with suppress(BudgetError):
+    with suppress(BudgetError):  # The loop ends when the sampler has no steps left.
         while True:
             value = sampler.draw([accepting], [*hints, _convert(target).json])
             if Json(value) not in seen and is_valid(accepting, value):
@@ -149,11 +152,12 @@ def doubt_unproven_breaks(changes: Iterable[Change], location: Location) -> list
 
 def _is_unproven(change: Change, location: Location) -> bool:
     """Return whether a breaking constraint stands beside raw rules, and every sample passes in spite of it."""
-    is_rest_constraint = location.direction and change.rule.startswith(_CONSTRAINTS) and change.variant != "write-only"
+    is_rest_constraint = location.is_rest and change.rule.startswith(_CONSTRAINTS) and change.variant != "write-only"
     has_proof = bool(change.detail)
     if change.effect != "breaking" or has_proof or not is_rest_constraint:
         return False
-    if change.path.removeprefix(location.path).startswith("."):
+    is_in_field = change.path.removeprefix(location.path).startswith(".")
+    if is_in_field:
         return False  # A field's changes were judged with that field.
     context = location.context
     # `required` is a keyword of the enclosing object.
@@ -166,6 +170,11 @@ def _is_unproven(change: Change, location: Location) -> bool:
     are_both_lists = isinstance(old.type, Array) and isinstance(new.type, Array)
     if change.rule == "type-changed" and not are_both_lists:
         return False
+    return _passes_sampling(old, new, location)
+
+
+def _passes_sampling(old: SchemaNode, new: SchemaNode, location: Location) -> bool:
+    """Return whether the new schema accepts samples of old requests, and the old one samples of new responses."""
     requests_pass = location.direction == "response" or _accepts_all_samples(old, new)
     if not requests_pass:
         return False

@@ -18,9 +18,22 @@ from apiglot.schema.scalars import SAMPLES, iter_resized
 
 MAX_LENGTH = 10_000
 _MAX_MATCHES = 256
-_PLAIN_PATTERN = re.compile(r"(?>(?:\(\?:|[\w /()|\[\]^$-]|\\[./-]|(?<!\()\?)*)", re.ASCII)
+_PLAIN_PATTERN = re.compile(
+    r"(?>(?:"  # Any number of these, without backtracking:
+    r"\(\?:"  # the start of `(?:a)`,
+    r"|[\w /()|\[\]^$-]"  # a literal, a bracket, a bar or an anchor,
+    r"|\\[./-]"  # an escaped literal, such as `\.`,
+    r"|(?<!\()\?"  # the `?` of `a?`, but not of `(?i)`.
+    r")*)",
+    re.ASCII,
+)
 """Literals, groups, character classes and `?`, which Python and RE2 read alike."""
-_LATER_BRANCHES = re.compile(r"(?=((?<!\\)\|(?:[^()]|\([^()]*\))*))")
+_LATER_BRANCHES = re.compile(
+    r"(?=("
+    r"(?<!\\)\|"  # An unescaped bar,
+    r"(?:[^()]|\([^()]*\))*"  # then the rest of its group, with one level of nested groups.
+    r"))"
+)
 """In `(a|b|c)`, group 1 is `|b|c`, and then `|c`. The lookahead lets the matches overlap."""
 _OPTIONAL_QUANTIFIER = re.compile(r"(?<![(\\])[*?]")
 """A `*` or `?` that is neither escaped nor part of `(?:`."""
@@ -68,7 +81,7 @@ def list_matches(pattern: str) -> list[str]:
         return []
     matches = []
     for text in spelled:
-        anchored = re.fullmatch(r"\^([^^$]*)\$", text)
+        anchored = re.fullmatch(r"\^([^^$]*)\$", text)  # `^Always$`, without further anchors
         if not anchored:
             return []  # `^a|b$` matches any string that starts with `a`.
         matches.append(anchored[1])

@@ -44,7 +44,9 @@ _MALFORMED_STRING = "% %"
 def compare_definitions(base: Definition, revision: Definition, models: ModelPair) -> Iterator[Change]:
     """Yield the changes to a definition that both models contain."""
     location = models.locate_definition(base.name)
-    if base.name.startswith("operations.") and not (base.fields or location.direction or location.used_by):
+    is_used = location.is_rest or location.used_by
+    is_placeholder = base.name.startswith("operations.") and not base.fields and not is_used
+    if is_placeholder:
         return  # It only heads the page of an operation's inline types. The operation reports the change.
 
     old, new = location.context.old, location.context.new
@@ -81,7 +83,7 @@ class SchemaComparer:
     """Compares the schemas of a location. It remembers the pairs of types it has entered, which ends recursion."""
 
     def __init__(self) -> None:
-        self._seen: dict[object, list[Change]] = {}
+        self._changes_by_pair: dict[object, list[Change]] = {}
         self._depth = 0
         """The number of named types that the comparison is inside."""
 
@@ -118,33 +120,35 @@ class SchemaComparer:
         """
         old, new = location.context.old, location.context.new
         old_type, new_type = _get_written_type(base, old), _get_written_type(revision, new)
-        written = doubt_unproven_breaks(
+        in_records = doubt_unproven_breaks(
             compare_records(base, revision, location, (*KEYWORD_COMPARISONS, *rows)), location
         )
-        selections = list(self._compare_selections(base, revision, location))
+        in_discriminators = list(self._compare_nested_discriminators(base, revision, location))
         if normalize_type(old_type) == normalize_type(new_type):
-            return [*written, *selections]
+            return [*in_records, *in_discriminators]
 
         # A constraint that only moved into or out of a named type is not a change. So a difference between the
         # records counts only if the resolved schemas have it too, or if it is not about a constraint.
-        structural = self.compare_structure(location)
+        in_resolved = self.compare_structure(location)
         other_attributes = compare_records(base, revision, location, (*_IGNORED_KEYWORDS, *rows))
-        confirmed = [*structural, *doubt_unproven_breaks(other_attributes, location)]
-        if written:
+        confirmed = [*in_resolved, *doubt_unproven_breaks(other_attributes, location)]
+        if in_records:
             # `compare_structure` leaves out notes.
             resolved = compare_records(old.inline_keywords(), new.inline_keywords(), location, KEYWORD_COMPARISONS)
             confirmed += [change for change in resolved if change.level == "note"]
-        reported = [change for change in written if change in confirmed or change.rule in TEXT_RULES]
+        reported = [change for change in in_records if change in confirmed or change.rule in TEXT_RULES]
 
-        unreported = [change for change in structural if change not in reported]
+        unreported = [change for change in in_resolved if change not in reported]
         summary = summarize_differences(location, str(old_type), str(new_type), unreported)
-        if summary.differences and not self._depth:
+        is_outermost_type = self._depth == 0
+        if summary.differences and is_outermost_type:
             # The remembered differences have the path of the first field with this type, so compare it afresh.
             at_this_path = [change for change in SchemaComparer().compare_structure(location) if change not in reported]
-            summary = replace(summary, differences=summarize_differences(location, "", "", at_this_path).differences)
-        return [*reported, *selections, summary]
+            fresh_summary = summarize_differences(location, base="", revision="", differences=at_this_path)
+            summary = replace(summary, differences=fresh_summary.differences)
+        return [*reported, *in_discriminators, summary]
 
-    def _compare_selections(
+    def _compare_nested_discriminators(
         self, base: Keywords | None, revision: Keywords | None, location: Location
     ) -> Iterator[Change]:
         """Yield the changes to the discriminator of a value or its items. A shared definition reports its own."""
@@ -158,7 +162,7 @@ class SchemaComparer:
         if isinstance(old_type, Array | Map) and isinstance(new_type, Array | Map):
             old_items = base.items if base else None
             new_items = revision.items if revision else None
-            yield from self._compare_selections(old_items, new_items, location.enter_items())
+            yield from self._compare_nested_discriminators(old_items, new_items, location.enter_items())
 
     def _compare_selected_types(self, location: Location) -> Iterator[Change]:
         """Yield a change for each value of the discriminator that now selects another type."""
@@ -191,24 +195,26 @@ class SchemaComparer:
             return self._compare_resolved_types(location)
         if old.names == new.names and old.type == new.type:
             return []  # A shared definition reports its own changes.
+        # Each pair of named types is compared once.
         key = (old.declared_type, new.declared_type, location.direction)
-        if key not in self._seen:
-            self._seen[key] = []  # A recursive type finds this when it reaches itself.
+        if key not in self._changes_by_pair:
+            self._changes_by_pair[key] = []  # A recursive type finds this when it reaches itself.
             self._depth += 1
-            self._seen[key] = self._compare_resolved_types(location)
+            self._changes_by_pair[key] = self._compare_resolved_types(location)
             self._depth -= 1
-        return self._seen[key]
+        return self._changes_by_pair[key]
 
     def _compare_resolved_types(self, location: Location) -> list[Change]:
         old, new = location.context.old, location.context.new
+        is_choice = isinstance(old.type, OneOf | IntOrString) or isinstance(new.type, OneOf | IntOrString)
         match old.type, new.type:
             case (Array(), Array()) | (Map(), Map()):
                 return self._compare_types(location.enter_items())
             case Object(), Object():
                 return list(self.compare_fields(old.fields.keys() | new.fields.keys(), location))
-            case (OneOf() | IntOrString(), _) | (_, OneOf() | IntOrString()) if AnyType() not in (old.type, new.type):
+            case _ if is_choice and AnyType() not in (old.type, new.type):
                 changes = self._compare_alternatives(location)
-                if type(old.type) is type(new.type):
+                if type(old.type) is type(new.type):  # A choice can also have fields that all alternatives share.
                     changes += self.compare_fields(old.fields.keys() | new.fields.keys(), location)
                 return changes
 
@@ -296,8 +302,10 @@ def _includes(outer: SchemaNode, inner: SchemaNode, *, is_crd: bool) -> bool:
         # An object without fields accepts any properties, except in a CRD, where the server may prune them all.
         is_free_form = isinstance(outer.type, Object) and not outer.fields and not (is_crd and outer.prunes)
         return is_free_form or outer.type == Map(AnyType())
-    if not inner.scalar or outer.scalar != inner.scalar:
+    is_same_scalar = inner.scalar and outer.scalar == inner.scalar
+    if not is_same_scalar:
         is_integer_in_number = inner.scalar == "integer" and outer.scalar == "number"
+        # A `number` with `multipleOf: 1` has only integer values.
         is_whole_number = inner.scalar == "number" and isinstance(inner.keywords.multiple_of, int) and not is_crd
         return is_integer_in_number or (is_whole_number and outer.type == Scalar("integer"))
     if outer.format in ("", _IMPLIED_FORMATS.get(outer.scalar)):
@@ -315,7 +323,7 @@ def _includes_format(name: str, inner: SchemaNode, *, is_crd: bool) -> bool:
     if not is_crd:
         return False
     if inner.scalar != "string":
-        return name != "float"
+        return name != "float"  # `float` has a smaller range than `number`.
 
     # The API server ignores unknown formats, so only those accept the malformed string.
     is_synonym = name.replace("-", "") == inner.format.replace("-", "")

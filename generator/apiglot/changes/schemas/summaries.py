@@ -24,27 +24,34 @@ def summarize_differences(location: Location, base: str, revision: str, differen
         return location.create_change("type-changed", base, revision, variant="same-shape")
     worst = min(differences, key=severity_order)
     change = location.create_change("type-changed", base, revision)
-    incompatible = [difference for difference in differences if difference.effect != "compatible"]
-    inside = [difference for difference in incompatible if not _is_own_type(difference, location)]
-    if inside:
-        # Without the kind, the fingerprint is the same in every operation that shares the change.
-        without_kind = (replace(difference, gvk=None) for difference in inside)
-        change = replace(change, contents=fingerprint_changes(without_kind))
+    change = replace(change, contents=_fingerprint_inner_breaks(differences, location))
     # A change of the value's own type is the summary itself, so it is not also a difference inside it.
     is_summary_itself = _is_own_type(worst, location)
-    if is_summary_itself:
-        differences = [difference for difference in differences if difference is not worst]
+    inside = [other for other in differences if other is not worst] if is_summary_itself else differences
     if not location.context.is_crd:  # A CRD's types have no names.
-        change = replace(change, differences=_flatten(differences, location))
+        change = replace(change, differences=_flatten(inside, location))
     if is_summary_itself:
         return classify(replace(change, variant=worst.variant), worst.adjustment)
 
     variant = "compatible" if worst.effect == "compatible" else ""
-    # A label that starts at the field lets reports group the same replacement in many places.
-    owner = location.label.rpartition(f".{location.field}")[0] if location.field else ""
-    inner = replace(worst, label=worst.label.removeprefix(f"{owner}."))
-    change = replace(change, variant=variant, detail=worst.detail or format_change(inner))
+    change = replace(change, variant=variant, detail=worst.detail or _describe_from_field(worst, location))
     return classify(change, "undecided" if worst.effect == "may-break" else "")
+
+
+def _fingerprint_inner_breaks(differences: list[Change], location: Location) -> str:
+    """Return the fingerprint of the differences inside a type that may break clients, or "" if there are none."""
+    incompatible = [difference for difference in differences if difference.effect != "compatible"]
+    inside = [difference for difference in incompatible if not _is_own_type(difference, location)]
+    if not inside:
+        return ""
+    # Without the kind, the fingerprint is the same in every operation that shares the change.
+    return fingerprint_changes(replace(difference, gvk=None) for difference in inside)
+
+
+def _describe_from_field(difference: Change, location: Location) -> str:
+    """Describe `Order.buyer.email` as `buyer.email`, so that reports can group the same replacement in many places."""
+    owner = location.label.rpartition(f".{location.field}")[0] if location.field else ""
+    return format_change(replace(difference, label=difference.label.removeprefix(f"{owner}.")))
 
 
 def _is_own_type(difference: Change, location: Location) -> bool:
