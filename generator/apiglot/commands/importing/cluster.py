@@ -43,7 +43,9 @@ def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterato
         try:
             return InputFile(name=path, source=source, data=_get(path, context))
         except SourceError:
-            if only and not any(selector.matches_group(match["group"] or "") for selector in only):
+            group = match["group"] or ""  # The core group has no name.
+            is_selected = not only or any(selector.matches_group(group) for selector in only)
+            if not is_selected:
                 return None
             if _wait_for_removal(match[0], context):
                 return None

@@ -36,6 +36,8 @@ from apiglot.workspace.state import ProjectState
 
 _CHECK = "source-differs"
 _ADVICE_PREFIX = "update this file to match its source: "
+_STANDALONE_STEM = "discovery"
+"""The file of the operations that belong to no kind."""
 _LINES_PER_FILE = 10
 _MAX_VALUE_LENGTH = 60
 _NAMED_OPERATIONS = 1
@@ -52,7 +54,7 @@ _SILENT_RULES = frozenset(
         "default-removed",
     }
 )
-_UNPUBLISHED_RULES = frozenset(
+_GO_ONLY_RULES = frozenset(
     {
         "enum-removed",
         "enum-withdrawn",
@@ -87,8 +89,8 @@ def find_differences(
     base, revision = _select_counterparts(handwritten, imported, merged.api, shadowed)
     server_types = _list_server_types(imported)
     for change in sorted(find_changes(base, revision, search=False), key=_rank):
-        is_unpublished = (change.type or change.page) in server_types and _lacks_unpublished_keyword(change)
-        if change.rule not in _SILENT_RULES and not is_unpublished:
+        may_be_in_go_code = (change.type or change.page) in server_types and _lacks_go_only_keyword(change)
+        if change.rule not in _SILENT_RULES and not may_be_in_go_code:
             changes.append(change)
 
     files = _HandwrittenFiles(project, handwritten)
@@ -129,6 +131,7 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
     shared_kinds = {page.gvk for page in handwritten.resources} & {page.gvk for page in imported.resources}
     written_requests = {operation.request for operation in handwritten.standalone_operations}
     operations = tuple(operation for operation in imported.operations() if operation.request in written_requests)
+    # An operation that only an earlier import had stays in the base, so that it is reported as removed.
     compared_requests = {operation.request for operation in operations}.union(shadowed)
     written_operations = tuple(
         operation for operation in handwritten.standalone_operations if operation.request in compared_requests
@@ -182,9 +185,9 @@ def _list_server_types(imported: Api) -> set[str]:
     return {definition.name for page in pages for definition in page.definitions}
 
 
-def _lacks_unpublished_keyword(change: Change) -> bool:
+def _lacks_go_only_keyword(change: Change) -> bool:
     lacks_bound = change.rule == "bound-loosened" and not change.revision
-    return lacks_bound or change.rule in _UNPUBLISHED_RULES
+    return lacks_bound or change.rule in _GO_ONLY_RULES
 
 
 def _find_removed_kinds(
@@ -207,7 +210,9 @@ def _find_removed_kinds(
 
 def _rank(change: Change) -> tuple[bool, bool]:
     """Put fields first, then whole operations, and last the details of operations, such as their media types."""
-    return not change.type, change.rule not in ("operation-added", "operation-removed")
+    is_outside_types = not change.type
+    is_detail = change.rule not in ("operation-added", "operation-removed")
+    return is_outside_types, is_detail
 
 
 class _HandwrittenFiles:
@@ -220,7 +225,9 @@ class _HandwrittenFiles:
         self._parameters = {parameter.key: parameter for parameter in handwritten.parameters}
         self._operations = {operation.request: operation for operation in handwritten.operations()}
         self._stems_of_types: dict[str, str] = {}
-        self._stems_of_requests = {operation.request: "discovery" for operation in handwritten.standalone_operations}
+        self._stems_of_requests = {
+            operation.request: _STANDALONE_STEM for operation in handwritten.standalone_operations
+        }
         for stem, page in Stems(project.imported).pages(handwritten):
             self._stems_of_types |= {definition.name: stem for definition in page.definitions}
             if isinstance(page, Resource):
@@ -263,7 +270,7 @@ class _HandwrittenFiles:
         if change.page in self._stems_of_types:
             stems.add(self._stems_of_types[change.page])
         # A change to the operations of several kinds is made once, in the file of operation sets.
-        is_shared = len(stems) > 1 and "discovery" not in stems
+        is_shared = len(stems) > 1 and _STANDALONE_STEM not in stems
         return [OPERATION_SETS] if is_shared and OPERATION_SETS in self._paths else sorted(stems)
 
 

@@ -104,18 +104,19 @@ class EditGuard:
         edits = list(self._finder.find_dropped_edits(self._new_entries))
         # An edit is certain if its entry has a baseline. Otherwise the source may have changed instead.
         certain = [edit for edit in edits if edit.certain]
-        lost_files = dict(self._find_lost_files())
-        dropped = {self._locate(stem): text for stem, text in self._describe_by_stem(certain, lost_files).items()}
+        lost_comments = dict(self._find_lost_comments())
+        dropped = {self._locate(stem): text for stem, text in self._describe_by_stem(certain, lost_comments).items()}
         if policy == "discard":
             self.notices += (f"discarded: {path}: {text}" for path, text in dropped.items())
         elif policy == "stop" and dropped:
             raise EditedModelError(dropped)
         else:
+            # The policy is "keep", or it is "stop" and any edits are uncertain.
             unmovable = self._move_to_overlays(certain)
-            for stem, text in self._describe_by_stem(unmovable, lost_files).items():
-                self.notices.append(f"saved: {self._back_up(stem)}, because an overlay cannot keep this: {text}")
+            for stem, text in self._describe_by_stem(unmovable, lost_comments).items():
+                self.notices.append(f"saved: {self._plan_backup(stem)}, because an overlay cannot keep this: {text}")
             self._handle_uncertain_edits([edit for edit in edits if not edit.certain], source_files)
-        self._finish_overlays()
+        self._plan_overlays()  # This includes the edits that were moved above.
         self.files[FILE] = format_baseline(self._create_baseline())
 
     def back_up_replaced(self, stems: Iterable[str]) -> None:
@@ -123,9 +124,9 @@ class EditGuard:
         before, after = split_into_files(self._project.imported), split_into_files(self._merged.api)
         for stem in stems:
             if before[stem] != after.get(stem):
-                self.notices.append(f"saved: {self._back_up(stem)}, because the import replaces hand-written parts")
+                self.notices.append(f"saved: {self._plan_backup(stem)}, because the import replaces hand-written parts")
 
-    def _find_lost_files(self) -> Iterator[tuple[str, str]]:
+    def _find_lost_comments(self) -> Iterator[tuple[str, str]]:
         """Yield the commented files that the import removes."""
         before = split_into_files(self._project.imported)
         continued = match_files(before, split_into_files(self._merged.api)).values()
@@ -146,7 +147,7 @@ class EditGuard:
             if edit.attribute == "description":
                 self._kept_texts.add(edit.location)
         for path, kept in by_overlay.items():
-            for text in self._describe_by_stem(kept, {}).values():
+            for text in self._describe_by_stem(kept, lost_comments={}).values():
                 self.notices.append(f"kept in {self._folder}/{path}: {text}")
         return unmovable
 
@@ -160,8 +161,8 @@ class EditGuard:
         confirmed = list(confirm_edits(differences, self._new_entries, self._project.root / self._folder, source_files))
         unmovable = self._move_to_overlays(confirmed)
         kept = set(confirmed) - set(unmovable)
-        unexplained = self._describe_by_stem((edit for edit in differences if edit not in kept), {})
-        backups = [f"  {self._back_up(stem)} ({text})" for stem, text in unexplained.items()]
+        unexplained = self._describe_by_stem((edit for edit in differences if edit not in kept), lost_comments={})
+        backups = [f"  {self._plan_backup(stem)} ({text})" for stem, text in unexplained.items()]
         if not backups:
             return
         self.notices.append(
@@ -172,7 +173,7 @@ class EditGuard:
         if others := backups[_MAX_LISTED:]:
             self.notices.append(f"  and {format_count(len(others), 'other file')}")
 
-    def _back_up(self, stem: str) -> str:
+    def _plan_backup(self, stem: str) -> str:
         """Plan a copy of a model file, and return its path. It gets a number if a different copy exists."""
         content = self._project.model_files[self._paths[stem]]
         path = f"{BACKUP_FOLDER}/{stem}.yaml"
@@ -183,9 +184,9 @@ class EditGuard:
         self.files[path] = content
         return f"{self._folder}/{path}"
 
-    def _finish_overlays(self) -> None:
+    def _plan_overlays(self) -> None:
         """Plan the changed overlays, and report those that are outdated or no longer apply to the new model."""
-        for path, key in self._overlays.flag_outdated(self._previous_text):
+        for path, key in self._overlays.flag_outdated(self._find_superseded_text):
             self.notices.append(f"review: {self._folder}/{path}: the source description of {key} changed")
         changed = self._overlays.render()
         self.files.update(changed)
@@ -196,7 +197,7 @@ class EditGuard:
         except ModelError as error:
             self.notices.append(f"review: {error}")
 
-    def _previous_text(self, location: EntryPath) -> str | None:
+    def _find_superseded_text(self, location: EntryPath) -> str | None:
         """Return an entry's description before the import if its source has changed it, and otherwise None."""
         entry = self._finder.entries.get(location)
         incoming = self._new_entries[location]
@@ -218,8 +219,9 @@ class EditGuard:
 
         finder = self._finder
         borrowed = self._find_borrowed_parameters()
+        is_first_import = not finder.entries
         # After a first import, the model has nothing but the imported entries.
-        imported_entries = flatten_model(self._merged.imported) if finder.entries else self._new_entries
+        imported_entries = self._new_entries if is_first_import else flatten_model(self._merged.imported)
         for location, entry in imported_entries.items():
             # A new digest would make an edited or hand-written parameter look imported.
             if location in borrowed and (location in digests or finder.is_handwritten(location)):
@@ -254,10 +256,10 @@ class EditGuard:
         stated = {("parameters", key) for operation in operations for key in operation.parameters}
         return {location for location in self._finder.entries if location[0] == "parameters" and location not in stated}
 
-    def _describe_by_stem(self, edits: Iterable[ModelEdit], lost_files: Mapping[str, str]) -> dict[str, str]:
+    def _describe_by_stem(self, edits: Iterable[ModelEdit], lost_comments: Mapping[str, str]) -> dict[str, str]:
         """Return a list of the edits in each file, by stem."""
         short_names = {definition.name: definition.short_name for definition in self._project.imported.definitions()}
-        phrases = {stem: [text] for stem, text in lost_files.items()}
+        phrases = {stem: [text] for stem, text in lost_comments.items()}
         for edit in edits:
             phrases.setdefault(edit.stem, []).append(edit.describe(short_names))
         return {stem: format_list(list(dict.fromkeys(texts)), _MAX_LISTED) for stem, texts in sorted(phrases.items())}

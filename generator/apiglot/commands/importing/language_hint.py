@@ -33,7 +33,8 @@ def suggest_source_locale(api: Api, config: ConfigFile) -> Iterator[str]:
     if not SourceLanguage(locale=config.source_locale).is_english:
         return
     texts = list(dict.fromkeys(islice(_iter_own_texts(api), _SAMPLE_SIZE)))
-    if api.resources and any(map(_FOREIGN_LETTER.search, texts)):
+    is_kubernetes = bool(api.resources)
+    if is_kubernetes and any(map(_FOREIGN_LETTER.search, texts)):
         # One embedded pod template outweighs all that the authors of a CRD wrote.
         texts = [text for text in texts if not _is_embedded(text)]
     if not _is_other_language(texts):
@@ -71,7 +72,8 @@ def _is_other_language(texts: list[str]) -> bool:
     not_ascii = [text for text in texts if not text.isascii()]
     if len(not_ascii) <= _MIN_ACCENTED_TEXTS * len(texts):
         return False
-    if 2 * sum(map(has_other_script, not_ascii)) > len(texts):
+    in_other_script = [text for text in not_ascii if has_other_script(text)]
+    if 2 * len(in_other_script) > len(texts):
         return True
     is_long_enough = sum(map(count_words, texts)) >= _MIN_LATIN_WORDS
     return is_long_enough and sum(map(is_plainly_english, texts)) < _MAX_ENGLISH_TEXTS * len(texts)

@@ -52,7 +52,7 @@ def follow_moved_texts(project: ProjectState, imported: Api) -> dict[str, str]:
         return new_paths.get(_StableKey(replace(key.path, owner=owner), key.identity))
 
     contexts = project.contexts.change_paths(follow)
-    if contexts is project.contexts:
+    if contexts is project.contexts:  # No path has changed.
         return {}
     return {HARVESTED_CONTEXTS: format_harvested_contexts(contexts, project.model_texts[HARVESTED_CONTEXTS])}
 
@@ -62,7 +62,8 @@ def _index_numbered_texts(api: Api) -> dict[_StableKey, TextPath]:
     texts = [(described, described.path) for described in iter_descriptions(api)]
     paths: dict[_StableKey, TextPath] = {}
     for described, path in (*texts, *iter_parameter_uses(api)):
-        if any(described.identity):
+        is_named_list_item = any(described.identity)
+        if is_named_list_item:
             # The first of several namesakes stands for the name; the others keep their positions.
             paths.setdefault(_StableKey(_drop_number(path), described.identity), path)
     return paths
@@ -87,9 +88,9 @@ class _OwnerPairing:
         self._new = {definition.name: definition for definition in new.definitions()}
         self.successors: dict[str, str] = {}
 
-        # Start from the named types. An inline type, which has a heading, is named after its position.
+        # Start from the named types. An inline type is named after its position.
         waiting: list[tuple[Type | None, Type | None]] = [
-            (Ref(name), Ref(name)) for name, definition in self._old.items() if not definition.heading
+            (Ref(name), Ref(name)) for name, definition in self._old.items() if not _is_inline(definition)
         ]
         for before, after in _pair_operations(old, new):
             self.successors[f"operations/{before.id}"] = f"operations/{after.id}"
@@ -116,7 +117,7 @@ class _OwnerPairing:
             return False
         if old_name == new_name:
             return True
-        is_inline = bool(self._old[old_name].heading and self._new[new_name].heading)
+        is_inline = _is_inline(self._old[old_name]) and _is_inline(self._new[new_name])
         is_renamed = old_name not in self._new and new_name not in self._old
         return (is_inline or is_renamed) and new_name not in self.successors.values()
 
@@ -137,10 +138,14 @@ class _OwnerPairing:
             yield edited[0], unmatched[0]
 
 
+def _is_inline(definition: Definition) -> bool:
+    return bool(definition.heading)
+
+
 def _describe_shape(option: Type, definitions: Mapping[str, Definition]) -> Hashable:
     """Return what tells an alternative from the others, wherever it is in the list."""
     definition = definitions.get(option.name) if isinstance(option, Ref) else None
-    if definition is None or not definition.heading:
+    if definition is None or not _is_inline(definition):
         return str(option)
     fields = []
     for field in definition.fields:

@@ -91,31 +91,33 @@ def match_old_page(page: Path, api: Api) -> MatchedPage:
         packages = [section.kind.api_version for section in sections if section.kind]
         result = _match_sections(sections, api)
     else:
-        old = read_go_page(text)
-        packages = [go_type.package for go_type in old.types]
-        result = _match_go_page(old, api)
-    if not packages:  # The page has neither of the known layouts.
-        if problem and not text:
-            raise SourceError(problem, where=str(page))
-        result = _match_named_kinds(text, page, api)
-        if not result.matched and page.suffix.lower() not in PAGE_SUFFIXES:
-            raise SourceError(_NOT_A_PAGE, where=str(page))
-        return result
-    if not result.matched and not result.superseded:
+        go_page = read_go_page(text)
+        packages = [go_type.package for go_type in go_page.types]
+        result = _match_go_page(go_page, api)
+    has_known_layout = bool(packages)
+    if has_known_layout:
+        if result.matched or result.superseded:
+            return result
         names = ", ".join(dict.fromkeys(packages))
         raise SourceError(f"the model has none of its kinds; import the CRDs of {names} first", where=str(page))
-    return result
+
+    if problem and not text:
+        raise SourceError(problem, where=str(page))
+    by_kind_names = _match_named_kinds(text, page, api)
+    if not by_kind_names.matched and page.suffix.lower() not in PAGE_SUFFIXES:
+        raise SourceError(_NOT_A_PAGE, where=str(page))
+    return by_kind_names
 
 
 def _match_named_kinds(text: str, page: Path, api: Api) -> MatchedPage:
     """Match a page of any layout. Each anchor leads to the kind that the last heading, or else the path, names."""
     kinds = _choose_versions(text, page, api)
     headings = list(iter_headings(parse_old_page(_mark_underlined_titles(text))))
-    page_kind = _find_kind_in_name(page.stem, kinds)
-    if page_kind and not any(page_kind.kind in _WORD.findall(title) for _, title, _ in headings):
+    file_kind = _find_kind_in_name(page.stem, kinds)
+    if file_kind and not any(file_kind.kind in _WORD.findall(title) for _, title, _ in headings):
         # A page is about the kind in its file name, even if a heading that was copied names another.
-        kinds = {page_kind.kind: page_kind}
-    page_kind = page_kind or _find_kind_in_name(page.parent.name, kinds)
+        kinds = {file_kind.kind: file_kind}
+    page_kind = file_kind or _find_kind_in_name(page.parent.name, kinds)
 
     current_kind = page_kind
     forwards: list[Forward] = []

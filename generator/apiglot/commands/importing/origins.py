@@ -86,8 +86,9 @@ def format_origins(
         location = _checksum(min(document.location for document in members))
         previous = origins.get(name, LastImport())
         keeps_paths = name not in paths or paths[name] == previous.paths
-        # A source that is read again from its recorded paths has no location, and keeps the recorded one.
-        if not location and previous.paths and keeps_paths:
+        # Documents that are read from the recorded paths have no location.
+        is_read_again = not location and previous.paths and keeps_paths
+        if is_read_again:
             location = previous.location
             files = files or previous.files
         updated[name] = replace(previous, location=location, files=files)
@@ -118,8 +119,10 @@ def assign_names(documents: Sequence[InputFile], origins: Mapping[str, LastImpor
     names = {location: by_checksum[_checksum(location)] for location in defaults if _checksum(location) in by_checksum}
     for location, default in sorted(defaults.items()):
         if location not in names:
-            is_free = default not in names.values()
-            names[location] = default if is_free else _qualify(location, default, {*names.values(), *origins})
+            if default in names.values():
+                names[location] = _choose_longer_name(location, default, taken={*names.values(), *origins})
+            else:
+                names[location] = default
     return tuple(replace(document, source=names.get(document.location, document.source)) for document in documents)
 
 
@@ -138,15 +141,15 @@ def rename_namesakes(
     renamed: dict[str, str] = {}
     readable = [document for document in documents if document.location and document.name not in result.skipped_files]
     for name, location in sorted({(document.source, document.location) for document in readable}):
-        has_moved = location == STDIN or origins.get(name, LastImport()).location != _checksum(location)
-        if not has_moved or _is_next_version(name, current, result.api):
+        is_same_place = location != STDIN and origins.get(name, LastImport()).location == _checksum(location)
+        if is_same_place or _is_next_version(name, current, result.api):
             continue
         if location == STDIN:
             # This error comes first, because the advice below would not help with it.
-            refuse_to_replace_other_apis(project, result.api, [name], frozenset())
+            refuse_to_replace_other_apis(project, result.api, [name], replaced=frozenset())
             advice = f"pass --source NAME to add this one, or --source {name} to replace it"
             raise SourceError(f"the model has a different source named {name}; {advice}", where="<stdin>")
-        renamed[name] = _qualify(location, name, {*taken, *renamed.values()})
+        renamed[name] = _choose_longer_name(location, name, {*taken, *renamed.values()})
     return renamed
 
 
@@ -154,18 +157,20 @@ def _is_next_version(name: str, current: Api, imported: Api) -> bool:
     """Return whether an import continues a source. Unrelated APIs often share `GET /health`, but never a kind."""
     if kinds := {(page.gvk.group, page.gvk.kind) for page in current.resources if page.source == name}:
         return any((page.gvk.group, page.gvk.kind) in kinds for page in imported.resources)
-    if describe_difference(current, name, imported, name):
+    is_other_api = bool(describe_difference(current, old=name, imported=imported, new=name))
+    if is_other_api:
         return False
-    # More than half of its operations must remain, or of its types if it has no operations.
-    old = {operation.request for operation in current.standalone_operations if operation.source == name}
-    new = {operation.request for operation in imported.operations()}
-    if not old:
-        old = {page.definitions[0].name for page in current.common if page.source == name}
-        new = {definition.name for definition in imported.definitions()}
+    if requests := {operation.request for operation in current.standalone_operations if operation.source == name}:
+        return _keeps_most(requests, {operation.request for operation in imported.operations()})
+    types = {page.definitions[0].name for page in current.common if page.source == name}
+    return _keeps_most(types, {definition.name for definition in imported.definitions()})
+
+
+def _keeps_most(old: set[str], new: set[str]) -> bool:
     return not old or 2 * len(old & new) > len(old)
 
 
-def _qualify(location: str, default: str, taken: Collection[str]) -> str:
+def _choose_longer_name(location: str, default: str, taken: Collection[str]) -> str:
     return next(name for name in _iter_longer_names(location, default) if name not in taken)
 
 

@@ -18,7 +18,11 @@ from apiglot.workspace.state import ProjectState
 
 PROBE = re.compile(r"/(?:(?:health|live|read[iy]|startup)(?:z|ness|check)?|metrics|ping|status|version|info)/?\Z")
 """The end of a request that unrelated services have in common, such as `GET /healthz`."""
-RELEASE = re.compile(r"[-_. ]?v?\d+(?:[-_.]\d+)+(?:-?(?:alpha|beta|rc)\.?\d*)?", re.IGNORECASE)
+RELEASE = re.compile(
+    r"[-_. ]?v?\d+(?:[-_.]\d+)+"  # two or more numbers
+    r"(?:-?(?:alpha|beta|rc)\.?\d*)?",  # a pre-release
+    re.IGNORECASE,
+)
 """`-1.37`, `_v2.0.1-rc.1` or a date, but not the API version `v2`."""
 _RELEASE_IN_PATH = re.compile(r"(?<=\d)(?:\.\d+)+|\d{4}-\d\d-\d\d")
 """The `.41` of `/v1.41`, or a date."""

@@ -120,35 +120,36 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     documents = tuple(tracking.keep_separate_sources(project, _read_documents(project, request)))
     baseline = read_baseline(project)
     sources = _import_sources(project, request, documents)
+    # A hand-written file that names a source is "marked" by removing that line, in memory for now.
     marked_files = own_files.mark_own_files(project, baseline, sources.result.api)
-    state = project
+    marked_project = project
     if marked_files:
-        state = own_files.open_with_files(project, marked_files)
+        marked_project = own_files.open_with_files(project, marked_files)
         # Marking can remove a source from the model, and so change the names that the documents get.
-        sources = _import_sources(state, request, documents)
-        baseline = own_files.forget_borrowed_parameters(baseline, state.imported)
+        sources = _import_sources(marked_project, request, documents)
+        baseline = own_files.forget_borrowed_parameters(baseline, marked_project.imported)
 
-    finder = create_edit_finder(state, baseline)
+    finder = create_edit_finder(marked_project, baseline)
     # Marking files raises the model's format number, so ask the project as it is on disk.
     request = replace(request, keeps_handwritten=not _replaces_handwritten(project, request))
-    merged = _merge(state, request, sources, finder)
-    sources = _record_shadowed_parts(state, request, sources, merged)
-    differences, review = _review_handwritten_parts(state, request, sources, merged)
-    if _supplies_nothing(merged, state.imported):
+    merged = _merge(marked_project, request, sources, finder)
+    sources = _record_shadowed_parts(marked_project, request, sources, merged)
+    differences, review = _review_handwritten_parts(marked_project, request, sources, merged)
+    if _supplies_nothing(merged, marked_project.imported):
         return replace(_plan_shadowed_import(project, request, sources, review), differences=differences)
 
-    guard = _protect_edits(state, request, sources, finder, merged)
-    plan = plan_model(state, merged.api, guard.files | follow_moved_texts(state, merged.api))
+    guard = _protect_edits(marked_project, request, sources, finder, merged)
+    plan = plan_model(marked_project, merged.api, guard.files | follow_moved_texts(marked_project, merged.api))
     if marked_files:
         plan = own_files.include_files(plan, project, marked_files)
     changed = _sort_for_writing(plan.changed, guard)
-    plan = replace(plan, changed=changed, last=_plan_origins(state, request, sources, merged.api))
+    plan = replace(plan, changed=changed, last=_plan_origins(marked_project, request, sources, merged.api))
 
-    lines = (*sources.lines, *describe_import(state, sources.result, merged.api, sources.names))
+    lines = (*sources.lines, *describe_import(marked_project, sources.result, merged.api, sources.names))
     notices: list[str] = []
-    if sources.result.whole:
-        notices += describe_missing_types(sources.result.whole, merged, project.config)
-    if not request.sources and not request.cluster:
+    if before_selection := sources.result.whole:
+        notices += describe_missing_types(before_selection, merged, project.config)
+    if _reads_tracked_sources(request):
         notices += describe_unlisted_sources(merged.api, project.config, sources.names)
     if marked_files:
         notices.append("marked as hand-written: the files that named a source, but that no import wrote")
@@ -163,7 +164,8 @@ def _protect_edits(
     guard = EditGuard(project, finder, merged)
     paths = [document.path for document in sources.documents if document.path]
     # Git's history can confirm an edit only if no document comes from a cluster or from standard input.
-    guard.protect(request.edits, paths if len(paths) == len(sources.documents) else ())
+    are_all_files = len(paths) == len(sources.documents)
+    guard.protect(request.edits, source_files=paths if are_all_files else ())
     if not request.keeps_handwritten:
         handwritten = select_handwritten(project.imported, finder.is_handwritten)
         guard.back_up_replaced(shadowing.list_shadowing_files(project.imported, handwritten, sources.result.api))
@@ -203,9 +205,9 @@ def _import_sources(project: ProjectState, request: ImportRequest, documents: tu
     if request.only:
         # Standard input has no other name to take, and needs none with --only, which removes nothing.
         candidates = [document for document in candidates if document.path]
-    if renamed := origins.rename_namesakes(candidates, known, project, result):
+    if namesakes := origins.rename_namesakes(candidates, known, project, result):
         documents = tuple(
-            replace(document, source=renamed.get(document.source, document.source)) for document in documents
+            replace(document, source=namesakes.get(document.source, document.source)) for document in documents
         )
         result = import_documents(documents, only=request.only, options=options)
     if request.only and result.unmatched:
@@ -213,7 +215,7 @@ def _import_sources(project: ProjectState, request: ImportRequest, documents: tu
         raise SourceError(f"--only {names} matches nothing in these documents; use GROUP[/VERSION[/KIND]]")
 
     lines = []
-    for old, new in renamed.items():
+    for old, new in namesakes.items():
         lines.append(StatusLine(f"added as {new}: the model already has a different source named {old}"))
     lines += succession.describe(continued)
     return _Sources(documents, result, known, frozenset(continued.values()), tuple(lines))
@@ -231,8 +233,8 @@ def _merge(project: ProjectState, request: ImportRequest, sources: _Sources, fin
         current = shadowing.hand_over_to_import(current, imported)
     # With `--only`, an import adds to its source. It replaces only an earlier release that had another name.
     replaced = sources.continued if request.only else sources.names
-    marked = mark_mixed_sources(current, imported, replaced)
-    merged = merge_import(current, marked, replaced, finder.is_handwritten, sources.result.alternative_keys)
+    incoming = mark_mixed_sources(current, imported, replaced)
+    merged = merge_import(current, incoming, replaced, finder.is_handwritten, sources.result.alternative_keys)
     origins.refuse_doubtful_removals(sources.documents, sources.result, current, merged.api)
     return merged
 
@@ -331,18 +333,22 @@ def _create_import(
     )
 
 
+def _reads_tracked_sources(request: ImportRequest) -> bool:
+    return not (request.sources or request.cluster)
+
+
 def _read_documents(project: ProjectState, request: ImportRequest) -> tuple[InputFile, ...]:
-    if request.sources or request.cluster:
-        cluster = read_cluster(request.context, request.source or "cluster", request.only) if request.cluster else ()
-        return (*cluster, *read_sources(project, request.sources, request.source))
-    return tuple(tracking.read_tracked_sources(project, skip_missing=request.skip_missing))
+    if _reads_tracked_sources(request):
+        return tuple(tracking.read_tracked_sources(project, skip_missing=request.skip_missing))
+    cluster = read_cluster(request.context, request.source or "cluster", request.only) if request.cluster else ()
+    return (*cluster, *read_sources(project, request.sources, request.source))
 
 
 def _choose_tracked_paths(
     project: ProjectState, request: ImportRequest, documents: tuple[InputFile, ...], result: ImportResult
 ) -> dict[str, tuple[str, ...]]:
     """Return the paths that change in the record. Empty paths mean that the source is no longer tracked."""
-    if not (request.sources or request.cluster):
+    if _reads_tracked_sources(request):
         return {}
     paths = dict(tracking.find_trackable_paths(project, request.sources, documents))
     if request.only:

@@ -72,7 +72,8 @@ def hand_over_to_import(current: Api, imported: Api) -> Api:
     requests = {operation.request for operation in imported.operations()}
 
     def hand_over(page: _Page, source_of_kind: str = "") -> _Page:
-        if page.source:
+        is_handwritten = not page.source
+        if not is_handwritten:
             return page
         # The page stays for the merge to replace, which carries over its URL and the `since` of its fields.
         if source := source_of_kind or sources_of_types.get(page.definitions[0].name):

@@ -23,7 +23,7 @@ from apiglot.output import StatusLine, create_warning
 from apiglot.sources import InputFile, Selector
 from apiglot.workspace.state import ProjectState
 
-_NUMBER = re.compile(r"[-_. ]?\(?v?\d+\)?", re.IGNORECASE)
+_ANY_NUMBER = re.compile(r"[-_. ]?\(?v?\d+\)?", re.IGNORECASE)
 """Any number in a name, such as `-v2` or ` (1)`."""
 _EXTENSION = re.compile(r"\.(?:json|ya?ml)\Z", re.IGNORECASE)
 _HALF = 0.5
@@ -101,21 +101,22 @@ class Succession:
     def _continues(self, new: str, old: str, before: _Content, after: _Content) -> bool:
         """Return whether the source `new`, with the content `after`, is the next version of `old`."""
         shared = len(before.items & after.items)
-        keeps_most = 2 * shared > len(before.items)
+        keeps_most_items = 2 * shared > len(before.items)
         # A release can move every kind to another version.
-        share_of_kinds = len(before.kinds & after.kinds) / max(len(before.kinds), 1)
+        share_of_kept_kinds = len(before.kinds & after.kinds) / max(len(before.kinds), 1)
         documents = [document for document in self._documents if document.source == new]
         # Standard input has no path, and is never a moved file.
         has_moved = old in self._vanished and all(document.path for document in documents)
-        if self._has_similar_name(new, old, RELEASE) or (has_moved and self._shares_a_file(documents, old)):
-            return keeps_most or share_of_kinds >= _HALF
+        differs_only_in_release = self._has_similar_name(new, old, RELEASE)
+        if differs_only_in_release or (has_moved and self._shares_a_file(documents, old)):
+            return keeps_most_items or share_of_kept_kinds >= _HALF
         # Half is not enough here: a file with one of two kinds may be only a part of the missing source.
         if has_moved:
-            return keeps_most or share_of_kinds > _HALF
+            return keeps_most_items or share_of_kept_kinds > _HALF
         # Files such as `kettle-v1.yaml` and `kettle-v2.yaml` may stand side by side, so the versions have to agree.
-        is_alike = _is_other_release(before.source, after.source) or self._has_similar_name(new, old, _NUMBER)
+        is_alike = _is_other_release(before.source, after.source) or self._has_similar_name(new, old, _ANY_NUMBER)
         is_mostly_old = 2 * shared > len(after.items)
-        return is_alike and keeps_most and is_mostly_old
+        return is_alike and keeps_most_items and is_mostly_old
 
     def _shares_a_file(self, documents: Sequence[InputFile], old: str) -> bool:
         files = read_origins(self._project).get(old, LastImport()).files

@@ -42,7 +42,8 @@ def describe_import(
     yield from map(create_warning, result.warning_summary)
     yield from warn_of_missing_descriptions(result.api)
     yield from map(StatusLine, _describe_effects(project, result, api, sources))
-    if project.config.show_internal is not True and has_internal_parts(result.api):
+    shows_all_internal = project.config.show_internal is True  # The setting can also be "used-types".
+    if not shows_all_internal and has_internal_parts(result.api):
         withheld = project.withhold_internal(result.api)
         yield from map(StatusLine, _describe_internal_parts(result.api, withheld))
         yield from map(create_warning, _warn_of_incomplete_operations(result.api, withheld.api))
@@ -98,7 +99,7 @@ def describe_kept_parts(imported: Api, merged: MergedModel) -> str:
     kinds = {page.gvk for page in imported.resources}
     requests = {operation.request for operation in imported.operations()}
     kept_kinds = [page for page in handwritten.resources if page.gvk in kinds]
-    for page in kept_kinds:
+    for page in kept_kinds:  # The types of a kind are not counted separately.
         kept_types -= {definition.name for definition in page.definitions}
     # The operations of a CRD are derived, and use the parameters of the project anyway.
     has_parameters = any(source.format != "crd" for source in imported.sources)
@@ -228,8 +229,8 @@ def find_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> dict
             names = [old.short_name for old in shared if _is_other_type(old, types[old.name], only_fields=has_kinds)]
         taken.setdefault(page.source, []).extend(names)
     for operation in current.standalone_operations:
-        # The operations without a tag are an API server's discovery endpoints.
-        if operation.request in requests and operation.tag:
+        is_kubernetes_discovery = not operation.tag
+        if operation.request in requests and not is_kubernetes_discovery:
             taken.setdefault(operation.source, []).append(operation.request)
     taken.pop("", None)  # The hand-written parts.
     return {source: taken[source] for source in sorted(taken.keys() - sources) if taken[source]}

@@ -37,7 +37,7 @@ class HandWork(NamedTuple):
 
     edited: dict[MessageKey, PoEntry]
     """The entries that neither git nor one of the sides wrote."""
-    settled: dict[MessageKey, PoEntry]
+    side_choices: dict[MessageKey, PoEntry]
     """The entries that are outside the remaining conflicts, as one of the sides had them."""
 
 
@@ -84,7 +84,7 @@ class SideReader:
         by_git = split_sides(merge_lines(conflict.base or b"", conflict.ours or b"", conflict.theirs or b""))
 
         git_halves = [self._read_leniently(half) for half in by_git]
-        return HandWork(_find_edited(current, git_halves, sides), _find_settled(current, sides))
+        return HandWork(_find_edited(current, git_halves, sides), _find_side_choices(current, sides))
 
     def _read(self, content: bytes | None) -> Catalog:
         if not content:
@@ -132,18 +132,18 @@ def _find_edited(halves: list[Catalog], git_halves: list[Catalog], sides: Sides)
     return edited
 
 
-def _find_settled(halves: list[Catalog], sides: Sides) -> dict[MessageKey, PoEntry]:
+def _find_side_choices(halves: list[Catalog], sides: Sides) -> dict[MessageKey, PoEntry]:
     """Return the entries that are the same in both halves, and equal to our version or to theirs."""
     versions: defaultdict[MessageKey, list[PoEntry]] = defaultdict(list)
     for half in halves:
         for entry in half.entries:
             versions[entry.key].append(entry)
 
-    settled = {}
+    side_choices = {}
     for key, (entry, *others) in versions.items():
         candidates = {describe_work(side.by_key.get(key)) for side in (sides.ours, sides.theirs)}
         work = describe_work(entry)
         is_in_both_halves = len(others) == 1 and describe_work(others[0]) == work
         if is_in_both_halves and work in candidates:
-            settled[key] = entry
-    return settled
+            side_choices[key] = entry
+    return side_choices

@@ -17,7 +17,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.commands.merging.catalog_sides import SideReader, Sides
-from apiglot.commands.merging.displaced_entries import Rivals, follow_displaced_entries, replace_entries
+from apiglot.commands.merging.displaced_entries import Rivals, replace_entries, update_displaced_entries
 from apiglot.errors import CatalogError, DuplicateMessageError
 from apiglot.files.conflicts import Conflict
 from apiglot.files.ownership.signatures import is_signed_catalog
@@ -147,7 +147,7 @@ class _LocaleMerge:
         files = {}
         pending = []
         for conflict in conflicts:
-            if _OPEN_DISAGREEMENT.search(conflict.content):
+            if _OPEN_DISAGREEMENT.search(conflict.content):  # An earlier run merged it, and a person has yet to choose.
                 files[conflict.path] = conflict.content
             elif _is_pending(conflict) and self._is_apiglot_catalog(conflict.path, conflict.sides):
                 pending.append(conflict)
@@ -156,26 +156,38 @@ class _LocaleMerge:
 
         # The archive comes first, because it restores the review states that a tool has dropped from the others.
         pending.sort(key=lambda conflict: conflict.path != self._archive_path)
-        self._read_other_files({conflict.path for conflict in pending})
-        sides = {conflict.path: self._merge_file(conflict) for conflict in pending}
-        before = dict(self._catalogs)
-        for path in sorted(sides.keys() - {self._archive_path}):
-            for home, rivals in follow_displaced_entries(path, sides[path], self._catalogs).items():
-                self._rivals.setdefault(home, {}).update(rivals)
+        self._add_unconflicted_files({conflict.path for conflict in pending})
+        sides_by_path = {}
+        for conflict in pending:
+            sides_by_path[conflict.path] = self._add_merged_file(conflict)
+        changed_paths = self._apply_displaced_entries(sides_by_path)
 
         marked = {conflict.path: conflict for conflict in pending if conflict.marker_line}
         for path, catalog in self._catalogs.items():
-            if path in marked or catalog != before[path] or self._rivals.get(path):
-                earlier_content = marked[path].sides[-1] if path in marked else self.contents[path]
-                files[path] = _format_catalog(catalog, earlier_content, self._rivals.get(path, {}))
+            rivals = self._rivals.get(path, {})
+            if path in marked:
+                # A file with markers cannot be parsed, so one of its sides supplies the layout.
+                theirs_or_ours = marked[path].sides[-1]
+                files[path] = _format_catalog(catalog, theirs_or_ours, rivals)
+            elif path in changed_paths or rivals:
+                files[path] = _format_catalog(catalog, self.contents[path], rivals)
         return files
+
+    def _apply_displaced_entries(self, sides_by_path: Mapping[str, Sides]) -> set[str]:
+        """Update `_catalogs` and `_rivals` for the entries that left their file. Return the changed catalogs' paths."""
+        before = dict(self._catalogs)
+        for path in sorted(sides_by_path.keys() - {self._archive_path}):
+            new_rivals = update_displaced_entries(path, sides_by_path[path], self._catalogs)
+            for new_path, rivals in new_rivals.items():
+                self._rivals.setdefault(new_path, {}).update(rivals)
+        return {path for path, catalog in self._catalogs.items() if catalog != before[path]}
 
     def _is_apiglot_catalog(self, path: str, versions: Sequence[bytes]) -> bool:
         """Return whether Apiglot wrote a version of a PO file, or its POT file. Other programs can share the folder."""
         pot = self._read_pot_content(_name_domain(path))
         return any(map(is_signed_catalog, (*versions, pot)))
 
-    def _read_other_files(self, pending: set[str]) -> None:
+    def _add_unconflicted_files(self, pending: set[str]) -> None:
         """Add the files without a conflict to `_catalogs`, the archive first. An entry may have moved to them."""
         for path in sorted(self.contents.keys() - pending, key=lambda path: path != self._archive_path):
             # A copy of a catalog has no POT file. The update reports an unreadable file.
@@ -185,7 +197,7 @@ class _LocaleMerge:
                     stored = read_po(self.contents[path], path, _name_domain(path), self._locale)
                     self._catalogs[path] = self._interpret(stored)
 
-    def _merge_file(self, conflict: Conflict) -> Sides:
+    def _add_merged_file(self, conflict: Conflict) -> Sides:
         """Merge one file into `_catalogs` and `_rivals`, and return its three versions."""
         empty = Catalog(domain=_name_domain(conflict.path), locale=self._locale, where=conflict.path)
         reader = SideReader(conflict, empty, self._interpret)
@@ -197,10 +209,12 @@ class _LocaleMerge:
 
         # In the archive, the second text becomes a comment: no page shows either.
         rivals = {} if conflict.path == self._archive_path else dict(_find_rivals(sides))
-        edited, settled = reader.find_hand_work(sides)
-        decided = {key: settled[key] for key in rivals.keys() & settled.keys()} | edited
-        self._catalogs[conflict.path] = replace_entries(merge_versions(*sides), {**decided})
-        self._rivals[conflict.path] = {key: pair for key, pair in rivals.items() if key not in decided}
+        # A person may already have chosen one of two rivals in the work tree, or typed a new text for any entry.
+        edited, side_choices = reader.find_hand_work(sides)
+        chosen_rivals = {key: side_choices[key] for key in rivals.keys() & side_choices.keys()}
+        by_hand = chosen_rivals | edited
+        self._catalogs[conflict.path] = replace_entries(merge_versions(*sides), by_hand)
+        self._rivals[conflict.path] = {key: pair for key, pair in rivals.items() if key not in by_hand}
         return sides
 
     def _interpret(self, stored: Catalog) -> Catalog:
@@ -247,8 +261,8 @@ def _format_catalog(catalog: Catalog, earlier_content: bytes, rivals: Rivals) ->
 
     format_stored = partial(_format_stored_entry, catalog)
     stored = read_po(content, catalog.where, catalog.domain, catalog.locale)
-    texts = format_entries(content, stored, stored)
-    # The first text is the header.
+    # With no change from old to new, this only splits the file into the texts of its header and its entries.
+    texts = format_entries(content, old=stored, new=stored)
     for position, entry in enumerate(stored.entries, 1):
         if entry.key in rivals and not entry.obsolete:
             ours, theirs = map(format_stored, rivals[entry.key])

@@ -9,7 +9,7 @@ branch corrects its translation in the old file. After the merge, the moved entr
 
 from __future__ import annotations
 
-from collections.abc import Iterator, MutableMapping
+from collections.abc import Iterator, Mapping, MutableMapping
 
 from msgspec.structs import replace
 
@@ -25,7 +25,7 @@ Rivals = dict[MessageKey, tuple[PoEntry, PoEntry]]
 """Our and their version of each entry for which two people have different texts."""
 
 
-def follow_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[str, Catalog]) -> dict[str, Rivals]:
+def update_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[str, Catalog]) -> dict[str, Rivals]:
     """Change the merged `catalogs` of one locale for the entries that left the file `path` on one side.
 
     Returns:
@@ -33,15 +33,15 @@ def follow_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[s
     """
     rivals: dict[str, Rivals] = {}
     for key, base in sides.base.by_key.items():
-        is_ours = key in sides.ours.by_key
-        is_theirs = key in sides.theirs.by_key
-        if is_ours == is_theirs:
+        is_in_ours = key in sides.ours.by_key
+        is_in_theirs = key in sides.theirs.by_key
+        if is_in_ours == is_in_theirs:
             continue
-        stayed = sides.ours.by_key[key] if is_ours else sides.theirs.by_key[key]
+        stayed = sides.ours.by_key[key] if is_in_ours else sides.theirs.by_key[key]
         home = _find_new_home(key, path, catalogs)
         if home is not None:
             moved = home.by_key[key]
-            pair = (stayed, moved) if is_ours else (moved, stayed)
+            pair = (stayed, moved) if is_in_ours else (moved, stayed)
             merged = replace(merge_entry(base, *pair), comment=moved.comment, references=moved.references)
             catalogs[home.where] = replace_entries(home, {key: merged})
             catalogs[path] = replace_entries(catalogs[path], {key: None})
@@ -53,7 +53,7 @@ def follow_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[s
     return rivals
 
 
-def replace_entries(catalog: Catalog, changes: dict[MessageKey, PoEntry | None]) -> Catalog:
+def replace_entries(catalog: Catalog, changes: Mapping[MessageKey, PoEntry | None]) -> Catalog:
     """Return a catalog with other versions of some entries. None removes one, and an unknown one comes last."""
     entries = [entry if entry.obsolete else changes.get(entry.key, entry) for entry in catalog.entries]
     entries += [entry for key, entry in changes.items() if key not in catalog.by_key]

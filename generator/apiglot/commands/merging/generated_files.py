@@ -38,9 +38,10 @@ def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) 
     files: dict[str, bytes] = {}
     records: dict[tuple[str, Writer], set[str]] = {}
 
-    def rewrite_record(folder: str, writer: Writer) -> set[str]:
-        """Plan to write a record again, and return its paths. One with markers lists the files of both sides."""
-        return records.setdefault((folder, writer), set(read_record(root / folder, writer) or ()))
+    def rewrite_record(folder: str, writer: Writer, *added_paths: str) -> None:
+        """Plan to write a record again. One with markers lists the files of both sides."""
+        listed = set(read_record(root / folder, writer) or ())
+        records.setdefault((folder, writer), listed).update(added_paths)
 
     for conflict in conflicts:
         folder, name = posixpath.split(conflict.path)
@@ -51,7 +52,7 @@ def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) 
             listing = _find_former_listing(root, conflict.path) if is_deleted_output else None
             if listing:
                 record_folder, writer, listed_path = listing
-                rewrite_record(record_folder, writer).add(listed_path)
+                rewrite_record(record_folder, writer, listed_path)
         elif name in _LISTS and posixpath.dirname(folder) == locales:
             files[conflict.path] = _unite_lines(conflict.content)
         elif is_output and (record_writer := _find_writer_of_record(name)):

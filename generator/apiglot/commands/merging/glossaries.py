@@ -18,8 +18,11 @@ def merge_seeded_glossaries(project: ProjectState, conflicts: Sequence[Conflict]
     paths = {relative_path(project.root / layout.glossary_path(locale), project.root) for locale in layout.locales}
     files = {}
     for conflict in conflicts:
-        was_empty = len((conflict.base or b"").splitlines()) <= 1
-        if conflict.path not in paths or not was_empty or not conflict.marker_line or conflict.has_typed_lines:
+        was_empty = len((conflict.base or b"").splitlines()) <= 1  # At most a header.
+        if conflict.path not in paths or not was_empty:
+            continue
+        is_untouched_conflict = conflict.marker_line and not conflict.has_typed_lines
+        if not is_untouched_conflict:
             continue
         # The side that people wrote in, if any, comes first.
         sides = sorted((side.splitlines() for side in conflict.sides), key=_is_seeded)

@@ -80,7 +80,8 @@ def _merge_folder(project: ProjectState, conflicts: Mapping[str, Conflict]) -> d
         files[origins.FILE] = _merge_origins(marked[origins.FILE])
     yaml_names = [name for name in marked if name.endswith((".yaml", ".yml")) and not name.startswith(".")]
     imported = {name: marked[name] for name in yaml_names if _is_imported(name, marked[name])}
-    if len(imported) < len(yaml_names):
+    needs_person = any(name not in imported for name in yaml_names)
+    if needs_person:
         # The model cannot be read yet. Return the imported files unchanged, so that the caller reports only the others.
         return files | {name: conflict.content for name, conflict in imported.items()}
 
@@ -117,8 +118,8 @@ def _choose_files(
     theirs = {name: _merge_text(conflict, conflict.theirs, conflict.ours) for name, conflict in conflicts.items()}
     our_state, their_state = _preview(project, {**merged_files, **ours}), _preview(project, {**merged_files, **theirs})
     our_entries, their_entries = flatten_model(our_state.imported), flatten_model(their_state.imported)
-    needs_ours = _find_needed_files(our_state, our_entries, their_entries, baselines)
-    needs_theirs = _find_needed_files(their_state, their_entries, our_entries, baselines)
+    needs_ours = _find_irreplaceable_stems(our_state, our_entries, their_entries, baselines)
+    needs_theirs = _find_irreplaceable_stems(their_state, their_entries, our_entries, baselines)
 
     our_files, their_files = split_into_files(our_state.imported), split_into_files(their_state.imported)
     chosen = {}
@@ -127,12 +128,15 @@ def _choose_files(
         if stem in needs_ours and stem in needs_theirs:
             continue  # Either choice would lose an edit, so a person decides.
         content = their_files.get(stem) if stem in needs_theirs else our_files.get(stem)
+        # If the model would write no file with this stem, the merged text stays as it is.
         text = format_file(content, name) if content else ours[name].decode()
         chosen[name] = _add_comments(text, conflict).encode()
     return chosen
 
 
-def _find_needed_files(state: ProjectState, entries: Entries, others: Entries, baselines: _Baselines) -> set[str]:
+def _find_irreplaceable_stems(
+    state: ProjectState, entries: Entries, others: Entries, baselines: _Baselines
+) -> set[str]:
     """Return the stems of the files in which `entries` have something that `others` lack and no import brings back."""
     can_import = tracking.can_import(state)
     unreadable = dict(tracking.iter_unchecked_sources(state))
@@ -155,13 +159,14 @@ def _find_needed_files(state: ProjectState, entries: Entries, others: Entries, b
 
 def _is_manual_edit(location: EntryPath, entries: Entries, others: Entries, baselines: _Baselines) -> bool:
     """Return whether a person, not an import, made an entry of `entries` differ from that of `others`."""
-    if location not in entries:  # Removed.
+    if location not in entries:  # Removed. An import would have removed its digests too.
         return baselines.is_on_both_sides(location)
     recorded = baselines.list_digests(location)
     digests = digest_attributes(entries[location])
     if location not in others:  # Added.
         return digests not in recorded
-    changed = {name for name, _ in digests.items() ^ digest_attributes(others[location]).items()}
+    other_digests = digest_attributes(others[location])
+    changed = {name for name in digests.keys() | other_digests.keys() if digests.get(name) != other_digests.get(name)}
     return not all(_was_imported(name, digests, recorded) for name in changed)
 
 
@@ -220,8 +225,8 @@ def _merge_baselines(baselines: _Baselines, entries: Entries, conflicted_stems: 
     for location in ours.digests.keys() | theirs.digests.keys():
         sides = baselines.list_digests(location)
         entry = entries.get(location)
-        # One side's import removed the entry.
-        if entry is None and len(sides) == 1 and location in base.digests:
+        is_removed_by_import = location in base.digests and not baselines.is_on_both_sides(location)
+        if entry is None and is_removed_by_import:
             continue
         # If only one side has the entry, it is merged with itself.
         merged = merge_mappings(base.digests.get(location, {}), sides[0], sides[-1])

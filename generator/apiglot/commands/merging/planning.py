@@ -71,7 +71,9 @@ def plan_merge(project: ProjectState) -> FinishedMerge:
         if not is_proof_hidden:
             del replaceable[path]
     prefix = path_in_repository(project.root)
-    plan = plan_files(_move(desired, prefix), _move(existing, prefix), taken_in=_move(replaceable, prefix))
+    plan = plan_files(
+        _prefix_paths(desired, prefix), _prefix_paths(existing, prefix), taken_in=_prefix_paths(replaceable, prefix)
+    )
     return FinishedMerge(
         top=find_repository_top(project.root),
         plan=replace(plan, outputs=tuple(posixpath.normpath(prefix + path) for path in edited)),
@@ -91,7 +93,7 @@ def plan_duplicate_removal(project: ProjectState) -> FinishedMerge:
     return FinishedMerge(top=project.root, plan=plan, summary=(summary,))
 
 
-def _move(files: Mapping[str, bytes], prefix: str) -> dict[str, bytes]:
+def _prefix_paths(files: Mapping[str, bytes], prefix: str) -> dict[str, bytes]:
     """Make the paths relative to the top of the repository. `prefix` is the project's folder in it."""
     return {posixpath.normpath(prefix + path): content for path, content in files.items()}
 

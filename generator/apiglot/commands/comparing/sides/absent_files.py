@@ -37,12 +37,13 @@ def report_generated_sources(base: Side, revision: Side, tree: CommitTree, reque
     if isinstance(inputs.tree, CommitTree):
         return base
     paths = [document.path for document in revision.documents if document.path and looks_like_api(document.data)]
-    if request.render and base.api != Api():
+    is_base_empty = base.api == Api()
+    if request.render and not is_base_empty:
         # The command may make a file for the revision alone, but it must make the source on both sides.
         sources = (Path(os.path.normpath(inputs.root / strip_glob(source))) for source in revision.sources)
         unmade = [source for source in sources if not tree.locate(source).exists()]
         paths = [path for path in paths if any(map(path.is_relative_to, unmade))]
-    # A file that a document refers to has taken the place of the base's missing one.
+    # If the base lacks the target of a `$ref`, a notice names that file. It may be generated too.
     paths += (inputs.root / notice.what for notice in base.notices if notice.reason == "base-fault")
 
     names = {inputs.tree.describe(path) for path in paths if inputs.tree.contains(path)}
@@ -99,20 +100,21 @@ def follow_moved_documents(
     new_subjects = _list_subjects(revision.side.api) - _list_subjects(base)
     # The files that the command line names one by one, perhaps because the shell has expanded a glob.
     named_files = []
-    if not inputs.host:
+    are_sources_arguments = inputs.host is None
+    if are_sources_arguments:
         named_files = [new_inputs.root / source for source in revision.sources if (new_inputs.root / source).is_file()]
     if not (new_subjects or named_files):
         return [], []
 
     known = {document.path for document in documents}
     deleted = [path for path in list_deleted_documents(tree, new_inputs.tree) if path not in known]
-    moved = []
-    if new_subjects:
-        moved = [path for path in deleted if _has_successor(path, inputs, new_subjects)]
+    with_successor = [path for path in deleted if new_subjects and _has_successor(path, inputs, new_subjects)]
+    moved_folders: set[Path] = set()
     if not named_files:
         # A folder that moved as a whole takes its deleted files along.
-        folders = {path.parent for path in moved if not new_inputs.tree.has_file(tree.describe(path.parent))}
-        moved = [path for path in deleted if path in moved or path.parent in folders]
+        folders = {path.parent for path in with_successor}
+        moved_folders = {folder for folder in folders if not new_inputs.tree.has_file(tree.describe(folder))}
+    moved = [path for path in deleted if path in with_successor or path.parent in moved_folders]
 
     notices = []
     if moved:

@@ -58,29 +58,43 @@ def load_request(project: ProjectState | None, request: DiffRequest) -> tuple[Pr
         ModelError: A model has a newer format, or the revision's is invalid.
         SourceError: A document of the revision cannot be imported.
     """
-    if project is None and not _is_path(request.base):
-        request = _separate_sources(request)
-        host = None if request.sources else find_host()
-        if host and host.project:
-            folder = host.file.parent / host.project
-            project = ProjectState(folder.parent if folder.name == FILE_NAME else folder)
-        elif host or request.sources:
-            return None, *_load_commits_of_sources(request, host)
-        else:
-            if request.revision:
-                GitRevision(Path.cwd(), request.revision)  # This raises the better error for a misspelled source.
-            raise _explain_missing_sources(request.base)
+    if project is not None:
+        return project, *_load_in_project(project, request)
+    if _is_path(request.base):
+        return None, *_load_two_paths(request)
+    return _load_commits_outside_project(_separate_sources(request))
+
+
+def _load_two_paths(request: DiffRequest) -> tuple[Side, Side]:
+    _refuse_render_and_sources(request)
+    if request.revision is None:
+        raise ConfigError("There is no project here to compare with. Give a REVISION too.", where=request.base)
+    return _load_pair(None, request, request.base, request.revision)
+
+
+def _load_commits_outside_project(request: DiffRequest) -> tuple[ProjectState | None, Side, Side]:
+    """Load the sources that the request names, or else the project or the sources that the host site names."""
+    if request.sources:
+        return None, *_load_commits_of_sources(request, host=None)
+    host = find_host()
+    if host is None:
+        if request.revision:
+            GitRevision(Path.cwd(), request.revision)  # This raises the better error for a misspelled source.
+        raise _explain_missing_sources(request.base)
+    if not host.project:
+        return None, *_load_commits_of_sources(request, host)
+    path = host.file.parent / host.project
+    project = ProjectState(path.parent if path.name == FILE_NAME else path)
+    return project, *_load_in_project(project, request)
+
+
+def _refuse_render_and_sources(request: DiffRequest) -> None:
     if request.render:
         message = "This needs a git revision and sources without a project, as in `apiglot diff main... crds.yaml`."
         raise ConfigError(message, where="--render")
     if request.sources:
         message = "Sources can only be named outside a project, after git revisions. Leave this out."
         raise ConfigError(message, where=request.sources[0])
-    if project is None:
-        if request.revision is None:
-            raise ConfigError("There is no project here to compare with. Give a REVISION too.", where=request.base)
-        return None, *_load_pair(None, request, request.base, request.revision)
-    return project, *_load_in_project(project, request)
 
 
 def _separate_sources(request: DiffRequest) -> DiffRequest:
@@ -88,8 +102,9 @@ def _separate_sources(request: DiffRequest) -> DiffRequest:
     second = request.revision
     if second is None:
         return request
-    is_rendered_later = bool(request.render) and not _is_revision(second)
-    is_source = is_rendered_later or _is_path(second) or glob.glob(second, recursive=True)  # noqa: PTH207
+    # The file that the command of `--render` writes need not exist yet.
+    is_render_output = bool(request.render) and not _can_git_resolve(second)
+    is_source = is_render_output or _is_path(second) or glob.glob(second, recursive=True)  # noqa: PTH207
     if not is_source:
         return request
     if Path(second, FILE_NAME).is_file():
@@ -120,11 +135,12 @@ def _load_commits_of_sources(request: DiffRequest, host: Host | None) -> tuple[S
 
 
 def _load_in_project(project: ProjectState, request: DiffRequest) -> tuple[Side, Side]:
+    _refuse_render_and_sources(request)
     base, revision, name = resolve_range(project.root, request.base, request.revision)
     before, after = _load_pair(project, request, base, revision)
     before = _name_base(before, name, project.root, base, revision)
     is_working_tree = revision is None or (
-        _is_commit(revision) and GitRevision(project.root, revision).is_checked_out()
+        _was_loaded_from_git(revision) and GitRevision(project.root, revision).is_checked_out()
     )
     if is_working_tree:
         after = add_unread_sources(after, before, project)
@@ -135,7 +151,7 @@ def _name_base(side: Side, name: str, root: Path, base: str, revision: str | Non
     """Give the base its name in the report, and a warning if the revision is behind it."""
     notices = tuple(replace(notice, what=name) if notice.reason == "base-empty" else notice for notice in side.notices)
     side = replace(side, name=name, notices=notices)
-    are_both_in_git = _is_commit(base) and (revision is None or _is_commit(revision))
+    are_both_in_git = _was_loaded_from_git(base) and (revision is None or _was_loaded_from_git(revision))
     if are_both_in_git and not side.note:
         warning = warn_if_behind(root, base, revision)
         return replace(side, note=warning, is_note_a_warning=bool(warning))
@@ -163,12 +179,12 @@ def _load_pair(
 
 def _load_base(name: str, revision: Side, project: ProjectState | None) -> Side:
     current = project or revision.project
-    if current and revision.inputs and _is_project(name):
+    if current and revision.has_pages and _is_project(name):
         return load_base_project(name, revision, current)
     if not project or _is_path(name):
         return load_side(name, project)
 
-    base = load_git_revision(name, project, revision)
+    base = load_git_revision(name, project, repair_from=revision)
     # A base without a model may be from before the site changed from plain sources to a project.
     is_empty = [notice.reason for notice in base.notices] == ["base-empty"]
     if is_empty:
@@ -190,7 +206,7 @@ def _is_path(name: str) -> bool:
     return Path(name).exists() or "://" in name
 
 
-def _is_revision(name: str) -> bool:
+def _can_git_resolve(name: str) -> bool:
     try:
         GitRevision(Path.cwd(), name)
     except ConfigError:
@@ -198,8 +214,8 @@ def _is_revision(name: str) -> bool:
     return True
 
 
-def _is_commit(name: str) -> bool:
-    """Return whether a side that could be loaded came from git."""
+def _was_loaded_from_git(name: str) -> bool:
+    """Tell a commit from a path, for a side that is already loaded. This does not ask git."""
     return not Path(name).exists() and not NULL_COMMIT.fullmatch(name)
 
 

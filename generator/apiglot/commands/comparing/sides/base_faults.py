@@ -57,10 +57,14 @@ def parse_sound_files(
             else:
                 blamed, message = _find_files_at(error.where.removeprefix(f"{folder}/"), files), error.message
 
-        # A file is replaced once, and dropped if it fails again. An error that names no file drops them all.
-        for path in blamed or list(files):
+        if not blamed:  # An error that names no file drops them all.
+            for path in files:
+                faults.setdefault(path, message)
+            files.clear()
+        # A file is replaced once, and dropped if it fails again.
+        for path in blamed:
             faults.setdefault(path, message)
-            if blamed and path in unused_stand_ins:
+            if path in unused_stand_ins:
                 files[path] = unused_stand_ins.pop(path)
             else:
                 del files[path]

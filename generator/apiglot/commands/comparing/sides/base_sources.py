@@ -36,15 +36,18 @@ def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imp
     """
     documents, notices = _read_base_documents(inputs, sources, revision)
     if faults := _restore_referenced_files(documents, inputs, revision):
+        # The files on disk have changed.
         documents, notices = _read_base_documents(inputs, sources, revision)
         notices += faults
     api, errors = _import_sound_documents(documents, inputs.config, revision)
-    moved, deletions = follow_moved_documents(api, documents, inputs, revision)
+    moved, deletion_notices = follow_moved_documents(api, documents, inputs, revision)
     if moved:
         documents += moved
         api, errors = _import_sound_documents(documents, inputs.config, revision)
     _refuse_lost_references(api, inputs, revision)
-    side = Side(name=name, api=api, inputs=inputs, notices=(*notices, *deletions), documents=documents, sources=sources)
+    side = Side(
+        name=name, api=api, inputs=inputs, notices=(*notices, *deletion_notices), documents=documents, sources=sources
+    )
     try:
         side = replace(side, texts=read_adoption(inputs))
     except ModelError as error:
@@ -65,6 +68,7 @@ def _read_base_documents(
     # Sources that the base names but lacks, and that the revision no longer names.
     misnamed = [source for source in missing if source not in revision.sources]
     if inputs.host and misnamed:
+        # The revision may have corrected a path in the host's configuration, so try its new paths in the base.
         new_sources = [source for source in revision.sources if source not in sources]
         replacements, _ = _read_sources(inputs, new_sources, revision)
         known = {document.path for document in documents}
@@ -86,7 +90,7 @@ def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) ->
             documents += read_source(inputs, source)
         except SourceError:
             missing.append(source)
-        except ConfigError:
+        except ConfigError:  # The source is outside the repository.
             if source in revision.sources:
                 raise
             missing.append(source)
@@ -96,32 +100,44 @@ def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) ->
 def _restore_referenced_files(documents: Sequence[InputFile], inputs: Inputs, revision: Imported) -> list[DiffNotice]:
     """Replace the base's missing and broken files that its documents refer to by those of the revision."""
     assert revision.side.inputs
-    roots = [replace(document, found=False) for document in documents if is_openapi(document.data)]
-    if not roots:
+    openapi_documents = [_as_required(document) for document in documents if is_openapi(document.data)]
+    if not openapi_documents:
         return []
     faults: dict[Path, str] = {}
     # An import stops at its first error, so repeat it until no further file can be restored.
     has_restored = True
     while has_restored:
         has_restored = False
-        for path, message in _find_faulty_references(roots, inputs, revision.side).items():
+        for path, message in _find_faulty_references(openapi_documents, inputs, revision.side).items():
             if restore_file(path, inputs, revision.side.inputs):
                 faults[path] = message
                 has_restored = True
     return [report_base_fault(path.as_posix(), message) for path, message in faults.items()]
 
 
-def _find_faulty_references(roots: Sequence[InputFile], inputs: Inputs, revision: Side) -> dict[Path, str]:
+def _find_faulty_references(openapi_documents: Sequence[InputFile], inputs: Inputs, revision: Side) -> dict[Path, str]:
     """Import the base's documents, and return the first broken file that they refer to, or else the missing ones."""
     assert revision.inputs
     try:
-        api, _ = import_api(roots, replace(inputs.config, strict=False))
+        api, _ = import_api(openapi_documents, replace(inputs.config, strict=False))
     except SourceError as error:
         name = _strip_position(error.where)
-        is_root = any(root.name == name for root in roots)
-        return {} if is_root else {Path(name): error.message}
+        is_in_document_itself = any(document.name == name for document in openapi_documents)
+        return {} if is_in_document_itself else {Path(name): error.message}
     references = list_missing_references(api) - list_missing_references(revision.api)
-    return dict.fromkeys(_find_absent(references, roots, lacking=inputs, having=revision.inputs), MISSING)
+    return dict.fromkeys(
+        _find_absent_targets(references, openapi_documents, lacking=inputs, having=revision.inputs), MISSING
+    )
+
+
+def _as_required(document: InputFile) -> InputFile:
+    """Make an import fail for a faulty document, as for one that the user named."""
+    return replace(document, found=False)
+
+
+def _as_skippable(document: InputFile) -> InputFile:
+    """Let an import skip a faulty document, as it does for one that it found in a folder."""
+    return replace(document, found=True)
 
 
 def _strip_position(where: str) -> str:
@@ -133,12 +149,14 @@ def _refuse_lost_references(base: Api, inputs: Inputs, revision: Imported) -> No
     """Raise a SourceError if the revision has deleted a file that a `$ref` still names."""
     assert revision.side.inputs
     references = list_missing_references(revision.side.api) - list_missing_references(base)
-    if deleted := _find_absent(references, revision.documents, lacking=revision.side.inputs, having=inputs):
+    if deleted := _find_absent_targets(references, revision.documents, lacking=revision.side.inputs, having=inputs):
         message = "is gone, but a document still refers to it; restore it, or correct the $ref"
         raise SourceError(message, where=str(deleted[0]))
 
 
-def _find_absent(references: set[str], documents: Sequence[InputFile], lacking: Inputs, having: Inputs) -> list[Path]:
+def _find_absent_targets(
+    references: set[str], documents: Sequence[InputFile], lacking: Inputs, having: Inputs
+) -> list[Path]:
     folders = {Path(having.config.source_root or Path(document.name).parent) for document in documents}
     paths: list[Path] = []
     for reference, folder in product(sorted(references), sorted(folders)):
@@ -150,7 +168,7 @@ def _import_sound_documents(
     documents: Sequence[InputFile], config: ConfigFile, revision: Imported
 ) -> tuple[Api, dict[str, SourceError]]:
     """Import what can be imported, and return the errors of the rest."""
-    remaining = [replace(document, found=True) for document in documents]
+    remaining = [_as_skippable(document) for document in documents]
     errors: dict[str, SourceError] = {}
     while remaining:
         try:
@@ -182,7 +200,7 @@ def _blame_documents(
 def _explain_failure(document: InputFile, config: ConfigFile) -> SourceError | None:
     """Return the error of a document on its own, which is more precise than that of a failed import of several."""
     try:
-        import_api([replace(document, found=False)], config)
+        import_api([_as_required(document)], config)
     except SourceError as error:
         return error
     return None

@@ -10,7 +10,11 @@ from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.errors import ConfigError
 from apiglot.output import format_count
 
-_RANGE = re.compile(r"(?P<base>[^\s./]\S*?)(?<![./\\])(?P<dots>\.\.\.?)(?P<revision>[^\s./\\]\S*)?")
+_RANGE = re.compile(
+    r"(?P<base>[^\s./]\S*?)"  # not `./api` or `/api`
+    r"(?<![./\\])(?P<dots>\.\.\.?)"  # not the dots of `api/..`
+    r"(?P<revision>[^\s./\\]\S*)?"  # not `/crds`
+)
 """`main...`, `main...topic` or `v1.0..v1.1`, but not a path such as `api/../crds`."""
 
 

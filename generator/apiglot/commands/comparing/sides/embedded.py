@@ -65,6 +65,7 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
     tree = open_revision(folder, request.revision, request.render)
     new_host = _find_host_in_commit(tree, host) if isinstance(tree, CommitTree) else host.relocate(tree, host.file)
     if not new_host.sources:
+        # That commit embeds a project, so use the sources that the working tree names.
         new_host = host.relocate(tree, new_host.file)
     revision = import_revision(request.revision or WORKING_TREE, _describe_inputs(tree, new_host), new_host.sources)
     if not has_base:

@@ -31,10 +31,15 @@ _SUBMODULE = "160000"
 _MAX_STEPS = 256
 """A path that takes more steps to follow has a loop of links."""
 _BLOBS_PER_READ = 64
+_NO_MATCH = 1
+"""The exit status of `git grep`."""
 _TREE_DIFFERENCE = re.compile(
-    r"\w+ (?P<tree>\w+)\n|:\d+ (?P<mode>\d+) \w+ (?P<object>\w+) (?P<status>\w)\0(?P<path>[^\0]*)\0"
+    # The ids of two trees: `OLD NEW`
+    r"\w+ (?P<tree>\w+)\n"
+    # A file that differs between them: `:100644 100644 OLD NEW M`, and then its path
+    r"|:\d+ (?P<mode>\d+) \w+ (?P<object>\w+) (?P<status>\w)\0(?P<path>[^\0]*)\0"
 )
-"""A header of `git diff-tree --stdin -z`, `OLD NEW`, or an entry such as `:100644 100644 OLD NEW M` and its path."""
+"""A header or an entry of `git diff-tree --stdin -z`. The groups have the new values."""
 
 
 class _Entry(NamedTuple):
@@ -120,7 +125,7 @@ class GitRevision:
         return unread
 
     def follow_links(self, name: str) -> str:
-        """Return the path that a path leads to in the commit. It may be outside the repository."""
+        """Return the path that a path leads to in the commit. It may be outside the repository: a loop gives "/"."""
         path = ""
         waiting = name.split("/")
         for _ in range(_MAX_STEPS):
@@ -150,7 +155,8 @@ class GitRevision:
     def count_commits_missing_from(self, name: str) -> int:
         """Return how many commits of this revision another one lacks, or 0 if they are not known to be related."""
         other = self._resolve(name)
-        if not other or self._run("merge-base", self._commit, other).returncode:
+        is_related = other and self._run("merge-base", self._commit, other).returncode == 0
+        if not is_related:
             return 0
         return int(self._read("rev-list", "--count", f"{other}..{self._commit}"))
 
@@ -178,7 +184,7 @@ class GitRevision:
 
     def mentions(self, text: str) -> bool:
         """Return whether a text file of the commit contains a string. If git cannot tell, it may."""
-        return self._run("grep", "--quiet", "-I", "--fixed-strings", "-e", text, self._commit).returncode != 1
+        return self._run("grep", "--quiet", "-I", "--fixed-strings", "-e", text, self._commit).returncode != _NO_MATCH
 
     def is_shallow(self) -> bool:
         """Return whether the clone lacks a part of the history."""
@@ -206,6 +212,7 @@ class GitRevision:
 
     def list_tag_dates(self) -> dict[str, int]:
         """Return the Unix time of each tag's commit. The date of the tag itself says nothing about its content."""
+        # A lightweight tag fills in the first date, and an annotated one the second.
         lines = self.list_tags("*", "--format=%(refname:strip=2) %(committerdate:unix)%(*committerdate:unix)")
         dates = {}
         for line in lines:
@@ -223,7 +230,7 @@ class GitRevision:
         for tag, answer in zip(map(os.fsdecode, tags), answers, strict=True):
             if not answer.endswith(b" missing"):
                 trees.setdefault(answer.decode(), tag)
-            elif self._resolve(f"refs/tags/{tag}"):
+            elif self._resolve(f"refs/tags/{tag}"):  # A tag of a commit must have a tree, unlike one of a blob.
                 raise ConfigError("Git cannot read this tag. Fetch it again.", where=tag)
         return trees
 
@@ -268,7 +275,7 @@ class GitRevision:
                 size = stream.readline().split()[-1]
                 if not size.isdigit():
                     raise ConfigError("Git cannot read this file. Fetch it again.", where=object_id)
-                yield object_id, stream.read(int(size) + 1)[:-1]
+                yield object_id, _read_content(stream, int(size))
 
     def get_object_id(self, name: str) -> str:
         """Return the id of a file's content, or "" if there is no such file."""
@@ -277,6 +284,7 @@ class GitRevision:
     def check_out(self, target: Path) -> None:
         """Copy the whole commit into an empty directory, with its executable files and its links."""
         self.write_files(target, ".")
+        # A link to a file is now a copy of that file. The other links are still missing.
         links = []
         for name, entry in self._entries.items():
             if entry.mode == _EXECUTABLE:
@@ -286,8 +294,10 @@ class GitRevision:
                 links.append(name)
         # Links to folders come last, so that nothing is written through them.
         for name in links:
-            if (target / name).parent.resolve() == (target / name).parent:
-                (target / name).symlink_to(os.fsdecode(self._read("cat-file", "blob", self._entries[name].object_id)))
+            link = target / name
+            is_below_link = link.parent.resolve() != link.parent
+            if not is_below_link:
+                link.symlink_to(os.fsdecode(self._read("cat-file", "blob", self._entries[name].object_id)))
 
     def write_files(self, target: Path, *paths: str) -> None:
         """Copy the files at or below the given paths into a directory. See `read_files`."""
@@ -314,7 +324,7 @@ class GitRevision:
         for name in names:
             # The header is `ID blob SIZE`, `NAME missing`, or for a broken link something like `dangling SIZE`.
             *_, kind, size = stream.readline().split()
-            content = stream.read(int(size) + 1)[:-1] if size.isdigit() else b""
+            content = _read_content(stream, int(size)) if size.isdigit() else b""
             if kind == b"blob":
                 files[name] = content
             elif size == b"missing" and self._entries[name].mode != _LINK:
@@ -413,6 +423,11 @@ def match_paths(paths: Sequence[str]) -> Callable[[str], bool]:
     """Return a test for whether a name is one of the paths, or below one."""
     prefixes = tuple("" if path == "." else f"{path}/" for path in map(posixpath.normpath, paths))
     return lambda name: f"{name}/".startswith(prefixes)
+
+
+def _read_content(stream: io.BytesIO, size: int) -> bytes:
+    """Read an object from the output of `git cat-file --batch`, and drop the line break that follows it."""
+    return stream.read(size + 1)[:-1]
 
 
 def _fetches_all_tags(values: set[str]) -> bool:

@@ -1,7 +1,7 @@
 """Load one side of a comparison from a document, a model directory or a project, on disk or in git.
 
-A function that gets `revision` loads the base. A faulty file then becomes a notice, and the revision's file replaces
-it; see base_faults.py. Without `revision`, a faulty model is an error.
+A revision is loaded strictly: a faulty model is an error. A base is repaired: a faulty file becomes a notice, and the
+file of the side `repair_from` replaces it. See base_faults.py.
 """
 
 from __future__ import annotations
@@ -102,6 +102,11 @@ class Side(Record, frozen=True, kw_only=True):
         """The model as it was imported, without any overlays."""
         return self.imported or self.api
 
+    @property
+    def has_pages(self) -> bool:
+        """False for an empty side, and for a bare model directory or document."""
+        return self.inputs is not None
+
     def add_notices(self, *notices: DiffNotice) -> Side:
         """Return this side with more notices."""
         return replace(self, notices=(*self.notices, *notices))
@@ -130,7 +135,7 @@ def load_side(name: str, project: ProjectState | None) -> Side:
     """
     path = Path(name)
     if is_model_directory(path):
-        return _parse_model(name, read_tree(path, suffixes=_MODEL_SUFFIXES), None)
+        return _parse_model(name, read_tree(path, suffixes=_MODEL_SUFFIXES), current=None)
     if (path / FILE_NAME).is_file():
         return load_project(name, ProjectState(path))
     if path.exists() or "://" in name:
@@ -172,34 +177,34 @@ def load_project(name: str, project: ProjectState) -> Side:
 
 def load_base_project(name: str, revision: Side, current: ProjectState) -> Side:
     """Load the project in a folder as the base, with the revision's files in place of faulty ones."""
-    return _load_stored(name, Tree(Path(name)), Path(name).resolve(), current, revision)
+    return _load_stored(name, Tree(Path(name)), Path(name).resolve(), current, repair_from=revision)
 
 
-def load_git_revision(name: str, project: ProjectState, revision: Side | None = None) -> Side:
+def load_git_revision(name: str, project: ProjectState, repair_from: Side | None = None) -> Side:
     """Load the model and the catalogs at a commit, from the folder that the project had then.
 
     Args:
         name: The commit.
         project: The project in the working tree.
-        revision: The other side, if this one is the base. Its files then take the place of faulty ones.
+        repair_from: The side whose files take the place of faulty ones.
 
     Raises:
         ConfigError: The commit does not exist.
-        ModelError: The model has a newer format or, unless it is the base's, is invalid.
+        ModelError: The model has a newer format, or is invalid and there is no side to repair it from.
     """
     if NULL_COMMIT.fullmatch(name):
         return create_empty_side(name, "is not a commit")
     tree = CommitTree(project.root, name)
-    side = _load_stored(name, tree, tree.locate(project.root.resolve()), project, revision)
+    side = _load_stored(name, tree, tree.locate(project.root.resolve()), project, repair_from)
     # If the commit has no model in this folder, the project may have moved since.
-    lost_projects = [] if side.inputs else list_lost_projects(tree)
+    lost_projects = [] if side.has_pages else list_lost_projects(tree)
     if former := choose_former_project(tree, lost_projects, project.model_texts):
         explanation = "the project was compared with its former folder"
         moved = DiffNotice(reason="moved", what=f"{tree.describe(former)}/", explanation=explanation)
-        side = _load_stored(name, tree, former, project, revision).add_notices(moved)
+        side = _load_stored(name, tree, former, project, repair_from).add_notices(moved)
     elif lost_projects:
         side = side.add_notices(*(_report_lost_project(tree.describe(root)) for root in lost_projects))
-    return replace(side, commit=tree.revision.commit) if side.inputs else side
+    return replace(side, commit=tree.revision.commit) if side.has_pages else side
 
 
 def _report_lost_project(folder: str) -> DiffNotice:
@@ -210,30 +215,38 @@ def _report_lost_project(folder: str) -> DiffNotice:
     return DiffNotice(reason="not-checked", what=f"{folder}/", explanation=explanation, rules=(API_RULES,))
 
 
-def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, revision: Side | None) -> Side:
-    """Load the project at `root` in a tree. Without a model there, the side is empty and has no `inputs`."""
+def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, repair_from: Side | None) -> Side:
+    """Load the project at `root` in a tree. Without a model there, the side is empty."""
     config, config_fault = _read_config(tree, root, current.config)
     inputs = Inputs(tree=tree, root=root, config=config)
-    _fetch_model_and_catalogs(inputs)
-    files = read_tree(root / config.paths.model, suffixes=_MODEL_SUFFIXES)
+    files = _read_model_files(inputs)
     # A typo in the base's `paths.model` must neither block its repair nor hide a breaking change.
-    if revision and not _has_model(files) and config.paths.model != current.config.paths.model:
+    has_wrong_model_path = not _has_model(files) and config.paths.model != current.config.paths.model
+    if repair_from and has_wrong_model_path:
         config_fault = f"paths.model names {config.paths.model}, which has no model"
-        config = replace(config, paths=replace(config.paths, model=current.config.paths.model))
-        inputs = replace(inputs, config=config)
-        _fetch_model_and_catalogs(inputs)
-        files = read_tree(root / config.paths.model, suffixes=_MODEL_SUFFIXES)
+        repaired_paths = replace(config.paths, model=current.config.paths.model)
+        inputs = replace(inputs, config=replace(config, paths=repaired_paths))
+        files = _read_model_files(inputs)
     if not _has_model(files):
         return _report_unread_model(create_empty_side(name, "does not contain this project's model"), tree)
-    side, faults = _load_model(name, inputs, files, current, revision)
-    catalogs, catalog_faults = _load_catalogs(side, inputs, current, revision)
-    side = replace(side, name=name, catalogs=catalogs, inputs=inputs)
-    if revision is None:
+
+    if repair_from is None:
+        side = _load_strictly(name, inputs, files, current)
         return side.add_notices(_report_unread_settings(name, config_fault)) if config_fault else side
-    faults |= catalog_faults
+
+    model, model_faults = _load_repaired_model(name, inputs, files, current, repair_from)
+    catalogs, catalog_faults = _load_repaired_catalogs(model.api, inputs, current, repair_from)
+    faults = model_faults | catalog_faults
     if config_fault:
         faults[FILE_NAME] = config_fault
+    side = replace(model, name=name, catalogs=catalogs, inputs=inputs)
     return side.add_notices(*(report_base_fault(tree.describe(root / path), text) for path, text in faults.items()))
+
+
+def _read_model_files(inputs: Inputs) -> dict[str, bytes]:
+    """Put the model and the catalogs on disk, and return the files of the model."""
+    _fetch_model_and_catalogs(inputs)
+    return read_tree(inputs.root / inputs.config.paths.model, suffixes=_MODEL_SUFFIXES)
 
 
 def _report_unread_settings(side_name: str, fault: str) -> DiffNotice:
@@ -277,21 +290,30 @@ def _list_link_roots(inputs: Inputs) -> list[Path]:
     return [inputs.root, inputs.root / inputs.config.source_root]
 
 
-def _load_model(
-    name: str, inputs: Inputs, files: Mapping[str, bytes], current: ProjectState, revision: Side | None
+def _load_strictly(name: str, inputs: Inputs, files: Mapping[str, bytes], current: ProjectState) -> Side:
+    """Load a project without repairs. An error of the model is raised, and the catalogs carry theirs."""
+    if link_errors := _find_refused_links(inputs):
+        raise next(iter(link_errors.values()))
+    label = f"{name}:{inputs.config.paths.model}"
+    model = _parse_model(label, files, current)
+    readable, errors = _load_catalogs(model.api, inputs, current)
+    # Name the commit, because the same catalog may be valid in the working tree.
+    commit, _, _ = label.rpartition(":")
+    located_errors = tuple(CatalogError(error.message, where=f"{commit}:{error.where}") for error in errors)
+    return replace(model, name=name, catalogs=replace(readable, errors=located_errors), inputs=inputs)
+
+
+def _load_repaired_model(
+    name: str, inputs: Inputs, files: Mapping[str, bytes], current: ProjectState, repair_from: Side
 ) -> tuple[Side, Faults]:
-    """Return the model, and its faults by their path in the project. Only a base has any."""
+    """Return the model, and its faults by their path in the project."""
     folder = inputs.config.paths.model
     label = f"{name}:{folder}"
     link_errors = _find_refused_links(inputs)
-    if revision is None:
-        if link_errors:
-            raise next(iter(link_errors.values()))
-        return _parse_model(label, files, current), {}
-    stand_ins = {path: text.encode() for path, text in revision.texts.items()}
+    stand_ins = {path: text.encode() for path, text in repair_from.texts.items()}
     side, faults = parse_sound_files(files, stand_ins, lambda candidate: _parse_model(label, candidate, current), label)
     import_record = inputs.tree.read(inputs.root / folder / baseline.FILE)
-    for path in find_missing_pages(import_record, side.imported_api, revision.imported_api):
+    for path in find_missing_pages(import_record, side.imported_api, repair_from.imported_api):
         faults.setdefault(path, MISSING)
     by_path = {f"{folder}/{path}": message for path, message in faults.items()}
     return side, by_path | {path: error.message for path, error in link_errors.items()}
@@ -313,7 +335,7 @@ def _find_refused_links(inputs: Inputs) -> dict[str, ApiglotError]:
 def _parse_model(name: str, files: Mapping[str, bytes], current: ProjectState | None) -> Side:
     """Parse model files, unless they are those of the `current` project, as in a translator's branch."""
     texts = decode_yaml_files(files, name)
-    with contextlib.suppress(ApiglotError):
+    with contextlib.suppress(ApiglotError):  # The model of the working tree may be invalid.
         if current and texts == current.model_texts:
             return Side(
                 name=name, api=current.api, texts=texts, imported=current.imported if current.overlays else None
@@ -326,26 +348,28 @@ def _parse_model(name: str, files: Mapping[str, bytes], current: ProjectState | 
     return Side(name=name, api=apply_overlays(imported, overlays), texts=texts, imported=imported if overlays else None)
 
 
-def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: Side | None) -> tuple[Catalogs, Faults]:
+def _load_catalogs(api: Api, inputs: Inputs, current: ProjectState) -> tuple[Catalogs, tuple[CatalogError, ...]]:
+    """Return the readable catalogs, migrated to the current msgids, and the errors of the others."""
     config = inputs.config
     locales = dict.fromkeys((*current.languages.targets, *list_targets(config)))
     layout = Layout(locales=tuple(locales), folder=config.paths.locales, source=config.source_locale)
     stored = read_catalogs(inputs.root, layout, find_keys=current.languages.find_keys)
     stored = migrate_repository_copy(stored, inputs.root / layout.folder)
-    readable = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(side.api).api, config.splits)
-    readable = _settle_copies(readable, current.languages)
-    if revision is None:
-        # Name the revision, because the same catalog may be valid in the working tree.
-        commit = side.name.rpartition(":")[0]
-        errors = (CatalogError(error.message, where=f"{commit}:{error.where}") for error in stored.errors)
-        return replace(readable, errors=tuple(errors)), {}
-    if not stored.errors:
+    readable = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(api).api, config.splits)
+    return _settle_copies(readable, current.languages), stored.errors
+
+
+def _load_repaired_catalogs(
+    api: Api, inputs: Inputs, current: ProjectState, repair_from: Side
+) -> tuple[Catalogs, Faults]:
+    readable, errors = _load_catalogs(api, inputs, current)
+    if not errors:
         return readable, {}
     return replace_faulty_catalogs(
-        replace(readable, errors=stored.errors),
-        read_side_catalogs(revision),
-        base_folder=config.paths.locales,
-        revision_folder=(revision.inputs or inputs).config.paths.locales,
+        replace(readable, errors=errors),
+        read_side_catalogs(repair_from),
+        base_folder=inputs.config.paths.locales,
+        revision_folder=(repair_from.inputs or inputs).config.paths.locales,
     )
 
 

@@ -74,20 +74,24 @@ def check_skipped_files(base: Imported, revision: Imported) -> Side:
         SourceError: The revision skipped a file that the base imported, whose content would pass for removed.
     """
     notices = list(_report_unreadable_files(base, revision))
-    unreadable = {notice.what for notice in notices}
+    reported = {notice.what for notice in notices}
     for document in base.documents:
         counterpart = _find_counterpart(document, revision)
-        new_error = revision.errors.get(counterpart.name) if counterpart else None
-        if error := base.errors.get(document.name):
-            is_reported = counterpart and counterpart.name in unreadable
-            is_repaired = counterpart and not new_error
-            if not is_reported and (is_repaired or looks_like_api(document.data)):
-                notices.append(report_base_fault(document.name, error.message))
+        base_error = base.errors.get(document.name)
+        revision_error = revision.errors.get(counterpart.name) if counterpart else None
+        if base_error:
+            if counterpart and counterpart.name in reported:
+                continue
+            is_repaired = counterpart and not revision_error
+            if is_repaired or looks_like_api(document.data):
+                notices.append(report_base_fault(document.name, base_error.message))
         elif looks_like_api(document.data):
-            if new_error:
-                raise new_error
-        elif counterpart and counterpart.name == document.name and looks_like_api(counterpart.data):
-            notices.append(report_base_fault(document.name, "it describes no API"))
+            if revision_error:
+                raise revision_error
+        else:
+            has_become_api = counterpart and counterpart.name == document.name and looks_like_api(counterpart.data)
+            if has_become_api:
+                notices.append(report_base_fault(document.name, "it describes no API"))
     return base.side.add_notices(*notices)
 
 
@@ -135,7 +139,7 @@ def read_source(inputs: Inputs, source: str) -> Iterator[InputFile]:
     # A document can refer to the files around it.
     folders = [named.parent, *source_roots] if named.is_file() else source_roots
     for folder in folders:
-        tree.fetch(folder, None, suffixes=_REFERENCED_SUFFIXES, within=[folder, *source_roots])
+        tree.fetch(folder, rules=None, suffixes=_REFERENCED_SUFFIXES, within=[folder, *source_roots])
     try:
         yield from read_documents(os.path.normpath(root / source), config, root)
     except SourceError as error:

@@ -89,7 +89,7 @@ class Tree:
 
     def read(self, path: Path) -> bytes | None:
         """Return the content of a file of this tree, or None if there is none."""
-        self.fetch(path, None)
+        self.fetch(path, rules=None)
         return path.read_bytes() if path.is_file() else None
 
     def has_file(self, name: str) -> bool:
@@ -158,17 +158,17 @@ class CommitTree(Tree):
         if not self.contains(path):
             return
         name = self.describe(path)
-        real = self.revision.follow_links(name)
+        resolved_name = self.revision.follow_links(name)
         folders = [self.revision.follow_links(self.describe(folder)) for folder in within]
-        files = self.revision.read_files(real, suffixes=suffixes, folders=folders)
+        files = self.revision.read_files(resolved_name, suffixes=suffixes, folders=folders)
         self.require(path, rules)
-        for folder in self.revision.find_unread_submodules(real):
+        for folder in self.revision.find_unread_submodules(resolved_name):
             # One of the two contains the other, and only the inner one is needed.
-            inner_path = max(folder, real, key=len)
+            inner_path = max(folder, resolved_name, key=len)
             files |= self._read_working_files(inner_path, suffixes)
         for file, content in files.items():
-            target = self.top / name / Path(file).relative_to(real)
-            # Like the commit, the working tree may have a file where the other has a folder.
+            target = self.top / name / Path(file).relative_to(resolved_name)
+            # A path may be a file in the commit and a folder in the working tree, or the reverse.
             with suppress(FileExistsError, NotADirectoryError, IsADirectoryError):
                 target.parent.mkdir(parents=True, exist_ok=True)
                 if not target.exists():
@@ -176,8 +176,8 @@ class CommitTree(Tree):
 
     def require(self, path: Path, rules: Sequence[str] | None) -> None:
         """Record the unread submodules that have files for a path, with the rules that need them."""
-        real = self.revision.follow_links(self.describe(path))
-        for folder, commit in self.revision.find_unread_submodules(real).items():
+        resolved_name = self.revision.follow_links(self.describe(path))
+        for folder, commit in self.revision.find_unread_submodules(resolved_name).items():
             self._record_gap(folder, commit, rules)
 
     def is_link(self, path: Path) -> bool:

@@ -43,21 +43,21 @@ def add_unread_sources(revision: Side, base: Side, project: ProjectState) -> Sid
     """
     if base.inputs and isinstance(base.inputs.tree, CommitTree):
         omission, notices = _try_import(project, can_fail_run=True)
-        has_failure = any(notice.what == _ALL_SOURCES for notice in notices)
+        is_omission_a_failure = any(notice.what == _ALL_SOURCES for notice in notices)
         if not _accepts_unchecked(project) and any(iter_unchecked_sources(project)):
             notices += _report_deleted_sources(project, base.inputs.tree)
             notices += _report_untracked_sources(project, base.inputs)
     else:
         omission, _ = _try_import(project, can_fail_run=False)
         notices = []
-        has_failure = False
+        is_omission_a_failure = False
 
     unread = [omission] if omission else []
     if not _accepts_unchecked(project):
         for name, reason in iter_unchecked_whole_sources(project):
             unread.append(Omission(reason=_UNCHECKED, what=f"changes to {name} since its import", explanation=reason))
 
-    if omission and not has_failure:  # A failure is at the top of the report, and needs no warning too.
+    if omission and not is_omission_a_failure:  # A failure is at the top of the report, and needs no warning too.
         revision = replace(revision, note=f"warning: {omission.what}: {omission.explanation}", is_note_a_warning=True)
     return replace(revision, unread=tuple(unread)).add_notices(*notices)
 

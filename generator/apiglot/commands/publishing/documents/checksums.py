@@ -30,10 +30,10 @@ _CHECKSUM = re.compile(rb"\b[0-9a-f]{8}\b")
 _BOUNDARY = re.compile(
     r"""
     ^[ \t>]* (?: [-*+] | \d+[.)] ) [ ]    # the marker of a list item
-    | ^\#+[ ] (.*)                        # a heading
-    | ^(?:```|~~~)
+    | ^\#+[ ] (.*)                        # a heading, whose text `split` keeps
+    | ^(?:```|~~~)                        # a code fence
     | ^[-*_=:|> \t\r]*$                   # a blank line or a rule
-    | \|
+    | \|                                  # the border of a table cell
     """,
     re.MULTILINE | re.VERBOSE,
 )

@@ -37,7 +37,8 @@ def add_console_data(download: Download, bundle: JsonObject, source: Source, con
     """
     declared = index_servers(bundle)
     # A Swagger document has only the first server of the setting.
-    urls = configured if configured and configured[0] in declared else order_urls(declared)
+    uses_setting = configured and configured[0] in declared
+    urls = configured if uses_setting else order_urls(declared)
     requests: list[str] = []
     for path, item in iter_paths(bundle):
         requests += (f"{method} {path}" for method in list_operations(item))

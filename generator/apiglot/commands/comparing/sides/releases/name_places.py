@@ -93,23 +93,28 @@ class PlaceFinder:
 
     def _search_sections(self, sections: Sequence[MappingSection], names: Names) -> frozenset[Place]:
         findings: set[_Findings] = set()
-        for pointer, entries in sections:
-            findings_by_entry = self._findings.setdefault((names, pointer), {})
-            for entry in set(entries).difference(findings_by_entry):
-                in_entry = _search_value(self._parse_entry(entry), pointer, names)
-                findings_by_entry[entry] = self._distinct.setdefault(in_entry, in_entry)
-            findings.update(map(findings_by_entry.__getitem__, entries))
+        for section in sections:
+            findings.update(self._search_entries(section, names))
 
         # A search of the whole document would start each place with the identifying keys of its root.
+        root_section = sections[-1]
         root = {}
-        for entry in sections[-1].entries:
+        for entry in root_section.entries:
             root.update(self._parse_entry(entry))
         return frozenset((*_identify(root), *place) for place in self._follow_references(frozenset(findings)))
+
+    def _search_entries(self, section: MappingSection, names: Names) -> list[_Findings]:
+        """Return the findings of each entry of a section, and cache them for the other versions of the document."""
+        cached = self._findings.setdefault((names, section.pointer), {})
+        for entry in set(section.entries).difference(cached):
+            findings = _search_value(self._parse_entry(entry), section.pointer, names)
+            cached[entry] = self._distinct.setdefault(findings, findings)
+        return [cached[entry] for entry in section.entries]
 
 
 def _search_value(value: Any, pointer: Pointer, names: Names) -> _Findings:
     search = _Search(names)
-    search.visit(value, pointer, pointer)
+    search.visit(value, place=pointer, pointer=pointer)
     return _Findings(frozenset(search.occurrences), frozenset(search.references))
 
 
@@ -126,7 +131,7 @@ def _follow_references(findings: Collection[_Findings]) -> frozenset[Place]:
     while pending:
         place, component = pending.pop()
         places.add(place)
-        pending += references.pop(component, ())
+        pending += references.pop(component, ())  # Each is followed once, so a cycle ends.
     return frozenset(places)
 
 
@@ -168,7 +173,7 @@ class _Search:
             if self._segments and pointer in (("paths",), ("webhooks",)):
                 self._record_operations(key, value, place)
             if key in _PREFIX_KEYS and self._has_segment(str(value)):
-                raise _UnclearError
+                raise _UnclearError  # The segment is in the prefix of the URLs, not in a path.
             self.visit(value, (*place, key), (*pointer, key))
 
     def _has_segment(self, servers: str) -> bool:
@@ -182,10 +187,10 @@ class _Search:
         if not (isinstance(item, dict) and any(segment in path.lower() for segment in self._segments)):
             return
         if "$ref" in item or "additionalOperations" in item:
-            raise _UnclearError
+            raise _UnclearError  # The methods are not all keys of the item.
         for method, operation in item.items():
             servers = [part.get("servers") for part in (item, operation) if isinstance(part, dict)]
-            self._record((*place, path, str(method), str(servers)), ())
+            self._record((*place, path, str(method), str(servers)), pointer=())
 
     def _record(self, place: Place, pointer: tuple[str, ...]) -> None:
         self.occurrences.append(_Occurrence(place, _name_component(pointer)))

@@ -7,8 +7,9 @@ Suppose that a pull request removes `door`, which the last release lacks. The se
 1. A text search drops the files that do not have `door` as a key or a value.
 2. name_places.py finds its key paths in the others. A tag is a suspect if it has one that the last release lacks.
 
-A `Spelling` has the names to search for. An "outside API" is an API document that is not among the sources: a copy
-such as an installation bundle, another API, or a source at its former path.
+A `Spelling` has the names to search for. An "outside API" is an API document of a tag that is not among the sources.
+If the base still has that file, it is a "separate API": a copy such as an installation bundle, or another API.
+Otherwise, it may be a source at its former path.
 """
 
 from __future__ import annotations
@@ -43,11 +44,18 @@ class Suspect(NamedTuple):
     """Whether it may be in a document outside the sources, which an import would leave out."""
 
 
+class _UnknownPlace(NamedTuple):
+    """Stands in for key paths that cannot be determined. Two are equal only if they come from identical files."""
+
+    object_ids: tuple[str, ...]
+    """The ids of the file and of all files that it may depend on."""
+
+
 class _Trace(NamedTuple):
     """One occurrence of a name: its file, and its key path in that file."""
 
     path: str
-    place: Place
+    place: Place | _UnknownPlace
 
 
 class _Document(NamedTuple):
@@ -89,12 +97,12 @@ class TagSearch:
         self._tags_by_tree = base.list_tagged_trees()
         self._files_by_tag = self._scan_tags(source_roots)
 
-    def list_suspects(self, spelling: Spelling, lacking: str) -> list[Suspect]:
-        """Return the tags that may contain an addition. `lacking` is a tag whose sources are known to lack it.
+    def list_suspects(self, spelling: Spelling, lacking_tag: str) -> list[Suspect]:
+        """Return the tags that may contain an addition. `lacking_tag` is a tag whose sources are known to lack it.
 
         Of the tags that have the name in the same places, one stands for all.
         """
-        unrelated = self._find_unrelated_traces(spelling, lacking)
+        unrelated = self._find_unrelated_traces(spelling, lacking_tag)
         unrelated_places = {trace.place for trace in unrelated}
 
         def is_unrelated(trace: _Trace) -> bool:
@@ -112,53 +120,51 @@ class TagSearch:
                 suspects[traces] = Suspect(tag, is_elsewhere)
         return list(suspects.values())
 
-    def _find_unrelated_traces(self, spelling: Spelling, lacking: str) -> set[_Trace]:
+    def _find_unrelated_traces(self, spelling: Spelling, lacking_tag: str) -> set[_Trace]:
         """Return the occurrences of a name in a tag that lacks the addition, such as the `door` of another type."""
         # Of the tags with identical content, only one was scanned.
-        scanned_tag = self._tags_by_tree[self._base.find_tree(lacking)]
+        scanned_tag = self._tags_by_tree[self._base.find_tree(lacking_tag)]
         files = self._files_by_tag[scanned_tag]
         # An outside API was not imported, so it may well have the addition.
         return {trace for trace in self._iter_traces(spelling, files) if not self._is_outside_api(trace.path, files)}
 
     def _would_import_miss(self, spelling: Spelling, path: str, files: _Files) -> bool:
-        """Return whether importing a tag would overlook an addition in one of its files.
-
-        An import follows a document that has moved, but only to the kinds and operations of the revision.
-        """
+        """Return whether importing a tag would overlook an addition in one of its files."""
+        if not self._is_outside_api(path, files):
+            return False
+        # An import finds a moved source by the revision's kinds and operations, so it can miss a whole removed one.
         if spelling.is_top_level:
-            return self._is_outside_api(path, files)
-        return self._is_unmoved_outside_api(path, files)
+            return True
+        return self._is_separate_api(path, files)
 
     def _iter_traces(self, spelling: Spelling, files: _Files) -> Iterator[_Trace]:
         """Yield the occurrences of a name in the files of a tag."""
         # If the sources describe the field's kind, they decide, and a copy such as an installation bundle is skipped.
         if not spelling.is_top_level and self._has_source_for(spelling, files):
-            files = {path: files[path] for path in files if not self._is_unmoved_outside_api(path, files)}
+            files = {path: files[path] for path in files if not self._is_separate_api(path, files)}
         for path, object_id in files.items():
-            document = self._documents.get(object_id)
-            if document and spelling not in document.mentioned:
+            # A submodule is not searched, so it may have any name.
+            may_have_name = _is_submodule(object_id) or spelling in self._documents[object_id].mentioned
+            if not may_have_name:
                 continue
             places = self._find_places(spelling, path, object_id)
             if places is None:
-                yield _Trace(path, self._identify_content(object_id, files))
+                yield _Trace(path, self._create_unknown_place(object_id, files))
             else:
                 yield from (_Trace(path, place) for place in places)
 
-    def _identify_content(self, object_id: str, files: _Files) -> Place:
-        """Return a substitute for unknown key paths: the ids of a file and of all files that it may depend on.
+    def _create_unknown_place(self, object_id: str, files: _Files) -> _UnknownPlace:
+        if self._is_api(object_id) and self._documents[object_id].is_self_contained:
+            return _UnknownPlace((object_id,))
+        return _UnknownPlace((object_id, *sorted(files.values())))
 
-        The traces of two tags are then equal only if those files are identical.
-        """
-        document = self._documents.get(object_id)
-        if document and document.is_api and document.is_self_contained:
-            return (object_id,)
-        return (object_id, *sorted(files.values()))
+    def _is_api(self, object_id: str) -> bool:
+        return not _is_submodule(object_id) and self._documents[object_id].is_api
 
     def _is_outside_api(self, path: str, files: _Files) -> bool:
-        document = self._documents.get(files[path])
-        return document is not None and document.is_api and not self._is_source(path)
+        return self._is_api(files[path]) and not self._is_source(path)
 
-    def _is_unmoved_outside_api(self, path: str, files: _Files) -> bool:
+    def _is_separate_api(self, path: str, files: _Files) -> bool:
         """Return whether the base still has an outside API at the same path, so that it is not a former source."""
         return self._is_outside_api(path, files) and bool(self._base.get_object_id(path))
 
@@ -167,23 +173,21 @@ class TagSearch:
         described_kinds: set[str] = set()
         for path, object_id in files.items():
             if self._is_source(path):
-                document = self._documents.get(object_id)
-                if not document or not document.is_self_contained:
+                if _is_submodule(object_id) or not self._documents[object_id].is_self_contained:
                     return False
-                described_kinds |= document.kinds
+                described_kinds |= self._documents[object_id].kinds
         return spelling.kind in described_kinds
 
     def _find_places(self, spelling: Spelling, path: str, object_id: str) -> frozenset[Place] | None:
         """Return the key paths of a name in a file, or None if they cannot be determined."""
-        document = self._documents.get(object_id)
-        if not (document and document.is_api and _is_plain(spelling)):
+        if not (self._is_api(object_id) and _is_plain(spelling)):
             return None
         if object_id not in self._places:
             for _, content in self._base.iter_blobs([object_id]):
-                self._search_document(path, object_id, content)
+                self._record_places(path, object_id, content)
         return self._places[object_id].get(_lower_names(spelling))
 
-    def _search_document(self, path: str, object_id: str, content: bytes) -> None:
+    def _record_places(self, path: str, object_id: str, content: bytes) -> None:
         """Record the key paths of all names that a document mentions."""
         mentioned = self._documents[object_id].mentioned
         searches = {_lower_names(spelling) for spelling in mentioned if _is_plain(spelling)}
@@ -219,17 +223,17 @@ class TagSearch:
     def _may_have_api(self, path: str, object_id: str) -> bool:
         if self._is_source(path):
             return True
-        document = self._documents.get(object_id)
-        if document is None:  # A submodule, which matters if it contains a source.
+        if _is_submodule(object_id):
             is_in_submodule = match_paths([path])
             return any(is_in_submodule(source) for source in self._sources)
-        return document.is_api or posixpath.basename(path) in _MODEL_INDEXES
+        return self._is_api(object_id) or posixpath.basename(path) in _MODEL_INDEXES
 
     def _list_referenced_folders(self, files: _Files) -> Sequence[str]:
         """Return the folders of the documents that have a `$ref` to another file, and those of models."""
         folders = set()
         for path, object_id in files.items():
-            if document := self._documents.get(object_id):
+            if not _is_submodule(object_id):
+                document = self._documents[object_id]
                 is_model = posixpath.basename(path) in _MODEL_INDEXES and not document.is_api
                 if is_model or not document.is_self_contained:
                     folders.add(posixpath.dirname(path) or ".")
@@ -238,7 +242,7 @@ class TagSearch:
     def _scan_files(self, listings: Iterable[_Files]) -> None:
         """Run the text search on the files that `_documents` does not have yet."""
         paths_by_id = {object_id: path for files in listings for path, object_id in files.items()}
-        blob_ids = [object_id for object_id in paths_by_id if not object_id.startswith("submodule")]
+        blob_ids = [object_id for object_id in paths_by_id if not _is_submodule(object_id)]
         unscanned = [object_id for object_id in blob_ids if object_id not in self._documents]
         for object_id, content in self._base.iter_blobs(unscanned):
             path = paths_by_id[object_id]
@@ -246,7 +250,11 @@ class TagSearch:
             self._documents[object_id] = document
             # The key paths of other documents are often not needed, so `_find_places` reads those on demand.
             if document.is_api and self._is_source(path):
-                self._search_document(path, object_id, content)
+                self._record_places(path, object_id, content)
+
+
+def _is_submodule(object_id: str) -> bool:
+    return object_id.startswith("submodule")
 
 
 def _scan_text(content: bytes, spellings: Collection[Spelling]) -> _Document:
@@ -291,6 +299,7 @@ def _mentions(text: bytes, name: str) -> bool:
         return True  # A variable of a server may have the segment.
 
     word = re.escape(name.lower().encode())
+    # The lookbehind follows the word, because `re` searches faster for a pattern that starts with a literal.
     not_inside_word = b"" if is_url_segment else rb"(?<!\w" + word + rb")"  # not `outdoor`
     not_before_word = rb"(?! ?\w)"  # not `doors` or `the door opens`
     return re.search(word + not_inside_word + not_before_word, text) is not None

@@ -20,13 +20,16 @@ from apiglot.git_process import copy_environment, read_git_output
 
 _MACHINE_VARIABLES = ("HOME", "TMPDIR")
 """Some CI jobs put these folders into the checkout. They have no sources, and tools need them to exist."""
-_PYTHON = r"\bpython[\d.]*(?:\s+(?:-[WX]\s*\S+|-[abd-ln-zA-Z]+))*?\s+"
+_OPTION_WITH_VALUE = r"-[WX]\s*\S+"  # `-W ignore`
+_FLAGS = r"-[abd-ln-zA-Z]+"  # Any but `-c` and `-m`, which end the interpreter's options.
+_REPLACED_PYTHONPATH = r"\bPYTHONPATH=(?!\S*\$\{?PYTHONPATH)"  # `PYTHONPATH=.`, but not `PYTHONPATH=.:$PYTHONPATH`
+_PYTHON = rf"\bpython[\d.]*(?:\s+(?:{_OPTION_WITH_VALUE}|{_FLAGS}))*?\s+"
 """The interpreter and its leading options, such as `python3 -W ignore `."""
 _ESCAPES = (
-    # `python -I` or `python -sE`, which ignore PYTHONPATH
+    # `python -I` or `python -sE`, which ignore PYTHONPATH. The letters before it are flags that take no value.
     re.compile(rf"{_PYTHON}(-[bdiqsuvBOPS]*[IE][a-zA-Z]*)"),
-    # `PYTHONPATH=. python -B`, but not `PYTHONPATH=.:$PYTHONPATH python -B`
-    re.compile(rf"(?s)\bPYTHONPATH=(?!\S*\$\{{?PYTHONPATH).*?{_PYTHON}(-[bdiqsuvOPS]*B[a-zA-Z]*)"),
+    # `PYTHONPATH=. python -B`, which writes no bytecode
+    re.compile(rf"(?s){_REPLACED_PYTHONPATH}.*?{_PYTHON}(-[bdiqsuvOPS]*B[a-zA-Z]*)"),
     # `env -i`
     re.compile(r"\benv\s+(-i|--ignore-environment)\s"),
 )
@@ -79,10 +82,10 @@ class Isolation:
     def names_checkout(self, command: str) -> bool:
         """Return whether a command has an absolute path into the checkout, even after its variables are redirected."""
         variables = {name: self._redirect_variable(name, value) for name, value in copy_environment().items()}
-        variables.pop("PATH", None)
+        variables.pop("PATH", None)  # It keeps some folders of the checkout; see `_redirect_variable`.
         without_tildes = re.sub(r"(?<![^\s=])~(?=/)", "$HOME", command)  # `~/repo` or `DIR=~/repo`
         expanded = Template(without_tildes).safe_substitute(variables)
-        return any(map(self._checkout.redirect, self._absolute_path.findall(expanded)))
+        return any(self._checkout.redirect(path) is not None for path in self._absolute_path.findall(expanded))
 
     def explain_leak(self) -> str:
         """Return how a Python process of the finished run reached the checkout, or an empty string."""
