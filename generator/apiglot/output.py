@@ -19,6 +19,7 @@ _REPEATS_SHOWN = 5
 # Bidirectional controls and tag characters reorder or hide the surrounding text.
 _HIDING = re.compile("[\u061c\u200b\u200e\u200f\u2028\u2029\u202a-\u202e\u2060-\u2069\ufeff\U000e0000-\U000e007f]")
 # GitHub's workflow commands: `::` at the start of a line, `##[` anywhere.
+# A match ends with the character to escape: the first colon, or the second `#`.
 _COMMAND = re.compile(r"^\s*:(?=:)|(?<=#)#(?=\[)", re.MULTILINE)
 _BACKTICKS = re.compile(r"`+")
 _MAX_LENGTH = 240

@@ -36,17 +36,19 @@ class ResolvedType:
 
     def _add_layer(self, type_: Type, keywords: Keywords) -> None:
         """Add a schema and then its parents, depth first. Its own fields override inherited ones."""
-        self.type = type_
+        self.type = type_  # Each parent overwrites this, so the last layer decides.
         self.layers.append(keywords)
         if isinstance(keywords, Definition):
             self.names.append(keywords.name)
-            self.fields = {field.name: field for field in keywords.fields} | self.fields
+            layer_fields = {field.name: field for field in keywords.fields}
+            self.fields = layer_fields | self.fields  # Those of the earlier, outer layers win.
         parents = [_find_parent_name(rule) for rule in keywords.other_rules]
         if isinstance(type_, Ref):
             parents.append(type_.name)
         for name in parents:
             if name and name in self.definitions and name not in self.names:
                 self._add_layer(self.definitions[name].type, self.definitions[name])
+        # This follows the parents, because a rule can require one of their fields.
         for rule in keywords.other_rules:
             for field_name in self._list_required_fields(rule):
                 self.fields[field_name] = replace(self.fields[field_name], required=True)

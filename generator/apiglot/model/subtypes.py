@@ -55,7 +55,7 @@ class Subtypes:
     def _list_lineage(self, name: str) -> list[Definition]:
         """Return a type and then its ancestors, the nearest first."""
         names = [name]
-        for current in names:
+        for current in names:  # The list grows during the loop.
             parents = _list_parents(self._definitions[current])
             names.extend(parent for parent in parents if parent in self._definitions and parent not in names)
         return [self._definitions[member] for member in names]

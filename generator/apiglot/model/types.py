@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import re
+import sys
 from collections.abc import Callable, Iterator
 from functools import lru_cache
 from typing import Any
@@ -183,7 +184,7 @@ def _parse_one_of(text: str, start: int, resolve: _Resolve, depth: int) -> tuple
         option, start = _parse_at(text, start, resolve, depth + 1)
         options.append(option)
         if text.startswith(", ", start):
-            start += 2
+            start += len(", ")
         elif text.startswith(")", start):
             return OneOf(tuple(options)), start + 1
         else:
@@ -304,7 +305,8 @@ def version_priority(version: str) -> tuple[int, int, int, str]:
     match = _VERSION.match(version)
     if match is None:
         # Kubernetes lists these last, by name; this key is ascending, so their order is turned round.
-        return (-1, 0, 0, "".join(chr(0x10FFFF - ord(letter)) for letter in version))
+        inverted_name = "".join(chr(sys.maxunicode - ord(letter)) for letter in version)
+        return (-1, 0, 0, inverted_name)
     major, stage, minor = match.groups()
     # GA sorts before beta whatever the number: Kubernetes version priority.
     return (_STAGES[stage or ""], int(major), int(minor or 0), "")

@@ -87,8 +87,9 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
         for warning in report.warnings:
             _log.warning(sanitize_line(str(warning)))
         if report.source_warning:
-            # As a warning, it would fail a strict build whose model is only behind.
-            _log.log(logging.INFO if report.published else logging.ERROR, sanitize_line(report.source_warning))
+            # At the level WARNING, MkDocs would fail a strict build only because the model is older than its sources.
+            level = logging.INFO if report.published else logging.ERROR
+            _log.log(level, sanitize_line(report.source_warning))
         if not report.published:
             raise PluginError(f"Aborted with {format_count(len(report.warnings), 'warning')} in strict mode.")
         for detail in (*report.rebuild_reasons, *report.details):

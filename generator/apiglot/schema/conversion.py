@@ -61,6 +61,7 @@ class Subschema:
             parts += (self._refer_to_same_value(Ref(base)) for base in keywords.bases)
 
         # The import splits a schema into one rule per keyword, but `minContains` depends on `contains`.
+        # So the rules rejoin the schema, unless a key is taken. `allOf` is reserved for `parts`.
         for rule in map(self.convert_rule, keywords.other_rules):
             can_merge = isinstance(rule, dict) and schema.keys().isdisjoint(rule) and "allOf" not in rule
             if can_merge:
@@ -163,13 +164,13 @@ class Subschema:
         if needs_member and any(self._exempt.issuperset(member) for member in choice.members):
             return {}
         members = [{"required": list(member)} for member in choice.members]
-        none = {"not": {"anyOf": members}}
+        no_member = {"not": {"anyOf": members}}
         forms: dict[str, JsonSchema] = {
             "exactly-one": {"oneOf": members},
             "at-least-one": {"anyOf": members},
-            "at-most-one": {"oneOf": [*members, none]},
+            "at-most-one": {"oneOf": [*members, no_member]},
         }
-        return forms.get(choice.rule, none)
+        return forms.get(choice.rule, no_member)
 
 
 class Converter:
@@ -187,7 +188,7 @@ class Converter:
 
     def refer(self, type_: Type, keywords: Keywords = _NO_KEYWORDS, exempt: frozenset[str] = _NO_NAMES) -> Subschema:
         """Return the schema of a value. `exempt` names required fields that it need not have."""
-        # Hashing a definition would visit all its fields. The subschema keeps the facts, and so their id, alive.
+        # Hashing a definition would visit all its fields. The subschema keeps the keywords, and so their id, alive.
         key = (type_, id(keywords), exempt)
         if key not in self._subschemas:
             self._subschemas[key] = Subschema(self, type_, keywords, exempt)
@@ -204,14 +205,16 @@ class Converter:
         """Return the names by which a discriminator can select an alternative: its own, then those of its variants."""
         names: list[str] = []
         pending = [option]
-        for type_ in pending:
+        for type_ in pending:  # The list grows during the loop.
             if isinstance(type_, OneOf):
                 pending += type_.options
             elif isinstance(type_, Ref) and type_.name in self.definitions and type_.name not in names:
                 names.append(type_.name)
                 definition = self.definitions[type_.name]
-                # The parent of a named type is shared with the other alternatives, so it selects none of them.
-                if definition.heading or not definition.fields or isinstance(definition.type, OneOf):
+                # The `type` of a named object is its parent, which the alternatives share and which selects none.
+                is_inline = bool(definition.heading)
+                is_named_object = not is_inline and bool(definition.fields)
+                if not is_named_object or isinstance(definition.type, OneOf):
                     pending.append(definition.type)
         return names
 

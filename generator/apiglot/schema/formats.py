@@ -25,10 +25,10 @@ _HEX = "[0-9a-fA-F]"
 # What follows the date in a timestamp: `T12:00:00.5+02:00`.
 _TIME = r"[Tt](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:.\d+)?(?:[Zz]|[-+]\d\d:\d\d)"
 # The factor of each suffix of a quantity: `m` is 0.001, `k` is 1000, and `Ki` is 1024.
-_SUFFIXES = {
-    **{suffix: Decimal(1000) ** power for power, suffix in enumerate(("n", "u", "m", "", *"kMGTPE"), -3)},
-    **{f"{prefix}i": Decimal(1024) ** power for power, prefix in enumerate("KMGTPE", 1)},
-}
+_POWERS_OF_1000 = {"n": -3, "u": -2, "m": -1, "": 0, "k": 1, "M": 2, "G": 3, "T": 4, "P": 5, "E": 6}
+_POWERS_OF_1024 = {"Ki": 1, "Mi": 2, "Gi": 3, "Ti": 4, "Pi": 5, "Ei": 6}
+_SUFFIXES = {suffix: Decimal(1000) ** power for suffix, power in _POWERS_OF_1000.items()}
+_SUFFIXES |= {suffix: Decimal(1024) ** power for suffix, power in _POWERS_OF_1024.items()}
 
 _Check = Callable[[str], bool | None]
 
@@ -82,6 +82,7 @@ def parse_quantity(text: str) -> Decimal | None:
     sign, number, exponent, suffix = match.groups(default="")
     if suffix not in _SUFFIXES:
         return None
+    # The added 0 makes an empty number, or a lone dot, count as zero.
     return Decimal(f"{sign}0{number}{exponent}") * _SUFFIXES[suffix]
 
 
@@ -105,12 +106,12 @@ def _regex(valid: str, possible: str = "") -> _Check:
 
 
 _SCHEME = "[a-zA-Z][-+.a-zA-Z0-9]*:"
+_AUTHORITY = r"(?:[-\w.:]+@)?[-\w.]*(?::\d*)?"  # `user@example.com:8080`
+# Text without control characters, in which each `%` starts an escape such as `%20`.
 _URI_REST = rf"(?:[^%\x00-\x1f\x7f]|%{_HEX}{{2}})*"
-# An absolute URI or an absolute path: `https://example.com/a`, `mailto:a@example.com`, `/a`.
-is_request_uri = _regex(
-    rf"{_SCHEME}//(?:[-\w.:]+@)?[-\w.]*(?::\d*)?(?:[/?]{_URI_REST})?|(?:/|{_SCHEME}(?!//)){_URI_REST}",
-    rf"\*|(?:/|{_SCHEME}).*",
-)
+_URI_WITH_HOST = f"{_SCHEME}//{_AUTHORITY}(?:[/?]{_URI_REST})?"  # `https://example.com/a`
+_URI_WITHOUT_HOST = f"(?:/|{_SCHEME}(?!//)){_URI_REST}"  # `/a`, `mailto:a@example.com`
+is_request_uri = _regex(f"{_URI_WITH_HOST}|{_URI_WITHOUT_HOST}", possible=rf"\*|(?:/|{_SCHEME}).*")
 
 
 def _is_date(text: str) -> bool:
@@ -137,23 +138,32 @@ def _uuid(version: str = _HEX, variant: str = _HEX) -> _Check:
 
 _CHECKS: dict[str, _Check] = {
     "bsonobjectid": _regex(f"{_HEX}{{24}}"),
+    # Base64 that is padded and not empty: `YQ==`.
     "byte": _regex(r"(?=.)(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?"),
     "cidr": _is_cidr,
     "date": _is_date,
     "datetime": lambda text: _is_date(text[:10]) and re.fullmatch(_TIME, text[10:], re.ASCII) is not None,
-    "duration": _regex(rf"{GO_DURATION}|\d+ ?(?:d|w|(?:second|minute|hour|day|week)s?)", r".*\d\s*[^\W\d].*"),
-    "email": _regex(r"[-+\w]+(?:\.[-+\w]+)*@[-\w]+(?:\.[-\w]+)*", r"[^@]+@.+"),
+    "duration": _regex(
+        valid=rf"{GO_DURATION}|\d+ ?(?:d|w|(?:second|minute|hour|day|week)s?)",  # `1h30m`, `2d`, `3 weeks`
+        possible=r".*\d\s*[^\W\d].*",  # Any text with a digit and then a letter: `5 min`.
+    ),
+    "email": _regex(r"[-+\w]+(?:\.[-+\w]+)*@[-\w]+(?:\.[-\w]+)*", possible=r"[^@]+@.+"),
     "hexcolor": _regex(f"#?(?:{_HEX}{{3}}){{1,2}}"),
-    "hostname": _regex(rf"(?i)(?=.{{1,63}}$)(?:[a-z0-9]+|(?:{_LABEL}\.)+[a-z]{{2,}})", r"(?![-.])[^\s_/:@*]+"),
+    "hostname": _regex(
+        valid=rf"(?i)(?=.{{1,63}}$)(?:[a-z0-9]+|(?:{_LABEL}\.)+[a-z]{{2,}})",  # `db1` or `a.com`, up to 63 characters.
+        possible=r"(?![-.])[^\s_/:@*]+",  # Other names without URL syntax, such as longer or international ones.
+    ),
     "ipv4": lambda text: "." in text and _is_lenient_ip(text),
     "ipv6": lambda text: ":" in text and parse_ip(text) is not None,
     "k8slongname": _regex(rf"(?=.{{1,253}}$){_LABEL}(?:\.{_LABEL})*"),
     "k8sshortname": _regex(rf"(?=.{{1,63}}$){_LABEL}"),
-    "mac": _regex(rf"{_HEX}{{2}}([:-]){_HEX}{{2}}(?:\1{_HEX}{{2}}){{4}}", r"[-:.0-9a-fA-F]{12,}"),
+    # Six bytes with the same separator: `00:00:5e:00:53:01`. Other notations are undecided.
+    "mac": _regex(rf"{_HEX}{{2}}([:-]){_HEX}{{2}}(?:\1{_HEX}{{2}}){{4}}", possible=r"[-:.0-9a-fA-F]{12,}"),
     "uri": is_request_uri,
     "uuid": _uuid(),
     "uuid3": _uuid("3"),
     "uuid4": _uuid("4", "[89abAB]"),
     "uuid5": _uuid("5", "[89abAB]"),
+    # These formats are always undecided.
     **dict.fromkeys(("creditcard", "isbn", "isbn10", "isbn13", "rgbcolor", "ssn"), lambda _: None),
 }

@@ -52,7 +52,9 @@ def _match(pattern: str, text: str) -> bool | None:
 
 def find_matches(pattern: str, text: str) -> list[str] | None:
     """Return all matches as Go's `FindAllString` does, or None if RE2 cannot. This needs the CEL library."""
-    if not {"\0", _MARK}.isdisjoint(text + pattern):
+    # The library would cut a string off at a NUL, and a mark in the input would look like the edge of a match.
+    operands = text + pattern
+    if "\0" in operands or _MARK in operands:
         return None
     result = _compile_marking().eval(data={"text": text, "pattern": pattern})
     if result.type().name() == "ERROR":
@@ -69,6 +71,7 @@ def _compile_marking() -> Any:
 
 @lru_cache(maxsize=16)
 def _compile_match(text: str, pattern: str) -> Any:
+    """Compile a match of two CEL expressions, each a variable's name or a string literal."""
     return _create_environment().compile(f"{text}.matches({pattern})")
 
 
@@ -119,7 +122,8 @@ def _generate(tree: Any, budget: _Budget) -> Iterator[str]:
         elif opcode is code.IN:
             yield _pick_character(argument)
         elif opcode in {code.ANY, code.NOT_LITERAL}:
-            yield "a" if argument != ord("a") else "b"
+            excludes_a = argument == ord("a")  # `[^a]`
+            yield "b" if excludes_a else "a"
         elif opcode is code.BRANCH:
             _, alternatives = argument
             yield from _generate(alternatives[-1], budget)

@@ -75,12 +75,14 @@ class RestValidator:
             return self.check(schema["$ref"], value)
         doubts_before = self.doubts
         violation = next(self.iter_violations(schema, value), None)
-        return Verdict(violation, is_certain=violation is not None or self.doubts == doubts_before)
+        skipped_nothing = self.doubts == doubts_before
+        return Verdict(violation, is_certain=violation is not None or skipped_nothing)
 
     def iter_violations(self, schema: Any, value: Any) -> Iterator[Violation]:
         """Yield the constraints that a value certainly breaks."""
         self.steps -= 1
-        if self.steps < 0 or (isinstance(value, float) and not math.isfinite(value)):
+        is_nan_or_infinite = isinstance(value, float) and not math.isfinite(value)
+        if self.steps < 0 or is_nan_or_infinite:
             self.doubts += 1
             return
         if _allows_null(schema, value):
@@ -137,7 +139,7 @@ class ExampleBudget:
 
 def _count_parts(value: Any) -> int:
     parts = [value]
-    for part in parts:
+    for part in parts:  # The list grows during the loop.
         if len(parts) > _MAX_STEPS:
             break
         if isinstance(part, dict | list):
@@ -207,7 +209,7 @@ def _create_error_class() -> Any:
     return ViolationError
 
 
-def _report(violation: Violation) -> Any:
+def _wrap_violation(violation: Violation) -> Any:
     return _create_error_class()(violation)
 
 
@@ -225,9 +227,9 @@ def _read_error(error: Any) -> Violation:
 # Keywords
 
 
-def _follow(_evaluator: Any, schema: Subschema, value: Any, _parent: JsonSchema) -> _Errors:
+def _check_reference(_evaluator: Any, schema: Subschema, value: Any, _parent: JsonSchema) -> _Errors:
     if violation := _RUNNING.get().check(schema, value).violation:
-        yield _report(violation)
+        yield _wrap_violation(violation)
 
 
 def _skip(*_arguments: Any) -> _Errors:
@@ -242,22 +244,22 @@ def _check_string(keyword: str, test: Callable[[str, str], bool | None]) -> _Key
         if result is None:
             _skip()
         elif not result:
-            yield _report(Violation(keyword, expected))
+            yield _wrap_violation(Violation(keyword, expected))
 
     return check
 
 
-def _check_multiple(evaluator: Any, step: float, value: Any, _schema: JsonSchema) -> _Errors:
+def _check_multiple(evaluator: Any, divisor: float, value: Any, _schema: JsonSchema) -> _Errors:
     """Compare decimals as they are written: in binary, 0.07 is no multiple of 0.01."""
-    is_number = evaluator.is_type(value, "number") and abs(value) < math.inf and abs(step) < math.inf
-    if is_number and Fraction(str(value)) % Fraction(str(step)):
-        yield _report(Violation("multipleOf", step))
+    is_number = evaluator.is_type(value, "number") and abs(value) < math.inf and abs(divisor) < math.inf
+    if is_number and Fraction(str(value)) % Fraction(str(divisor)):
+        yield _wrap_violation(Violation("multipleOf", divisor))
 
 
 def _check_unique(_evaluator: Any, is_required: Any, value: Any, _schema: JsonSchema) -> _Errors:
     """Hash the items, where jsonschema would compare every pair of objects."""
     if is_required and isinstance(value, list) and len(set(map(_freeze, value))) < len(value):
-        yield _report(Violation("uniqueItems", is_required))
+        yield _wrap_violation(Violation("uniqueItems", is_required))
 
 
 def _freeze(value: Any) -> Hashable:
@@ -283,16 +285,16 @@ def _charge(check: _Keyword, count_loops: Callable[[Any, Any], int]) -> _Keyword
     return wrapper
 
 
-def _measure(value: Any) -> int:
+def _count_children(value: Any) -> int:
     return len(value) if isinstance(value, dict | list) else 0
 
 
-def _check_part(keyword: str, schema: Any, step: str | int, value: Any) -> _Errors:
-    """Check one field or item. `step` is its name or index."""
+def _check_part(keyword: str, schema: Any, part_key: str | int, value: Any) -> _Errors:
+    """Check one field or item. `part_key` is its name or index."""
     if schema is False:
-        yield _report(Violation(keyword, expected=False, path=(step,)))
+        yield _wrap_violation(Violation(keyword, expected=False, path=(part_key,)))
     elif schema is not True and (violation := _RUNNING.get().check_json(schema, value).violation):
-        yield _report(violation._replace(path=(step, *violation.path)))
+        yield _wrap_violation(violation._replace(path=(part_key, *violation.path)))
 
 
 def _check_properties(_evaluator: Any, fields: JsonSchema, value: Any, _schema: JsonSchema) -> _Errors:
@@ -330,7 +332,7 @@ def _check_choice(keyword: str) -> _Keyword:
                 options = selection.options[selector]
                 is_exclusive = False
             elif selection.is_complete:
-                yield _report(Violation("enum", list(selection.options), path=(selection.field,)))
+                yield _wrap_violation(Violation("enum", list(selection.options), path=(selection.field,)))
                 return
 
         verdicts = []
@@ -344,9 +346,9 @@ def _check_choice(keyword: str) -> _Keyword:
         certain_matches = sum(verdict.is_valid for verdict in verdicts)
         # An undecided alternative counts neither as a match nor as a mismatch.
         if len(violations) == len(options):
-            yield _report(Violation(keyword, 0, cause=_find_cause(violations)))
+            yield _wrap_violation(Violation(keyword, expected=0, cause=_find_cause(violations)))
         elif certain_matches > 1:
-            yield _report(Violation(keyword, certain_matches))
+            yield _wrap_violation(Violation(keyword, certain_matches))
 
     return check
 
@@ -383,7 +385,8 @@ def _trust_only_if_certain(check: _Keyword) -> _Keyword:
         validator = _RUNNING.get()
         doubts_before = validator.doubts
         errors = list(check(evaluator, content, value, schema))
-        return iter(errors if validator.doubts == doubts_before else ())
+        skipped_nothing = validator.doubts == doubts_before
+        return iter(errors if skipped_nothing else ())
 
     return wrapper
 
@@ -397,9 +400,9 @@ def _check_unevaluated(keyword: str, container: type) -> _Keyword:
         other_keywords = {key: content for key, content in schema.items() if key != keyword}
         applied = list(_iter_applied_schemas(other_keywords, value, set()))
         parts: Any = value.items() if isinstance(value, dict) else enumerate(value)  # type: ignore[arg-type]
-        for step, part in parts:
-            if not any(_evaluates(subschema, step, part) for subschema in applied):
-                yield from _check_part(keyword, inner, step, part)
+        for part_key, part in parts:
+            if not any(_evaluates(subschema, part_key, part) for subschema in applied):
+                yield from _check_part(keyword, inner, part_key, part)
 
     return check
 
@@ -430,14 +433,15 @@ def _iter_applied_schemas(schema: Any, value: Any, seen: set[int]) -> Iterator[J
         yield from _iter_applied_schemas(inner, value, seen)
 
 
-def _evaluates(schema: JsonSchema, step: str | int, part: Any) -> bool:
+def _evaluates(schema: JsonSchema, part_key: str | int, part: Any) -> bool:
     """Return whether a schema describes a field or item, or may do so."""
-    if UNCHECKED.keys() <= schema.keys():
+    has_unchecked_part = UNCHECKED.keys() <= schema.keys()
+    if has_unchecked_part:
         return True
-    if isinstance(step, str):
-        is_listed = step in schema.get("properties", ()) or bool(_list_pattern_schemas(schema, step))
+    if isinstance(part_key, str):
+        is_listed = part_key in schema.get("properties", ()) or bool(_list_pattern_schemas(schema, part_key))
         return is_listed or "additionalProperties" in schema or "unevaluatedProperties" in schema
-    if step < len(schema.get("prefixItems", ())) or "items" in schema or "unevaluatedItems" in schema:
+    if part_key < len(schema.get("prefixItems", ())) or "items" in schema or "unevaluatedItems" in schema:
         return True
     return "contains" in schema and _RUNNING.get().check_json(schema["contains"], part).violation is None
 
@@ -460,7 +464,7 @@ def _create_evaluator() -> Any:
         **standard,
         **dict.fromkeys(UNCHECKED, _skip),
         **{keyword: _trust_only_if_certain(standard[keyword]) for keyword in ("not", "if", "contains")},
-        "$ref": _follow,
+        "$ref": _check_reference,
         "pattern": _check_string("pattern", matches),
         "format": _check_string("format", matches_rest_format),
         "multipleOf": _check_multiple,
@@ -475,9 +479,9 @@ def _create_evaluator() -> Any:
         "anyOf": _check_choice("anyOf"),
     }
     for keyword in ("items", "contains", "propertyNames", "properties", "patternProperties", "additionalProperties"):
-        keywords[keyword] = _charge(keywords[keyword], lambda _content, value: _measure(value))
+        keywords[keyword] = _charge(keywords[keyword], lambda _content, value: _count_children(value))
     for keyword in ("enum", "allOf", "prefixItems"):
-        keywords[keyword] = _charge(keywords[keyword], lambda content, _value: _measure(content))
+        keywords[keyword] = _charge(keywords[keyword], lambda content, _value: _count_children(content))
     keywords["uniqueItems"] = _charge(keywords["uniqueItems"], lambda _content, value: _count_parts(value))
     for keyword in ("type", "enum", "const", "$ref", "allOf", "anyOf", "oneOf"):
         keywords[keyword] = _unless_nullable(keywords[keyword])

@@ -30,9 +30,7 @@ def edit_short_file(text: str, path: str, old: Record, new: Record) -> str | Non
     Returns None if the file has no short forms, or if an import replaces its page. An entry in braces, such as
     `{name: size}`, counts as a short form.
     """
-    data = parse_yaml(text, where=path)
-    has_short_enum = any(find_short_enums(WrittenEntry(data, text, path)))
-    if convert_if_valid(data, type(old)) and not has_short_enum and not _has_braced_entry(text, old):
+    if not _has_short_forms(text, path, old):
         return None
     if old == new:
         return text
@@ -72,9 +70,20 @@ def _restore_order(entries: list[dict[str, Any]], written: list[tuple[Any, ...]]
     positions = {identity: position for position, identity in enumerate(written)}
     previous_position = -1
     for entry in entries:
-        # A new entry shares the position of its predecessor, and the stable sort keeps it behind.
-        previous_position = positions.setdefault(_identify(entry), previous_position)
+        identity = _identify(entry)
+        if identity not in positions:
+            # A new entry shares the position of its predecessor, and the stable sort keeps it behind.
+            positions[identity] = previous_position
+        previous_position = positions[identity]
     return sorted(entries, key=lambda entry: positions[_identify(entry)])
+
+
+def _has_short_forms(text: str, path: str, content: Record) -> bool:
+    data = parse_yaml(text, where=path)
+    has_short_enum = any(find_short_enums(WrittenEntry(data, text, path)))
+    # The file is valid, so only a short form such as `operations: standard` can keep it from converting directly.
+    needs_expansion = convert_if_valid(data, type(content)) is None
+    return needs_expansion or has_short_enum or _has_braced_entry(text, content)
 
 
 def _has_braced_entry(text: str, content: Record) -> bool:
@@ -85,7 +94,7 @@ def _has_braced_entry(text: str, content: Record) -> bool:
     if isinstance(content, DiscoveryFile | ParametersFile):
         (section,) = content.__struct_fields__
         return any(node.flow_style for node in _index_values(root)[section].value)
-    if isinstance(content, Page) and not content.source:
+    if isinstance(content, Page) and not content.source:  # A page without a source is hand-written.
         return any(node.flow_style for node, _ in _match_nodes(root, content))
     return False
 
@@ -104,7 +113,10 @@ def _strip_releases(page: Page) -> Page:
 
 
 def _write_releases(text: str, page: Page) -> str:
-    """Write the `since` that `diff --record` and `history` give to types and fields. Implied ones have no place."""
+    """Write the `since` that `diff --record` and `history` give to types and fields.
+
+    Those that the file only implies, such as `apiVersion`, have no YAML entry and are skipped.
+    """
     edits: list[tuple[int, int, str]] = []
     for node, record in _match_nodes(yaml.compose(text, Loader=Loader), page):
         release = format_scalar(record.since)
@@ -114,7 +126,7 @@ def _write_releases(text: str, page: Page) -> str:
                 edits.append((stated.start_mark.index, stated.end_mark.index, release))
         elif record.since:
             separator = ", " if node.flow_style else "\n" + " " * node.start_mark.column
-            # In front of a key, the new entry separates no comment from its value.
+            # Insert after the first entry, usually `name`: just before the next key, so a trailing comment stays put.
             keys = [key for key, _ in node.value]
             next_key = keys[1] if len(keys) > 1 else keys[0]
             position = next_key.start_mark.index

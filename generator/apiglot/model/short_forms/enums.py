@@ -47,7 +47,9 @@ def find_short_enums(file: WrittenEntry) -> Iterator[WrittenEntry]:
             continue
         schema = part
         while isinstance(schema.value, dict):
-            if any(entry.get("value").value is not None for entry in _list_entries(schema, "enum")):
+            members = _list_entries(schema, "enum")
+            has_documented_member = any(member.get("value").value is not None for member in members)
+            if has_documented_member:
                 yield schema
             schema = schema.get("items")
 

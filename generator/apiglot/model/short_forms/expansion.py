@@ -32,10 +32,13 @@ def names_operation_set(file: WrittenEntry) -> bool:
 
 def read_definitions(file: WrittenEntry, type_: type[Record]) -> tuple[Definition, ...]:
     """Return the definitions of a file with their full names, before its references can be resolved."""
-    # As a resolver, `str` leaves each short name as it is.
     if type_ is Resource and names_operation_set(file):
-        return _read_short_resource(file, str).definitions
-    return getattr(_convert(file, type_, str), "definitions", ())
+        return _read_short_resource(file, _keep_short_name).definitions
+    return getattr(_convert(file, type_, _keep_short_name), "definitions", ())
+
+
+def _keep_short_name(name: str) -> str:
+    return name
 
 
 class Expander:
@@ -50,8 +53,8 @@ class Expander:
 
     def expand(self, file: WrittenEntry, type_: type[_File], parameters: Mapping[str, Parameter]) -> _File | Resource:
         """Return the record of a file. `parameters` has those of parameters.yaml, by key."""
-        own = [definition.name for definition in read_definitions(file, type_)]
-        resolve = partial(self._names.resolve, own=own, in_kubernetes=self._has_kinds)
+        types_in_file = [definition.name for definition in read_definitions(file, type_)]
+        resolve = partial(self._names.resolve, own=types_in_file, in_kubernetes=self._has_kinds)
         if type_ is not Resource or not names_operation_set(file):
             return _convert(file, type_, resolve)
         resource = _read_short_resource(file, resolve)
@@ -91,10 +94,10 @@ def _read_short_resource(file: WrittenEntry, resolve: Callable[[str], str]) -> R
         message = f"the first definition must be the kind; rename it to {resource.kind}, or move that one up"
         raise file.error(message, "/definitions/0/name")
     package = package or _derive_package(resource.gvk)
-    kind, *others = (_qualify(definition, package) for definition in resource.definitions)
-    written = {field.name for field in kind.fields}
-    implied = tuple(field for field in OBJECT_FIELDS if field.name not in written)
-    kind = replace(kind, kinds=kind.kinds or (resource.gvk,), fields=kind.fields + implied)
+    written_kind, *others = (_qualify(definition, package) for definition in resource.definitions)
+    written_names = {field.name for field in written_kind.fields}
+    implied = tuple(field for field in OBJECT_FIELDS if field.name not in written_names)
+    kind = replace(written_kind, kinds=written_kind.kinds or (resource.gvk,), fields=written_kind.fields + implied)
     resource = replace(resource, definitions=(kind, *others))
     if _find_list_type(resource):
         return resource

@@ -97,9 +97,11 @@ class _Template(NamedTuple):
         """Return the entry of a key. That of a missing key has the value None."""
         return self.keys.get(key) or self.entry.get(key)
 
-    def find_changed(self, key: str) -> WrittenEntry:
+    def locate_mistake(self, key: str) -> WrittenEntry:
         """Return the place to report a mistake in a key: the last change, which is in the author's file."""
-        return self.get(key) if self.get(key).where == self.entry.where else self.entry
+        key_entry = self.get(key)
+        is_in_same_file = key_entry.where == self.entry.where
+        return key_entry if is_in_same_file else self.entry
 
 
 class _FlatSet(NamedTuple):
@@ -124,13 +126,14 @@ class OperationSets:
             extends_built_in = len(members) < len(group.as_names())
             if extends_built_in:
                 # The author's wording of a built-in member comes later, and so wins.
-                members = self.find_group(group._replace(value=name)) + members
+                built_in_members = self.find_group(group._replace(value=name))
+                members = built_in_members + members
             self._groups[name] = members
-        self._unread = file.get("sets").as_mapping()
+        self._unflattened = file.get("sets").as_mapping()
         """The sets that are not flattened yet. `_find_set` moves each to `_sets`, so a set can extend a later one."""
-        self._names = {*self._sets, *self._unread}
+        self._names = {*self._sets, *self._unflattened}
         # Flatten all sets now, so that an unused one has its mistakes reported too.
-        for name, entry in tuple(self._unread.items()):
+        for name, entry in tuple(self._unflattened.items()):
             self._find_set(entry._replace(value=name))
 
     def expand(
@@ -155,31 +158,34 @@ class OperationSets:
         """
         chosen = self._find_set(choice) if isinstance(choice.value, str) else self._flatten(choice)
         placeholders = Placeholders(resource, list_type, chosen.values)
-        claimed: dict[str, str] = {}  # The name of the template that has each request and each id.
+        is_handwritten = bool(choice.where)  # The choice of `derive_standard_operations` has no file.
+        template_names: dict[str, str] = {}  # The name of the template that has each request and each id.
         for name, template in chosen.templates.items():
             if not _applies(template.get("when"), resource):
                 continue
             operation = _build_operation(template, placeholders, resolve)
-            kind = operation.kind or resource.gvk
-            used = self._collect_parameters(template, operation, kind.kind, parameters)
-            operation = replace(operation, kind=kind, parameters=tuple(used))
-            # A choice without a file comes from `derive_standard_operations`, and has no author's mistakes.
-            if choice.where:
+            gvk = operation.kind or resource.gvk
+            used = self._collect_parameters(template, operation, gvk.kind, parameters)
+            operation = replace(operation, kind=gvk, parameters=tuple(used))
+            if is_handwritten:
                 for key, message in find_operation_faults(operation, used):
-                    raise template.find_changed(key).error(message)
+                    raise template.locate_mistake(key).error(message)
             for key, identity in (("path", operation.request), ("id", operation.id)):
-                owner = claimed.setdefault(identity, name)
+                owner = template_names.setdefault(identity, name)
                 if owner != name:
-                    raise template.find_changed(key).error(f"{identity} is also the operation {owner!r}; change one")
+                    raise template.locate_mistake(key).error(f"{identity} is also the operation {owner!r}; change one")
             yield operation, tuple(used.values())
 
     def _find_set(self, name: WrittenEntry, extenders: int = 0) -> _FlatSet:
-        """Return a set by its name. `extenders` counts the sets that are waiting for it, each extending the next."""
-        if entry := self._unread.pop(name.value, None):
+        """Return a set by its name, and flatten and store it on first use.
+
+        `extenders` is the depth of the recursion: the number of sets that wait for this one, each extending the next.
+        """
+        if entry := self._unflattened.pop(name.value, None):
             self._sets[name.value] = self._flatten(entry, extenders)
         if name.value in self._sets:
             return self._sets[name.value]
-        # The set is neither unread nor finished, so it is being flattened: this is a cycle.
+        # The set is neither waiting nor finished, so it is being flattened: this is a cycle.
         if name.value in self._names:
             raise name.error(f"the set {name.value!r} extends itself; start from another, such as standard")
         raise name.error(f"unknown set of operations {name.value!r}{suggest_choice(name.value, self._names)}")
@@ -194,6 +200,7 @@ class OperationSets:
         """Return the set that an entry extends, with the entry's `drop`, `all`, `change` and `add` applied."""
         stated = entry.without("all", "change", "add").convert(OperationSet)
         base = _FlatSet(templates={}, values={})
+        # At the limit, the recursion stops, and the next test reports the chain.
         if stated.extends and extenders < MAX_CHAIN:
             base = self._find_set(entry.get("extends"), extenders + 1)
         if extenders + base.length >= MAX_CHAIN:

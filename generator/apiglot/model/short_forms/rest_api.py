@@ -83,17 +83,18 @@ def expand_rest_file(
     Raises:
         ModelError: The file has a mistake.
     """
-    _spell_out(file.value)
+    _spell_out_in_place(file.value)
     written = file.convert(RestFile, resolve)
     _check_schemes(file, written.security_schemes)
     expander = _OperationExpander(written, file.get("all"), sets, parameters)
     operations = tuple(map(expander.expand, written.operations, file.get("operations").as_items()))
-    shared_keys = file.without("operations").as_mapping()
-    if not shared_keys:
+    api_entries = file.without("operations").as_mapping()  # Such as `title` and `all`.
+    if not api_entries:
         return operations, None
     if not any(map(is_handwritten_rest, operations)):
         message = "applies only to hand-written operations with a `tag`, and there are none; add one, or remove the key"
-        raise next(iter(shared_keys.values())).error(message)
+        first_entry = next(iter(api_entries.values()))
+        raise first_entry.error(message)
     schemes = (replace(scheme, scheme=scheme.scheme.lower()) for scheme in written.security_schemes)
     source = Source(
         name="",
@@ -107,7 +108,7 @@ def expand_rest_file(
 
 
 def is_handwritten_rest(operation: Operation) -> bool:
-    """Return whether an operation is a REST operation without a source. Format 1 also stored imported ones so."""
+    """Return whether an operation is a REST operation without a source. Format 1 gave imported ones no source."""
     return operation.is_rest and not operation.source
 
 
@@ -130,23 +131,23 @@ class _OperationExpander:
         self._file = file
         self._sets = sets
         self._parameters = parameters
-        self._common_keys = self._list_keys(defaults)
+        self._default_parameter_keys = self._list_parameter_keys(defaults)
 
     def expand(self, written: RestOperation, entry: WrittenEntry) -> Operation:
         """Return an operation in the long form, given its record and its place in the file."""
         operation = Operation(**{name: getattr(written, name) for name in Operation.__struct_fields__})
         # An import gives the same id to an operation without one.
         operation = replace(operation, id=written.id or f"{written.method.lower()}{written.path}")
-        # The file can also have imported operations, to which `all` does not apply.
+        is_handwritten = not written.source  # `all` does not apply to the file's imported operations.
         has_tag = bool(written.tag or self._file.all.tag)
-        gets_defaults = has_tag and not written.source and not written.webhook
+        gets_defaults = has_tag and is_handwritten and not written.webhook
         if not (gets_defaults or written.parameter_groups or written.drop):
             return operation
 
-        shared_keys = self._list_members(entry)
+        shared_keys = self._list_group_members(entry)
         shared_responses: dict[str, Response] = {}
         if gets_defaults:
-            shared_keys += self._common_keys
+            shared_keys += self._default_parameter_keys
             shared_responses = {response.code: response for response in self._file.all.responses}
         dropped = _read_dropped(entry.get("drop"), [*shared_responses, *shared_keys])
         require_parameters(entry.get("parameters").as_names(), self._parameters)
@@ -170,13 +171,15 @@ class _OperationExpander:
                 keys.append(shared_key)
         return replace(operation, parameters=tuple(keys))
 
-    def _keep_media_types(self, common: Response, operation: Operation) -> Response:
-        """Return a common error with the common media types: the 401 of a PNG download is still JSON."""
-        names = sorted(self._file.all.produces)
-        is_success = common.code.startswith("2")
-        if is_success or common.content or not common.type or names == sorted(operation.produces):
-            return common
-        return replace(common, content=tuple(MediaType(name=name) for name in names))
+    def _keep_media_types(self, response: Response, operation: Operation) -> Response:
+        """Return a shared error with the media types of `all`: the 401 of a PNG download is still JSON."""
+        default_names = sorted(self._file.all.produces)
+        is_error = not response.code.startswith("2")
+        inherits_media_types = bool(response.type) and not response.content
+        produces_other_types = sorted(operation.produces) != default_names
+        if is_error and inherits_media_types and produces_other_types:
+            return replace(response, content=tuple(MediaType(name=name) for name in default_names))
+        return response
 
     def _fill_in_defaults(self, operation: Operation, entry: WrittenEntry) -> Operation:
         defaults = self._file.all
@@ -191,12 +194,12 @@ class _OperationExpander:
         # Only the YAML tells an explicit `security: []` from a missing key.
         return replace(operation, **{key: value for key, value in shared.items() if key not in entry.value})
 
-    def _list_keys(self, owner: WrittenEntry) -> list[str]:
+    def _list_parameter_keys(self, owner: WrittenEntry) -> list[str]:
         listed = owner.get("parameters").as_names()
         require_parameters(listed, self._parameters)
-        return [key.value for key in listed] + self._list_members(owner)
+        return [key.value for key in listed] + self._list_group_members(owner)
 
-    def _list_members(self, owner: WrittenEntry) -> list[str]:
+    def _list_group_members(self, owner: WrittenEntry) -> list[str]:
         keys: list[str] = []
         for group in owner.get("parameter_groups").as_names():
             members = self._sets.find_group(group)
@@ -235,7 +238,7 @@ def _check_schemes(file: WrittenEntry, schemes: Iterable[SecurityScheme]) -> Non
             raise entry.get("in").error(f"unknown location {scheme.location!r}{advice}")
 
 
-def _spell_out(data: Any) -> None:
+def _spell_out_in_place(data: Any) -> None:
     """Write out the short servers, status codes and security requirements in a file's data, which may be malformed."""
     if not isinstance(data, dict):
         return
@@ -252,7 +255,8 @@ def _spell_out(data: Any) -> None:
 
 def _spell_out_alternative(alternative: Any) -> Any:
     """Return `[{scheme: token}]` for `token`, for `[token]`, and for OpenAPI's `{token: []}`."""
-    if isinstance(alternative, dict) and not isinstance(alternative.get("scheme"), str):
+    has_openapi_form = isinstance(alternative, dict) and not isinstance(alternative.get("scheme"), str)
+    if has_openapi_form:
         return [{"scheme": name, "scopes": scopes or []} for name, scopes in alternative.items()]
     credentials = alternative if isinstance(alternative, list) else [alternative]
     return [{"scheme": credential} if isinstance(credential, str) else credential for credential in credentials]

@@ -18,7 +18,11 @@ import yaml
 from apiglot.model.storage.yaml_reader import Loader
 
 _LINE_BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
-_HASH = re.compile(r"#(?<!\S#)(?! yaml-language-server: \$schema=[./]*\.schema/(?!overlay))")
+_HASH = re.compile(
+    r"#(?<!\S#)"  # A `#` that starts a line or follows white space,
+    r"(?! yaml-language-server: \$schema=[./]*\.schema/"  # but not that of a schema line,
+    r"(?!overlay))"  # unless the schema is that of an overlay.
+)
 """Where a comment can start. The schema line that Apiglot writes is not a user's comment."""
 _NAME_KEYS = ("key", "name", "method", "path", "code", "stem")
 
@@ -69,7 +73,9 @@ def copy_comments(old: str, new: str, *, skip: Container[str] = ()) -> str:
     if not comments:
         return new
     # On the line `- name: b`, both an item and its key start. A comment belongs to the item.
-    old_paths = {line: path for path, line in reversed(index_entries(old).items())}
+    old_paths: dict[int, _Path] = {}
+    for entry_path, line in index_entries(old).items():
+        old_paths.setdefault(line, entry_path)
     old_starts = sorted(old_paths)
     new_starts = index_entries(new)
     lines = new.split("\n")

@@ -198,23 +198,23 @@ class _ModelLoader:
         self._paths = paths
         self._texts = {stem: texts[path] for stem, path in paths.items()}
         self._folder = folder
-        self._definitions: dict[str, str] = {}
+        self._stem_by_type: dict[str, str] = {}
         """The stem of the file that defines each type."""
-        self._kinds: dict[object, str] = {}
+        self._stem_by_kind: dict[object, str] = {}
         """The stem of the file that defines each group, version and kind."""
         self._parameters: dict[str, Parameter] = {}
         """The content of parameters.yaml, by key."""
-        self._set_parameters: dict[str, Parameter] = {}
+        self._parameters_from_sets: dict[str, Parameter] = {}
         """The parameters that came with a set of operations, such as `standard`."""
-        self._set_users: set[str] = set()
+        self._stems_with_set: set[str] = set()
         """The stems of the files that name such a set."""
-        self._own_source: Source | None = None
+        self._described_api: Source | None = None
         """The REST API that a hand-written discovery.yaml describes."""
 
     def load(self) -> Api:
         """Return the sorted model."""
         header = self._read_header()
-        files = self._read_files()
+        files = self._read_files()  # Also stores the parameters and the REST API, which the later steps read.
         parameters = files["parameters"].parameters if "parameters" in files else ()
         standalone_operations = files["discovery"].operations if "discovery" in files else ()
         releases = files["changes"].releases if "changes" in files else ()
@@ -229,6 +229,7 @@ class _ModelLoader:
         handwritten_pages = {stem: page for stem, page in pages.items() if not page.source}
         self._check_type_chains(handwritten_pages)
 
+        # Registering a page reorders its types, so it follows the checks that report a type by its position.
         resources = []
         common = []
         for stem, page in pages.items():
@@ -242,7 +243,7 @@ class _ModelLoader:
                 common.append(common_page)
 
         own_source, sorts_operations = self._describe_own_api(header, standalone_operations)
-        all_parameters = self._set_parameters | self._parameters
+        all_parameters = self._parameters_from_sets | self._parameters
         api = Api(
             title=header.title,
             sources=header.sources,
@@ -262,7 +263,8 @@ class _ModelLoader:
 
     def _describe_own_api(self, header: ApiFile, operations: Iterable[Operation]) -> tuple[Source | None, bool]:
         """Return the hand-written REST API, and whether its operations are sorted as they were before format 8."""
-        own_source = self._own_source
+        own_source = self._described_api
+        # Hand-written operations name no source, so a source without a name applies to them.
         is_described_in_header = any(not source.name for source in header.sources)
         if is_described_in_header and own_source:
             message = "api.yaml describes these operations too, as a source without a name; remove that source"
@@ -273,9 +275,10 @@ class _ModelLoader:
 
         if own_source and not own_source.title:
             own_source = msgspec.structs.replace(own_source, title="API")
-        has_earlier_format = header.format < _FIRST_FORMAT_WITH_ORDER and own_source is None
+        has_description = own_source is not None
+        has_earlier_format = header.format < _FIRST_FORMAT_WITH_ORDER and not has_description
         is_sorted = has_earlier_format or header.operation_order == "path"
-        if is_sorted and own_source is None:
+        if is_sorted and not has_description:
             # There is neither a description nor an order to record.
             return None, True
         return add_tags(own_source, handwritten, keeps_order=not is_sorted), is_sorted
@@ -321,7 +324,8 @@ class _ModelLoader:
                 definitions = () if record_class is DiscoveryFile else read_definitions(entry, record_class)
             defined_names = [definition.name for definition in definitions]
             names += defined_names
-            if not entry.get("source").value:
+            is_imported = bool(entry.get("source").value)
+            if not is_imported:
                 handwritten_names += defined_names
 
         sets = OperationSets(self._parse(OPERATION_SETS), load_built_in_sets())
@@ -332,13 +336,13 @@ class _ModelLoader:
         if "parameters" in files:
             self._parameters = {parameter.key: parameter for parameter in files["parameters"].parameters}
         if "discovery" in short_files:
-            operations, self._own_source = expander.expand_discovery(short_files.pop("discovery"), self._parameters)
+            operations, self._described_api = expander.expand_discovery(short_files.pop("discovery"), self._parameters)
             files["discovery"] = DiscoveryFile(operations=operations)
         for stem, entry in short_files.items():
             files[stem] = expander.expand(entry, classes[stem], self._parameters)
 
-        self._set_parameters = expander.used_parameters
-        self._set_users = {stem for stem, entry in short_files.items() if names_operation_set(entry)}
+        self._parameters_from_sets = expander.used_parameters
+        self._stems_with_set = {stem for stem, entry in short_files.items() if names_operation_set(entry)}
         # Restore the order of the paths, which the second pass has changed.
         return {stem: files[stem] for stem in classes}
 
@@ -358,7 +362,7 @@ class _ModelLoader:
 
     def _register_resource(self, stem: str, resource: Resource) -> Resource:
         """Reject a duplicate kind, and return the resource with its types and operations in page order."""
-        first_stem = self._kinds.setdefault(resource.gvk, stem)
+        first_stem = self._stem_by_kind.setdefault(resource.gvk, stem)
         if first_stem != stem:
             message = f"{resource.gvk} is already defined in {self._where(first_stem)}; remove one of the files"
             raise self._error(message, stem, "/kind")
@@ -376,11 +380,11 @@ class _ModelLoader:
         if not definitions:
             raise self._error("has no definitions; add at least one", stem, "/definitions")
         for index, definition in enumerate(definitions):
-            if definition.name in self._definitions:
-                first_file = self._where(self._definitions[definition.name])
+            if definition.name in self._stem_by_type:
+                first_file = self._where(self._stem_by_type[definition.name])
                 message = f"{definition.name} is already defined in {first_file}; remove one definition"
                 raise self._error(message, stem, f"/definitions/{index}/name")
-            self._definitions[definition.name] = stem
+            self._stem_by_type[definition.name] = stem
             field_names = [field.name for field in definition.fields]
             self._check_distinct(stem, f"/definitions/{index}/fields", field_names)
         return sort_for_reading(definitions)
@@ -392,8 +396,10 @@ class _ModelLoader:
             codes = [response.code for response in operation.responses]
             self._check_distinct(stem, f"/operations/{index}/responses", codes)
             self._check_distinct(stem, f"/operations/{index}/parameters", list(operation.parameters))
+            if stem in self._stems_with_set:
+                continue  # Expanding the set has checked the keys, which can also be built-in ones.
             for place, key in enumerate(operation.parameters):
-                if key not in self._parameters and stem not in self._set_users:
+                if key not in self._parameters:
                     message = f"parameters.yaml has no parameter {key!r}{suggest_name(key, self._parameters)}"
                     raise self._error(message, stem, f"/operations/{index}/parameters/{place}")
 

@@ -58,9 +58,9 @@ _CORE_FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9
 _CORE_SPECIAL = re.compile(r"(?:([-+]?)\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))\Z")  # -.inf
 _MAYBE_NUMBER = frozenset("+-.0123456789")
 
-_WORDS = _CORE_WORDS | _spellings({"yes": True, "on": True, "no": False, "off": False})
-_INTEGER = re.compile(r"[-+]?(?:0b[01_]+|0x[0-9a-fA-F_]+|0o?[0-7_]*|[1-9][0-9_]*)\Z")  # 0b11, 017, 1_000
-_FLOAT = re.compile(r"[-+]?(?:[0-9][0-9_]*\.?[0-9_]*|\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?\Z")  # 1_0.5e3
+_WORDS_1_1 = _CORE_WORDS | _spellings({"yes": True, "on": True, "no": False, "off": False})
+_INTEGER_1_1 = re.compile(r"[-+]?(?:0b[01_]+|0x[0-9a-fA-F_]+|0o?[0-7_]*|[1-9][0-9_]*)\Z")  # 0b11, 017, 1_000
+_FLOAT_1_1 = re.compile(r"[-+]?(?:[0-9][0-9_]*\.?[0-9_]*|\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?\Z")  # 1_0.5e3
 _LONGEST_NUMBER = 1000
 
 
@@ -90,14 +90,14 @@ def parse_scalar_1_1(text: str) -> Any:
 
     Base 60 numbers, dates and infinity stay strings, because JSON has none of them.
     """
-    if text in _WORDS:
-        return _WORDS[text]
-    if _INTEGER.match(text) and len(text) < _LONGEST_NUMBER:
+    if text in _WORDS_1_1:
+        return _WORDS_1_1[text]
+    if _INTEGER_1_1.match(text) and len(text) < _LONGEST_NUMBER:
         digits = text.replace("_", "")
         if re.match(r"[-+]?0[0-7]", digits):  # YAML 1.1 writes octal numbers as C does
             return int(digits, 8)
         return int(digits, 0)
-    if _FLOAT.match(text):
+    if _FLOAT_1_1.match(text):
         number = float(text.replace("_", ""))
         return text if math.isinf(number) else number
     return text
@@ -203,7 +203,7 @@ def index_lines(text: str) -> dict[str, int]:
     waiting = [("", yaml.compose(text, Loader=Loader))]
     while waiting:
         pointer, node = waiting.pop()
-        steps: list[tuple[object, Any, Any]] = []
+        steps: list[tuple[object, Any, Any]] = []  # The key or index, the node that starts the entry, and its value.
         if isinstance(node, yaml.MappingNode):
             steps = [(key.value, key, value) for key, value in node.value]
         elif isinstance(node, yaml.SequenceNode):
@@ -227,8 +227,8 @@ class _Reader:
         self._events: Iterator[Any] = iter(Loader(text).get_event, None)
         self._where = where
         self._dialect = dialect
-        self._steps: list[Any] = []
-        """Of each mapping and sequence that is open, the key or index that is being read."""
+        self._path: list[Any] = []
+        """Of each mapping and sequence that is open, the key or index that is being read, or None between entries."""
         self._anchors: dict[str, tuple[Any, int]] = {}
         """The value and the size of each anchor."""
 
@@ -255,15 +255,15 @@ class _Reader:
             value = self._read_scalar(event)
             size += len(event.value) // _CHARACTERS_PER_VALUE
         else:
-            if len(self._steps) >= self._dialect.limits.depth:
+            if len(self._path) >= self._dialect.limits.depth:
                 message = f"nested more than {self._dialect.limits.depth} deep; reduce the nesting"
                 raise self._error(message + self._suggest_limit("depth"), event)
             value = {} if kind is yaml.MappingStartEvent else []
             if event.anchor:
                 self._anchors[event.anchor] = (value, _STILL_OPEN)
-            self._steps.append(None)
+            self._path.append(None)
             size = self._read_pairs(value) if kind is yaml.MappingStartEvent else self._read_items(value)
-            self._steps.pop()
+            self._path.pop()
         if event.anchor:
             self._anchors[event.anchor] = (value, size)
         return value, size
@@ -282,7 +282,7 @@ class _Reader:
         """Fill a list and return its node count."""
         size = 1
         while (event := next(self._events)).__class__ is not yaml.SequenceEndEvent:
-            self._steps[-1] = len(items)
+            self._path[-1] = len(items)
             value, value_size = self._read_value(event)
             items.append(value)
             size = self._check_size(size + value_size, event)
@@ -296,17 +296,17 @@ class _Reader:
             key = self._read_key(event)
             if key in pairs:
                 raise self._error(f"the key {key!r} appears twice; remove one", event)
-            self._steps[-1] = key
-            event = next(self._events)
-            value, value_size = self._read_value(event)
-            size = self._check_size(size + value_size, event)
+            self._path[-1] = key
+            value_event = next(self._events)
+            value, value_size = self._read_value(value_event)
+            size = self._check_size(size + value_size, value_event)
             if key is _MERGE:
                 merged += value if isinstance(value, list) else [value]
                 if not all(isinstance(mapping, dict) for mapping in merged):
-                    raise self._error("<< must name a mapping or a list of mappings", event)
+                    raise self._error("<< must name a mapping or a list of mappings", value_event)
             else:
                 pairs[key] = value
-            self._steps[-1] = None
+            self._path[-1] = None
         # With `<<: [*a, *b]`, the mapping's own keys win, and then those of `a`.
         for mapping in merged:
             for key, value in mapping.items():
@@ -321,6 +321,7 @@ class _Reader:
             self._check_properties(event)
         if event.__class__ is not yaml.ScalarEvent:
             raise self._error("a key must be text; put it in quotes", event)
+        # In quotes, `<<` is an ordinary key.
         is_merge_key = self._dialect.is_source and event.value == "<<" and event.implicit[0]
         return _MERGE if is_merge_key else event.value
 
@@ -341,6 +342,7 @@ class _Reader:
         return value, size
 
     def _check_size(self, size: int, event: Any) -> int:
+        """Return a node count, or raise an error if it exceeds the limit."""
         if size > self._dialect.limits.nodes:
             message = f"expands to more than {self._dialect.limits.nodes:,} values; split the file"
             raise self._error(message + self._suggest_limit("nodes"), event)
@@ -361,5 +363,5 @@ class _Reader:
     def _error(self, message: str, event: Any) -> ApiglotError:
         pointer = ""
         if not self._dialect.is_source:
-            pointer = "".join(f"/{escape_pointer(step)}" for step in self._steps if step is not None)
+            pointer = "".join(f"/{escape_pointer(step)}" for step in self._path if step is not None)
         return self._dialect.error(message, where=f"{self._where}:{event.start_mark.line + 1}", pointer=pointer)

@@ -29,8 +29,12 @@ _LAST = ("items", "printer_columns", "fields", "definitions", "operations", "par
 """Attributes that take many lines, and so come last."""
 _DEEPEST = MAX_DEPTH - 3
 """The reader would reject deeper nesting."""
-_SENTENCE = re.compile(r"(?=.{6})[A-Za-z][A-Za-z0-9_.,()`/'-]*(?: [A-Za-z0-9_.,()`/'-]+)*")
-"""Text that has no indicators and is longer than any keyword. It needs no parser to check it."""
+_SENTENCE = re.compile(
+    r"(?=.{6})"  # Longer than any keyword, such as `false`.
+    r"[A-Za-z][A-Za-z0-9_.,()`/'-]*"  # A word that starts with a letter, and has no `:` or `#`.
+    r"(?: [A-Za-z0-9_.,()`/'-]+)*"  # Further words, each after one space.
+)
+"""Text such as `The size, in bytes.`, which needs no quotes and no parser to check that."""
 _UNPRINTABLE = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]")
 """Characters that YAML must escape or treats as line breaks."""
 _ONLY_OTHER_PARSERS = re.compile(r"[yYnN]|[-+]0o[0-7]+")
@@ -80,7 +84,7 @@ def needs_quotes(text: str, *, flow: bool = False) -> bool:
         text: The string.
         flow: It may stand inside `[...]` or `{...}`, where commas and brackets end it.
     """
-    if _is_other_scalar(text) or _UNPRINTABLE.search(text) or text.startswith(("[", "{", "!", "&", "*")):
+    if _reads_as_non_string(text) or _UNPRINTABLE.search(text) or text.startswith(("[", "{", "!", "&", "*")):
         return True
     if not flow and _SENTENCE.fullmatch(text):
         return False
@@ -95,14 +99,16 @@ def needs_quotes(text: str, *, flow: bool = False) -> bool:
 
 def quote(text: str) -> str:
     """Return a string in double quotes, on one line. The result is also JSON."""
-    return _UNPRINTABLE.sub(lambda match: json.dumps(match[0])[1:-1], json.dumps(text, ensure_ascii=False))
+    quoted = json.dumps(text, ensure_ascii=False)
+    # JSON allows some characters that YAML does not, such as DEL. Each gets its ASCII escape, without the quotes.
+    return _UNPRINTABLE.sub(lambda match: json.dumps(match[0])[1:-1], quoted)
 
 
-def _is_other_scalar(text: str) -> bool:
+def _reads_as_non_string(text: str) -> bool:
     """Return whether a string is a boolean or a number to some parser, even if PyYAML takes it for a string."""
     try:
         return bool(_ONLY_OTHER_PARSERS.fullmatch(text)) or not isinstance(parse_scalar_1_2(text), str)
-    except ValueError:
+    except ValueError:  # A number with too many digits.
         return True
 
 
@@ -162,7 +168,8 @@ def _to_plain_data(value: Any, depth: int) -> Any:
         return {key: _to_plain_data(item, depth + 1) for key, item in value.items()}
     if isinstance(value, tuple | list):
         items = [_to_plain_data(item, depth + 1) for item in value]
-        return _FlowList(items) if _is_short(items, WIDTH - 2 * depth) else items
+        indentation = 2 * depth
+        return _FlowList(items) if _is_short(items, WIDTH - indentation) else items
     return value.expression if isinstance(value, Type) else value
 
 
@@ -190,7 +197,7 @@ def _choose_style(text: str) -> str | None:
         style = '"'
     elif "\n" in text or (len(text) > WIDTH and " " in text):
         style = "|"
-    elif _is_other_scalar(text):
+    elif _reads_as_non_string(text):
         style = "'"
     return style
 
@@ -199,7 +206,7 @@ def _choose_style(text: str) -> str | None:
 def _list_attributes(type_: type[Record]) -> tuple[tuple[str, str, Any], ...]:
     """Return the name, key and default of each attribute of a record, in file order."""
     fields = {field.name: field for field in msgspec.structs.fields(type_)}
-    names = _own_first(type_)
+    names = _list_names_subclass_first(type_)
     order = [name for name in names if name not in _LAST]
     order += [name for name in _LAST if name in names]
     return tuple((name, fields[name].encode_name, _default(fields[name])) for name in order)
@@ -209,9 +216,9 @@ def _default(field: msgspec.structs.FieldInfo) -> Any:
     return field.default if field.default_factory is NODEFAULT else field.default_factory()
 
 
-def _own_first(type_: type[Record]) -> list[str]:
+def _list_names_subclass_first(type_: type[Record]) -> list[str]:
     """Return attribute names, a record's own before inherited ones."""
     base = type_.__mro__[1]
-    inherited = _own_first(base) if issubclass(base, Record) else []
+    inherited = _list_names_subclass_first(base) if issubclass(base, Record) else []
     own = [name for name in type_.__annotations__ if name in type_.__struct_fields__]
     return own + [name for name in inherited if name not in own]

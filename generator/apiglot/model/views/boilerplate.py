@@ -41,7 +41,7 @@ _USUAL_DESCRIPTIONS = {
 """Our wording, and the one to recognize in Kubernetes' documents and in generated CRDs."""
 _METADATA = re.compile(
     r"(?:^|(?<=\.\s)|(?<=\n\n))"  # The start of a sentence.
-    r"(?:`?metadata`? (?:is|contains) )?(?:the |a )?"
+    r"(?:`?metadata`? (?:is|contains) )?(?:the |a )?"  # An optional "metadata is the".
     r"(?:(?:standard )?(?:object|list)(?:'s)? metadata|standard metadata of the (?:object|list))"
     r"(?:\.(?!\S)|;?(?=\s+More info:)|$)",  # Its end, with or without a full stop.
     re.IGNORECASE,
@@ -87,7 +87,8 @@ def _strip_internal(value: Any) -> Any:
 
 def trim_field_description(field: Field, owner: Definition) -> str:
     """Return the description of a field without the sentences that every kind repeats."""
-    if len(owner.kinds) != 1:
+    is_single_kind = len(owner.kinds) == 1
+    if not is_single_kind:
         return field.description
     if field.name in _USUAL_DESCRIPTIONS and _has_usual_description(field):
         return ""

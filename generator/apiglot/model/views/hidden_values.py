@@ -84,6 +84,7 @@ class ValueFilter:
         items = keywords.items
         if items and isinstance(type_, Array | Map):
             items = self.filter_keywords(_get_element_type(type_), items)
+        # The `type` of a definition is often just `object`. Only its name leads to its fields.
         value_type = Ref(keywords.name) if isinstance(keywords, Definition) else type_
         return replace(
             keywords,
@@ -158,7 +159,7 @@ class ValueFilter:
         """Return the types that a value can have, at any depth."""
         seen: set[str] = set()
         waiting = [type_]
-        for outer in waiting:
+        for outer in waiting:  # The list grows during the loop, and `_iter_schemas` fills `seen`.
             for schema in self._iter_schemas(outer, keys=(), seen=seen):
                 if isinstance(schema, Definition):
                     waiting += (field.type for field in schema.documented_fields)

@@ -111,7 +111,8 @@ def strip_standard_operations(api: Api, is_selected: Callable[[Resource], bool])
     """
 
     def strip(operation: Operation) -> Operation:
-        return operation if operation.action in {"", "connect"} else _strip_details(operation)
+        is_standard = operation.action not in {"", "connect"}
+        return _strip_details(operation) if is_standard else operation
 
     resources = []
     for resource in api.resources:
@@ -183,9 +184,10 @@ def _filter_pages(pages: tuple[_Page, ...], is_hidden: Callable[[str], bool], hi
 def _filter_definitions(
     definitions: tuple[Definition, ...], is_hidden: Callable[[str], bool], hidden: list[str]
 ) -> Iterable[Definition]:
+    """Yield the visible part of each type, and append the names of the removed types and fields to `hidden`."""
     hidden_prefixes = tuple(f"{definition.name}." for definition in definitions if is_hidden(definition.name))
     for definition in definitions:
-        # The objects nested in a hidden one have no other place.
+        # Hiding `Tree.spec` also hides its inline types, such as `Tree.spec.bark`.
         if f"{definition.name}.".startswith(hidden_prefixes):
             hidden.append(definition.name)
             continue
@@ -197,10 +199,12 @@ def _filter_definitions(
 
 def remove_fields(definition: Definition, left_out: frozenset[str]) -> Definition:
     """Return a definition without some fields and without the rules that mention them."""
+    unions = [rule for rule in definition.unions if left_out.isdisjoint(name for name, _ in rule.fields)]
+    required_sets = [rule for rule in definition.required_sets if left_out.isdisjoint(chain(*rule.members))]
     return msgspec.structs.replace(
         definition,
         fields=tuple(field for field in definition.fields if field.name not in left_out),
         pattern_fields=tuple(field for field in definition.pattern_fields if field.name not in left_out),
-        unions=tuple(rule for rule in definition.unions if not left_out & {name for name, _ in rule.fields}),
-        required_sets=tuple(rule for rule in definition.required_sets if not left_out & set(chain(*rule.members))),
+        unions=tuple(unions),
+        required_sets=tuple(required_sets),
     )

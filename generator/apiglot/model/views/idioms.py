@@ -241,7 +241,10 @@ class _Resolver:
         return _infer_type(constants), keywords
 
     def _merge_documented_values(self, options: list[Definition], keywords: _Keywords) -> _Keywords:
-        """Keep the titles and descriptions of null or constant alternatives as the meanings of their values."""
+        """Keep the titles and descriptions of null or constant alternatives as the meanings of their values.
+
+        The alternatives are added to `merged_types`.
+        """
         self.merged_types += options
         documented = []
         for option in options:

@@ -53,7 +53,9 @@ def _iter_choices(type_: Type) -> Iterator[OneOf]:
 
 def _apply_label(definition: Definition, qualifiers: Mapping[str, str]) -> Definition:
     """Rewrite each segment of a heading that names an alternative: `Payment.option2.a` gives `Payment (card).a`."""
-    if definition.label or not definition.heading or not definition.name.endswith(definition.heading):
+    # Only an inline type has a heading: its path, such as `Payment.option2`.
+    is_named_by_path = bool(definition.heading) and definition.name.endswith(definition.heading)
+    if definition.label or not is_named_by_path:
         return definition
     first, *segments = definition.heading.split(".")
     package = definition.name.removesuffix(definition.heading)
@@ -105,9 +107,10 @@ def _find_short_title(option: Definition) -> str | None:
     # The import names an alternative after its title. It then drops a title that equals the name, and moves one that
     # is a sentence into the description.
     name = option.heading.rpartition(".")[2]
-    if _NUMBERED.fullmatch(name) or name in re.sub(r"\W", "", option.description):
+    if _NUMBERED.fullmatch(name):
         return None
-    return name
+    was_sentence = name in re.sub(r"\W", "", option.description)
+    return None if was_sentence else name
 
 
 def _describe_fields(option: Definition, siblings: list[Definition]) -> Iterator[str]:

@@ -84,7 +84,8 @@ def title_shared_shape(definition: Definition) -> str:
     The title is the common end of the fields' paths, or else a list of their names. If the names are many, it lists the
     type's own fields: `{name, namespace, policy}`.
     """
-    if definition.label or not (definition.heading and definition.former_headings):
+    has_several_paths = bool(definition.heading and definition.former_headings)
+    if definition.label or not has_several_paths:
         return ""
     paths = [heading.split(".") for heading in (definition.heading, *definition.former_headings)]
     ending = _find_common_ending(paths)
@@ -161,17 +162,18 @@ def _find_subsets(kept: Mapping[str, Definition], mergeable: set[str]) -> Iterat
 
     A subset loses its fields, so no type may be both a subset and a base.
     """
-    emptied: set[str] = set()
-    bases: set[str] = set()
+    subset_names: set[str] = set()
+    base_names: set[str] = set()
     for parent in kept.values():
-        neighbours = [kept[name] for name in used_types(parent) if name in kept]
-        for position, definition in enumerate(neighbours):
-            if definition.name not in mergeable or definition.name in emptied or definition.name in bases:
+        siblings = [kept[name] for name in used_types(parent) if name in kept]
+        for position, definition in enumerate(siblings):
+            is_already_paired = definition.name in subset_names or definition.name in base_names
+            if definition.name not in mergeable or is_already_paired:
                 continue
-            for base in neighbours[:position]:
-                if base.name not in emptied and _is_subset(definition, base):
-                    emptied.add(definition.name)
-                    bases.add(base.name)
+            for base in siblings[:position]:
+                if base.name not in subset_names and _is_subset(definition, base):
+                    subset_names.add(definition.name)
+                    base_names.add(base.name)
                     without = tuple(field.name for field in base.fields if field not in definition.fields)
                     yield definition.name, Subset(of=base.name, without=without)
                     break

@@ -73,7 +73,8 @@ def _replace_servers(
     source: Source, operations: Sequence[Operation], urls: tuple[str, ...]
 ) -> tuple[Source, list[Operation]]:
     """Give the URLs to the operations that are on the document's first server, or on none."""
-    # An operation without servers shows that the document has none, so the first belongs to another operation.
+    # `source.servers` also lists the servers of single operations. If some operation has no server at all, the
+    # document has no default, and the first entry is one of those.
     has_default = source.servers and all(operation.servers for operation in operations)
     default_url = _strip_scheme(source.servers[0].url) if has_default else None
     changed = []

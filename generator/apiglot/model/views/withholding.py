@@ -6,6 +6,9 @@ source follow the same decision; see `sources/prose/withholding.py`.
 Suppose that the type `Audit` has `x-internal`, which is called a mark below. Then these go too: a named list of Audits,
 a field of either type, the fields that other types inherit from `Audit`, and a type that only `Audit` used. A `oneOf`
 loses only that alternative.
+
+A part is *marked* if it has `x-internal` itself, *internal* if it is marked or goes with a marked part, *hidden* if
+`hide` names it, and *unpublished* if it is internal or hidden.
 """
 
 from __future__ import annotations
@@ -65,8 +68,12 @@ ShowInternal = bool | Literal["used-types"]
 
 _UNDOCUMENTED = Keywords(internal=True)
 """The schema keywords of a published body whose own schema is internal."""
-_PARAMETER_LABEL = re.compile(r"(?:^| )(?:query|header|path|cookie) (?=(\S+))(?=([\w-]*))")
-"""Finds the name in `GET /plots query filter.size`: all of it, and its first word."""
+_PARAMETER_LABEL = re.compile(
+    r"(?:^| )(?:query|header|path|cookie) "
+    r"(?=(\S+))"  # The whole name: `filter.size`.
+    r"(?=([\w-]*))"  # From the same position, its first word: `filter`.
+)
+"""Finds the parameter in the label of a change, such as `GET /plots query filter.size`."""
 
 
 class Withheld(Record, frozen=True, kw_only=True):
@@ -101,8 +108,8 @@ def withhold_internal(
     if show == "used-types":
         # A trial run without the marks of named types shows which of them the public operations and kinds reach.
         named_types = {definition.name for definition in api.definitions() if not definition.heading}
-        trial = withhold_internal(_unmark_types(api, named_types)).api
-        trial = withhold_hidden(trial, is_hidden).api
+        without_internal = withhold_internal(_unmark_types(api, named_types)).api
+        trial = withhold_hidden(without_internal, is_hidden).api
         reached = find_reachable([ROOT], build_type_graph(trial))
         api = _unmark_types(api, named_types & reached)
     return _Withholder(api, is_hidden=lambda _: False, obeys_marks=True).withhold()
@@ -124,11 +131,13 @@ def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
     has_rest = any(operation.is_rest for operation in api.standalone_operations)
 
     withheld = Withheld(api=api)
-    if hides_requests or (shown.hidden and has_rest):
+    hides_types_or_fields = bool(shown.hidden)
+    if hides_requests or (hides_types_or_fields and has_rest):
         # This pass needs the hidden types to filter the examples of operations, so they are removed after it.
         withheld = _Withholder(api, is_hidden, obeys_marks=False, hidden_names=shown.hidden).withhold()
         shown = apply_hide_rules(withheld.api, is_hidden)
-    elif shown.hidden:
+    elif hides_types_or_fields:
+        # Without REST operations, only the examples and defaults of the types are filtered.
         values = ValueFilter(definitions, set(shown.hidden), obeys_marks=False)
         shown = replace(shown, api=rewrite_definitions(shown.api, removed=(), rewrite=values.filter_definition))
 
@@ -270,11 +279,12 @@ class _Withholder:
             self._internal_fields[owner] = self._find_internal_fields(definition)
             self._internal_names.update(f"{owner}.{name}" for name in self._internal_fields[owner])
         self._unpublished_names = self._internal_names.union(hidden_names)
-        self._values = ValueFilter(self._definitions, self._unpublished_names, obeys_marks=obeys_marks)
+        self._value_filter = ValueFilter(self._definitions, self._unpublished_names, obeys_marks=obeys_marks)
 
     def withhold(self) -> Withheld:
         original = self._api
-        removed_requests = self._find_hidden_requests()
+        removed_requests = self._find_unpublished_requests()
+        # This also records the removed parameters and the changed examples, which the result lists.
         api = self._filter_model(removed_requests)
 
         api = rewrite_definitions(api, removed=find_orphans(original, api), rewrite=lambda definition: definition)
@@ -299,11 +309,13 @@ class _Withholder:
             types=tuple(sorted(removed_types)),
             fields=tuple(sorted(removed_fields)),
             schemes=tuple(removed_schemes),
-            values=self._values.changes,
+            values=self._value_filter.changes,
         )
 
-    def _find_hidden_requests(self) -> set[str]:
-        requests = {operation.request for operation in self._api.operations() if self._is_operation_hidden(operation)}
+    def _find_unpublished_requests(self) -> set[str]:
+        requests = {
+            operation.request for operation in self._api.operations() if self._is_operation_unpublished(operation)
+        }
         # A callback goes with its operation, which ends its name: `onPaid (POST /orders)`.
         suffixes = tuple(f" ({request})" for request in requests)
         for operation in self._api.standalone_operations:
@@ -314,7 +326,7 @@ class _Withholder:
     def _find_internal_types(self) -> set[str]:
         return {name for name, definition in self._definitions.items() if self._is_internal_type(definition)}
 
-    def _is_operation_hidden(self, operation: Operation) -> bool:
+    def _is_operation_unpublished(self, operation: Operation) -> bool:
         is_named = operation.is_rest and (self._is_hidden(operation.request) or self._is_hidden(operation.id))
         return is_named or self._is_marked(operation)
 
@@ -323,12 +335,12 @@ class _Withholder:
         if self._is_marked(definition):
             return True
         is_alias = not definition.documented_fields and not definition.bases
-        return is_alias and self._is_internal(definition.type, definition)
+        return is_alias and self._is_internal_value(definition.type, definition)
 
     def _is_marked(self, part: Keywords | Operation | Body | Response) -> bool:
         return self._obeys_marks and part.internal
 
-    def _is_internal(self, type_: Type, keywords: Keywords | None = None) -> bool:
+    def _is_internal_value(self, type_: Type, keywords: Keywords | None = None) -> bool:
         """Return whether a value is marked, or can only be an internal type or a list or map of one."""
         if keywords and self._is_marked(keywords):
             return True
@@ -336,14 +348,14 @@ class _Withholder:
             case Ref(name):
                 return name in self._internal_types
             case Array(inner) | Map(inner):
-                return self._is_internal(inner, keywords.items if keywords else None)
+                return self._is_internal_value(inner, keywords.items if keywords else None)
             case OneOf(options):
-                return bool(options) and all(map(self._is_internal, options))
+                return bool(options) and all(map(self._is_internal_value, options))
         return False
 
     def _find_internal_fields(self, definition: Definition) -> frozenset[str]:
         """Return the fields that are marked, have an internal type, or are inherited from one."""
-        names = {field.name for field in definition.documented_fields if self._is_internal(field.type, field)}
+        names = {field.name for field in definition.documented_fields if self._is_internal_value(field.type, field)}
         for ancestor in list_ancestors(definition, self._definitions):
             if ancestor.name in self._internal_types:
                 names.update(field.name for field in ancestor.fields)
@@ -372,7 +384,9 @@ class _Withholder:
             case Array(inner) | Map(inner):
                 return type(type_)(self._filter_type(inner))
             case OneOf(options):
-                return OneOf(tuple(self._filter_type(option) for option in options if not self._is_internal(option)))
+                return OneOf(
+                    tuple(self._filter_type(option) for option in options if not self._is_internal_value(option))
+                )
         return type_
 
     def _remove_mentions(self, keywords: _Keywords, *types: Type) -> _Keywords:
@@ -418,10 +432,10 @@ class _Withholder:
 
     def _filter_value(self, value: _Value, *other_types: Type) -> _Value:
         """Filter the keywords and the type of a value. Its rules can also name the fields of `other_types`."""
-        filtered = self._values.filter_keywords(value.type, value)
+        filtered = self._value_filter.filter_keywords(value.type, value)
         filtered = self._remove_mentions(filtered, value.type, *other_types)
         # A definition that extends an internal type stays, as a plain object.
-        type_ = Object() if self._is_internal(value.type) else self._filter_type(value.type)
+        type_ = Object() if self._is_internal_value(value.type) else self._filter_type(value.type)
         return replace(filtered, type=type_)
 
     def _filter_definition(self, definition: Definition) -> Definition:
@@ -451,7 +465,7 @@ class _Withholder:
         for key in operation.parameters:
             parameter = self._parameters[key]
             is_hidden = operation.is_rest and any(map(self._is_hidden, _name_parameter(operation, parameter)))
-            if is_hidden or self._is_internal(parameter.type, parameter):
+            if is_hidden or self._is_internal_value(parameter.type, parameter):
                 self._removed_parameters.append(f"{operation.request} {parameter.name}")
             else:
                 keys.append(parameter.key)
@@ -459,7 +473,7 @@ class _Withholder:
 
     def _filter_response(self, response: Response) -> Response:
         response = self._filter_payload(response)
-        headers = [header for header in response.headers if not self._is_internal(header.type, header)]
+        headers = [header for header in response.headers if not self._is_internal_value(header.type, header)]
         return replace(response, headers=tuple(map(self._filter_value, headers)))
 
     def _filter_body(self, body: Body) -> Body:
@@ -479,17 +493,17 @@ class _Withholder:
 
     def _filter_payload(self, payload: _Payload) -> _Payload:
         """Filter a body or a response. With an internal type, it loses its schema, examples and XML root."""
-        examples = self._values.filter_examples(payload.type or AnyType(), payload.examples)
+        examples = self._value_filter.filter_examples(payload.type or AnyType(), payload.examples)
         if payload.type is None:
             return replace(payload, examples=examples)
         content = tuple(map(self._filter_schema, payload.content))
-        if self._is_internal(payload.type, payload.facts):
+        if self._is_internal_value(payload.type, payload.facts):
             examples = ()
             content = tuple(replace(media, xml_root="") for media in content)
             # Copies of the source must lose these examples too.
             for example in payload.examples:
                 if isinstance(example.value, Json):
-                    self._values.changes[example.value] = msgspec.UNSET
+                    self._value_filter.changes[example.value] = msgspec.UNSET
         return self._filter_schema(replace(payload, examples=examples, content=content))
 
     def _filter_schema(self, owner: _SchemaOwner) -> _SchemaOwner:
@@ -497,10 +511,10 @@ class _Withholder:
         if owner.type is None:
             return owner
         keywords = owner.facts
-        if self._is_internal(owner.type, keywords):
+        if self._is_internal_value(owner.type, keywords):
             return replace(owner, type=AnyType(), facts=_UNDOCUMENTED)
         if keywords:
-            keywords = self._values.filter_keywords(owner.type, keywords)
+            keywords = self._value_filter.filter_keywords(owner.type, keywords)
             keywords = self._remove_mentions(keywords, owner.type)
         return replace(owner, type=self._filter_type(owner.type), facts=keywords)
 

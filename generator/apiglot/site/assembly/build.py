@@ -78,12 +78,13 @@ def _submit_locales(
 ) -> tuple[Processes, set[Future[BuiltLocale]]]:
     """Start workers that end with `stack`, and give them the locales."""
     # One more than there are CPUs, so that three locales keep two CPUs busy until the end.
-    processes = stack.enter_context(Processes(min(len(locales), (os.cpu_count() or 1) + 1), __name__))
+    max_workers = (os.cpu_count() or 1) + 1
+    processes = stack.enter_context(Processes(min(len(locales), max_workers), __name__))
     futures = set()
     for locale in locales:
         indexes = None
         if site.indexes:
-            # The pool would keep an argument in memory until the locale is built.
+            # Pass a file, because the pool would keep the bytes in memory until the locale is built.
             indexes = staged.parent / f"indexes-{locale}"
             indexes.write_bytes(site.indexes(locale))
         futures.add(processes.submit(_run_worker, indexes, **_describe_locale(site, locale, staged)))

@@ -163,7 +163,7 @@ class _Handler(BaseHTTPRequestHandler):
         try:
             target = urlsplit(self.path)
         except ValueError:
-            target = urlsplit("")
+            target = urlsplit("")  # A malformed URL matches no file.
         with contextlib.suppress(ConnectionError):
             if not preview.trusts(self.headers.get("Host", "")):
                 self.send_error(HTTPStatus.MISDIRECTED_REQUEST)
@@ -183,10 +183,11 @@ class _Handler(BaseHTTPRequestHandler):
 
     def _send_page(self, path: str) -> None:
         # Counted before the file is read, so that no later rebuild is missed.
-        events = len(self.server.events)
+        event_count = len(self.server.events)
         status = HTTPStatus.OK
         source = self.server.find_file(path)
-        if source and source.name == "index.html" and not path.endswith(("/", "/index.html")):
+        is_folder_page = source is not None and source.name == "index.html"
+        if is_folder_page and not path.endswith(("/", "/index.html")):  # `/uk/a` redirects to `/uk/a/`.
             self._send(HTTPStatus.MOVED_PERMANENTLY, b"", "text/html", {"Location": f"{path}/"})
             return
         if source and source.suffix == ".html":
@@ -206,7 +207,7 @@ class _Handler(BaseHTTPRequestHandler):
             body = b""
         kind = mimetypes.guess_type(source.name)[0] if source else None
         if kind == "text/html":
-            body += (_SCRIPT % f"{EVENTS}?{events}").encode()
+            body += (_SCRIPT % f"{EVENTS}?{event_count}").encode()
             kind = "text/html; charset=utf-8"
         self._send(status, body, kind or "application/octet-stream")
 

@@ -153,7 +153,7 @@ class _Session:
         """By locale, the indexes that its process already has."""
         self._pending: dict[str, set[str]] = {}
         """By locale, the changed files of docs/ whose pages have not been built yet."""
-        self._failing: frozenset[Path] = frozenset()
+        self._failing_paths: frozenset[Path] = frozenset()
         """The files whose saving caused the error that is shown."""
         self._coverage_is_stale = False
         self._site_names: dict[str, str] = {}
@@ -175,12 +175,12 @@ class _Session:
         try:
             self._update(changes)
         except ApiglotError as error:
-            self._failing |= changes
+            self._failing_paths |= changes
             self._log(str(error))
             self._preview.notify(error=str(error))
             return
         if fixed := self._find_fixes(changes):
-            self._failing = frozenset()
+            self._failing_paths = frozenset()
             names = [relative_path(path, self._project) for path in fixed]
             self._log(f"fixed: {format_list(names, _NAMED_FIXES)}")
 
@@ -188,7 +188,7 @@ class _Session:
         """Update the coverage pages, which nobody is waiting for."""
         self._update_statistics()
         # Reloading would remove the error from the browser.
-        if self._coverage_is_stale and not self._failing:
+        if self._coverage_is_stale and not self._failing_paths:
             self._coverage_is_stale = False
             try:
                 self._build_pages(self.workers, coverage=True)
@@ -208,6 +208,7 @@ class _Session:
         source_changed = any(self._is_source(path) for path in changes)
 
         self._queue(path for path in changes if path.is_relative_to(self._docs))
+        # Show the open pages before all the Markdown is regenerated.
         if source_changed and not needs_full_build and isinstance(self._regenerate, Incremental):
             self._queue(self._regenerate.update_open_pages(dict(self._preview.opened)))
             self._build_open_pages()
@@ -219,9 +220,9 @@ class _Session:
             self._build_site()
             return
         self._build_open_pages()
-        stale_locales = self._build_pages([locale for locale in self.workers if self._is_outdated(locale)])
-        if stale_locales:
-            self._build_locales(stale_locales)
+        locales_to_rebuild = self._build_pages([locale for locale in self.workers if self._has_unbuilt_changes(locale)])
+        if locales_to_rebuild:
+            self._build_locales(locales_to_rebuild)
             self._preview.notify()
         browser_was_notified = len(self._preview.events) > events_before
         if not browser_was_notified and self._find_fixes(changes):
@@ -254,7 +255,8 @@ class _Session:
         before = self._site.downloads
         self._reload_console()
         for locale, downloads in self._site.downloads.items():
-            if downloads.omit_content() != before[locale].omit_content():
+            links_changed = downloads.omit_content() != before[locale].omit_content()
+            if links_changed:
                 self._build_locales([locale])
                 self._preview.notify()
             elif downloads != before[locale]:
@@ -273,13 +275,13 @@ class _Session:
         Folders count too: moving `model/overlay/` away fixes an error in one of its files, and saving a file fixes an
         error that came with its folder.
         """
-        if not self._failing:
+        if not self._failing_paths:
             return []
-        failing_parents = {folder for path in self._failing for folder in path.parents}
+        failing_parents = {folder for path in self._failing_paths for folder in path.parents}
         fixes = []
         for path in sorted(changes):
-            is_in_failing_folder = any(folder in self._failing for folder in path.parents)
-            if path in self._failing or path in failing_parents or is_in_failing_folder:
+            is_in_failing_folder = any(folder in self._failing_paths for folder in path.parents)
+            if path in self._failing_paths or path in failing_parents or is_in_failing_folder:
                 fixes.append(path)
         return fixes
 
@@ -295,7 +297,7 @@ class _Session:
                 locale, _, _ = name.partition("/")
                 self._pending.setdefault(locale, set()).add(name)
 
-    def _is_outdated(self, locale: str) -> bool:
+    def _has_unbuilt_changes(self, locale: str) -> bool:
         return locale in self._pending or bool(self._find_changed_indexes(locale))
 
     def _find_changed_indexes(self, locale: str) -> Indexes | None:
@@ -308,7 +310,7 @@ class _Session:
     def _take_changed_indexes(self, locale: str) -> bytes | None:
         """Return the encoded indexes that a locale's process lacks, and record them as sent."""
         changed = self._find_changed_indexes(locale)
-        if changed is None:
+        if changed is None:  # `regenerate` keeps no indexes, so the site has to supply them all.
             return self._site.reload_indexes(locale) if self._site.reload_indexes else None
         self._sent_indexes.setdefault(locale, {}).update(changed)
         return encode_indexes(changed)
@@ -316,7 +318,7 @@ class _Session:
     def _build_open_pages(self) -> None:
         open_urls = {}
         for locale in self.workers:
-            if locale in self._preview.opened and self._is_outdated(locale):
+            if locale in self._preview.opened and self._has_unbuilt_changes(locale):
                 open_urls[locale] = self._preview.opened[locale]
         self._build_pages(open_urls.keys(), only_urls=open_urls)
 
@@ -337,21 +339,26 @@ class _Session:
             only_url = only_urls[locale] if only_urls else None
             futures[locale] = self._submit(locale, "build_changed", paths, indexes, coverage=coverage, opened=only_url)
         self._wait(futures)
-        for locale, future in futures.items():
-            if only_urls and not future.exception():
-                # Queued even if empty: the next call validates the links.
-                self._pending[locale] = set(future.result().waiting)
+        if only_urls:
+            self._requeue_waiting_pages(futures)
 
         built_urls: list[str] = []
-        stale_locales = []
+        locales_to_rebuild = []
         for locale, future in futures.items():
             rebuilt = result(future)
             built_urls += [f"/{locale}/{url}" for url in rebuilt.urls]
             if rebuilt.stale:
-                stale_locales.append(locale)
+                locales_to_rebuild.append(locale)
         if built_urls:
             self._preview.notify(pages=tuple(built_urls))
-        return stale_locales
+        return locales_to_rebuild
+
+    def _requeue_waiting_pages(self, futures: Mapping[str, Future[Rebuilt]]) -> None:
+        """Queue the pages that were put off in favour of the open ones."""
+        for locale, future in futures.items():
+            if not future.exception():
+                # Even an empty set gets the locale another `_build_pages`, which validates the links.
+                self._pending[locale] = set(future.result().waiting)
 
     def _build_site(self) -> None:
         self._coverage_is_stale = False
@@ -373,7 +380,7 @@ class _Session:
         futures = {}
         for locale, folder in folders.items():
             self._pending.pop(locale, None)
-            self._sent_indexes.pop(locale, None)
+            self._sent_indexes.pop(locale, None)  # So that all indexes are sent again.
             indexes = self._take_changed_indexes(locale)
             futures[locale] = self._submit(locale, "build_all", folder, indexes, self._list_downloads(locale))
         self._wait(futures)

@@ -163,10 +163,12 @@ def list_entries(folder: Path, prefix: str = "") -> Iterator[tuple[str, bool]]:
         entries = list(os.scandir(f"{folder}/{prefix}"))
     except FileNotFoundError:
         return
-    if prefix and not entries:
+    is_empty_subfolder = bool(prefix) and not entries
+    if is_empty_subfolder:
         yield prefix.removesuffix("/"), True
     for entry in entries:
-        if entry.is_dir(follow_symlinks=False) and entry.name != ".git" and os.access(entry, os.R_OK | os.X_OK):
+        is_ordinary_folder = entry.is_dir(follow_symlinks=False) and entry.name != ".git"
+        if is_ordinary_folder and os.access(entry, os.R_OK | os.X_OK):
             yield from list_entries(folder, f"{prefix}{entry.name}/")
         else:
             yield prefix + entry.name, entry.is_dir()

@@ -89,9 +89,11 @@ def _list_entries(
             if page.url in translated_urls[other.locale]
         ]
         # Alternates must be reciprocal, so an untranslated page, which no other lists, lists none.
-        if len(alternates) > 1 and (built.locale, page.url) not in site.untranslated:
+        is_translated = (built.locale, page.url) not in site.untranslated
+        if is_translated and len(alternates) > 1:
             # The default of the home page is the language chooser. That of any other page is its first locale.
-            default = alternates[0].url if page.url else root_url(locales)
+            is_home_page = not page.url
+            default = root_url(locales) if is_home_page else alternates[0].url
             alternates.append(_Alternate("x-default", default))
         else:
             alternates = []
