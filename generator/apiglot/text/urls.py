@@ -17,6 +17,7 @@ UNSPACED = "\u0e00-\u0e7f\u3005\u3040-\u30ff\u3400-\u9fff\uac00-\ud7a3"
 _COMBINING = "\u0300-\u036f\u064b-\u065f\u0900-\u0963\u0966-\u0dff"
 # A letter outside ASCII, of a script that puts a space after a URL: `ü`.
 _SPACED_LETTER = rf"(?:[^\W\x00-\x7f{UNSPACED}\uff00-\uffef]|[{_COMBINING}])"
+# The whole Thai and kana blocks, with the signs that `\w` does not match.
 _UNSPACED_SIGNS = "\u0e00-\u0e7f\u3040-\u30ff"
 _LETTER = rf"(?:(?!を)(?:[^\W\x00-\x7f\uff00-\uffef]|[{_COMBINING}{_UNSPACED_SIGNS}]))"
 """A letter outside ASCII. を is only ever a particle. This avoids UNSPACED, each copy of which is slow to compile."""
@@ -24,7 +25,12 @@ _LETTER = rf"(?:(?!を)(?:[^\W\x00-\x7f\uff00-\uffef]|[{_COMBINING}{_UNSPACED_SI
 _PARTICLE = rf"(?:[을를은는이가와과의로에]|으로|에서)(?![{UNSPACED}])"
 
 _IN_HOST = rf"(?:[A-Za-z0-9]|{_SPACED_LETTER})"
-_HOST = rf"https?://(?:[{UNSPACED}]{{1,63}}\.)?(?![.-])(?:[.-]*+{_IN_HOST})+(?::[0-9]+)?"
+_HOST = (
+    r"https?://"
+    rf"(?:[{UNSPACED}]{{1,63}}\.)?"  # Only the first label can be in an unspaced script: `日本語.jp`.
+    rf"(?![.-])(?:[.-]*+{_IN_HOST})+"  # `my-site.org`, without a dot or hyphen at either end.
+    r"(?::[0-9]+)?"  # `:8080`
+)
 _ASCII = r"[A-Za-z0-9\-._~:/?#@!$&()*+,;=%]"
 # Where a path can go on with letters outside ASCII. `_AFTER_LETTER` is what can follow from there.
 _FIRST_LETTER = (
@@ -32,9 +38,15 @@ _FIRST_LETTER = (
     rf"|(?<=[A-Za-z0-9]){_SPACED_LETTER}"  # wiki/Müller
     r"|(?<=_\()[\w-]{1,100}\)"  # wiki/Lumen_(단위)
 )
-_AFTER_LETTER = rf"{_LETTER}|[A-Za-z0-9\-_~:/?#@$&+=%]|[.,](?=[A-Za-z0-9_])|(?<=_)\([\w-]{{1,100}}\)"
+_AFTER_LETTER = (
+    rf"{_LETTER}|[A-Za-z0-9\-_~:/?#@$&+=%]"
+    r"|[.,](?=[A-Za-z0-9_])"  # 루멘.html
+    r"|(?<=_)\([\w-]{1,100}\)"  # 루멘_(단위)
+)
+# A path from its first letter outside ASCII. It stops where another URL starts.
+_NON_ASCII_END = rf"(?:{_FIRST_LETTER})(?:(?!https?://)(?:{_AFTER_LETTER}))*"
 
-BARE_URL = rf"{_HOST}(?:[/?#]{_ASCII}*(?:(?:{_FIRST_LETTER})(?:(?!https?://)(?:{_AFTER_LETTER}))*)?)?"
+BARE_URL = rf"{_HOST}(?:[/?#]{_ASCII}*(?:{_NON_ASCII_END})?)?"
 """A regular expression for a URL in running text, which may include the sentence's punctuation."""
 ENCLOSED_URL = rf"{_HOST}(?:[/?#](?:{_ASCII}|[^\x00-\x7f\s])*)?"
 """A regular expression for a URL in angle brackets."""
@@ -88,6 +100,7 @@ def derive_link_title(address: str) -> str:
     last = re.sub(r"^\d{3,}-(?=[a-z])|\.(?:md|html?)$", "", names[-1])
     # A number needs its folder: `issues 108255`.
     page = " ".join(names[-2:]) if last.isdigit() and len(names) > 1 else last
+    # `resources-1`: the anchor of a repeated heading.
     section = re.sub(r"-\d$", "", section)
     title = page if section in {"", page} else f"{page}: {section}"
     title = re.sub(r"(?<=\w)[-_]+(?=\w)", " ", title)
@@ -110,15 +123,19 @@ def end_known_urls(translation: str, source_urls: Collection[str]) -> str:
         ascii_url = _ASCII_START.findall(url)[0].rstrip("._-")
         word = url.removeprefix(ascii_url)
         # Chinese and Japanese have no spaces, so one that follows shows where the URL ends.
-        is_delimited = re.match(_HAN_OR_KANA, word) and not translation[match.end() : match.end() + 1].strip()
-        if is_delimited or not re.match(_TOUCHING_WORD, word) or _LANGUAGE_FOLDER.sub("", ascii_url) not in known:
+        next_character = translation[match.end() : match.end() + 1]
+        if re.match(_HAN_OR_KANA, word) and not next_character.strip():
             return url
-        return f"{ascii_url}{URL_END}{word}"
+        is_in_source = _LANGUAGE_FOLDER.sub("", ascii_url) in known
+        if is_in_source and re.match(_TOUCHING_WORD, word):
+            return f"{ascii_url}{URL_END}{word}"
+        return url
 
     return _BARE_URL.sub(mark_end, translation)
 
 
 def has_unclear_end(url: str, text: str) -> bool:
     """Return whether a text leaves open which letters belong to a bare URL: `wiki/Pod网络`, `wiki/루멘을`."""
+    # In `<URL>` and `[a](URL)`, the markup shows the end.
     occurrences = re.finditer(rf"(?<!<)(?<!\]\(){re.escape(url)}", text)
     return any(re.compile(_UNCLEAR_END).match(text, match.end()) for match in occurrences)

@@ -79,7 +79,7 @@ class ProjectLanguages(ProjectMessages):
     def reload_catalogs(self) -> None:
         """Read the locales folder again on next use, keeping everything that depends only on the model."""
         vars(self).pop("catalogs", None)
-        # These include the built-in labels that the catalogs override.
+        # The messages include the built-in labels that the catalogs override.
         vars(self).pop("messages", None)
         self._shared.clear()
         self._drafts.clear()
@@ -113,7 +113,7 @@ class ProjectLanguages(ProjectMessages):
             catalog,
             self._project.config.checks.ignore,
             lambda key: self._references.get(key, ()),
-            lambda key: self.built_in(locale).get(key, "") if self._uses_built_in(locale) else "",
+            lambda key: self.built_in(locale).get(key, "") if self._uses_built_in_descriptions(locale) else "",
             lambda text: self.source.of(text),  # noqa: PLW0108 - `source` reads the model
         )
 
@@ -137,16 +137,16 @@ class ProjectLanguages(ProjectMessages):
         self.require_same_source_language()
         self._refuse_foreign_catalogs(locale)
         project_catalogs = self.catalogs.readable().of(locale)
-        ui_strings = tuple(map(add_released_wordings, shipped_catalogs(self.targets).of(locale)))
+        shipped_ui_catalogs = tuple(map(add_released_wordings, shipped_catalogs(self.targets).of(locale)))
         shared = self.shared(locale)
         built_in = self.built_in(locale)
-        if unshown and self._uses_built_in(locale):
+        if unshown and self._uses_built_in_descriptions(locale):
             built_in = match_built_in(locale, extract_api_messages(unshown), is_kubernetes=True) | built_in
-        has_messages = self.source.needs_catalogs(locale)
-        optional = self.optional_messages if has_messages else ()
+        has_catalogs = self.source.needs_catalogs(locale)
+        optional = self.optional_messages if has_catalogs else ()
         return Translations(
             locale,
-            (*project_catalogs, *shared.labels, *ui_strings),
+            (*project_catalogs, *shared.labels, *shipped_ui_catalogs),
             glossary=self.glossary(locale),
             built_in=built_in,
             built_in_labels=load_built_in_labels(locale),
@@ -154,9 +154,9 @@ class ProjectLanguages(ProjectMessages):
             drafts=self._published_drafts(locale),
             singulars=self._singulars,
             custom_kinds=self._custom_kinds,
-            shipped=ui_strings,
+            shipped=shipped_ui_catalogs,
             source=self.source,
-            api_labels=self._api_labels if has_messages else frozenset(),
+            api_labels=self._api_labels if has_catalogs else frozenset(),
             names=frozenset(message.msgid for message in optional if not is_example(message.key)),
         )
 
@@ -191,7 +191,7 @@ class ProjectLanguages(ProjectMessages):
     def find_inherited(self, locale: str, messages: Sequence[Message], api: Api) -> set[MessageKey]:
         """Return the messages of another version of the model that have a shared or built-in translation."""
         inherited = set(match_shared(self._read_shared(locale, lambda: api), messages).texts)
-        if self._uses_built_in(locale):
+        if self._uses_built_in_descriptions(locale):
             texts = drop_rest_texts(messages, api)
             inherited |= match_built_in(locale, texts, is_kubernetes=bool(api.resources)).keys()
         return inherited
@@ -219,17 +219,18 @@ class ProjectLanguages(ProjectMessages):
 
     def _match_descriptions(self, locale: str) -> dict[MessageKey, str]:
         project = self._project
-        if not self._uses_built_in(locale):
+        if not self._uses_built_in_descriptions(locale):
             return {}
         texts = drop_rest_texts(self._api_texts, project.visible.api)
         english = [message for message in (*texts, *self._distinct_titles) if self.source.has_english(message.msgid)]
-        return match_built_in(locale, english, is_kubernetes=bool(project.api.resources))
+        return match_built_in(locale, english, is_kubernetes=self._is_kubernetes)
 
     def find_earlier_text(self, locale: str, key: MessageKey, earlier: MessageKey) -> str:
         """Return the built-in translation of a message's earlier msgid, unless the message has an inherited one."""
-        if not self._uses_built_in(locale) or key in self.built_in(locale) or key in self.shared(locale).texts:
+        if not self._uses_built_in_descriptions(locale):
             return ""
-        if not self._project.api.resources:
+        is_inherited = key in self.built_in(locale) or key in self.shared(locale).texts
+        if is_inherited or not self._is_kubernetes:
             return ""
         _, earlier_msgid = earlier
         message = Message(msgid=earlier_msgid, domain="")
@@ -239,12 +240,12 @@ class ProjectLanguages(ProjectMessages):
 
     def collect_sentences(self, locale: str, catalogs: Iterable[Catalog]) -> SentenceMemory:
         """Return the sentences that a locale's catalogs translate, and the built-in ones that apply to the API."""
-        has_passages = self._uses_built_in(locale) and has_built_in(locale) and bool(self._project.api.resources)
+        has_passages = self._uses_built_in_descriptions(locale) and has_built_in(locale) and self._is_kubernetes
         locale_catalogs = [catalog for catalog in catalogs if catalog.locale == locale]
         find_built_in = open_passages(language_of(locale)).find_sentence if has_passages else None
         return SentenceMemory(locale_catalogs, find_built_in)
 
-    def _uses_built_in(self, locale: str) -> bool:
+    def _uses_built_in_descriptions(self, locale: str) -> bool:
         """Return whether descriptions get built-in translations."""
         return self._project.config.translations.built_in and has_own_wordings(locale)
 

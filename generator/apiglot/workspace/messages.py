@@ -36,7 +36,7 @@ from apiglot.i18n.extraction.messages import (
     extract_link_titles,
     iter_placed_descriptions,
 )
-from apiglot.i18n.extraction.texts import UI, collect_rest_owners, parse_reference
+from apiglot.i18n.extraction.texts import UI, TextPath, collect_rest_owners, parse_reference
 from apiglot.i18n.extraction.urls import URL, extract_urls, iter_linked_urls
 from apiglot.i18n.extraction.wholes import add_wholes, extract_wholes, iter_recorded_wholes
 from apiglot.i18n.languages.source_language import SourceLanguage
@@ -65,7 +65,7 @@ class ProjectMessages(ABC):
         """`with_source_texts` adds the messages of a `source` output, even if the settings have no such output."""
         self._project = project
         config = project.config
-        self._has_source_texts = with_source_texts or config.exports_sources
+        self._has_source_output = with_source_texts or config.exports_sources
         self.targets = list_targets(config)
         """The locales that have catalogs."""
 
@@ -73,6 +73,10 @@ class ProjectMessages(ABC):
     @abstractmethod
     def catalogs(self) -> Catalogs:
         """The content of the locales folder, which decides where optional messages are listed."""
+
+    @property
+    def _is_kubernetes(self) -> bool:
+        return bool(self._project.api.resources)
 
     @cached_property
     def source(self) -> SourceLanguage:
@@ -83,12 +87,12 @@ class ProjectMessages(ABC):
             return source
         # Apiglot's titles are in English. Those from the `groups` setting are in the source language.
         titles = {title.msgid for title in self.titles} - {group.title for group in config.groups}
-        return replace(source, is_kubernetes=bool(self._project.api.resources), english_titles=frozenset(titles))
+        return replace(source, is_kubernetes=self._is_kubernetes, english_titles=frozenset(titles))
 
     @cached_property
     def messages(self) -> tuple[Message, ...]:
         """Every message of the project: UI strings, descriptions in model order, and titles."""
-        return self.list_messages({})
+        return self.list_messages(arriving={})
 
     def list_messages(self, arriving: Arriving) -> tuple[Message, ...]:
         """Return the `messages` as they will be after an update. `arriving` has each locale's newly filled keys."""
@@ -104,7 +108,8 @@ class ProjectMessages(ABC):
     def _add_wholes(self, texts: Sequence[Message], arriving: Arriving) -> Sequence[Message]:
         """Add a message for each description that a locale translates in one piece."""
         stored_keys = [catalog.by_key for catalog in self.catalogs.catalogs]
-        if not any(map(is_whole, chain(*arriving.values(), *stored_keys))):
+        all_keys = chain(*arriving.values(), *stored_keys)
+        if not any(map(is_whole, all_keys)):
             return texts
         recorded = list(iter_recorded_wholes(self.catalogs.pots))
         source_only = []
@@ -113,7 +118,7 @@ class ProjectMessages(ABC):
             descriptions += self.source_prose.list_descriptions()
         except (ConfigError, SourceError):
             # Without the sources' files, the POT files supply the descriptions that only the sources have.
-            source_only = [whole for whole in recorded if all(".document." in path.part for path in whole.paths)]
+            source_only = [whole for whole in recorded if _is_source_only(whole.paths)]
 
         def has_text(locale: str, key: MessageKey) -> bool:
             return self._will_have_text(locale, key, arriving)
@@ -130,7 +135,7 @@ class ProjectMessages(ABC):
         group_titles = {title.key for title in self.group_titles}
         assigned = []
         for message in messages:
-            locales = self._list_translators(source.of(message.msgid))
+            locales = self._list_translating_locales(source.of(message.msgid))
             if message.key in group_titles:
                 # The authors named the group, and the `groups` setting gives it a title in their language.
                 locales = tuple(code for code in locales if code != source.locale)
@@ -138,17 +143,17 @@ class ProjectMessages(ABC):
         return tuple(assigned)
 
     def address_labels(self, labels: Iterable[Message]) -> Iterable[Message]:
-        """Return UI strings without the locales that they were written in."""
+        """Return UI strings, each for the locales that it was not written in."""
         if self.source.is_english:
             return labels
 
         def address(label: Message) -> Message:
-            translators = self._list_translators(self.source.of_label(label.msgid))
+            translators = self._list_translating_locales(self.source.of_label(label.msgid))
             return replace(label, locales=tuple(filter(label.concerns, translators)))
 
         return map(address, labels)
 
-    def _list_translators(self, written_in: str) -> tuple[str, ...]:
+    def _list_translating_locales(self, written_in: str) -> tuple[str, ...]:
         """Return the locales that have to translate a text in the language `written_in`."""
         return tuple(code for code in self.targets if not self.source.is_native(code, written_in))
 
@@ -183,14 +188,15 @@ class ProjectMessages(ABC):
             messages = self.api_messages
         else:
             messages = extract_api_messages(self._project.visible_of(api).api, self._project.contexts)
-        return tuple(self._restrict_optional(self._assign_locales(messages), {}))
+        return tuple(self._restrict_optional(self._assign_locales(messages), arriving={}))
 
     @cached_property
     def _api_texts(self) -> tuple[Message, ...]:
         """The messages of the model and of the sources, including all optional ones."""
-        by_key = {message.key: message for message in (*self.api_messages, *self._source_texts)}
+        by_key = {message.key: message for message in (*self.api_messages, *self._source_output_texts)}
         if _ADDED_LABEL in by_key:
-            is_rest_text = not drop_rest_texts([by_key[_ADDED_LABEL]], self._project.visible.api)
+            rest_owners = collect_rest_owners(self._project.visible.api)
+            is_rest_text = any(path.owner in rest_owners for path in by_key[_ADDED_LABEL].paths)
             if not is_rest_text:
                 del by_key[_ADDED_LABEL]
         return self._assign_locales(explain_harvested_contexts(list(by_key.values())))
@@ -221,11 +227,11 @@ class ProjectMessages(ABC):
     @property
     def source_messages(self) -> tuple[Message, ...]:
         """The texts that only a `source` output shows. Without the sources' files, those of the last update."""
-        return tuple(self._restrict_optional(self._source_texts, {}))
+        return tuple(self._restrict_optional(self._source_output_texts, arriving={}))
 
     @cached_property
-    def _source_texts(self) -> tuple[Message, ...]:
-        if not self._has_source_texts:
+    def _source_output_texts(self) -> tuple[Message, ...]:
+        if not self._has_source_output:
             return ()
         from apiglot.workspace.source_prose import drop_known_messages, iter_recorded_messages  # noqa: PLC0415
 
@@ -346,6 +352,11 @@ class ProjectMessages(ABC):
                 if copies_are_approvals or not is_plain_copy:
                     listed.add(key)
         return listed
+
+
+def _is_source_only(paths: Iterable[TextPath]) -> bool:
+    """Return whether the paths of a whole description are all places in source documents, and none in the model."""
+    return all(".document." in path.part for path in paths)
 
 
 def drop_rest_texts(messages: Iterable[Message], api: Api) -> list[Message]:

@@ -64,12 +64,14 @@ def plan_model(
     if with_schemas:
         desired.update(build_model_schemas())
         desired[SETTINGS_SCHEMA] = build_schema(ConfigFile)
+    # A JSON file that differs only in layout keeps its bytes.
     for path, stored in project.model_files.items():
         if path.endswith(".json") and path in desired and is_same_json(stored, desired[path]):
             desired[path] = stored
     desired.update(_render_files(project, before, api))
     # Only authors write the file of operation sets, so it is never removed. Without it, its schema is not needed.
-    if not paths.pop(OPERATION_SETS, None):
+    operation_sets_path = paths.pop(OPERATION_SETS, None)
+    if not operation_sets_path:
         desired.pop(f"{FOLDER}/{OPERATION_SETS}.json", None)
     # A file that adds nothing to the model is kept if it has comments.
     managed = {path for stem, path in paths.items() if stem in before or not find_comments(project.model_texts[path])}
@@ -102,7 +104,8 @@ def _render_files(project: ProjectState, before: Mapping[str, Record], api: Api)
         else:
             text = _choose_text(old_text, path, old, new, handwritten=not has_source)
         # A file that is left alone keeps its bytes, and so its encoding.
-        files[path] = project.model_files[paths[old_stem]] if text is old_text else text
+        is_left_alone = text is old_text
+        files[path] = project.model_files[paths[old_stem]] if is_left_alone else text
         listed_keys |= _find_listed_keys(text, new)
     return files
 
@@ -123,7 +126,7 @@ def _list_scalars(text: str) -> list[str]:
 
 
 def _has_own_layout(project: ProjectState, path: str, content: Record) -> bool:
-    """Return whether a shared file has an entry that no import wrote, in a layout that a rewrite would change."""
+    """Return whether a file of operations or parameters has a hand-written entry, and a non-canonical layout."""
     if isinstance(content, DiscoveryFile):
         locations = [("operations", operation.request) for operation in content.operations if not operation.source]
     else:
@@ -134,14 +137,15 @@ def _has_own_layout(project: ProjectState, path: str, content: Record) -> bool:
     where = f"{project.config.paths.model}/{baseline.FILE}"
     record = baseline.parse_baseline(project.model_files.get(baseline.FILE), where=where)
     # Format 1 recorded no imports, so any of its entries may be imported.
-    is_complete = all(source.name in record.sources for source in project.imported.sources if source.name)
-    return is_complete and any(location not in record.digests for location in locations)
+    are_imports_recorded = all(source.name in record.sources for source in project.imported.sources if source.name)
+    return are_imports_recorded and any(location not in record.digests for location in locations)
 
 
 def _choose_text(text: str, path: str, old: Record | None, new: Record, *, handwritten: bool) -> str:
     """Return the text for a file whose content changes from `old` to `new`, or `text` itself to leave it alone."""
     is_unchanged = bool(text) and new == old
     if is_unchanged and isinstance(new, ApiFile):
+        # This file records the format, so an upgrade changes it even if its data is the same.
         is_unchanged = read_format(text, path) == FORMAT
     if is_unchanged and (handwritten or find_comments(text)):
         return text

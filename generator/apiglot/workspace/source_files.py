@@ -70,7 +70,7 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
             data=data,
             path=real_path,
             root=source_root or folder,
-            found=path != given,
+            found=path != given,  # In a folder or by a glob, rather than named.
             location=location,
             member=member,
             folder=folder,
@@ -83,8 +83,11 @@ def _name_folder_source(folder: Path, root: Path) -> str:
     """Return `config/crd`, or `operator/config/crd` for another repository, because many have that folder."""
     if folder != root and folder.is_relative_to(root):
         return folder.relative_to(root).as_posix()
-    repository = next((parent for parent in (folder, *folder.parents) if (parent / ".git").exists()), folder.parent)
-    if repository != folder and root.is_relative_to(repository) and (repository / ".git").exists():
+    repository = next((parent for parent in (folder, *folder.parents) if (parent / ".git").exists()), None)
+    if repository is None:
+        # Outside git, the name is that of the folder and its parent.
+        return folder.relative_to(folder.parent.parent).as_posix()
+    if repository != folder and root.is_relative_to(repository):
         # The name of the project's own checkout differs from one clone to the next.
         return folder.relative_to(repository).as_posix()
     return folder.relative_to(repository.parent).as_posix()

@@ -66,7 +66,9 @@ class SourcePaths:
             return self._find_unanimous_correction(paths)
 
         # Inline items have two paths: as a type, and as a part of their field.
-        direct_paths = paths[:1] + [path for path in paths if self._is_written_at(path, place)]
+        written_here = [path for path in paths if self._is_written_at(path, place)]
+        # The first path always counts: `_is_written_at` knows only types, not operations or parameters.
+        direct_paths = paths[:1] + written_here
         for path in direct_paths:
             if path in self.corrections:
                 return self.corrections[path]
@@ -117,6 +119,7 @@ def is_shared_by_operations(paths: list[TextPath]) -> bool:
     if not paths or not paths[0].owner.startswith(("operations/", "operations.")):
         return False
     operations = {path.owner for path in paths if path.field == paths[0].field}
+    # The part of a response starts like `response.404`.
     codes = {path.part.split(".")[1] for path in paths if path.part.startswith("response.")}
     return len(operations) > 1 or len(codes) > 1
 

@@ -55,8 +55,8 @@ from apiglot.text.origins import Origin, get_origins
 from apiglot.workspace.model_state import ModelState
 from apiglot.workspace.source_paths import SourcePaths, is_shared_by_operations
 
-_PART = "document."
-"""The start of the part in the path of a message that only a source has."""
+_SOURCE_ONLY_PREFIX = "document."
+"""The start of `TextPath.part` for a message that only a source has."""
 _EXAMPLE_HINT = "Optional: a value in an example of the translated document."
 
 
@@ -72,7 +72,9 @@ class PlacedProse(NamedTuple):
     def build_path(self, prefix: tuple[str, ...]) -> TextPath:
         """Return the path of the place, which does not depend on the model. `prefix` names its document."""
         steps = [step for step in (*prefix, *self.place.owner.trail, self.place.key) if step != REF]
-        return TextPath(owner=f"sources/{self.place.owner.file.document.source}", part=_PART + ".".join(steps))
+        return TextPath(
+            owner=f"sources/{self.place.owner.file.document.source}", part=_SOURCE_ONLY_PREFIX + ".".join(steps)
+        )
 
     def list_blocks(self) -> list[tuple[str, str]]:
         """Return the msgctxt and the text of each block."""
@@ -163,7 +165,8 @@ class SourceProse:
     def locate_in_kind(self, prose: PlacedProse) -> tuple[str, ...]:
         """Return the root type and the steps to the schema that has a CRD's description. Other prose gives `()`."""
         schema = prose.place.owner
-        if (schema.kind, prose.place.key) != ("schema", "description") or "openAPIV3Schema" not in schema.pointer:
+        is_schema_description = schema.kind == "schema" and prose.place.key == "description"
+        if not is_schema_description or "openAPIV3Schema" not in schema.pointer:
             return ()
         # `versions/0/schema/openAPIV3Schema` belongs to the version at `versions/0/name`.
         start = schema.pointer.index("openAPIV3Schema")
@@ -186,6 +189,7 @@ class SourceProse:
     def _add_harvested_contexts(self, prose: PlacedProse, document: ProseDocument) -> PlacedProse:
         """Give each block the context that a harvest recorded for it, unless the settings give it one."""
         contexts = self._project.contexts
+        # Without a harvest, the text need not be parsed.
         msgids = list_msgids(prose.source_text) if contexts.harvested else ()
         if not contexts.has_harvested(msgids):
             return prose
@@ -217,7 +221,7 @@ class SourceProse:
     def list_unplaced_corrections(self) -> list[TextPath]:
         """Return the texts that overlays change, but that have no place in any source."""
         for document in self.documents:
-            self.list_prose(document)
+            self.list_prose(document)  # Reading the texts records which corrections they use.
         return self._paths.list_unused_corrections()
 
     def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
@@ -305,7 +309,8 @@ def _is_generated_title(prose: PlacedProse, names: Mapping[Trail, str]) -> bool:
         case (*_, "properties", name):
             return repeats_field_name(title, name)
         case (*_, "schemas" | "definitions" | "$defs", name):
-            return repeats_type_name(title, name) or repeats_type_name(title, name.rpartition(".")[2])
+            _, _, short_name = name.rpartition(".")
+            return repeats_type_name(title, name) or repeats_type_name(title, short_name)
         case (*operation, "responses", _, "content", _, "schema" | "itemSchema"):
             return repeats_operation_id(title, names.get(tuple(operation), ""))
         case (*parameter, "content", _, "schema") | (*parameter, "schema"):
@@ -347,7 +352,7 @@ def _iter_texts_equal_to_labels(pot: Catalog) -> Iterator[Message]:
 def _iter_source_only_messages(pot: Catalog) -> Iterator[Message]:
     for entry in pot.entries:
         paths = tuple(map(parse_reference, entry.references))
-        if paths and all(path.owner.startswith("sources/") and path.part.startswith(_PART) for path in paths):
+        if paths and all(map(_is_source_only, paths)):
             yield Message(
                 msgid=entry.msgid,
                 msgctxt=entry.msgctxt,
@@ -358,6 +363,10 @@ def _iter_source_only_messages(pot: Catalog) -> Iterator[Message]:
                 flags=(PLACEHOLDER_FLAG,) if PLACEHOLDER_FLAG in entry.flags else (),
                 is_optional=OPTIONAL in entry.comment or is_example(entry.key),
             )
+
+
+def _is_source_only(path: TextPath) -> bool:
+    return path.owner.startswith("sources/") and path.part.startswith(_SOURCE_ONLY_PREFIX)
 
 
 def create_example_key(place: ProsePlace) -> MessageKey:

@@ -39,7 +39,7 @@ from apiglot.text.inline import Span, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
 
-_RUNS = re.compile(r"`+")
+_BACKTICK_RUNS = re.compile(r"`+")
 _FENCES = re.compile(r"^ *(`{3,})", re.MULTILINE)
 _TRAILING_HASHES = re.compile(r"#+$")
 _SPACE = re.compile(r"[ \t\r\n]+")
@@ -58,7 +58,8 @@ APART = "<!-- -->"
 _MANY_ESCAPES, _MOST_ESCAPES = 4_000, 30_000
 """Python-Markdown copies the whole text for each escape. `_is_mostly_symbols` applies these limits."""
 # What can be markup inside a line. The name of the group tells `_escape` what to write.
-_ACTIVE = re.compile(
+_INLINE_SYNTAX = re.compile(
+    # A backslash that would escape the next sign, or that ends the text.
     r"(?P<backslash>\\(?=[\\`*_{}\[\]()>#+\-.!|]|$))"
     # Harmless, as in `a * b` and `max_size`.
     r"|(?P<kept>(?<=\s)\*+(?=\s)|(?<=[A-Za-z0-9])_+(?=[A-Za-z0-9]))"
@@ -72,10 +73,10 @@ _SPECIAL = re.compile(r"[\\`*_\[\]!<&]")
 _ESCAPE_OR_BRACKET = re.compile(r"(?P<escape>\\.)|[\[\]]")
 _MANY_BRACKETS = 40
 """Above this many opening brackets, all are escaped: Python-Markdown scans the rest of the text from each one."""
-_BRACKETS = re.compile(rf"(?P<escaped>\[)|{_ACTIVE.pattern.replace('escaped', 'escaped_too')}")
-"""`_ACTIVE`, and every opening bracket. A pattern cannot have two groups of one name."""
+_SYNTAX_OR_BRACKET = re.compile(rf"(?P<escaped>\[)|{_INLINE_SYNTAX.pattern.replace('escaped', 'escaped_too')}")
+"""`_INLINE_SYNTAX`, and every opening bracket. A pattern cannot have two groups of one name."""
 # What starts a block.
-_FIRST_ACTIVE = re.compile(
+_BLOCK_START = re.compile(
     r"(?P<escaped>"
     r"[#>]"  # `# a`, `> a`
     r"|[-+](?=\s|$)"  # `- a`
@@ -94,7 +95,9 @@ _SNIPPET = re.compile(
     r")$)"
 )
 # `--8<-- [start:name]`
-_SECTION = re.compile(r";*-+8<-+[ \t]+\[[ \t]*(?:start|end)[ \t]*:[ \t]*[a-z][-_0-9a-z]*[ \t]*\]", re.IGNORECASE)
+_SNIPPET_SECTION = re.compile(
+    r";*-+8<-+[ \t]+\[[ \t]*(?:start|end)[ \t]*:[ \t]*[a-z][-_0-9a-z]*[ \t]*\]", re.IGNORECASE
+)
 _SECTION_SPACE = re.compile(r"(8<-+)[ \t]+(?=\[)")
 
 
@@ -133,13 +136,13 @@ _PROSE = ProseOptions()
 @lru_cache(maxsize=65_536)
 def inline(text: str) -> str:
     """Return a text on one line, safe at the start of a block or inside it."""
-    return escape_line_start(_inline(_one_line(text)))
+    return escape_line_start(_write_spans(_one_line(text)))
 
 
 def linked(text: str, prose: ProseOptions) -> str:
     """Return a text like `inline`, with its links to other pages and links to the kinds that it mentions."""
     if "](" in text or (prose.mentions and prose.mentions.may_occur(text)):
-        return escape_line_start(_inline(_one_line(text), _Context(prose=prose)))
+        return escape_line_start(_write_spans(_one_line(text), _Context(prose=prose)))
     return inline(text)
 
 
@@ -153,7 +156,8 @@ def embedded(text: Text, *, in_cell: bool = False, verbatim: bool = False, prose
 
 def _write_embedded(text: Text, context: _Context) -> str:
     # Emphasis marks an untranslated text, and cannot nest.
-    if text.lang and context.emphasis == "shown":
+    is_untranslated = bool(text.lang)
+    if is_untranslated and context.emphasis == "shown":
         context = context._replace(emphasis="plain")
     return context.prose.marks.inline(text, _write_line(text.text, context))
 
@@ -165,7 +169,7 @@ def cell(text: str) -> str:
 
 
 def _write_line(text: str, context: _Context) -> str:
-    return escape_line_start(_inline(_one_line(text), context))
+    return escape_line_start(_write_spans(_one_line(text), context))
 
 
 @lru_cache(maxsize=65_536)
@@ -187,7 +191,7 @@ def has_safe_scheme(uri: str) -> bool:
 @lru_cache(maxsize=8192)
 def link(text: str, uri: str) -> str:
     """Return a link to a relative, http, https or mailto URL. For any other scheme, return only the text."""
-    label = _inline(_one_line(text), _IN_LINK)
+    label = _write_spans(_one_line(text), _IN_LINK)
     if not has_safe_scheme(uri) or not label:
         return escape_line_start(label)
     return f"[{label}]({safe_uri(uri)})"
@@ -210,7 +214,7 @@ def remove_original_slots(markdown: str) -> str:
 def heading(text: str, level: int, anchor: str = "", under: str = "") -> str:
     """Return a heading with its anchor and the anchor of its parent in the table of contents."""
     content = _one_line(text)
-    title = _TRAILING_HASHES.sub(r"\\\g<0>", _inline(content, _IN_HEADING))
+    title = _TRAILING_HASHES.sub(r"\\\g<0>", _write_spans(content, _IN_HEADING))
     line = f"{'#' * level} {title}"
     if not anchor:
         return line
@@ -262,12 +266,12 @@ def front_matter(values: Mapping[str, str]) -> str:
 class _Context(NamedTuple):
     """The syntax that is allowed where a text appears."""
 
-    links: bool = True
-    bars: bool = True
+    allows_links: bool = True
+    allows_bars: bool = True
     """Bars end a cell of a table."""
-    braces: bool = True
+    allows_braces: bool = True
     """Braces begin the attribute list of a heading or a cell."""
-    closing_braces: bool = True
+    allows_closing_braces: bool = True
     """An attribute list earlier on the line extends to the last closing brace."""
     emphasis: Literal["shown", "plain", "typed"] = "shown"
     """Whether emphasis is rendered, dropped, or shown with its markers as typed."""
@@ -275,13 +279,13 @@ class _Context(NamedTuple):
 
 
 _IN_TEXT = _Context()
-_IN_HEADING = _Context(braces=False)
-_IN_LINK = _Context(links=False, emphasis="typed")
-_IN_LINE = _Context(closing_braces=False)
-_IN_CELL = _Context(bars=False, braces=False, closing_braces=False)
+_IN_HEADING = _Context(allows_braces=False)
+_IN_LINK = _Context(allows_links=False, emphasis="typed")
+_IN_LINE = _Context(allows_closing_braces=False)
+_IN_CELL = _Context(allows_bars=False, allows_braces=False, allows_closing_braces=False)
 
 
-def _inline(text: str, context: _Context = _IN_TEXT) -> str:
+def _write_spans(text: str, context: _Context = _IN_TEXT) -> str:
     """Escape a text. One that is mostly symbols becomes code, which parses much faster than thousands of escapes."""
     if len(text) > _MANY_ESCAPES and _is_mostly_symbols(text):
         return _code(text)
@@ -295,13 +299,13 @@ def _inline(text: str, context: _Context = _IN_TEXT) -> str:
         elif span.is_image:
             parts.append(write_image(span))
         elif span.kind == "link":
-            shown = _link(span, context)
+            shown = _write_link_span(span, context)
             # After an exclamation mark, the link would become an image.
             if shown.startswith("[") and parts and parts[-1].endswith("!"):
                 parts[-1] = f"{parts[-1][:-1]}\\!"
             parts.append(shown)
-        elif span.kind != "text" and context.emphasis != "typed":
-            shown = _inline(span.text, context._replace(emphasis="plain"))
+        elif span.kind != "text" and context.emphasis != "typed":  # Bold or emphasis.
+            shown = _write_spans(span.text, context._replace(emphasis="plain"))
             if context.emphasis == "shown":
                 before = parts[-1] if parts else ""
                 shown = _emphasize(shown, span.kind, before, _get_text_at(spans, position + 1))
@@ -344,16 +348,19 @@ def _emphasize(markup: str, kind: str, before: str, after: str) -> str:
 
 
 def _link_mentions(text: str, context: _Context) -> str:
-    if context.prose.mentions is None or not context.links:
-        return _literal(text, context)
+    if context.prose.mentions is None or not context.allows_links:
+        return _escape_in_context(text, context)
     parts = []
     done = 0
     for start, end, target in context.prose.mentions.find(text):
         # Next to these characters, a link would become an image or take an attribute list.
         if text[start - 1 : start] != "!" and text[end : end + 1] != "{":
-            parts += [_literal(text[done:start], context), f"[{text[start:end]}]({context.prose.url(target.src_uri)})"]
+            parts += [
+                _escape_in_context(text[done:start], context),
+                f"[{text[start:end]}]({context.prose.url(target.src_uri)})",
+            ]
             done = end
-    return "".join((*parts, _literal(text[done:], context)))
+    return "".join((*parts, _escape_in_context(text[done:], context)))
 
 
 def _is_mostly_symbols(text: str) -> bool:
@@ -361,15 +368,15 @@ def _is_mostly_symbols(text: str) -> bool:
     return escapes > _MOST_ESCAPES or (escapes > _MANY_ESCAPES and escapes * 4 > len(text))
 
 
-def _literal(text: str, context: _Context) -> str:
+def _escape_in_context(text: str, context: _Context) -> str:
     shown = escape_text(text)
-    if not context.links:
+    if not context.allows_links:
         shown = _escape_unpaired_brackets(shown)
-    if not context.bars:
+    if not context.allows_bars:
         shown = shown.replace("|", "\\|")
-    if not context.closing_braces:
+    if not context.allows_closing_braces:
         shown = shown.replace("}", "\\}")
-    return shown if context.braces else shown.replace(" {", " \\{")
+    return shown if context.allows_braces else shown.replace(" {", " \\{")
 
 
 def _escape_unpaired_brackets(label: str) -> str:
@@ -391,19 +398,20 @@ def _has_paired_brackets(label: str) -> bool:
     return depth == 0
 
 
-def _link(span: Span, context: _Context) -> str:
-    if span.text != span.href:
-        label = _inline(span.text, context._replace(links=False))
+def _write_link_span(span: Span, context: _Context) -> str:
+    has_label = span.text != span.href
+    if has_label:
+        label = _write_spans(span.text, context._replace(allows_links=False))
         href = span.href
         if span.page:
             href = context.prose.link(*span.page) if context.prose.link else ""
-        if not (context.links and href):
+        if not (context.allows_links and href):
             return label
         language = attr(lang=span.lang) if span.lang else ""
         return f"[{label}]({safe_uri(href)}){language}"
     # The link's text is its URL.
-    shown = _literal(span.text, context)
-    if not context.links:
+    shown = _escape_in_context(span.text, context)
+    if not context.allows_links:
         return shown
     # In the short form `<URL>`, a part such as `&copy;` would be read as a character reference.
     if _ENTITY.search(span.href):
@@ -415,7 +423,7 @@ def _code(content: str) -> str:
     """Return a code span, between the shortest run of backticks that its content lacks."""
     if "`" not in content and "8<" not in content:
         return f"`{content}`"
-    runs = set(_RUNS.findall(content))
+    runs = set(_BACKTICK_RUNS.findall(content))
     ticks = "`"
     while ticks in runs:
         ticks += "`"
@@ -455,6 +463,7 @@ def _write_blocks(of: tuple[Block, ...], prose: ProseOptions) -> list[str]:
             if _must_stay_apart(before, block):
                 lines += [APART, ""]
         elif isinstance(block, CodeBlock | Quote | Fold | Divider):
+            # The first line may follow a list mark, and these blocks need a line of their own.
             lines += [APART, ""]
         lines += shown
         before = block
@@ -496,7 +505,7 @@ def _write_container(block: Quote | Fold, prose: ProseOptions) -> list[str]:
 
 
 def _write_heading(text: Paragraph, prose: ProseOptions) -> list[str]:
-    title = _inline(_one_line(text.text), _IN_HEADING._replace(emphasis="plain", links=False))
+    title = _write_spans(_one_line(text.text), _IN_HEADING._replace(emphasis="plain", allows_links=False))
     return prose.marks.heading(text, _TRAILING_HASHES.sub(r"\\\g<0>", title)).split("\n")
 
 
@@ -515,7 +524,7 @@ def _write_list(block: ListBlock, prose: ProseOptions) -> list[str]:
     if loose and has_own_start:
         return _write_numbered_paragraphs(block, prose)
     lines: list[str] = []
-    type_ = "a" if block.letters else ""
+    type_ = "a" if block.letters else ""  # HTML's `type="a"` counts a, b, c.
     for number, item in enumerate(block.items, block.start):
         # By default, Python-Markdown starts every list at 1, so the first item gets its number as an attribute.
         value = str(number) if has_own_start and number == block.start else ""
@@ -544,7 +553,7 @@ def _write_numbered_paragraphs(block: ListBlock, prose: ProseOptions) -> list[st
         lines += ["", *_write_text(replace(item, text=f"{number}. {item.text}"), prose)]
         if item.blocks:
             lines += ["", *_write_blocks(item.blocks, prose)]
-    return lines[1:]
+    return lines[1:]  # Without the first blank line.
 
 
 def _write_item(item: Item, prose: ProseOptions, *, loose: bool, **values: str) -> list[str]:
@@ -570,7 +579,7 @@ def _write_enum_value(value: EnumValue, prose: ProseOptions) -> list[str]:
     code = code_span(value.value or '""')
     if not value.text:
         return [code]
-    text = _inline(_one_line(value.text), _Context(prose=prose))
+    text = _write_spans(_one_line(value.text), _Context(prose=prose))
     # A text in lower case continues a sentence that the value starts: `Always` means that ...
     separator = " " if value.text[0].islower() else prose.punctuation.colon
     shown = f"{code}{separator}{text}"
@@ -616,17 +625,18 @@ def escape_text(text: str) -> str:
     # Most texts have no special character, and this search is much faster than the substitution.
     if not _SPECIAL.search(text):
         return text
-    active = _BRACKETS if text.count("[") > _MANY_BRACKETS else _ACTIVE
+    active = _SYNTAX_OR_BRACKET if text.count("[") > _MANY_BRACKETS else _INLINE_SYNTAX
     return active.sub(_escape, text)
 
 
 def escape_line_start(text: str) -> str:
     """Escape the first character of a line if it would start anything but a paragraph."""
-    match = _FIRST_ACTIVE.match(text)
+    match = _BLOCK_START.match(text)
     if match is None:
         return text
     if match["number"]:
-        return f"{match['number']}\\{text[match.end('number') :]}"
+        dot = match.end("number")
+        return f"{text[:dot]}\\{text[dot:]}"
     first = f"\\{text[0]}" if match["escaped"] else f"&#{ord(text[0])};"
     return first + text[1:]
 
@@ -642,7 +652,7 @@ def _escape_snippet_line(line: str) -> str:
         return line
     if match := _SNIPPET.match(line):
         return f"{match['space']};{line[match.end() :]}"
-    if match := _SECTION.search(line):
+    if match := _SNIPPET_SECTION.search(line):
         return f"{line[: match.start()]};{line[match.start() :]}"
     return line
 
@@ -653,7 +663,7 @@ def unescape_snippet_line(line: str) -> str:
         return line
     if match := _SNIPPET.match(line):
         return match["space"] + line[match.end() :].removeprefix(";")
-    if match := _SECTION.search(line):
+    if match := _SNIPPET_SECTION.search(line):
         return line[: match.start()] + line[match.start() :].removeprefix(";")
     return line
 

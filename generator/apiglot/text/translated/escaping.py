@@ -23,22 +23,29 @@ import pyromark
 
 from apiglot.text.translated.rendered_markup import OPTIONS, SourceMarkup
 
+# A code span, between two equally long runs of backticks.
 _CODE = r"(?P<fence>`++)(?P<code>.+?)(?<!`)(?P=fence)(?!`)"
 # A backslash before ASCII punctuation: `\*`.
 _ESCAPE = r"(?P<escape>\\[!-/:-@\[-`{-~])"
 _REFERENCE = r"(?P<reference>&#?\w{1,32};)"
+# ` open`, ` width=5` or ` alt="A lamp"`.
 _ATTRIBUTE = r"""\s+[A-Za-z_:][\w.:-]*(?:\s*=\s*(?:[^\s"'=<>`]+|'[^']*'|"[^"]*"))?"""
-# Anything that can be inline markup: `&lt;`, `<b>`, `</b>`, `<https://host>`, the target of `[a](/b "Title")`.
+# The target of `[a](<b c>)` or `[a](/b_(c))`, and the title that may follow it.
+_LINK_TARGET = r"<(?P<enclosed>[^<>]*)>|(?P<target>(?:[^\s()]|\([^\s()]*\))*)"
+_LINK_TITLE = r""" +(?:"[^"]*"|'[^']*')"""
+_WEB_HOST = r"(?i:(?:https?|ftp)://|www\.)[\w.:@-]*\w"  # `https://a.org`, `www.a.org`
+_MAIL_ADDRESS = r"(?<![\w.+-])[A-Za-z0-9._+-]+@[\w-]+(?:\.[\w-]+)+"  # `me@a.org`
+_URL_PATH = r"/[A-Za-z0-9/_.~*%+-]*"
+# Anything that can be inline markup.
 _TOKEN = re.compile(
     rf"{_ESCAPE}|{_CODE}|{_REFERENCE}"
-    rf"|(?P<tag><[A-Za-z][A-Za-z0-9-]*(?:{_ATTRIBUTE})*\s*/?>|<!--[^<>]*-->)"
-    r"|</(?P<end_tag>[A-Za-z][A-Za-z0-9-]*)\s*>"
-    r"|<(?P<autolink>[^\s<>]*[:@][^\s<>]*)>"
-    r"""|(?<=\])\( *(?:<(?P<enclosed>[^<>]*)>|(?P<target>(?:[^\s()]|\([^\s()]*\))*))(?: +(?:"[^"]*"|'[^']*'))? *\)"""
+    rf"|(?P<tag><[A-Za-z][A-Za-z0-9-]*(?:{_ATTRIBUTE})*\s*/?>|<!--[^<>]*-->)"  # `<b>`, `<!-- a -->`
+    r"|</(?P<end_tag>[A-Za-z][A-Za-z0-9-]*)\s*>"  # `</b>`
+    r"|<(?P<autolink>[^\s<>]*[:@][^\s<>]*)>"  # `<https://a.org>`, `<me@a.org>`
+    rf"|(?<=\])\( *(?:{_LINK_TARGET})(?:{_LINK_TITLE})? *\)"  # The parentheses of `[a](/b "Title")`.
     # GitHub's dialect, which most renderers read, links an address without any markup.
-    r"|(?P<address>(?i:(?:https?|ftp)://|www\.)[\w.:@-]*\w|(?<![\w.+-])[A-Za-z0-9._+-]+@[\w-]+(?:\.[\w-]+)+)"
-    r"(?:/[A-Za-z0-9/_.~*%+-]*)?"
-    # The start of unfinished markup, which the text after the translation could complete.
+    rf"|(?P<address>{_WEB_HOST}|{_MAIL_ADDRESS})(?:{_URL_PATH})?"
+    # Markup that the text after the translation could complete: backticks, `<b`, `](` or a final backslash.
     r"|(?P<unfinished>`+|<(?=[A-Za-z/!?]|\Z)|(?<=\])\(|\\\Z)"
     # Characters that are markup only with a partner: `~struck~`, `![image](a.png)`.
     r"|(?P<paired>~|!(?=\[))"
@@ -53,14 +60,14 @@ _LINE_START = re.compile(
 """Ends with the character that starts a block, which is the one to escape."""
 # A link definition, such as `[1]: /guide`.
 _DEFINITION = re.compile(r"\[[^\]]*\]: *\S+")
-_STRUCK = re.compile(r"~[^\s~](?:.*[^\s~])?~")
+_STRUCK = re.compile(r"~[^\s~](?:.*[^\s~])?~")  # `~struck out~`
 _TAG_OR_LINK = re.compile(r"<(?:[A-Za-z/!?]|[^\s<>]*@)|\]\(")
 """The start of a tag, or of a link's target."""
 _NESTED_SIGNS = re.compile(r"[<>\[\]`\\]")
 _CODE_SPAN = re.compile(rf"{_ESCAPE}|{_CODE}|`+", re.DOTALL)
 # A backtick or backslash that Redoc reads as part of a URL, or a backtick after a tilde.
 _SWALLOWED = re.compile(r"(?:://|www\.)[^\s<]*[`\\]|~`", re.IGNORECASE)
-_PAIRS = ((r"\*", r"\*"), (r"(?<![^\W_])_", "_"), ("~", "~"), (r"\[", r"[\]`]"))
+_OPENING_AND_CLOSING = ((r"\*", r"\*"), (r"(?<![^\W_])_", "_"), ("~", "~"), (r"\[", r"[\]`]"))
 """Signs that open something in prose, each with those that could close it inside code."""
 # What `unescape_markup` undoes: `&#42;`, `<code>&lt;a&gt;</code>`. Escapes, code and tags match only to be skipped.
 _ESCAPED = re.compile(rf"{_ESCAPE}|{_CODE}|<code>(?P<element>[^<>]*&[^<>]*)</code>|<[A-Za-z][^<>]*>|{_REFERENCE}")
@@ -106,7 +113,7 @@ def escape_description(text: str, source: SourceMarkup, *, trusts_code: bool) ->
         if number not in inert_lines:
             # A final backslash is a line break, which a whole description may have.
             body = line.rstrip("\\")
-            escaped = _escape_tokens(body, source, trusts_code=trusts_code, is_markdown=True)
+            escaped = _escape_tokens(body, source, trusts_code=trusts_code, is_whole_description=True)
             lines[number] = _DEFINED_TARGET.sub(escape_definition, escaped) + line[len(body) :]
     return "\n".join(lines)
 
@@ -139,13 +146,13 @@ def _is_harmless_as_prose(line: str) -> bool:
     return not _TAG_OR_LINK.search(line) and "]:" not in line
 
 
-def _escape_tokens(text: str, source: SourceMarkup, *, trusts_code: bool, is_markdown: bool = False) -> str:
+def _escape_tokens(text: str, source: SourceMarkup, *, trusts_code: bool, is_whole_description: bool = False) -> str:
     parts = []
     position = 0
     while token := _TOKEN.search(text, position):
         parts.append(text[position : token.start()])
         # A whole description is written as Markdown, so its `&nbsp;` and `~~struck~~` are intended.
-        if is_markdown and (token["reference"] or token[0] == "~"):
+        if is_whole_description and (token["reference"] or token[0] == "~"):
             replacement, position = token[0], token.end()
         else:
             replacement, position = _escape_token(token, source, trusts_code=trusts_code)
@@ -160,8 +167,8 @@ def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bo
         return _write_code_element(token["code"], source), token.end()
     if not trusts_code and typed == "\\<" and not _starts_source_placeholder(token, source):
         return _encode("<", source), token.end()
-    is_harmless = token["escape"] or token["code"] or _is_plain_tag(token)
-    if is_harmless or _is_allowed(token, source) or _is_copied(token, source):
+    is_harmless = token["escape"] or token["code"] or _is_break_or_code_tag(token)
+    if is_harmless or _is_allowed(token, source) or _is_copied_broken_markup(token, source):
         return typed, token.end()
     if token["unfinished"]:
         return _encode(typed, source), token.end()
@@ -189,14 +196,14 @@ def _find_address_separator(address: str) -> int:
     return address.index("." if address.lower().startswith("www.") else "@")
 
 
-def _is_plain_tag(token: re.Match[str]) -> bool:
+def _is_break_or_code_tag(token: re.Match[str]) -> bool:
     """Return whether a tag only spells a line break or a code span, which any translation may have."""
     if token[0] in {"<code>", "</code>"}:
         return token.string.count("<code>") == token.string.count("</code>")
     return token[0] in {"<br>", "<br/>", "<br />"}
 
 
-def _is_copied(token: re.Match[str], source: SourceMarkup) -> bool:
+def _is_copied_broken_markup(token: re.Match[str], source: SourceMarkup) -> bool:
     """Return whether the source's prose has the same broken link or tag, such as `](POST /uploads)` or `</br>`."""
     copy = _ENCLOSED.match(token.string, token.start())
     if copy is None or copy.end() < token.end():
@@ -217,7 +224,8 @@ def _is_allowed(token: re.Match[str], source: SourceMarkup) -> bool:
         return is_safe or bool(re.search(whole_address, source.text))
     if typed == "!":
         image = _IMAGE.match(token.string, token.start())
-        return source.has_image(html.unescape(image["url"])) if image and image["url"] else source.has_any("img")
+        url = image["url"] if image else None
+        return source.has_image(html.unescape(url)) if url else source.has_any("img")
     if typed == "~":
         return source.has_any("del") or not _STRUCK.search(token.string)
     if token["end_tag"]:
@@ -265,6 +273,7 @@ def _escape_emphasis(text: str, source: SourceMarkup) -> str:
 
 def _write_code_element(code: str, source: SourceMarkup) -> str:
     """Return a code span as `<code>` with all punctuation escaped, which no renderer can misread."""
+    # CommonMark strips one space from each end of a padded code span.
     content = code[1:-1] if code[0] == code[-1] == " " else code
     escaped = "".join(_encode(sign, source) if sign in punctuation else sign for sign in content)
     return f"<code>{escaped}</code>"
@@ -300,7 +309,9 @@ def has_certain_code(description: str) -> bool:
     for paragraph in filter(_TAG_OR_LINK.search, description.split("\n\n")):
         code = " ".join(span["code"] or "" for span in _CODE_SPAN.finditer(paragraph))
         prose = _CODE_SPAN.sub(" ", paragraph)
-        can_be_cut = any(re.search(opening, prose) and re.search(closing, code) for opening, closing in _PAIRS)
+        can_be_cut = any(
+            re.search(opening, prose) and re.search(closing, code) for opening, closing in _OPENING_AND_CLOSING
+        )
         if can_be_cut or _SWALLOWED.search(paragraph):
             return False
     return True
@@ -314,7 +325,8 @@ def unescape_markup(text: str, source: str) -> str:
             return _write_code_span(html.unescape(token["element"]))
         if token["element"]:
             return f"<code>{unescape_markup(token['element'], source)}</code>"
-        return html.unescape(token[0]) if token["reference"] and token[0] not in source else token[0]
+        is_added_reference = token["reference"] and token[0] not in source
+        return html.unescape(token[0]) if is_added_reference else token[0]
 
     return _ESCAPED.sub(resolve, text)
 

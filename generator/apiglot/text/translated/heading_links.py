@@ -49,7 +49,7 @@ class HeadingCounterparts:
         self._targets: dict[_Key, _Heading] = {}
         self._tags: dict[_Key, str] = {}
         for name, counterpart in tags.items():
-            self._tags |= dict.fromkeys(_list_keys(_Heading(name, ())), counterpart)
+            self._tags |= dict.fromkeys(_list_keys(_Heading(name, titles=())), counterpart)
 
     def add(self, blocks: Iterable[tuple[str, str]], tags: tuple[str, str] = ("", "")) -> None:
         """Record the headings of a description.
@@ -84,9 +84,12 @@ class HeadingCounterparts:
             fragment = _FRAGMENT.fullmatch(url)
             key = _read_key(url)
             target = self._targets.get(key)
-            if fragment is None or target is None or key in _list_keys(target):
+            if fragment is None or target is None:
                 return url
-            is_redoc = fragment["word"] == "section/" or (fragment["tag"] and not fragment["word"])
+            if key in _list_keys(target):  # The heading has the same address in both versions.
+                return url
+            follows_tag_directly = fragment["tag"] and not fragment["word"]  # `#tag/Kilns/Limits`
+            is_redoc = fragment["word"] == "section/" or follows_tag_directly
             slugs = map(create_redoc_slug if is_redoc else create_markdown_slug, target.titles)
             # Parentheses and quotes could end the link or its attribute.
             path = re.sub(r"""[()"']""", lambda sign: quote(sign[0]), "/".join(slugs))
@@ -113,8 +116,11 @@ class HeadingCounterparts:
         link, source_link = _TAG_LINK.fullmatch(url), _TAG_LINK.fullmatch(original)
         if not (link and source_link and link["rest"] == source_link["rest"]):
             return False
-        name = self._tags.get(_create_key(unquote(link["tag"]), ()))
-        return name is not None and _create_key(unquote(source_link["tag"]), ()) in _list_keys(_Heading(name, ()))
+        counterpart = self._tags.get(_create_key(unquote(link["tag"]), titles=()))
+        if counterpart is None:
+            return False
+        source_key = _create_key(unquote(source_link["tag"]), titles=())
+        return source_key in _list_keys(_Heading(counterpart, titles=()))
 
 
 def list_headings(description: str) -> list[str]:

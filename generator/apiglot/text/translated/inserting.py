@@ -76,7 +76,8 @@ def insert_whole(description: str, translation: str, syntax: Syntax, languages: 
     for trusts_code in (True, False):
         escaped = escape_description(text, source, trusts_code=trusts_code)
         is_safe = source.covers_whole(escaped) and (not trusts_code or has_certain_code(escaped))
-        if is_safe and (syntax == "commonmark" or escaped == text):
+        could_show_escapes = syntax != "commonmark" and escaped != text
+        if is_safe and not could_show_escapes:
             return Insertion(escaped)
     return Insertion(description, withheld=(0,))
 

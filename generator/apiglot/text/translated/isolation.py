@@ -79,10 +79,10 @@ def _split_blocks(html: str) -> Iterator[list[_Piece]]:
         name = (token["name"] or "").lower()
         if token["entity"]:
             block.append(_Piece(token[0], unescape(token[0])[:1]))
-        elif not name and not token["raw"]:
+        elif not name and not token["raw"]:  # Text.
             block += (_Piece(character, " " if character == "\n" else character) for character in token[0])
         elif name and _is_left_alone(name, token):
-            end = _find_end(name, tokens) or len(html)
+            end = _consume_element(name, tokens)
             block.append(_Piece(html[token.start() : end], _CODE if name == "code" else _BARRIER))
         # `_wrap` may split one of these elements in two, which would repeat an id.
         elif name in _HIGHLIGHTS | _FORMATS and " id=" not in token[0]:
@@ -98,7 +98,8 @@ def _split_blocks(html: str) -> Iterator[list[_Piece]]:
 def _is_left_alone(name: str, tag: re.Match[str]) -> bool:
     """Return whether a start tag is that of code, or of text in a left-to-right language."""
     attributes = tag["attributes"]
-    if tag["end"] or name in _VOID or attributes.endswith("/") or ' dir="rtl"' in attributes:
+    opens_nothing = tag["end"] or name in _VOID or attributes.endswith("/")
+    if opens_nothing or ' dir="rtl"' in attributes:
         return False
     language = _LANGUAGE.search(attributes)
     if language and name != "html":
@@ -106,22 +107,23 @@ def _is_left_alone(name: str, tag: re.Match[str]) -> bool:
     return name in _LEFT_ALONE or ' dir="ltr"' in attributes
 
 
-def _find_end(name: str, tokens: Iterator[re.Match[str]]) -> int:
-    """Take the tokens up to the end of the current element, and return that position; 0 if it has no end."""
+def _consume_element(name: str, tokens: Iterator[re.Match[str]]) -> int | None:
+    """Take the tokens up to the end of the current element, and return that position; None if it has no end."""
     depth = 1
     for token in tokens:
         if (token["name"] or "").lower() == name:
             depth += -1 if token["end"] else 1
             if not depth:
                 return token.end()
-    return 0
+    return None
 
 
 def _isolate_block(pieces: list[_Piece], find: Callable[[str], Iterable[tuple[int, int]]], tag: str) -> str:
     text, positions = _read_text(pieces)
     parts, done = [], 0
-    for first, last in find(text):
-        start, end = _widen(pieces, positions[first], positions[last - 1] + 1)
+    for text_start, text_end in find(text):
+        first_piece, last_piece = positions[text_start], positions[text_end - 1]
+        start, end = _widen(pieces, first_piece, last_piece + 1)
         parts += [_join(pieces[done:start]), _wrap(pieces, start, end, tag)]
         done = end
     return "".join(parts) + _join(pieces[done:])
@@ -190,7 +192,9 @@ def _wrap(pieces: list[_Piece], start: int, end: int, tag: str) -> str:
         return _join(value)
     reopened = _join(open_tags[len(open_tags) - len(ends) :])
     closed = "".join(f"</{piece.opens}>" for piece in reversed(starts))
-    return f"{_join(ends)}{tag}{reopened}{_join(value)}{closed}</bdi>{_join(starts)}"
+    isolated = f"{tag}{reopened}{_join(value)}{closed}</bdi>"
+    # The outer halves of the split elements end before the value, and start again after it.
+    return _join(ends) + isolated + _join(starts)
 
 
 def _join(pieces: list[_Piece]) -> str:

@@ -17,7 +17,7 @@ from urllib.parse import urlsplit
 from apiglot.text.inline import Span, iter_leaf_spans, locate_links, titled_url
 from apiglot.text.urls import derive_link_title
 
-_NEXT_SENTENCE = re.compile(r" [^\W\d_]")
+_NEXT_SENTENCE = re.compile(r" [^\W\d_]")  # A space and a letter.
 _BRACKETS = str.maketrans("[]", "()")
 
 
@@ -37,7 +37,7 @@ def iter_link_titles(msgid: str) -> Iterator[tuple[LinkTitle, str]]:
     if "://" not in msgid:
         return
     for span in iter_leaf_spans(msgid):
-        if span.is_bare_url and span.text != span.href:
+        if span.is_bare_url and _has_title(span):
             yield _identify(span.href), span.href
 
 
@@ -59,7 +59,7 @@ def present_links(translation: str, msgid: str, translate: TitleTranslator) -> s
             source_lacks_stop = titled[title]
             if source_lacks_stop and _starts_sentence(translation, start, end):
                 shown += "."
-        elif title in untitled and span.text != span.href:
+        elif title in untitled and _has_title(span):
             # The translation's words would give it a title. Angle brackets prevent that.
             shown = f"<{span.href}>"
         else:
@@ -74,13 +74,18 @@ def _classify_urls(msgid: str) -> tuple[dict[LinkTitle, bool], set[LinkTitle]]:
     """Return the titled URLs, each with whether its sentence lacks a full stop, and the URLs that are shown in full."""
     titled, untitled = {}, set()
     for start, span in locate_links(msgid):
-        if span.is_bare_url and span.text == span.href:
+        if span.is_bare_url and not _has_title(span):
             untitled.add(_identify(span.href))
         elif span.is_bare_url:
             following = msgid[start + len(span.href) :]
             lacks_stop = following.startswith(" ") and following[1:2].isupper()
             titled[_identify(span.href)] = lacks_stop
     return titled, untitled
+
+
+def _has_title(bare_url: Span) -> bool:
+    """Return whether the parser has put a title in place of a URL."""
+    return bare_url.text != bare_url.href
 
 
 def _starts_sentence(text: str, start: int, end: int) -> bool:
@@ -93,7 +98,8 @@ def _starts_sentence(text: str, start: int, end: int) -> bool:
 
 
 def _format_title(span: Span, title: str, lang: str) -> str:
-    return titled_url(" ".join(title.translate(_BRACKETS).split()) or span.href, span.href, lang)
+    label = " ".join(title.translate(_BRACKETS).split())
+    return titled_url(label or span.href, span.href, lang)
 
 
 def _identify(url: str) -> LinkTitle:

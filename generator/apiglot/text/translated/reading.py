@@ -43,16 +43,16 @@ def read_translation(
     if not is_markdown and not _HINT.search(translation):
         return translation
     images = SourceImages(list_images(msgid) if is_markdown and shows_images else ())
-    msgid = read_source_text(msgid, is_markdown=is_markdown)
-    text = end_known_urls(translation, list_urls(msgid)) if "://" in translation else translation
-    text = settle_marks(text, msgid, is_markdown=is_markdown)
+    source_text = read_source_text(msgid, is_markdown=is_markdown)
+    text = end_known_urls(translation, list_urls(source_text)) if "://" in translation else translation
+    text = settle_marks(text, source_text, is_markdown=is_markdown)
     # `# of nodes` is no heading, and `> 0` no quotation.
-    if text.startswith(("#", ">")) and show_prose(msgid).startswith(text[0]):
+    if text.startswith(("#", ">")) and show_prose(source_text).startswith(text[0]):
         text = make_literal(text[0]) + text[1:]
     if is_markdown:
         text = read_inline(text, resolve, images)
     if "\\" in text:
-        deciding_text = msgid if "\\" in msgid else translation
+        deciding_text = source_text if "\\" in source_text else translation
         text = _settle_escapes(text, is_escaped=resolves_escapes(deciding_text))
     return text
 

@@ -32,7 +32,7 @@ _SAFE_LINK = re.compile(r"https?://|mailto:|[\w.~-]*[/#?]|[\w-]+\.\w+\Z", re.IGN
 """As on the site: a web or mail address, or a relative path. The word in `items[0](optional)` is none."""
 _WORDED_ATTRIBUTES = frozenset({"alt", "title"})
 """These hold prose, so a translation may change them."""
-_PROGRAMS = ("script", "style")
+_RAW_TEXT_TAGS = ("script", "style")
 # An http or https URL, or one without a scheme, such as `/en/guide`.
 _WEB_ADDRESS = re.compile(r"https?://|[^:]*(?:[/#?]|\Z)", re.IGNORECASE)
 # A URL anywhere in the source, without final punctuation. A translation may make a link of it.
@@ -50,21 +50,21 @@ class _Reader(HTMLParser):
     def __init__(self, html: str) -> None:
         super().__init__()
         self.elements: list[Element] = []
-        self._program = ""
+        self._open_raw_text_tag = ""
         # The end tags make the parser report the content of an unclosed script or style.
-        self.feed(html + "".join(f"</{name}>" for name in _PROGRAMS))
+        self.feed(html + "".join(f"</{name}>" for name in _RAW_TEXT_TAGS))
         self.close()
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         self.elements.append(Element(tag, tuple((name, value or "") for name, value in attrs)))
-        self._program = tag if tag in _PROGRAMS else ""
+        self._open_raw_text_tag = tag if tag in _RAW_TEXT_TAGS else ""
 
     def handle_endtag(self, _tag: str) -> None:
-        self._program = ""
+        self._open_raw_text_tag = ""
 
     def handle_data(self, data: str) -> None:
-        if self._program:
-            self.elements.append(Element(f"{self._program}: {' '.join(data.split())}"))
+        if self._open_raw_text_tag:
+            self.elements.append(Element(f"{self._open_raw_text_tag}: {' '.join(data.split())}"))
 
     def handle_comment(self, _data: str) -> None:
         self.elements.append(Element("comment"))
@@ -112,7 +112,7 @@ class SourceMarkup:
             elements += rendered
         images = [element for element in elements if element.name == "img"]
         self._images = SourceImages(dict(image.attributes).get("src", "") for image in images)
-        self._identities = set(map(self._identify, elements))
+        self._normalized_elements = set(map(self._normalize, elements))
 
     def has_any(self, name: str) -> bool:
         """Return whether the source has an element of some name."""
@@ -121,10 +121,12 @@ class SourceMarkup:
     def has_tag(self, tag: str) -> bool:
         """Return whether the source has a start tag, or a comment."""
         elements = _Reader(tag).elements
-        # Markdown links and bare URLs count as `a` elements too, but do not allow the HTML tag.
-        if len(elements) != 1 or (elements[0].name == "a" and "</a>" not in self.text.lower()):
+        if len(elements) != 1:
             return False
-        return self._identify(elements[0]) in self._identities
+        # Markdown links and bare URLs count as `a` elements too, but do not allow the HTML tag.
+        if elements[0].name == "a" and "</a>" not in self.text.lower():
+            return False
+        return self._normalize(elements[0]) in self._normalized_elements
 
     def allows_link(self, url: str) -> bool:
         """Return whether a translation may link to an address, whatever its source has."""
@@ -132,16 +134,16 @@ class SourceMarkup:
 
     def has_target(self, url: str) -> bool:
         """Return whether the source has a link or an image with some address, or if a link to it is allowed."""
-        link = self._identify(Element("a", (("href", url),)))
-        return self.allows_link(url) or link in self._identities or self.has_image(url)
+        link = self._normalize(Element("a", (("href", url),)))
+        return self.allows_link(url) or link in self._normalized_elements or self.has_image(url)
 
     def has_image(self, url: str) -> bool:
         """Return whether the source shows an image, or another one from its host."""
-        return self._identify(Element("img", (("src", url),))) in self._identities
+        return self._normalize(Element("img", (("src", url),))) in self._normalized_elements
 
     def covers_whole(self, translation: str) -> bool:
         """Return whether a translation with its own blocks adds only Markdown's layout and safe links."""
-        added = set(map(self._identify, _render_elements(translation))) - self._identities
+        added = set(map(self._normalize, _render_elements(translation))) - self._normalized_elements
         for name, attributes in added:
             is_plain = all(_LAYOUT_ATTRIBUTE.fullmatch("=".join(attribute)) for attribute in attributes)
             if name not in _HARMLESS | _LAYOUT or not is_plain:
@@ -149,14 +151,14 @@ class SourceMarkup:
         return True
 
     def covers(self, translation: str) -> bool:
-        """Return whether a whole translated description renders without markup of its own."""
+        """Return whether a description that was translated block by block has no markup of its own."""
         elements = _render_elements(translation)
         blocks = Counter(element.name for element in elements if element.name in _BLOCKS)
-        added = {self._identify(element) for element in elements} - self._identities
+        added = {self._normalize(element) for element in elements} - self._normalized_elements
         adds_no_blocks = blocks <= self._counts
         return adds_no_blocks and all(name in _HARMLESS and not attributes for name, attributes in added)
 
-    def _identify(self, element: Element) -> Element:
+    def _normalize(self, element: Element) -> Element:
         """Return an element without the parts that differ between languages."""
         attributes = []
         for name, value in element.attributes:
@@ -164,7 +166,7 @@ class SourceMarkup:
             if is_safe_link or name in _WORDED_ATTRIBUTES:
                 continue
             if element.name == "img" and name == "src" and value in self._images:
-                attributes.append((name, ""))
+                attributes.append((name, ""))  # All allowed images compare as equal.
             elif name in ("href", "src"):
                 attributes.append((name, self._remove_language(value)))
             else:

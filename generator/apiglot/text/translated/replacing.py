@@ -29,7 +29,7 @@ _BAR = re.compile(r"(?<!\\)((?:\\\\)*)\|")
 _HTML_CELL = re.compile(r"<(?:t[dh]|p)\b[^<>]*>\s*\Z", re.IGNORECASE)
 _COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
 # Markdown's two hard line breaks, each with the indentation and quote markers of the next line.
-_HARD_BREAK = re.compile(r"( {2,}\n[ >]*)")
+_TWO_SPACE_BREAK = re.compile(r"( {2,}\n[ >]*)")
 _BACKSLASH_BREAK = re.compile(r"\\\r?\n[ >]*")
 _MARKERS = re.compile(r"(?:[\s>]|[-+*] |\d+[.)] )*")
 """What can stand on a line before the start of a block."""
@@ -49,6 +49,10 @@ class _Span(NamedTuple):
     end: int
     """Equal to `start` if the text was not found."""
 
+    @property
+    def is_missing(self) -> bool:
+        return self.start == self.end
+
 
 def replace_texts(description: str, texts: Sequence[str | None], escape: Escape | None = None) -> str:
     """Return a description with other texts.
@@ -65,24 +69,29 @@ def replace_texts(description: str, texts: Sequence[str | None], escape: Escape 
     # The summary of a fold or the caption of a table can be written after what follows it on the page.
     in_source_order = sorted(zip(spans, texts, strict=True), key=lambda pair: pair[0].start)
     for span, text in in_source_order:
-        if text is None or text == span.text or span.start == span.end:
+        if text is None or text == span.text or span.is_missing:
             continue
         replaced = base[span.start : span.end]
-        head, line, tail = _fit(text, span.text, replaced)
+        head, line, tail = _fit_into_markup(text, span.text, replaced)
         if escape:
             line = escape(line, starts_line=_could_start_block(base, span.start, head))
         # A bar ends a Markdown cell. In an HTML cell it does not, and a backslash would be shown.
-        if span.is_cell and not _HTML_CELL.search(base[max(0, span.start - 200) : span.start]):
+        if span.is_cell and not _starts_html_cell(base, span.start):
             line = _BAR.sub(r"\1\\|", line)
         if isinstance(description, CommonMark):
             line = _restore_backslash_breaks(line, replaced)
-            line = _keep_line_breaks(line, replaced)
+            line = _restore_two_space_breaks(line, replaced)
             # HTML comments are not part of the message, and would be lost with the replaced range.
             comments = [comment for comment in _COMMENT.findall(replaced) if comment not in span.text]
             tail = "".join(comments) + tail
         parts += [base[done : span.start], head, line, tail]
         done = span.end
     return "".join([*parts, base[done:]]) if parts else description
+
+
+def _starts_html_cell(base: str, position: int) -> bool:
+    """Return whether `<td>`, `<th>` or `<p>` comes right before a position."""
+    return bool(_HTML_CELL.search(base[max(0, position - 200) : position]))
 
 
 def _could_start_block(base: str, position: int, head: str) -> bool:
@@ -110,12 +119,14 @@ def _locate_texts(description: str) -> tuple[str, tuple[_Span, ...]]:
             spans.append(_Span(node.text, is_cell=label == "cell", start=start, end=end))
         return tuple(spans)
 
-    if parsed.positions is not None:
+    if parsed.positions is not None:  # The parser has recorded them, so no search is needed.
         return description, create_spans(parsed.positions)
     if parsed.blocks == (Paragraph(text=description),):
         return description, create_spans([(0, len(description))])
     spans = create_spans(search_positions(description, parsed.blocks))
-    if all(span.start < span.end for span in spans if span.text.strip("> ")):
+    non_blank = (span for span in spans if span.text.strip("> "))
+    are_all_located = all(span.start < span.end for span in non_blank)
+    if are_all_located:
         return description, spans
     # The messages of a Go comment have reference links written as inline links.
     converted = convert_markup(normalize_text(description)).text
@@ -136,11 +147,11 @@ def _restore_backslash_breaks(line: str, original: str) -> str:
     return "".join(parts) + line[done:]
 
 
-def _keep_line_breaks(line: str, original: str) -> str:
+def _restore_two_space_breaks(line: str, original: str) -> str:
     """Put the hard line breaks between the original's sentences into a translation that has as many sentences."""
     if "  \n" not in original:
         return line
-    pieces = _HARD_BREAK.split(original)
+    pieces = _TWO_SPACE_BREAK.split(original)
     texts, line_breaks = pieces[::2], pieces[1::2]
     sentence_counts = [len(split_sentences(text)) for text in texts]
     sentences = split_sentences(line)
@@ -161,7 +172,7 @@ def _keep_line_breaks(line: str, original: str) -> str:
     return "".join(parts) + rest
 
 
-def _fit(translation: str, msgid: str, original: str) -> tuple[str, str, str]:
+def _fit_into_markup(translation: str, msgid: str, original: str) -> tuple[str, str, str]:
     """Return a translation as one line, between the markup that gives it the role of the text that it replaces.
 
     `original` is the msgid's range of the source. For the heading `## Title`, both `Titel` and `# Titel`
@@ -171,6 +182,7 @@ def _fit(translation: str, msgid: str, original: str) -> tuple[str, str, str]:
     head, tail = "", ""
     if prefix := _PREFIX.match(msgid):
         translated_prefix = _PREFIX.match(text)
+        # Drop the translator's marker if it is of the same kind, `#` or `>`.
         if translated_prefix and text[0] == msgid[0]:
             text = text[translated_prefix.end() :].lstrip()
         # The markers of a quotation, and of an underlined or HTML heading, are outside the replaced span.

@@ -32,24 +32,25 @@ def split_summary(text: str, original: str = "") -> tuple[str, str]:
 
 def _find_summary(text: str, msgid: str) -> tuple[str, str]:
     summary, rest = _split_outside_markup(text)
-    if not rest or msgid in {"", text}:
+    is_translated = msgid not in {"", text}
+    if not rest or not is_translated:
         return summary, rest
 
-    first, *others = split_sentences(msgid) or [msgid]
-    if len(split_sentences(rest)) <= len(others):
+    first, *later_source_sentences = split_sentences(msgid) or [msgid]
+    if len(split_sentences(rest)) <= len(later_source_sentences):
         return summary, rest
 
     # The summary should be the same share of the translation as the first sentence is of the source.
-    expected = _measure(text) * _measure(first) / _measure(msgid)
+    expected_length = _measure(text) * _measure(first) / _measure(msgid)
     # Only a sentence that the rest of the source does not account for can belong to the first one.
-    while len(split_sentences(rest)) > len(others):
-        if others and _measure(summary) >= _MIN_SHARE * expected:
+    while len(split_sentences(rest)) > len(later_source_sentences):
+        if later_source_sentences and _measure(summary) >= _MIN_SHARE * expected_length:
             break
         _, remainder = _split_outside_markup(rest)
         longer = text[: len(text) - len(remainder)].rstrip()
         # Stop if another sentence brings it no closer to that length.
-        excess = _measure(longer) - expected
-        shortfall = expected - _measure(summary)
+        excess = _measure(longer) - expected_length
+        shortfall = expected_length - _measure(summary)
         if excess >= shortfall:
             break
         summary, rest = longer, remainder

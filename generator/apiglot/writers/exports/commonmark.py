@@ -102,6 +102,11 @@ class ExportLocation(Record, frozen=True, kw_only=True):
     prefix: str = ""
     """The prefix of its anchors if the file has several pages, such as `csi-driver-v1--`."""
 
+    @property
+    def is_shared_file(self) -> bool:
+        """Whether the layout puts several pages into one file."""
+        return bool(self.prefix)
+
 
 class CommonMarkPage(PageMarkdown):
     """Formats the nodes of one exported page."""
@@ -118,12 +123,12 @@ class CommonMarkPage(PageMarkdown):
     ) -> None:
         """Take a page. Without the `context` of a whole export, links into other files keep their exact anchors."""
         super().__init__(page.src_uri, document)
-        self._is_alone = context is None
+        self._keeps_exact_anchors = context is None
         self._page = page
         self._locations = locations
         self._location = locations[page.src_uri]
         self._context = context or ExportContext(document.outline)
-        self._open_levels = [1, 2] if self._location.prefix else [1]
+        self._open_levels = [1, 2] if self._location.is_shared_file else [1]
         """The levels that templates gave to the headings above the current place."""
         self._section_titles = shorten_section_titles(page, is_compact=document.outline.is_compact)
 
@@ -380,7 +385,7 @@ class CommonMarkPage(PageMarkdown):
         return _page_anchor(self._location)
 
     def anchor(self, anchor: str) -> str:
-        """Return an anchor of this page with its prefix."""
+        """Return an anchor of this page with its prefix, and record it so that no heading's slug takes it."""
         prefixed = f"{self._location.prefix}{anchor}"
         self._context.links.add_anchor(self._location.file, prefixed)
         return prefixed
@@ -399,7 +404,7 @@ class CommonMarkPage(PageMarkdown):
         """Format the heading of the page. `whole` says whether the file has no other pages."""
         if whole:
             self._open_levels = []
-            return self._heading(1, self.page_title, "")
+            return self._heading(1, self.page_title, anchor="")
         self._open_levels = [1]
         return self._heading(2, self.page_title, self.top)
 
@@ -439,7 +444,7 @@ class CommonMarkPage(PageMarkdown):
 
     def titled(self, level: int, title: str, anchor: str) -> str:
         """Format a heading with an anchor, one level deeper if the file has several pages."""
-        if self._location.prefix:
+        if self._location.is_shared_file:
             level += 1
         return self._heading(level, title, self.anchor(anchor))
 
@@ -476,9 +481,10 @@ class CommonMarkPage(PageMarkdown):
             is_linked = url and has_safe_scheme(url)
             return _external_link(escape_text(link.text), url) if is_linked else escape_text(link.text)
         file, anchor = target
-        if not file:
+        is_in_this_file = not file
+        if is_in_this_file:
             return _link_within(escape_text(link.text), anchor)
-        if anchor and not self._is_alone:
+        if anchor and not self._keeps_exact_anchors:
             anchor = self._link_to_heading(link, anchor)
         fragment = f"#{anchor}" if anchor else ""
         return f"[{escape_text(link.text)}]({safe_uri(file)}{fragment})"
@@ -491,12 +497,13 @@ class CommonMarkPage(PageMarkdown):
         location = self._locations[link.src_uri]
         heading = self._context.owners.get((link.src_uri, link.anchor), link.anchor)
         anchors = [f"{location.prefix}{heading}"] if heading else []
-        if location.prefix:
+        if location.is_shared_file:
             anchors.append(_page_anchor(location))
         links = self._context.links
         slug = links.link(self._location.file, location.file, tuple(anchors))
         # An overridden template may write its own headings, whose slugs are unknown.
-        has_page_heading = any(links.has_heading(location.file, anchor) for anchor in ("", _page_anchor(location)))
+        title_anchors = ("", _page_anchor(location))  # The title of a file's only page has no anchor.
+        has_page_heading = any(links.has_heading(location.file, anchor) for anchor in title_anchors)
         return slug if has_page_heading else exact
 
 

@@ -88,11 +88,12 @@ def render_export_forwarding(  # noqa: PLR0913 - the last three are optional
         fragment = f"#{anchor}" if anchor else ""
         return _OldAnchor(link.text, f"[{md.text(link.text)}]({safe_uri(file)}{fragment})")
 
-    if carrier:
+    is_appended_to_export = bool(carrier)
+    if is_appended_to_export:
         links = []
         for link in page.links:
             target = locations.get(link.src_uri, locations[start_page])
-            leads_to_top_of_carrier = target.file == carrier and not (link.url or link.anchor or target.prefix)
+            leads_to_top_of_carrier = target.file == carrier and not (link.url or link.anchor or target.is_shared_file)
             links.append(_OldAnchor(link.text) if leads_to_top_of_carrier else forward(link))
         links += [_OldAnchor(anchor) for anchor in page.missing]
         return render_template(jinja, "formats/old_anchors.md.j2", carrier, links=links)

@@ -50,7 +50,8 @@ def locate_hugo_pages(outline: Outline, navigation: Mapping[str, str]) -> dict[s
         if isinstance(page, SplitPage):
             title = shorten_paths(title)
         locations[page.src_uri] = HugoLocation(file=files[page.src_uri], link_title=title)
-    return assign_weights(locations, navigation or locations)
+    reading_order = list(navigation) or list(locations)
+    return assign_weights(locations, reading_order)
 
 
 def name_files(outline: Outline) -> dict[str, str]:
@@ -100,6 +101,7 @@ def assign_weights(locations: Mapping[str, HugoLocation], order: Iterable[str]) 
     weighted = {}
     for src_uri in order:
         location = locations[src_uri]
+        # The root index has no siblings. The pages directly below it are counted under "".
         section = "/" if location.file == INDEX_FILE else posixpath.dirname(page_url(location.file))
         children[section] += 1
         weighted[src_uri] = replace(location, weight=_WEIGHT_STEP * children[section])

@@ -25,22 +25,23 @@ from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
 _ATTRIBUTE = r"(?:#[^\s{}]+|\.[\w-]+|[\w-]+=(?:\"[^\"]*\"|[^\s{}\"]+))"
 # An attribute list, such as `{#id .class lang=en}`.
-_LIST = rf"\{{:?[ ]*{_ATTRIBUTE}(?:\s+{_ATTRIBUTE})*[ ]*\}}"
-_ONLY_ATTRIBUTES = re.compile(_LIST)
+_ATTRIBUTE_LIST = rf"\{{:?[ ]*{_ATTRIBUTE}(?:\s+{_ATTRIBUTE})*[ ]*\}}"
+_ONLY_ATTRIBUTES = re.compile(_ATTRIBUTE_LIST)
 _ONLY_ANCHORS = re.compile(r'(?:<span id="[^"]*"></span>)+')
+# A code span, between two equally long runs of backticks.
 _CODE = r"(?P<ticks>`+)(?!`).*?(?<!`)(?P=ticks)(?!`)"
 # Escapes and code come first, so that what only looks like an attribute list or a link stays as it is.
-_CELL_ATTRIBUTES = re.compile(rf"(?P<kept>\\.|{_CODE})| {_LIST}(?= \|)")
+_CELL_ATTRIBUTES = re.compile(rf"(?P<kept>\\.|{_CODE})| {_ATTRIBUTE_LIST}(?= \|)")
 # An element with any attribute list after it, as in `*alpha*{.warn}`.
 _SPANS = re.compile(
     r"(?P<escape>\\.)|(?:"
     rf"(?P<kept>{_CODE}|\*(?=\{{))"  # Code, or the end of emphasis.
     r"|\]\((?P<target>[^()\s]+)\)"  # `](pod.md)`
     r"|(?P<url><https?:[^<>\s]+>)"  # `<https://example.org>`
-    rf")(?:{_LIST})?"
+    rf")(?:{_ATTRIBUTE_LIST})?"
 )
 # A quick test for such a list.
-_INLINE_LIST = re.compile(r"\{(?<=[`*)>]\{)")
+_INLINE_ATTRIBUTES = re.compile(r"\{(?<=[`*)>]\{)")
 _LINK_DEFINITION = re.compile(r"(\[[^\]]+\]:\s+)(\S+)(.*)")  # `[pod]: pod.md "Title"`
 _FENCE = re.compile(r"`{3,}(?!.*`)|~{3,}")
 # The first line of a collapsible section or an admonition: `??? more "Title"`, `!!! note`.
@@ -50,6 +51,7 @@ _CONTINUED = "??? more continued-text "
 _FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
 _DEFINITION = ":   "
 _INDENT = "    "
+# The first characters that `_add_syntax` distinguishes.
 _SYNTAX_STARTS = frozenset("`~:?!{<-#|")
 
 
@@ -82,7 +84,7 @@ class _Converter:
         self._lines: list[str] = []
         self._folds: list[int] = []
         """The indentation of the content of each open collapsible section."""
-        self._labels: set[int] = set()
+        self._joinable_terms: set[int] = set()
         """The positions of the terms that may share a line with their definition."""
         self._fence = ""
         """The marker that opened the current code block, or "" outside one."""
@@ -93,7 +95,7 @@ class _Converter:
     def convert(self, markdown: str) -> str:
         self._add_lines(markdown)
         # Backwards, because joining removes lines.
-        for position in sorted(self._labels, reverse=True):
+        for position in sorted(self._joinable_terms, reverse=True):
             self._join_definition(position)
         return "\n".join(self._lines).strip("\n") + "\n"
 
@@ -109,7 +111,7 @@ class _Converter:
                 pending.appendleft(line)
                 self._add_quote(pending, len(line) - len(text))
             elif not text:
-                if lines and lines[-1]:
+                if lines and lines[-1]:  # Several blank lines become one.
                     lines.append("")
             elif folds or text[0] in _SYNTAX_STARTS:
                 self._add_syntax(len(line) - len(text), text.rstrip())
@@ -159,7 +161,7 @@ class _Converter:
             return
         elif first == "#":
             self._lines.append(margin + self._convert_text(_strip_attributes(text)))
-        elif first == "|" and follows_text and self._lines[-1].endswith("|"):
+        elif first == "|" and follows_text and self._lines[-1].endswith("|"):  # A table row below the header.
             self._lines.append(margin + self._convert_text(_strip_cell_attributes(text)))
         elif first == "-" and "8<-" in text and not self._is_included:
             self._add_snippet(indent, margin, text)
@@ -178,11 +180,11 @@ class _Converter:
         term = self._lines.pop().lstrip()
         # A term with an anchor or a link, such as a field, keeps its own line.
         if "{#" not in term and "](" not in term:
-            self._labels.add(len(self._lines))
+            self._joinable_terms.add(len(self._lines))
         self._lines += [f"{margin}- {_strip_attributes(term)}", ""]
 
     def _join_definition(self, position: int) -> None:
-        """Put a label and its definition on one line, if the definition has only one."""
+        """Join a term with a one-line definition. A term with a longer one is removed from `_joinable_terms`."""
         # A short entry has four lines: the term, a blank, the definition and a blank.
         next_entry = position + 4
         term, _, *following = self._lines[position : next_entry + 1]
@@ -191,10 +193,10 @@ class _Converter:
         definition_margin = " " * term.index("-") + _INDENT
         is_one_line = definition.startswith(definition_margin) and not next_text.startswith(definition_margin)
         if not is_one_line:
-            self._labels.remove(position)
+            self._joinable_terms.remove(position)
             return
-        # Consecutive labels form a tight list, so the blank line between them goes too.
-        end = next_entry if next_entry in self._labels else next_entry - 1
+        # Consecutive joined terms form a tight list, so the blank line between them goes too.
+        end = next_entry if next_entry in self._joinable_terms else next_entry - 1
         self._lines[position:end] = [self._punctuation.label(term, definition.lstrip())]
 
     def _add_snippet(self, indent: int, margin: str, text: str) -> None:
@@ -213,7 +215,7 @@ class _Converter:
         if ".md" in line:
             return _rewrite_links(line, self._src_uri)
         # Without a link to a file, the result is the same on every page.
-        return _convert_spans(line, "") if "{" in line and _INLINE_LIST.search(line) else line
+        return _convert_spans(line, src_uri="") if "{" in line and _INLINE_ATTRIBUTES.search(line) else line
 
 
 def _is_invisible(line: str, *, follows_text: bool) -> bool:

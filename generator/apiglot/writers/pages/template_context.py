@@ -309,7 +309,8 @@ class PageMarkdown(ReleasedLayouts):
     def first_sentence(self, entry: Entry) -> str:
         """Format the first sentence of a parameter whose full description is elsewhere on the page."""
         first = self._parameter_summary(entry)
-        if first.lang:
+        is_untranslated = bool(first.lang)
+        if is_untranslated:
             return self._marks.repeated(first, markdown.inline(first.text))
         return self._embedded(first)
 
@@ -384,7 +385,8 @@ class PageMarkdown(ReleasedLayouts):
             return ""
         examples = dict(operation.connection.variable_examples)
         items = []
-        for name in dict(operation.variables.values)["names"]:
+        placeholders = dict(operation.variables.values)
+        for name in placeholders["names"]:
             if example := examples.get(name):
                 items.append(self.phrase(phrases.VARIABLE_WITH_EXAMPLE.filled(name=name, value=example)))
             else:
@@ -604,8 +606,8 @@ class PageMarkdown(ReleasedLayouts):
         Every List operation has the same query parameters, and their Markdown differs only in the relative link to the
         page of common parameters. The cache has `_COMMON_LINK` in place of that link, and each page fills in its own.
         """
-        if group.role:
-            # The groups of a REST operation are never cached.
+        is_rest_group = bool(group.role)
+        if is_rest_group:
             return write(self, group)
 
         common_link = f"]({self.uri(PARAMETERS)})"
@@ -702,7 +704,8 @@ class PageMarkdown(ReleasedLayouts):
     def page_front_matter(self, page: ResourcePage) -> str:
         """Format a kind's front matter, with a canonical URL if another version is preferred."""
         api_version = page.gvk.api_version
-        if not page.canonical:
+        is_preferred_version = not page.canonical
+        if is_preferred_version:
             return self.front_matter(page.title, page.blocks, api_version=api_version)
         title = f"{page.title} {page.gvk.version}"
         return self.front_matter(title, page.blocks, api_version=api_version, canonical=folder_uri(page.canonical))
@@ -821,7 +824,7 @@ class PageMarkdown(ReleasedLayouts):
         title = f"{page.title} {version}".lower()
         words = re.sub(r"[^a-z0-9_\s-]", "", title).strip()
         slug = re.sub(r"[-\s]+", "-", words)
-        # It numbers an id that is empty or taken.
+        # MkDocs numbers an id that is empty or taken.
         if not slug or any(section.anchor == slug for section in page.sections):
             slug += "_1"
         return f" {self.badges(page.badges)} {self.attr(slug)}"

@@ -88,11 +88,11 @@ class JsonSchemaWriter:
         name = resource.definitions[0].name
         variants = _Variants()
         overrides = self._briefs[name].at_paths if name in self._briefs else ()
-        root = self._variant(name, overrides, variants)
+        root = self._build_variant(name, overrides, variants)
         definitions = {}
         # The queue grows during the loop, until it has every type that the kind reaches.
         for variant in variants.queue:
-            definitions[variant.key] = self._variant(variant.type_name, variant.overrides, variants)
+            definitions[variant.key] = self._build_variant(variant.type_name, variant.overrides, variants)
         required = set(root.get("required", ()))
         required.update(field for field in ("apiVersion", "kind") if field in root.get("properties", ()))
         if required:
@@ -109,12 +109,12 @@ class JsonSchemaWriter:
             seen.update(self._targets[name])
         return names
 
-    def _variant(self, name: str, overrides: _Overrides, variants: _Variants) -> JsonSchema:
+    def _build_variant(self, name: str, overrides: _Overrides, variants: _Variants) -> JsonSchema:
         """Return a type's schema with the overrides applied, and queue the types that it refers to."""
         definition = self._definitions[name]
-        shared = self._definition(definition)
+        shared = self._build_definition(definition)
         # The cached schema fits unless a field differs here, or one of its references needs a variant's name.
-        if not overrides and all(variants.add(target, ()) == target for target in self._targets[name]):
+        if not overrides and variants.add_under_own_names(self._targets[name]):
             return shared
         properties = {}
         for field in definition.fields:
@@ -140,19 +140,20 @@ class JsonSchemaWriter:
                 schema = _replace_reference(schema, _pointer(target), _pointer(key))
         return schema
 
-    def _definition(self, definition: Definition) -> JsonSchema:
+    def _build_definition(self, definition: Definition) -> JsonSchema:
         """Return the schema of a type. It allows null, so that an optional field can be a plain reference."""
         if definition.name in self._cache:
             return self._cache[definition.name]
         brief = self._briefs.get(definition.name)
-        schema = self._value(definition.type, definition, brief.itself if brief else None, nullable=True)
+        schema = self._build_annotated(definition.type, definition, brief.itself if brief else None, nullable=True)
         # The API declares a string, but the server also takes `cpu: 1`.
         if definition.name == QUANTITY:
             schema["type"] = ["string", "number", "null"]
         if definition.fields:
             field_briefs = {field.name: field for field in brief.fields} if brief else {}
             schema["properties"] = {
-                field.name: self._field(definition, field, field_briefs.get(field.name)) for field in definition.fields
+                field.name: self._build_field(definition, field, field_briefs.get(field.name))
+                for field in definition.fields
             }
             if definition.name not in self._open_types:
                 schema.pop("additionalProperties", None)
@@ -164,23 +165,23 @@ class JsonSchemaWriter:
         return schema
 
     def _field_at_path(self, owner: Definition, field: Field, brief: Brief) -> JsonSchema:
-        """Like `_field`, but cached, because every kind with a pod template overrides the same fields."""
+        """Like `_build_field`, but cached, because every kind with a pod template overrides the same fields."""
         schema = self._fields_at_paths.get((owner.name, brief))
         if schema is None:
-            schema = self._field(owner, field, brief)
+            schema = self._build_field(owner, field, brief)
             self._fields_at_paths[owner.name, brief] = schema
         return schema
 
-    def _field(self, owner: Definition, field: Field, brief: Brief | None) -> JsonSchema:
+    def _build_field(self, owner: Definition, field: Field, brief: Brief | None) -> JsonSchema:
         constant = fixed_values(owner).get(field.name)
         has_default = field.default is not UNSET and field.name in defaulted_fields(owner)
         # Go writes null for an empty list or an unset time, even in a required field.
         is_go_nil = is_built_in(owner.name) and not isinstance(field.type, Scalar)
         # The server drops a null before it validates, and then applies the default.
         nullable = not constant and (not field.required or has_default or is_go_nil)
-        schema = self._value(field.type, field, brief, nullable=nullable)
+        schema = self._build_annotated(field.type, field, brief, nullable=nullable)
         # With a brief, `_annotate` has added the default that the page shows.
-        if has_default and not brief and field.default is not UNSET:
+        if has_default and not brief and field.default is not UNSET:  # The last test narrows the type.
             schema["default"] = field.default.value
         if self._hidden:
             is_hidden = owner.name in self._hidden or f"{owner.name}.{field.name}" in self._hidden
@@ -199,15 +200,15 @@ class JsonSchemaWriter:
             case Map(inner):
                 self._filter_defaults(schema["additionalProperties"], inner, is_hidden=is_hidden)
 
-    def _value(self, type_: Type, keywords: Keywords, brief: Brief | None, *, nullable: bool) -> JsonSchema:
-        schema = self._constrained(type_, keywords, brief.values if brief else None, nullable=nullable)
+    def _build_annotated(self, type_: Type, keywords: Keywords, brief: Brief | None, *, nullable: bool) -> JsonSchema:
+        schema = self._build_constrained(type_, keywords, brief.values if brief else None, nullable=nullable)
         return _annotate(schema, brief) if brief else schema
 
-    def _constrained(
+    def _build_constrained(
         self, type_: Type, keywords: Keywords, meanings: EnumTable | None, *, nullable: bool
     ) -> JsonSchema:
         """Return the schema of a value without its description. `meanings` describes the values of its enum."""
-        schema = self._type(type_, keywords, meanings) | constraint_keywords(keywords) | _enum(keywords, meanings)
+        schema = self._build_type(type_, keywords, meanings) | constraint_keywords(keywords) | _enum(keywords, meanings)
         if nullable or keywords.nullable:
             _allow_null(schema)
         elif isinstance(type_, Ref) and "$ref" in schema and self._refuses_null(type_.name):
@@ -221,7 +222,9 @@ class JsonSchemaWriter:
     def _refuses_null(self, name: str) -> bool:
         return not is_built_in(name) and not self._definitions[name].nullable
 
-    def _type(self, type_: Type, keywords: Keywords = NO_KEYWORDS, meanings: EnumTable | None = None) -> JsonSchema:
+    def _build_type(
+        self, type_: Type, keywords: Keywords = NO_KEYWORDS, meanings: EnumTable | None = None
+    ) -> JsonSchema:
         schema: JsonSchema = {}
         item_keywords = keywords.items or NO_KEYWORDS
         default = {} if item_keywords.default is UNSET else {"default": item_keywords.default.value}
@@ -229,10 +232,11 @@ class JsonSchemaWriter:
             case Ref(name) if name in self._definitions:
                 schema["$ref"] = _pointer(name)
             case Array(inner):
-                items = self._constrained(inner, item_keywords, meanings, nullable=bool(default))
+                # The server replaces a null item with the default, if there is one.
+                items = self._build_constrained(inner, item_keywords, meanings, nullable=bool(default))
                 schema = {"type": "array", "items": items | default}
             case Map(inner):
-                values = self._constrained(inner, item_keywords, meanings, nullable=True)
+                values = self._build_constrained(inner, item_keywords, meanings, nullable=True)
                 schema = {"type": "object", "additionalProperties": values | default}
             case Scalar(name, format_):
                 schema["type"] = name
@@ -241,7 +245,7 @@ class JsonSchemaWriter:
             case IntOrString():
                 schema["type"] = ["integer", "string"]
             case OneOf(options):
-                schema["anyOf"] = list(map(self._type, options))
+                schema["anyOf"] = list(map(self._build_type, options))
             case Object():
                 # Explicit, for editors that are configured to refuse unlisted properties.
                 schema = {"type": "object", "additionalProperties": True}
@@ -275,6 +279,10 @@ class _Variants:
             self._keys[name, overrides] = key
             self.queue.append(_Variant(key, name, overrides))
         return self._keys[name, overrides]
+
+    def add_under_own_names(self, names: list[str]) -> bool:
+        """Queue types without overrides. Stop and return False at the first that gets a key such as `Name-2`."""
+        return all(self.add(name, overrides=()) == name for name in names)
 
 
 def _known_fields_hint(definition: Definition) -> JsonSchema:

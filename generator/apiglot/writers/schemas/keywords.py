@@ -67,8 +67,8 @@ def constraint_keywords(keywords: Keywords) -> JsonSchema:
         if keywords.min_properties:
             schema["minProperties"] = max(keywords.min_properties - len(defaulted), 0)
     if keywords.required_sets or keywords.other_rules:
-        raw = (rule.value for rule in keywords.other_rules if is_draft_7(rule) and _is_portable(rule.value))
-        combined = [_relax_required(rule, fields, defaulted) for rule in (*_required_sets(keywords), *raw)]
+        verbatim = (rule.value for rule in keywords.other_rules if is_draft_7(rule) and _is_portable(rule.value))
+        combined = [_relax_required(rule, fields, defaulted) for rule in (*_required_sets(keywords), *verbatim)]
         if combined:
             # Null satisfies every `required`, and so would fail a `oneOf` or `not` of those.
             schema |= {"if": NOT_NULL, "then": {"allOf": combined}}
