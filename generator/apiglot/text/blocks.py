@@ -182,7 +182,9 @@ def with_contexts(blocks: tuple[Block, ...], contexts: Iterable[str]) -> tuple[B
     remaining = iter(contexts)
 
     def attach(node: Paragraph | Item | EnumValue) -> Paragraph | Item | EnumValue:
-        return replace(node, context=next(remaining, "")) if node.text or isinstance(node, Paragraph) else node
+        if not node.text and not isinstance(node, Paragraph):
+            return node  # `iter_texts` skips an empty item or enum value.
+        return replace(node, context=next(remaining, ""))
 
     return map_texts(blocks, attach)
 
@@ -222,7 +224,8 @@ def split_first_sentence(blocks: tuple[Block, ...]) -> tuple[Paragraph | None, t
     sentence, rest = split_summary(first.text, first.msgid)
     if not rest:
         return first, blocks[1:]
-    if not first.state:
+    is_localized = bool(first.state)
+    if not is_localized:
         return replace(first, text=sentence), (replace(first, text=rest, starts_alert=False), *blocks[1:])
     remainder = replace(first, text=rest, part="rest", starts_alert=False)
     return replace(first, text=sentence, part="first"), (remainder, *blocks[1:])

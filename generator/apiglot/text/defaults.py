@@ -25,7 +25,10 @@ _UNSET = (
 _SUBJECT = r"(?:(?:this|the) (?:field|value|property|option|parameter|setting|name)|this|it|field|value)"
 # The one condition that every default has: `if unset`, `when this field is omitted`.
 _IF_UNSET = rf"(?:if|when) (?:(?:it|this|this field|the field)(?: is|'s) |left )?{_UNSET}"
-_VALUE = r"(?P<value>`[^`]+`|\"[^\"`]*\"|'[^'`]*'|[\w/-][\w./:%-]*(?<![.:]))"
+_VALUE = (
+    r"(?P<value>`[^`]+`|\"[^\"`]*\"|'[^'`]*'"  # Quoted,
+    r"|[\w/-][\w./:%-]*(?<![.:]))"  # or one word without its final punctuation.
+)
 _UNIT = r"(?:(?:milli)?second|minute|hour|day|byte|pod|replica)"
 # What can follow the value: ` seconds`, ` (read/write)`.
 _TAIL = rf"(?: \(?(?P<unit>{_UNIT})s?\)?)?(?: ?\((?P<remark>[^()]*)\)| for backwards? compatibility)?"
@@ -34,10 +37,11 @@ _STATEMENTS = tuple(
     for pattern in (
         # `Defaults to 25%.`, `If unset, this field defaults to TCP.`, `[Default: 90s]`
         (
-            rf"\W?(?:optional[:.,] )?(?:{_IF_UNSET},? )?"
+            rf"\W?(?:optional[:.,] )?(?:{_IF_UNSET},? )?"  # `Optional: if unset, `
             rf"(?:(?:{_SUBJECT} )?(?:will )?(?:defaults? to|(?:be|is) defaulted to|has a default value of)"
-            rf"|(?:the )?defaults?(?: value)?(?: of this field)?(?: is|:| =)) {_VALUE}{_TAIL}(?:,? {_IF_UNSET})?"
-            r"(?:, which (?P<explanation>.*)|[.\]]*)"
+            r"|(?:the )?defaults?(?: value)?(?: of this field)?(?: is|:| =))"
+            rf" {_VALUE}{_TAIL}(?:,? {_IF_UNSET})?"  # `10 seconds if unset`
+            r"(?:, which (?P<explanation>.*)|[.\]]*)"  # `, which means no limit.`
         ),
         # Without "value" or "of", the word is a noun: "the default Room is used".
         rf"{_IF_UNSET}, the default (?:value of|value|of|(?=[`\"'])) ?{_VALUE}{_TAIL} (?:will be|is) used\.?",
@@ -60,9 +64,12 @@ _CONDITIONAL_REMARK = re.compile(
     r"|^(?:[kmgt]i?b?|[mn]?s|h|(?:min|sec|week)s?|%)$",
     re.IGNORECASE,
 )
+# `..., which applies unless a limit is set`.
+_CONDITIONAL_EXPLANATION = re.compile(r"\b(?:unless|except|otherwise|default)", re.IGNORECASE)
 # Any other claim about the default, which casts doubt on a stated one: `the default depends on`, `5 by default`.
 _OTHER_DEFAULT = re.compile(
-    r"(?<!are )\bdefault(?:s|ed)?(?: value)?(?: (?:to|is|becomes|will be|changes|depends|varies|differs|for|on)\b|:)"
+    r"(?<!are )\bdefault(?:s|ed)?(?: value)?"
+    r"(?: (?:to|is|becomes|will be|changes|depends|varies|differs|for|on)\b|:)"
     r"|[0-9\"`] by default",
     re.IGNORECASE,
 )
@@ -90,9 +97,10 @@ def find_stated_default(description: str) -> StatedDefault | None:
         follows_condition = not previous.endswith(".") and _CONDITIONAL_LEAD.match(previous)
         is_unconditional = block_kind == "paragraph" and not follows_condition
         stated = _parse_statement(sentence) if is_unconditional else None
+        describes_enum_value = block_kind.startswith("value ")
         if stated:
             defaults.setdefault((stated.text, stated.unit), stated)
-        elif _OTHER_DEFAULT.search(sentence) and not block_kind.startswith("value "):
+        elif _OTHER_DEFAULT.search(sentence) and not describes_enum_value:
             return None
         previous = sentence
     return next(iter(defaults.values())) if len(defaults) == 1 else None
@@ -119,7 +127,7 @@ def _read_statement(match: re.Match[str]) -> StatedDefault | None:
     parts = match.groupdict("")
     if _CONDITIONAL_LEAD.search(parts.get("lead", "")) or _CONDITIONAL_REMARK.search(parts["remark"]):
         return None
-    if re.search(r"\b(?:unless|except|otherwise|default)", parts.get("explanation", ""), re.IGNORECASE):
+    if _CONDITIONAL_EXPLANATION.search(parts.get("explanation", "")):
         return None
     text = parts["value"]
     for quote in "`\"'":

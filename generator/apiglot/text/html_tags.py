@@ -30,7 +30,7 @@ _HREF = re.compile(r"""\bhref=(["'])([^"'\s]+)\1""", re.IGNORECASE)
 _PLAIN_SCRIPT = "0123456789+-"
 # The Unicode forms of `_PLAIN_SCRIPT`, and the prefix for any other content, as in `2^n`.
 _SCRIPTS = {"sup": ("⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻", "^"), "sub": ("₀₁₂₃₄₅₆₇₈₉₊₋", "_")}
-_UNMARKED = frozenset({"st", "nd", "rd", "th", "®", "™", "©", "*", "†"})
+_INLINE_SUPERSCRIPTS = frozenset({"st", "nd", "rd", "th", "®", "™", "©", "*", "†"})
 """Superscripts that mean the same on the line."""
 _HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
 _SURROUNDINGS = dict.fromkeys(("div", "p", "summary", *_HEADINGS), ("", " ")) | {"q": ("“", "”")}
@@ -89,6 +89,7 @@ def _rewrite_element(name: str, attributes: str, content: str) -> str | None:
     if name in _AS_CODE.split("|"):
         return f"<code>{content}</code>"
     if name in _FORMATTING.split("|"):
+        # `parse_spans` reads these tags only without attributes.
         return f"<{name}>{content}</{name}>" if attributes else None
     before, after = _SURROUNDINGS.get(name, ("", ""))
     return f"{before}{content}{after}"
@@ -98,7 +99,8 @@ def _rewrite_anchor(attributes: str, content: str) -> str | None:
     """Reduce a web link to its `href`, and spell out a mail address. Any other link stays as typed."""
     target = _HREF.search(attributes)
     if target is None:
-        return None if "href" in attributes.lower() else content
+        has_unreadable_target = "href" in attributes.lower()
+        return None if has_unreadable_target else content
     _, url = target.groups()
     if url.startswith("mailto:"):
         address = url.removeprefix("mailto:")
@@ -110,6 +112,6 @@ def _write_script(content: str, digits: str, sign: str) -> str:
     """Write a superscript or subscript so that it keeps its meaning: `10<sup>9</sup>` is not 109."""
     if set(content) <= set(_PLAIN_SCRIPT):
         return content.translate(str.maketrans(_PLAIN_SCRIPT, digits))
-    if content in _UNMARKED:
+    if content in _INLINE_SUPERSCRIPTS:
         return content
     return f"{sign}{content}" if content.isalnum() else f"{sign}({content})"

@@ -19,9 +19,10 @@ Stage = Literal["", "alpha", "beta"]
 
 _HINTS = ("deprecated", "obsolete", "alpha", "beta", "feature", "immutable", "not", "n't", "read-only")
 """A description without any of these words is not examined."""
-# Go comments often lack the full stop before a stock sentence.
 _SENTENCE_BREAK = re.compile(
-    r"(?<=[.!?])(?<!e\.g\.)(?<!i\.e\.) +(?=\S)|(?<=\)) +(?=[A-Z(])"
+    r"(?<=[.!?])(?<!e\.g\.)(?<!i\.e\.) +(?=\S)"  # After a full stop.
+    r"|(?<=\)) +(?=[A-Z(])"  # `(Alpha) Using`
+    # Go comments often lack the full stop before a stock sentence.
     r"| +(?=Th(?:is|e) (?:\w+ )?(?:is|has been) |Deprecated:|DEPRECATED[: ]|Deprecated (?:in favou?r|for removal|use) )"
 )
 # The nouns by which a description refers to its own subject, and then the whole phrase: `this optional field`.
@@ -53,22 +54,27 @@ _ITSELF_DEPRECATED = re.compile(
 )
 # `This is an alpha field`, `This field is beta-level`, `alpha, gated by X`.
 _STAGE = re.compile(
-    rf"\W{{0,2}}(?:(?:note|warning)\W{{1,4}})?(?:this|{_THIS}) is (?:currently |still )?(?:an? |in )?(?:optional, )?"
+    rf"\W{{0,2}}(?:(?:note|warning)\W{{1,4}})?"  # `Note: `
+    rf"(?:this|{_THIS}) is (?:currently |still )?(?:an? |in )?(?:optional, )?"  # `this field is still in `
     r"(alpha|beta)(?:[ -]level)?"
-    rf"(?: {_THING}| stage|(?=[.,;]|$| and ))(?! in [0-9v])"
+    rf"(?: {_THING}| stage|(?=[.,;]|$| and ))"  # A noun, or the end of the clause,
+    r"(?! in [0-9v])"  # but no release: `an alpha field in 1.20`.
     r"|(alpha|beta), gated by",
     re.IGNORECASE,
 )
 # `(Alpha)` before `Using this field requires ...`.
 _STAGE_TAG = re.compile(rf"\((alpha|beta)\)(?= (?:needs|requires|(?:using )?{_THIS})\b)", re.IGNORECASE)
-# `(Alpha) ...` or `Beta: ...` at the very start.
+# These count only at the very start of a description.
 _STAGE_FIRST = re.compile(
-    r"[(\[](alpha|beta)[)\]]|(alpha|beta)[:.]|\w+ is an? (alpha|beta) (?:api|field|resource|type)\b",
+    r"[(\[](alpha|beta)[)\]]"  # `(Alpha)`
+    r"|(alpha|beta)[:.]"  # `Beta:`
+    r"|\w+ is an? (alpha|beta) (?:api|field|resource|type)\b",  # `Lamp is an alpha resource`
     re.IGNORECASE,
 )
 # `This field requires the Foo feature gate`, `only honored by ...`.
 _NEEDS = re.compile(
-    rf"(?:\((?:alpha|beta)\) |(?:alpha|beta), )?(?:(?:using )?(?:this|the {_THING}|an?|\w+ API enablement)\b.*?)?"
+    r"(?:\((?:alpha|beta)\) |(?:alpha|beta), )?"  # `(Alpha) `
+    rf"(?:(?:using )?(?:this|the {_THING}|an?|\w+ API enablement)\b.*?)?"  # The subject: `Using this field `.
     r"\b(?:requires?|needs?|gated by|depends on|available only when|only available when|only honored by"
     r"|only populated if|toggled by|only enabled with)\b"
     r"|the \w+ feature[ -]gate must be enabled to use",
@@ -78,7 +84,9 @@ _NEEDS = re.compile(
 _GATE_STAGE = re.compile(r"feature[ -]gates? \((alpha|beta)\)|\b(alpha|beta) (?:\S+ )?feature[ -]gate", re.IGNORECASE)
 # `the Foo feature gate`, `Foo and Bar feature gates`, `--feature-gates=Foo=true`.
 _GATE = re.compile(
-    r"`?\b(?!This\b|The\b|An?\b)([A-Z]\w+)`?(?: and `?([A-Z]\w+)`?)? (?:[Ff]eature[ -][Gg]ates?|feature)\b"
+    r"`?\b(?!This\b|The\b|An?\b)([A-Z]\w+)`?"  # `Foo`, but not the first word of `This feature`.
+    r"(?: and `?([A-Z]\w+)`?)?"  # ` and Bar`
+    r" (?:[Ff]eature[ -][Gg]ates?|feature)\b"
     r"|--feature-gates=(\w+)=true"
 )
 # The parts of `_IMMUTABLE`.

@@ -60,7 +60,7 @@ _LINKS = (
     rf"\[(?P<label>{_LABEL})\]\((?P<target>{_TARGET}|{PAGE_SCHEME}[^\s()]+)\)",
     # The result of `mail_link`. One that is only typed is no markup here, because msgids depend on that.
     rf"\[(?P<recipient>[^\[\]]+)\]\({URL_END}(?P<mail>mailto:[^\s()<>\"`\\]+)\)",
-    # `[text](<https://host/x>)`. With a language, which may be empty, it is the result of `titled_url`.
+    # `[text](<https://host/x>)`. `titled_url` appends `{lang=en}` or `{lang=}`, which makes `lang` the last group.
     rf"\[(?P<title>{_LABEL})\]\(<(?P<titled_url>{ENCLOSED_URL})>\)(?:\{{lang=(?P<lang>[a-z]*)\}})?",
     # `https://host/a_(b)`
     rf"(?<![A-Za-z0-9])(?P<address>{BARE_URL})",
@@ -80,7 +80,8 @@ _HTML_LINK = (
 )
 
 _UNMARKED = f"[^{OPENING}{CLOSING}]"
-_SETTLED = rf"(?>(?:{_UNMARKED}++|{OPENING_UNDERSCORE}{{1,2}}{_UNMARKED}++{CLOSING_UNDERSCORE}{{1,2}})+)"
+_NESTED_PAIR = rf"{OPENING_UNDERSCORE}{{1,2}}{_UNMARKED}++{CLOSING_UNDERSCORE}{{1,2}}"
+_SETTLED = rf"(?>(?:{_UNMARKED}++|{_NESTED_PAIR})+)"
 """The words between two settled marks. A pair of underscores may be among them."""
 _SETTLED_STRONG = (
     rf"(?:{OPENING_STAR}{{2,3}}|{OPENING_UNDERSCORE}{{2}})"
@@ -99,22 +100,31 @@ _IN_BACKTICKS = "`[^`]*`"
 _STAR_STRONG = (
     rf"{_OUTSIDE}(?P<stars>\*\*\*?)"
     r"(?P<star_strong>(?:[\w\"'\u201c\u2018(\[<]|(?=`))"  # It starts with a word, a quote, a bracket or code.
-    rf"(?:{_IN_BACKTICKS}|[^*`]){{1,1000}}?(?<!\s)|{_CJK_LETTER})"
-    r"(?P=stars)(?![A-Za-z0-9*{/])"
+    rf"(?:{_IN_BACKTICKS}|[^*`]){{1,1000}}?(?<!\s)"  # It has stars only in code, and no final space.
+    rf"|{_CJK_LETTER})"  # Or it is a word of one character.
+    r"(?P=stars)(?![A-Za-z0-9*{/])"  # No word, variable or path follows.
 )
 # `__Note__`, but not the name `__init__`.
-_UNDERSCORE_STRONG = rf"{_OUTSIDE}__(?P<underscore_strong>[A-Z][^_`*]{{1,200}}(?<!\s))__(?![\w{{/])"
+_UNDERSCORE_STRONG = (
+    rf"{_OUTSIDE}__"
+    rf"(?P<underscore_strong>[A-Z][^_`*]{{1,200}}(?<!\s))"  # It starts with a capital, and has no final space.
+    rf"__(?![\w{{/])"  # No word, variable or path follows.
+)
 # `*not*`, but not `*prod*.yaml`.
 _STAR_EMPHASIS = (
     rf"{_OUTSIDE}\*"
-    rf"(?P<star_emphasis>{_LETTER}(?:{_IN_BACKTICKS}|{_IN_PHRASE}){{0,200}}[\w.!?:])"
-    r"\*(?![A-Za-z0-9*{/_]|\.\w)"
+    rf"(?P<star_emphasis>{_LETTER}"  # It starts with a letter,
+    rf"(?:{_IN_BACKTICKS}|{_IN_PHRASE}){{0,200}}"  # continues with words or code,
+    r"[\w.!?:])"  # and ends with a word or its punctuation.
+    r"\*(?![A-Za-z0-9*{/_]|\.\w)"  # No word, path or file extension follows.
 )
 # `_any_`, but not `_id_field`.
 _UNDERSCORE_EMPHASIS = (
     rf"{_OUTSIDE}_"
-    rf"(?P<underscore_emphasis>{_LETTER}(?:{_IN_BACKTICKS}|(?! _){_IN_PHRASE}){{0,200}}?(?:[^\W_]|[.!?:]))"
-    r"_(?![\w*{/]|\.\w)"
+    rf"(?P<underscore_emphasis>{_LETTER}"  # It starts with a letter,
+    rf"(?:{_IN_BACKTICKS}|(?! _){_IN_PHRASE}){{0,200}}?"  # continues with words or code, but no second `_name`,
+    r"(?:[^\W_]|[.!?:]))"  # and ends with a word or its punctuation.
+    r"_(?![\w*{/]|\.\w)"  # No word, path or file extension follows.
 )
 
 _ALTERNATIVES = (
@@ -138,27 +148,50 @@ _KINDS: dict[str, Literal["strong", "emphasis", "code"]] = {
     "b": "strong", "strong": "strong", "i": "emphasis", "em": "emphasis", "code": "code", "tt": "code",
 }  # fmt: skip
 # A quick test: a text without any of these has no markup.
-_HINTS = re.compile(rf"[`*<]|://|\(apiglot:|(?<!\w)_|^#|\\[*_<>#|`\[\]~]|\]\[|{stand_ins.ANY}")
-# Code in backticks or `<code>a</code>`, the target of `[a](/b)`, a tag such as `<a href="/b">`, or a URL.
+_HINTS = re.compile(
+    r"[`*<]"  # Code, emphasis or a tag.
+    r"|://|\(apiglot:"  # A link.
+    r"|(?<!\w)_"  # `_any_`
+    r"|^#"  # A heading.
+    r"|\\[*_<>#|`\[\]~]"  # An escaped sign.
+    r"|\]\["  # `[Role][google.iam.v1.Role]`
+    rf"|{stand_ins.ANY}"
+)
 _CODE_OR_URL = re.compile(
-    r"(?<!`)(?P<fence>`+)(?!`).{1,1000}?(?<!`)(?P=fence)(?!`)|<(?P<tag>(?i:code|tt|kbd|samp|var))>[^<>]*</(?P=tag)>"
-    rf"|(?<=\]\()[^\s()]+(?=\))|(?<=\]\(){_TARGET}|<{ENCLOSED_URL}>|<[A-Za-z]+ [\w-]+=[^<>]*>|(?P<address>{BARE_URL})",
+    r"(?<!`)(?P<fence>`+)(?!`).{1,1000}?(?<!`)(?P=fence)(?!`)"  # Code in backticks.
+    r"|<(?P<tag>(?i:code|tt|kbd|samp|var))>[^<>]*</(?P=tag)>"  # `<code>a</code>`
+    r"|(?<=\]\()[^\s()]+(?=\))"  # The target of `[a](/b)`.
+    rf"|(?<=\]\(){_TARGET}"  # A target with parentheses.
+    rf"|<{ENCLOSED_URL}>"  # `<https://host/x>`
+    r"|<[A-Za-z]+ [\w-]+=[^<>]*>"  # `<a href="/b">`
+    rf"|(?P<address>{BARE_URL})",
     re.DOTALL,
 )
 # `matches *foo*`, `e.g. *foo* or *bar*`: patterns for names.
 _WILDCARD_LEAD = re.compile(
     r"(?:\b(?:globs?|wildcards?|patterns?|match(?:es|ing)?|like)|e\.g\.),?[ :(]+\*\w", re.IGNORECASE
 )
-# `## Known limits`; `# of nodes` is a number.
-_HEADING = re.compile(r"#{1,6} +(?![a-z])(?=[^\W_])((?:(?!\. ).){1,120}?)(?<![.;,\s])(?: +#+)?")
+_HEADING = re.compile(
+    r"#{1,6} +(?![a-z])(?=[^\W_])"  # `## Known limits`, but `# of nodes` is a number.
+    r"((?:(?!\. ).){1,120}?)"  # The title is short, and has no second sentence.
+    r"(?<![.;,\s])"  # It does not end like a sentence or a clause.
+    r"(?: +#+)?"  # Optional closing marks.
+)
 # `\*` and its like, which Markdown shows without the backslash.
 ESCAPED = re.compile(r"\\([*_<>#|`\[\]~])")
-# Evidence of a regular expression: `\d`, `^`, `[a-z]`, `.*`.
-_REGEX_SYNTAX = re.compile(r"\\[^*_<>#|`\[\]~]|\\$|[$^]|\[[^\]]*\w-\w|[.)\]][*+?]")
+# Evidence of a regular expression.
+_REGEX_SYNTAX = re.compile(
+    r"\\[^*_<>#|`\[\]~]|\\$"  # A backslash that escapes no markup: `\d`.
+    r"|[$^]"  # An anchor.
+    r"|\[[^\]]*\w-\w"  # `[a-z]`
+    r"|[.)\]][*+?]"  # `.*`, `(a)+`
+)
 # `More info: `, `Докладніше: `, `see `: these introduce further reading, not a value.
 _FURTHER_READING = re.compile(
     r"\b(?:see|see also|visit|read|див\.|more info(?:rmation)?:) $"
-    r"|(?:^|[.!?)] )(?!.*(?:ur[il]|point|address|host|server|default|example|value))[^.:!?]+: $",
+    r"|(?:^|[.!?)] )"  # Or a new sentence in any language,
+    r"(?!.*(?:ur[il]|point|address|host|server|default|example|value))"  # which announces no value,
+    r"[^.:!?]+: $",  # and ends with a colon.
     re.IGNORECASE,
 )
 _MAX_LEAD_LENGTH = 40
@@ -190,6 +223,11 @@ class Span(Record, frozen=True, kw_only=True):
     def is_bare_url(self) -> bool:
         """Whether the author wrote only a URL, so that any title is Apiglot's."""
         return self.kind == "link" and self.typed == self.href
+
+    @property
+    def has_label(self) -> bool:
+        """Whether the author gave a link a text other than its URL."""
+        return self.kind == "link" and not self.is_bare_url and self.text != self.href
 
     @property
     def page(self) -> tuple[str, str] | None:
@@ -246,7 +284,8 @@ def plain_text(text: str) -> str:
         return text
     parts = []
     for span in parse_spans(text):
-        is_literal = span.kind in {"text", "code"} or span.text == span.href
+        shows_url = span.text == span.href
+        is_literal = shows_url or span.kind in {"text", "code"}
         parts.append(span.text if is_literal else plain_text(span.text))
     return "".join(parts)
 
@@ -264,8 +303,7 @@ def iter_nested_spans(text: str) -> Iterator[Span]:
     """Yield every span in reading order, each followed by the spans inside it."""
     for span in parse_spans(text):
         yield span
-        has_label = span.kind == "link" and not span.typed and span.text != span.href
-        if has_label or span.kind in {"strong", "emphasis"}:
+        if span.has_label or span.kind in {"strong", "emphasis"}:
             yield from iter_nested_spans(span.text)
 
 
@@ -305,18 +343,18 @@ def mask_markup(text: str) -> str:
 def locate_links(text: str) -> Iterator[tuple[int, Span]]:
     """Yield each link with the position of its URL in the text. URLs in code are not links."""
     spans = iter_leaf_spans(text)
-    text = restore_signs(text, keep_positions=True)
+    typed = restore_signs(text, keep_positions=True)
     position = 0
     for span in spans:
         if span.kind != "link":
-            start = text.find(span.text, position)
+            start = typed.find(span.text, position)
             if start >= 0:
                 position = start + len(span.text)
             continue
-        if not span.is_bare_url and span.text != span.href and text.startswith(f"[{span.text}](", position):
+        if span.has_label and typed.startswith(f"[{span.text}](", position):
             # Skip the label, which can contain the URL too.
             position += len(span.text)
-        start = text.find(span.href, position)
+        start = typed.find(span.href, position)
         if start >= 0:
             yield start, span
             position = start + len(span.href)
@@ -358,7 +396,7 @@ def _make_markup_span(match: re.Match[str], text: str) -> Span | None:  # noqa: 
             span = Span(kind="link", text=match["alt"] or content, href=content, is_image=True)
         case "address":
             span = _make_url_span(match, text)
-        case "lang":
+        case "lang":  # The result of `titled_url`, which still counts as a bare URL.
             url = match["titled_url"]
             span = Span(kind="link", text=match["title"], href=url, typed=url, lang=content)
         case "protobuf_label":

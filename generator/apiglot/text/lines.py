@@ -48,8 +48,8 @@ _TERM_BEGINS = re.compile(r"""(?<=[.)\]]) (?=(?:'[^'\s]+'|"[^"\s]+"|`[^`\s]+`) -
 _LABEL = re.compile(r"""[`"']*[\w./-]+[`"']*(?: \([^)]*\))?: """)
 # `the values are * a * b`: bullets without a colon before them.
 _INTRODUCED = re.compile(r"\b(?:to|are|is|be|of)$")
-# `10 - 1`, `f(x) - g(y)`: a minus, no bullet.
-_SUM = re.compile(r"[\w)\]]+\)$|\d+$")
+# Either side of `10 - 1` or `f(x) - g(y)`, whose dash is no bullet.
+_OPERAND = re.compile(r"[\w)\]]+\)$|\d+$")
 # `... - b If both are set, a wins`: the text after the last entry.
 _RESUMED = re.compile(r"""(?<=[\w)\]"'`]) (?=(?:If|When|This|The|These|Note|Apart) )""")
 _BULLET_WIDTH = len(" - ")
@@ -58,17 +58,23 @@ _MIN_ITEM_WORDS = 3
 _WORD_COUNT_WINDOW = 400
 
 # Code and tables keep their markup.
-_KEPT = r"(?P<code>(?:^|(?<=\n)) *(?:```|~~~).*?(?:\n *(?:```|~~~)|$(?!\n))|`[^`\n]+`|(?:^|(?<=\n)) *\|[^\n]*)"
-# `<br />`, `<li>`; `<p>` only where a paragraph may begin: `<host>:<p>` is a port.
+_CODE_OR_TABLE = (
+    r"(?P<code>(?:^|(?<=\n)) *(?:```|~~~).*?(?:\n *(?:```|~~~)|$(?!\n))"  # A fenced block, which may be unclosed.
+    r"|`[^`\n]+`"  # A code span.
+    r"|(?:^|(?<=\n)) *\|[^\n]*)"  # A table row.
+)
+# The `p` of a `<p>` at the start of a line, or after a tag or a sentence. In `<host>:<p>`, it is a port.
+_PARAGRAPH_START = r"(?:(?<=[\n>]<)|(?<=[.:!?)] <)|(?<=\A<))p"
+# `<br />`, `<ul>`, `</li>`, `<p>`.
 _TAG = re.compile(
-    rf"{_KEPT}|(?P<tag><(?:br ?/?|/?[uo]l|/?li|/p|(?:(?<=[\n>]<)|(?<=[.:!?)] <)|(?<=\A<))p)>)[ \n]*",
+    rf"{_CODE_OR_TABLE}|(?P<tag><(?:br ?/?|/?[uo]l|/?li|/p|{_PARAGRAPH_START})>)[ \n]*",
     re.DOTALL | re.IGNORECASE,
 )
 _TAG_HINT = re.compile(r"<(?:br|li|p)\b", re.IGNORECASE)
 # `[App Role]: https://host/x "Title"`, a line of its own.
 _DEFINITION = re.compile(r"^ {0,3}\[([^\[\]\n]+)\]: *<?(https?://[^\s<>]+)>?(?: +[\"'(][^\n]*)?$\n?", re.MULTILINE)
 # `[text][x]`, `[x][]`, `[x]`.
-_REFERENCE = re.compile(rf"{_KEPT}|\[(?P<text>[^\[\]]+)\](?:\[(?P<name>[^\[\]]*)\])?(?![(\[:])", re.DOTALL)
+_REFERENCE = re.compile(rf"{_CODE_OR_TABLE}|\[(?P<text>[^\[\]]+)\](?:\[(?P<name>[^\[\]]*)\])?(?![(\[:])", re.DOTALL)
 
 
 def normalize_text(description: str) -> str:
@@ -140,7 +146,10 @@ def convert_markup(text: str) -> Markup:
 
 
 def _inline_reference_links(text: str, consumed: list[str]) -> str:
-    """Turn reference links into inline links. An unused definition becomes a link of its own."""
+    """Turn reference links into inline links. An unused definition becomes a link of its own.
+
+    The labels of the removed definitions are appended to `consumed`.
+    """
     targets = {_normalize_label(match[1]): match[2] for match in _DEFINITION.finditer(text)}
     used: set[str] = set()
 
@@ -167,13 +176,17 @@ def _normalize_label(text: str) -> str:
 def split_joined_lists(lines: Sequence[str]) -> Iterator[str]:
     """Yield the lines, with one list item on each."""
     for index, (line, fenced) in enumerate(mark_fenced_lines(lines)):
-        if fenced or not _HINT.search(line) or (line.startswith("    ") and not MARKER.match(line)):
+        if fenced or not _HINT.search(line) or _is_indented_code(line):
             yield line
         else:
-            following = lines[index + 1] if index + 1 < len(lines) else ""
+            next_line = lines[index + 1] if index + 1 < len(lines) else ""
             yield from (
-                _split_bullets(line, following) or _split_numbered_items(line, following) or _TERM_BEGINS.split(line)
+                _split_bullets(line, next_line) or _split_numbered_items(line, next_line) or _TERM_BEGINS.split(line)
             )
+
+
+def _is_indented_code(line: str) -> bool:
+    return line.startswith("    ") and not MARKER.match(line)
 
 
 def mark_fenced_lines(lines: Iterable[str]) -> Iterator[tuple[str, bool]]:
@@ -189,23 +202,23 @@ def mark_fenced_lines(lines: Iterable[str]) -> Iterator[tuple[str, bool]]:
             yield line, bool(fence)
 
 
-def _split_bullets(line: str, following: str) -> list[str]:
+def _split_bullets(line: str, next_line: str) -> list[str]:
     """Split a line of joined bullets; return no lines if it has none."""
     if marker := MARKER.match(line):
-        return _split_bulleted_item(line, marker, following)
+        return _split_bulleted_item(line, marker, next_line)
 
     masked = _mask_code_and_parentheses(line)
     for mark in ("-", "*"):
         places = _find_possible_bullets(masked, mark)
-        begin = _find_list_start(masked, places, following) if places else None
+        begin = _find_list_start(masked, places, next_line) if places else None
         if begin is not None:
             others = _find_item_starts(masked, places, begin, starts_inside_line=True)
             lead = line[:begin].rstrip()
-            return _split_at_items(line, [begin, *others], lead, mark, following)
+            return _split_at_items(line, [begin, *others], lead, mark, next_line)
     return []
 
 
-def _split_bulleted_item(line: str, marker: re.Match[str], following: str) -> list[str]:
+def _split_bulleted_item(line: str, marker: re.Match[str], next_line: str) -> list[str]:
     """Split a line that starts with a marker at the further bullets of that kind."""
     mark = marker["mark"]
     if mark not in "-*•":
@@ -213,7 +226,7 @@ def _split_bulleted_item(line: str, marker: re.Match[str], following: str) -> li
     masked = _mask_code_and_parentheses(line)
     begin = marker.end() - _BULLET_WIDTH
     others = _find_item_starts(masked, _find_possible_bullets(masked, mark), begin, starts_inside_line=False)
-    return _split_at_items(line, [begin, *others], "", mark, following) if others else []
+    return _split_at_items(line, [begin, *others], lead="", mark=mark, next_line=next_line) if others else []
 
 
 def _find_possible_bullets(masked: str, mark: str) -> list[int]:
@@ -226,7 +239,7 @@ def _mask_code_and_parentheses(line: str) -> str:
     return _BRACKETED.sub(lambda match: f"({'x' * (len(match[0]) - 2)})", masked)
 
 
-def _find_list_start(masked: str, places: list[int], following: str) -> int | None:
+def _find_list_start(masked: str, places: list[int], next_line: str) -> int | None:
     """Return where a joined list starts: after a colon, or after a full stop if more items follow."""
     for place in places:
         if masked[place - 1] == ":":
@@ -238,7 +251,7 @@ def _find_list_start(masked: str, places: list[int], following: str) -> int | No
     after_stop = [place for place in places if masked[place - 1] in ".;|"]
     if not after_stop:
         return None
-    continued = bool(following.strip()) and (following.startswith("  ") or bool(MARKER.match(following)))
+    continued = bool(next_line.strip()) and (next_line.startswith("  ") or bool(MARKER.match(next_line)))
     return after_stop[0] if len(after_stop) > 1 or continued else None
 
 
@@ -250,11 +263,12 @@ def _find_item_starts(masked: str, places: list[int], begin: int, *, starts_insi
     places = [place for place in places if place > begin]
     first = masked[begin + _BULLET_WIDTH :]
     # If the first item starts with a term, as in `All: each stage`, only another term starts an item.
-    for shape in (_QUOTED, _LABEL):
-        if shape.match(first):
-            alike = [place for place in places if shape.match(masked, place + _BULLET_WIDTH)]
-            if alike or shape is _LABEL:
-                return alike
+    if _QUOTED.match(first):
+        quoted = [place for place in places if _QUOTED.match(masked, place + _BULLET_WIDTH)]
+        if quoted:
+            return quoted
+    if _LABEL.match(first):
+        return [place for place in places if _LABEL.match(masked, place + _BULLET_WIDTH)]
     has_punctuation = any(masked[place - 1] in ".;," for place in places)
     # Items without punctuation, as in `must be unset: - spec.hostPID - spec.hostIPC`.
     if starts_inside_line and not has_punctuation:
@@ -281,20 +295,20 @@ def _is_subtraction(masked: str, place: int) -> bool:
     item_start = place + _BULLET_WIDTH
     after = masked[item_start : item_start + 40].split(" ", 1)[0].rstrip(".,;")
     are_variables = len(before) == 1 and len(after) == 1
-    return are_variables or bool(_SUM.search(before) and _SUM.search(after))
+    return are_variables or bool(_OPERAND.search(before) and _OPERAND.search(after))
 
 
-def _split_at_items(line: str, splits: list[int], lead: str, mark: str, following: str) -> list[str]:
+def _split_at_items(line: str, splits: list[int], lead: str, mark: str, next_line: str) -> list[str]:
     """Return the introduction, the items, and after a blank line any text that follows the list."""
     items = [line[place + _BULLET_WIDTH : end].strip() for place, end in pairwise([*splits, len(line)])]
     rest = ""
     # The next paragraph may have been joined too: `- At most 20. - Same action. When given, set it.`
     starts_with_term = _LABEL.match(items[0]) or _QUOTED.match(items[0])
-    if len(items) > 1 and not following.strip() and not starts_with_term:
+    if len(items) > 1 and not next_line.strip() and not starts_with_term:
         items[-1], rest = _split_last_item(items)
     lines = []
     if lead:
-        lines = _split_bullets(lead, following="") or [lead]
+        lines = _split_bullets(lead, next_line="") or [lead]
     lines += [f"{_indentation(line)}{mark} {item}" for item in items]
     return [*lines, "", _indentation(line) + rest] if rest else lines
 
@@ -306,12 +320,13 @@ def _split_last_item(items: list[str]) -> tuple[str, str]:
         if further_sentences:
             return items[-1], ""
     item, rest = split_sentence_for_msgid(items[-1])
+    # If items have no full stops, a word such as `If` or `The` shows where the last one ends.
     if not items[0].endswith(".") and (match := _RESUMED.search(item)):
         return items[-1][: match.start()], items[-1][match.end() :]
     return item, rest
 
 
-def _split_numbered_items(line: str, following: str) -> list[str]:
+def _split_numbered_items(line: str, next_line: str) -> list[str]:
     """Split a line of joined numbered items; return no lines if it has none."""
     marker = MARKER.match(line)
     starts: list[int] = []
@@ -330,12 +345,13 @@ def _split_numbered_items(line: str, following: str) -> list[str]:
     while next_item := re.compile(rf"(?<= ){number + 1}\{delimiter} +(?=\D)").search(line, starts[-1]):
         starts.append(next_item.start())
         number += 1
-    if len(starts) == 1 and (marker or not following.strip()):
+    # A single item is split from the text before it only if the list can go on in the next line.
+    if len(starts) == 1 and (marker or not next_line.strip()):
         return []
     lead = line[: starts[0]].rstrip()
     entries = [_indentation(line) + line[start:stop].strip() for start, stop in pairwise([*starts, len(line)])]
     rest = ""
-    if len(entries) > 1 and not following.strip():
+    if len(entries) > 1 and not next_line.strip():
         entries[-1], rest = _split_last_item(entries)
     lines = [lead, *entries] if lead else entries
     return [*lines, "", _indentation(line) + rest] if rest else lines

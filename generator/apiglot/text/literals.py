@@ -21,7 +21,7 @@ Kind = Literal["code", "url", "uri", "fence", "other"]
 
 _CODE_SPAN = re.compile(r"(?<!`)(`+)(?!`).{1,1000}?(?<!`)\1(?!`)", re.DOTALL)
 # A page also has backslash escapes. They are matched so that an escaped backtick opens nothing.
-_PAGE_CODE_SPAN = re.compile(r"\\.|(`++)[^\n]+?(?<!`)\1(?!`)|`+")
+_PAGE_CODE_SPAN = re.compile(r"\\.|(?P<span_fence>`++)[^\n]+?(?<!`)(?P=span_fence)(?!`)|`+")
 # A block without its closing fence matches too, so that its lines are read only once.
 _FENCED_BLOCK = re.compile(
     r"^(?P<margin>[ \t>]*+)(?P<fence>`{3,}+(?!.*`)|~{3,}+).*"
@@ -40,8 +40,11 @@ _ENCLOSED_URL = re.compile(
     r"|(?<=\]\()(?:[^\s()<>\"`]|\([^\s()<>\"`]*\))+(?=\))"  # the target of a link
     r"|(?<==\")[^\s<>\"`]+(?=\")|(?<==')[^\s<>\"'`]+(?=')"  # an HTML attribute
 )
-# `/{id}`, `:<port>`, `[::1]`.
-_VARIABLE = r"\{[\w.:-]+\}|(?<=[/:=.@?&#-])<(?!br>)[\w.:-]+>|(?<=//)\[[0-9A-Fa-f:.]+\]"
+_VARIABLE = (
+    r"\{[\w.:-]+\}"  # `/{id}`
+    r"|(?<=[/:=.@?&#-])<(?!br>)[\w.:-]+>"  # `:<port>`
+    r"|(?<=//)\[[0-9A-Fa-f:.]+\]"  # `//[::1]`
+)
 # `host:port`, `user@host`, `my_host`, `a\_b`: a page ends its link here, but no prose follows yet.
 _CONTINUATION = re.compile(rf"[.:$-]?(?:{_VARIABLE})|(?:[:@]|\\?_)[A-Za-z0-9]")
 _REST_OF_URL = re.compile(rf"(?:{_VARIABLE}|\\_|[A-Za-z0-9\-._~:/?#@!$&()*+,;=%])*")
@@ -106,7 +109,7 @@ def find_page_code(page: str) -> list[LiteralText]:
     """Return the fenced blocks and the code spans of a Markdown page in reading order."""
     blocks = find_fenced_blocks(page)
     matches = _PAGE_CODE_SPAN.finditer(mask_literals(page, blocks))
-    spans = [LiteralText("code", match.start(), match[0]) for match in matches if match[1]]
+    spans = [LiteralText("code", match.start(), match[0]) for match in matches if match["span_fence"]]
     return sorted((*blocks, *spans), key=lambda literal: literal.start)
 
 
@@ -153,7 +156,7 @@ def _scan(text: str, patterns: dict[Kind, re.Pattern[str]]) -> Iterator[LiteralT
         if not is_scheme or literal.end > first.end():
             yield literal
 
-        end = max(literal.end, first.start() + 1)
+        end = max(literal.end, first.start() + 1)  # Advance even after an empty match.
         overtaken = [kind for kind, match in upcoming.items() if match.start() < end]
         for kind in overtaken:
             if following := patterns[kind].search(text, end):

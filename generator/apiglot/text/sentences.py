@@ -16,10 +16,10 @@ _STOP = re.compile(r"[.!?…]+[\"'”’»)\]]*(?=[ \t\n]|$)|[。！？]")  # no
 _CODE = re.compile(r"(?<!`)(`+)(?!`).{1,1000}?(?<!`)\1(?!`)|\*\*[^\s*][^*]{1,1000}\*\*", re.DOTALL)
 # A character that can precede a word, as in `(e.g. roots`.
 _WORD_BEGINS = re.compile(r"[\s(\[\"'“«/]")
-_OPEN, _CLOSED = "([", ")]"
+_OPENING_BRACKETS, _CLOSING_BRACKETS = "([", ")]"
 _FULL_WIDTH_STOP = re.compile("[。！？]")  # noqa: RUF001
 _FULL_WIDTH_BRACKET = re.compile("[（［「『【《“]|(?P<closing>[）］」』】》”])")  # noqa: RUF001
-_ENCLOSED_STOP = re.compile("[。！？]+[）］」』】》”)]+(?P<rest>(?=[。！？、，；：的等之\u3041-\u3096]))?")  # noqa: RUF001
+_ENCLOSED_STOP = re.compile("[。！？]+[）］」』】》”)]+(?P<continuation>(?=[。！？、，；：的等之\u3041-\u3096]))?")  # noqa: RUF001
 """A stop before closing brackets. The sentence continues if a particle or another sign follows them."""
 
 NEVER_FINAL = frozenset(
@@ -41,7 +41,7 @@ def split_sentence_for_msgid(text: str) -> tuple[str, str]:
     if "." not in text and not _STOP.search(text):
         return text, ""
     # The second search is for a bracket that is never closed.
-    end = _find_sentence_end(text, nested=False) or _find_sentence_end(text, nested=True) or len(text)
+    end = _find_sentence_end(text, in_brackets=False) or _find_sentence_end(text, in_brackets=True) or len(text)
     return text[:end], text[end:].lstrip()
 
 
@@ -64,7 +64,7 @@ def _move_stops_after_brackets(text: str) -> str:
     """Let a sentence end after its closing brackets, not before them. The length of the text stays the same."""
 
     def move_stop(match: re.Match[str]) -> str:
-        sentence_continues = match["rest"] is not None
+        sentence_continues = match["continuation"] is not None
         masked = "x" * len(match[0])
         return masked if sentence_continues else masked[:-1] + "。"
 
@@ -93,14 +93,14 @@ def _mask_code(text: str) -> str:
 
 
 @lru_cache(maxsize=16_384)
-def _find_sentence_end(text: str, *, nested: bool) -> int:
-    """Return where the first sentence ends, or 0. Full stops in brackets count only if `nested`."""
+def _find_sentence_end(text: str, *, in_brackets: bool) -> int:
+    """Return where the first sentence ends, or 0. Full stops in brackets count only if `in_brackets`."""
     masked = _mask_code(text)
     depth = start = 0
     for match in _STOP.finditer(masked):
-        if not nested:
+        if not in_brackets:
             before = masked[start : match.end()]
-            depth += sum(map(before.count, _OPEN)) - sum(map(before.count, _CLOSED))
+            depth += sum(map(before.count, _OPENING_BRACKETS)) - sum(map(before.count, _CLOSING_BRACKETS))
             start = match.end()
         if depth <= 0 and _ends_sentence(masked, match):
             return match.end()
@@ -110,14 +110,16 @@ def _find_sentence_end(text: str, *, nested: bool) -> int:
 def _ends_sentence(text: str, match: re.Match[str]) -> bool:
     """Return whether a match of `_STOP` is the end of a sentence."""
     following = text[match.end() : match.end() + 40].lstrip()
-    if not following or not match[0].startswith((".", "…")):
+    is_ambiguous = match[0].startswith((".", "…"))
+    if not following or not is_ambiguous:
         return True
     # The sentence continues in `Is set (it matters.) here`.
     if match[0].endswith(")") and following[0].islower():
         return False
     before = text[max(0, match.start() - 40) : match.start()]
     word = _WORD_BEGINS.split(before)[-1].lower()
-    if match[0].startswith(("..", "…")) or word in SELDOM_FINAL:
+    is_ellipsis = match[0].startswith(("..", "…"))
+    if is_ellipsis or word in SELDOM_FINAL:
         return following[:1].isupper()
     # A number at the very start is a list marker: `1. First`.
     is_list_marker = word.isdigit() and match.start() == len(word)

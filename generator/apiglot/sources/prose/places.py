@@ -33,7 +33,7 @@ DISPLAY_NAME = "x-displayName"
 # The kind of a collection is one of these prefixes and the kind of its members.
 LIST = "list of "
 MAP = "map of "
-_OPEN_MAP = "map with extensions of "
+_EXTENSIBLE_MAP = "map with extensions of "
 TEXTS = "texts"
 """A mapping or list whose values are all prose, such as OAuth scopes."""
 
@@ -66,7 +66,7 @@ _SHAPES = {
         "parameters": MAP + "parameter",
         "responses": MAP + "response",
         "securityDefinitions": MAP + "security scheme",
-        "paths": _OPEN_MAP + "path",
+        "paths": _EXTENSIBLE_MAP + "path",
         "webhooks": MAP + "path",
         "x-webhooks": MAP + "path",
     }),
@@ -79,7 +79,7 @@ _SHAPES = {
         "examples": MAP + "example",
         "securitySchemes": MAP + "security scheme",
         "links": MAP + "link",
-        "callbacks": MAP + _OPEN_MAP + "path",
+        "callbacks": MAP + _EXTENSIBLE_MAP + "path",
         "pathItems": MAP + "path",
         "mediaTypes": MAP + "media type",
     }),
@@ -89,7 +89,7 @@ _SHAPES = {
     "variable": _Shape(_DESCRIBED),
     "tag": _Shape((DISPLAY_NAME, *_SUMMARIZED), {"externalDocs": "link"}),
     "tag group": _Shape(("name",)),
-    "security scheme": _Shape(_DESCRIBED, {"flows": _OPEN_MAP + "flow", "scopes": TEXTS}),
+    "security scheme": _Shape(_DESCRIBED, {"flows": _EXTENSIBLE_MAP + "flow", "scopes": TEXTS}),
     "flow": _Shape((), {"scopes": TEXTS}),
     "path": _Shape(_SUMMARIZED, {
         **dict.fromkeys(METHODS, "operation"),
@@ -101,8 +101,8 @@ _SHAPES = {
         "externalDocs": "link",
         "parameters": LIST + "parameter",
         "requestBody": "body",
-        "responses": _OPEN_MAP + "response",
-        "callbacks": MAP + _OPEN_MAP + "path",
+        "responses": _EXTENSIBLE_MAP + "response",
+        "callbacks": MAP + _EXTENSIBLE_MAP + "path",
         "servers": LIST + "server",
         "x-codeSamples": LIST + "code sample",
         "x-code-samples": LIST + "code sample",
@@ -223,7 +223,8 @@ class ProseDocument:
 
     def locate(self, ref: str, start: SourceFile) -> Located | None:
         """Return the target of a `$ref` in one of its files, whatever its value is."""
-        if start is self.root.file and ref.startswith("#") and self.root.pointer != (0,):
+        is_first_document = self.root.pointer == (0,)
+        if start is self.root.file and ref.startswith("#") and not is_first_document:
             return None  # The file has several documents, and a pointer would lead into the first.
         return self._files.resolve(ref, start)
 
@@ -318,6 +319,7 @@ class ProseDocument:
                     values.append(((name,), value))
         elif node.kind in _SHAPES and isinstance(node.value, dict):
             for key in _SHAPES[node.kind].prose:
+                # A missing description is a place too, with an empty text.
                 if key in node.value or key == "description":
                     values.append(((key,), node.value.get(key, "")))
             for steps in self._prose_keys:
@@ -335,7 +337,8 @@ class ProseDocument:
             return "either"
         if kind == TEXTS or key == "description" or (kind, key) == ("info", "summary"):
             return "commonmark"
-        return "plain" if kind in _SHAPES and key in _SHAPES[kind].prose else "either"
+        is_standard_key = key in list_prose_keys(kind)
+        return "plain" if is_standard_key else "either"
 
     def list_tags(self, nodes: Sequence[SourceNode]) -> dict[str, ProsePlace]:
         """Return the place for the display name of each tag: the declared ones, then those that operations add.
@@ -414,8 +417,8 @@ def find_child_kind(kind: str, key: str) -> str:
     """Return the kind of a key's value in an object or mapping, or "" if it has no prose further down."""
     if kind.startswith(MAP):
         return kind.removeprefix(MAP)
-    if kind.startswith(_OPEN_MAP):
-        return "" if key.startswith("x-") else kind.removeprefix(_OPEN_MAP)
+    if kind.startswith(_EXTENSIBLE_MAP):
+        return "" if key.startswith("x-") else kind.removeprefix(_EXTENSIBLE_MAP)
     return _SHAPES[kind].children.get(key, "") if kind in _SHAPES else ""
 
 
@@ -430,8 +433,8 @@ def _iter_child_kinds(node: SourceNode) -> Iterator[tuple[str | int, str]]:
             yield from ((index, node.kind.removeprefix(LIST)) for index in range(len(node.value)))
     elif node.kind.startswith(MAP):
         yield from ((key, node.kind.removeprefix(MAP)) for key in node.value)
-    elif node.kind.startswith(_OPEN_MAP):
-        yield from ((key, node.kind.removeprefix(_OPEN_MAP)) for key in node.value if not key.startswith("x-"))
+    elif node.kind.startswith(_EXTENSIBLE_MAP):
+        yield from ((key, node.kind.removeprefix(_EXTENSIBLE_MAP)) for key in node.value if not key.startswith("x-"))
     elif node.kind in _SHAPES:
         kinds = _SHAPES[node.kind].children
         yield from ((key, kinds[key]) for key in node.value if key in kinds)

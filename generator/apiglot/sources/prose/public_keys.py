@@ -77,6 +77,7 @@ def remove_notes(value: Any, kind: str = "schema") -> Any:
     kept = {}
     for key, inner in value.items():
         inner_kind = classify_key(kind, key)
-        if inner_kind or not key.startswith(("x-", "$comment")):
+        is_note = not inner_kind and key.startswith(("x-", "$comment"))
+        if not is_note:
             kept[key] = remove_notes(inner, inner_kind or DATA)
     return kept

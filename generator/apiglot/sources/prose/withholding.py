@@ -76,6 +76,7 @@ def locate_unpublished(positions: Positions, internal: Withheld, hidden: Withhel
 
 
 def _locate_removed_parts(positions: Positions, internal: Withheld, hidden: Withheld) -> set[Origin]:
+    """Return the positions that only removed parts have. The names in `kept` and `removed` carry those positions."""
     public_requests = {operation.request for operation in hidden.api.operations()}
     public_types = {definition.name: definition for definition in hidden.api.definitions()}
     removed_parameters = {*internal.parameters, *hidden.parameters}
@@ -118,7 +119,7 @@ class InternalParts:
         self.changes: defaultdict[SourceFile, dict[Pointer, Any]] = defaultdict(dict)
         self._document = document
         self._unpublished = unpublished
-        self._values = unpublished.values
+        self._filtered_values = unpublished.values
         self._graph = NodeGraph(document, unpublished.parts, unpublished.exempt, obeys_marks=unpublished.obeys_marks)
 
         nodes = self._graph.nodes
@@ -160,7 +161,7 @@ class InternalParts:
 
     def filter_value(self, value: Any) -> Any:
         """Return an example without its internal fields, or UNSET if nothing of it may be shown."""
-        kept = self._values.get(Json(value))
+        kept = self._filtered_values.get(Json(value))
         if kept is None:
             return value
         return UNSET if kept is UNSET else kept.value
@@ -318,13 +319,13 @@ class InternalParts:
         spellings = [text, *_collect_values(example).values()]
         with suppress(ValueError, RecursionError):
             spellings.append(json.loads(text))
-        if any(Json(spelling) in self._values for spelling in spellings):
+        if any(Json(spelling) in self._filtered_values for spelling in spellings):
             self._remove_below(example, "serializedValue")
 
     def _replace_values(self, node: SourceNode) -> None:
         """Replace the values that have unpublished fields with their filtered forms."""
         for steps, value in _collect_values(node).items():
-            filtered = self._values.get(Json(value))
+            filtered = self._filtered_values.get(Json(value))
             if filtered is UNSET:
                 self._remove_below(node, *steps)
             elif filtered is not None:
@@ -333,7 +334,11 @@ class InternalParts:
     def _inline_moved_target(self, node: SourceNode) -> None:
         """Replace a reference to a list item that a removal would shift, such as `#/paths/~1a/get/parameters/2`."""
         target = self._document.follow(node)
-        if target is None or not any(isinstance(step, int) for step in target.pointer[1:]):
+        if target is None:
+            return
+        # The first step is the number of the document.
+        is_in_list = any(isinstance(step, int) for step in target.pointer[1:])
+        if not is_in_list:
             return
         changes = self.changes[target.file]
         for depth, step in enumerate(target.pointer):
@@ -366,7 +371,8 @@ def collect_changes(
     for file, pointers in used.items():
         if not file.is_data or _WHOLE_FILE in pointers:
             continue
-        if file in partly_used or INTERNAL.encode() in file.document.data:
+        has_unpublished_parts = file in partly_used or INTERNAL.encode() in file.document.data
+        if has_unpublished_parts:
             changes[file].update(dict.fromkeys(_iter_unused(file.values[0], (0,), pointers), UNSET))
     return {file: file_changes for file, file_changes in changes.items() if used.get(file)}
 

@@ -123,13 +123,14 @@ def parse_documents(
     values = parse_values(document, limits, usage)
     if trace:
         values = [(trace_value(value, document.origin.child(n)), line) for n, (value, line) in enumerate(values)]
+    is_named_by_user = not document.found
     importable: list[ParsedDocument] = []
     others: list[tuple[str, Any]] = []
     for value, line in values:
         place = f"{where}:{line}" if len(values) > 1 else where
         for item, pointer in _unwrap_list(value, ""):
             format_ = _detect_format(item, place, pointer)
-            if format_ == "crd" and document.found and _is_patch(item):
+            if format_ == "crd" and not is_named_by_user and _is_patch(item):
                 notes.add("patch", where, "a patch, not a whole CRD")
             elif format_ is None:
                 others.append((place, item))
@@ -137,7 +138,7 @@ def parse_documents(
                 importable.append(
                     ParsedDocument(format_, item, place, pointer, document.source, document.found, document, usage)
                 )
-    if not importable and not document.found:
+    if not importable and is_named_by_user:
         raise _explain_rejection(others, where)
     if not values:
         others.append((where, None))  # An empty file.

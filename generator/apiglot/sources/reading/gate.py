@@ -82,7 +82,8 @@ def open_gate(pattern: Path, source_root: Path | None, where: str) -> Gate:
     named = pattern.absolute()
     if named.as_posix().startswith(_DESCRIPTORS):
         return Gate(descriptor=named)
-    if not os.path.lexists(named):
+    may_be_glob = not os.path.lexists(named)
+    if may_be_glob:
         literal_parts = takewhile(lambda part: glob.escape(part) == part, pattern.parts)
         named = Path(*literal_parts).absolute()
     is_redirected = False
@@ -93,8 +94,9 @@ def open_gate(pattern: Path, source_root: Path | None, where: str) -> Gate:
         repository = next((parent for parent in (folder, *folder.parents) if (parent / ".git").exists()), None)
         # Other links above the source, such as /home, belong to the machine and not to a pull request.
         if link == named or repository or _is_in_working_directory(folder):
-            Gate(repository or folder, source_root).admit(link, where)
-            is_redirected |= not Gate(folder, source_root).contains(link)
+            Gate(repository or folder, source_root).admit(link, where)  # Raises if the link leads outside.
+            if not Gate(folder, source_root).contains(link):
+                is_redirected = True
     return Gate(named, source_root, is_redirected=is_redirected)
 
 

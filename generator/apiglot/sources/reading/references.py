@@ -34,11 +34,11 @@ _URL = re.compile(r"[a-z][a-z0-9+.-]*:|[/\\]{2}", re.IGNORECASE)
 _EXTENSION = re.compile(r"(?<=.)\.(?:json|ya?ml)#?\Z")
 """Matches `.yaml` in `pet.yaml`."""
 _TEXT_FILES = (".md", ".markdown", ".txt")
-_NAMED = re.compile(r"/(?:definitions|components/schemas)/(.*)", re.DOTALL)
+_DECLARED_POINTER = re.compile(r"/(?:definitions|components/schemas)/(.*)", re.DOTALL)
 """Captures `Pet` in `/components/schemas/Pet`."""
 _COLLECTIONS = ("definitions", "schemas", "$defs")
 _NOT_IN_NAMES = frozenset({*_COLLECTIONS, "components", "properties", "paths", "content", "schema"})
-_NESTING = frozenset({"$ref", "properties", "items", "additionalProperties", "allOf", "oneOf", "anyOf"})
+_NON_SCALAR_KEYWORDS = frozenset({"$ref", "properties", "items", "additionalProperties", "allOf", "oneOf", "anyOf"})
 
 
 class Target(NamedTuple):
@@ -161,8 +161,11 @@ class Resolver:
         match schema:
             case {"$ref": str(ref)} if len(schema) == 1 and not ref.startswith("#"):
                 target = self._try_find(ref)
-                if target and self._names.setdefault(target.at, name) == name:
-                    return target
+                if target:
+                    # If several schemas point to one file, the first names it, and the others stay references.
+                    self._names.setdefault(target.at, name)
+                    if self._names[target.at] == name:
+                        return target
         return Target(schema, at)
 
     def name_reference(self, ref: str, at: Position) -> str:
@@ -192,7 +195,7 @@ class Resolver:
         target = self._try_find(ref)
         if not target or _is_named(target.at):
             return schema
-        if not isinstance(target.value, dict) or _NESTING & target.value.keys():
+        if not isinstance(target.value, dict) or _NON_SCALAR_KEYWORDS & target.value.keys():
             return schema  # Not a scalar.
         return target.value | {key: value for key, value in schema.items() if key != "$ref"}
 
@@ -219,7 +222,7 @@ class Resolver:
         file = self._locate_file(ref)
         try:
             known = self.registry.documents.get(file)
-            text = (known.data if known else self._read(file)).decode("utf-8-sig")
+            text = (known.data if known else self._read_bytes(file)).decode("utf-8-sig")
         except _UnresolvedError as error:
             raise ValueError(str(error) or "the file does not exist") from None
         except UnicodeError:
@@ -228,7 +231,7 @@ class Resolver:
         return text
 
     def _declared_name(self, ref: str) -> str | None:
-        match = _NAMED.match(ref.partition("#")[2])
+        match = _DECLARED_POINTER.match(ref.partition("#")[2])
         if not match:
             return None
         name = unescape_segment(match[1])
@@ -276,12 +279,13 @@ class Resolver:
         return self._identifiers[file]
 
     def _load(self, file: str) -> Target:
+        """Return the content of a file. The first call parses it, and records it in the registry."""
         if file in self._files:
             return self._files[file]
         if self._document.file.is_redirected:
             raise _UnresolvedError("the source is a link to another folder; name that one, or set `source_root`")
         limits = self._context.limits
-        document = self.registry.documents.get(file) or InputFile(name=file, source="", data=self._read(file))
+        document = self.registry.documents.get(file) or InputFile(name=file, source="", data=self._read_bytes(file))
         self._size += len(document.data)
         if self._size > limits.size:
             message = f"larger than {limits.size:,} bytes with the files that it references; split the API"
@@ -294,6 +298,7 @@ class Resolver:
             content = trace_value(content, document.origin.child(0))
             self.registry.traced_files.append(document)
         target = Target(content, Position(file))
+        # Store the file before inlining, which can follow a reference back into it.
         self._files[file] = target
         self.registry.referenced_files.add(document.name)
         _bind_references(target, file)
@@ -313,7 +318,7 @@ class Resolver:
         value, _ = values[0]
         return value
 
-    def _read(self, file: str) -> bytes:
+    def _read_bytes(self, file: str) -> bytes:
         main = self._document.file
         if main.path is None:
             raise _UnresolvedError
@@ -379,13 +384,15 @@ def _descend(start: Target, pointer: str) -> Target | None:
     """Follow a JSON Pointer. An anchor, which does not start with a slash, gives None."""
     value, at = start
     anchor, *steps = pointer.split("/")
+    if anchor:
+        return None
     for step in map(unescape_segment, steps):
         children = {str(index): item for index, item in enumerate(value)} if isinstance(value, list) else value
         if not isinstance(children, dict) or step not in children:
             return None
         value = children[step]
         at = at.child(step)
-    return None if anchor else Target(value, at)
+    return Target(value, at)
 
 
 def _walk(start: Target) -> Iterator[Target]:

@@ -121,10 +121,12 @@ class AttributeReader:
                 )
 
     def _read_other_keyword(self, key: str, value: Any, attributes: Attributes, path: SchemaPath) -> None:
+        """Add a keyword that has no entry in `READERS` to `attributes`, or report it as omitted."""
         match key, value:
             case "examples", list():
                 attributes["examples"] = tuple(Example(value=Json(item, keep_order=self._is_rest)) for item in value)
             case "$defs" | "definitions", dict() if self._resolver:
+                # Naming a schema queues it, so it gets a definition even if nothing refers to it.
                 for name, schema in sorted(value.items()):
                     self._resolver.name_schema(Target(schema, path.at.child(key).child(name)))
             case "discriminator", {"propertyName": str(name), "mapping": _}:
@@ -163,7 +165,8 @@ class AttributeReader:
         """Keep a schema fragment verbatim in `other_rules`, and report if that hides descriptions or references."""
         fragment = Json(rule)
         attributes["other_rules"] = tuple(sorted({*attributes.get("other_rules", ()), fragment}, key=str))
-        if is_shown_raw and ('"description": "' in fragment.text or '"$ref": "' in fragment.text):
+        has_text_or_reference = '"description": "' in fragment.text or '"$ref": "' in fragment.text
+        if is_shown_raw and has_text_or_reference:
             explanation = "shown as JSON Schema, so its descriptions are not translated and its references not followed"
             first_keyword = min(rule)
             self._context.omit("raw-schema", first_keyword, explanation, path.at.child(first_keyword))

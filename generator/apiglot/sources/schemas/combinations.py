@@ -66,8 +66,8 @@ def flatten_schema(schema: dict[str, Any], prepare: _Prepare, *, structural: boo
         return Combined(schema)
     flattener = _Flattener(prepare, structural=structural, is_rest=is_rest)
     flattener.merge(schema)
-    # An open choice comes last, so that one which restricts the value has the first claim to the options.
-    for keyword, value in sorted(flattener.choices, key=lambda choice: _is_open(*choice)):
+    # A choice that accepts anything comes last, so that a restrictive one has the first claim to the options.
+    for keyword, value in sorted(flattener.choices, key=lambda choice: _accepts_anything(*choice)):
         if keyword == "not":
             flattener.add_negation(value)
         else:
@@ -75,7 +75,7 @@ def flatten_schema(schema: dict[str, Any], prepare: _Prepare, *, structural: boo
     return flattener.finish()
 
 
-def _is_open(keyword: str, branches: Any) -> bool:
+def _accepts_anything(keyword: str, branches: Any) -> bool:
     """Return whether a combination accepts every value, whatever its other alternatives say."""
     return keyword == "anyOf" and {} in branches
 
@@ -100,7 +100,7 @@ class _Flattener:
 
     def __init__(self, prepare: _Prepare, *, structural: bool, is_rest: bool) -> None:
         self._prepare = prepare
-        self._structural = structural
+        self._is_crd = structural
         self._is_rest = is_rest
         self.choices: list[tuple[str, Any]] = []
         """Each keyword with its value."""
@@ -139,14 +139,16 @@ class _Flattener:
 
     def _merge_keyword(self, key: str, value: Any) -> bool:
         """Merge one keyword, and return whether the flat schema now fully expresses it."""
-        old = self._flat.setdefault(key, value)
+        if key not in self._flat:
+            self._flat[key] = value
+        old = self._flat[key]
         if old is value:
             return True
         if Json(old) == Json(value):
             merge_origins(old, value)
             return True
         match key, old, value:
-            case "$ref", _, _ if not self._structural:
+            case "$ref", _, _ if not self._is_crd:
                 self._bases.append(value)
             case "description", str(), str():
                 self._flat[key] = join_paragraphs(old, value)
@@ -167,7 +169,7 @@ class _Flattener:
         merged = _add_missing_keys(old, new)
         self._flat["properties"] = merged
         shared_names = old.keys() & new.keys()
-        if self._structural:
+        if self._is_crd:
             # A CRD keeps the first declaration, and a different second one becomes a rule.
             return all(old[name] == new[name] for name in shared_names)
         for name in shared_names:
@@ -186,11 +188,11 @@ class _Flattener:
         simplified = [_without_empty_fields(branch) for branch in branches]
         # A value has one type, so only one choice can supply it.
         can_set_type = not self._options
-        if can_set_type and self._is_documentation(keyword, branches) and _declares_types(simplified):
+        if can_set_type and self._is_documentation(keyword, branches) and _has_declarations(simplified):
             self._set_options(keyword, branches)
-        elif simplified == [{}] or _is_open(keyword, simplified):
+        elif simplified == [{}] or _accepts_anything(keyword, simplified):
             self._idle.append(keyword)
-        elif can_set_type and _is_choice_of_types(self._flat, simplified) and _is_int_or_string(simplified):
+        elif can_set_type and _is_choice_of_bare_types(self._flat, simplified) and _is_int_or_string(simplified):
             self._flat["x-kubernetes-int-or-string"] = True
         elif required_sets := read_required_sets(keyword, simplified):
             self._required_sets += required_sets
@@ -205,12 +207,12 @@ class _Flattener:
 
     def _is_documentation(self, keyword: str, branches: list[dict[str, Any]]) -> bool:
         """Return whether a choice restricts nothing but is shown anyway, like `anyOf: [{$ref: Cat}, {}]`."""
-        return self._is_rest and "$ref" not in self._flat and _is_open(keyword, branches)
+        return self._is_rest and "$ref" not in self._flat and _accepts_anything(keyword, branches)
 
     def _can_be_options(self, branches: list[dict[str, Any]]) -> bool:
-        if _is_choice_of_types(self._flat, branches):
+        if _is_choice_of_bare_types(self._flat, branches):
             return True
-        return not self._structural and _declares_types(branches)
+        return not self._is_crd and _has_declarations(branches)
 
     def _set_options(self, keyword: str, branches: list[dict[str, Any]]) -> None:
         self._options = _complete_options(self._flat, branches)
@@ -292,7 +294,7 @@ def _read_branches(keyword: str, value: Any) -> list[dict[str, Any]]:
     return branches
 
 
-def _declares_types(branches: list[dict[str, Any]]) -> bool:
+def _has_declarations(branches: list[dict[str, Any]]) -> bool:
     """Return whether alternatives have types, fields or descriptions of their own, and not only constraints."""
     schemas: list[Any] = list(branches)
     for branch in branches:
@@ -302,10 +304,10 @@ def _declares_types(branches: list[dict[str, Any]]) -> bool:
 
 
 def _declares_objects(branches: list[dict[str, Any]]) -> bool:
-    return _declares_types(branches) and any("properties" in branch or "$ref" in branch for branch in branches)
+    return _has_declarations(branches) and any("properties" in branch or "$ref" in branch for branch in branches)
 
 
-def _is_choice_of_types(flat: dict[str, Any], branches: list[dict[str, Any]]) -> bool:
+def _is_choice_of_bare_types(flat: dict[str, Any], branches: list[dict[str, Any]]) -> bool:
     """Return whether each alternative is a bare type, and the schema around them states no other type."""
     if flat.get("x-kubernetes-int-or-string") is True or flat.get("format") == "int-or-string":
         return _is_int_or_string(branches)

@@ -89,7 +89,7 @@ class SchemaReader:
         self._document_zeros = zeros
         self._zeros = zeros
         """The policy for the current named schema. It also tells a CRD's schema (KEEP) from a Go type (DROP)."""
-        self._keywords = AttributeReader(context, resolver, drop_name_titles=drop_name_titles, is_rest=is_rest)
+        self._attribute_reader = AttributeReader(context, resolver, drop_name_titles=drop_name_titles, is_rest=is_rest)
         self._is_rest = is_rest
         self._nested: list[Definition] = []
         """The inline types of the current schema. Each comes after the types inside it."""
@@ -124,16 +124,16 @@ class SchemaReader:
         """Read a schema as a definition, whatever its type. This is for named schemas and alternatives."""
         path = self._trace(path, schema)
         combined, attributes = self._flatten(schema, path)
-        schema = combined.schema
-        if isinstance(schema.get("properties"), dict) or self._is_object(combined):
+        flat = combined.schema
+        if isinstance(flat.get("properties"), dict) or self._is_object(combined):
             definition = self._read_object(combined, path, attributes)
             # No field contains this object, so it also gets the remaining attributes.
             return replace(definition, **attributes)
-        patterns = self._read_pattern_fields(schema, path)
+        patterns = self._read_pattern_fields(flat, path)
         inner = path
         if not combined.options:
             # An object inside a named list or map has no field to be named after.
-            inner = path.append("items" if "items" in schema else "values")
+            inner = path.append("items" if "items" in flat else "values")
         type_ = self._read_type(combined, inner, attributes)
         return Definition(name=path.name, heading=path.heading, type=type_, pattern_fields=patterns, **attributes)
 
@@ -145,7 +145,7 @@ class SchemaReader:
             self._nested.append(self._read_object(combined, path, attributes))
             return _ref(path.name), attributes
         type_ = self._read_type(combined, path, attributes)
-        if not self._keywords.has_pattern_fields(combined.schema):
+        if not self._attribute_reader.has_pattern_fields(combined.schema):
             return type_, attributes
         # Pattern fields need a definition. The inline values of the map may have taken its name already.
         if path.name in iter_references(type_):
@@ -160,7 +160,7 @@ class SchemaReader:
 
     def _read_pattern_fields(self, schema: dict[str, Any], path: SchemaPath) -> tuple[Field, ...]:
         """Read `patternProperties` as fields. An inline object there is named `pattern1`, `pattern2` and so on."""
-        if not self._keywords.has_pattern_fields(schema):
+        if not self._attribute_reader.has_pattern_fields(schema):
             return ()
         fields = []
         for number, (pattern, subschema) in enumerate(schema["patternProperties"].items(), 1):
@@ -205,7 +205,8 @@ class SchemaReader:
             ) from None
         for keyword in (*combined.idle, *_find_inapplicable(combined.schema)):
             self._context.omit("idle-keyword", keyword, "has no effect there", path.at)
-        attributes = self._keywords.read(combined.schema, path, is_go_type=self._zeros is ZeroPolicy.DROP)
+        is_go_type = self._zeros is ZeroPolicy.DROP
+        attributes = self._attribute_reader.read(combined.schema, path, is_go_type=is_go_type)
         for problem in keywords.find_type_mismatches(combined.schema):
             self._context.notes.warn(f"{path.at.where}: {path.heading}: {problem}", kind="type-mismatch")
         if combined.required_sets:
@@ -214,7 +215,7 @@ class SchemaReader:
             attributes["any_of"] = True
         shown_as_types = {rule for choice in combined.further_choices for rule in choice.other_rules}
         for rule in combined.other_rules:
-            self._keywords.add_rule(attributes, rule.value, path, is_shown_raw=rule not in shown_as_types)
+            self._attribute_reader.add_rule(attributes, rule.value, path, is_shown_raw=rule not in shown_as_types)
         return combined, attributes
 
     def _prepare(self, schema: dict[str, Any]) -> dict[str, Any]:
@@ -236,15 +237,15 @@ class SchemaReader:
             return self._read_map(schema, path, attributes)
         if declared in SCALARS:
             return _scalar(str(declared), str(schema.get("format") or ""))
-        self._keywords.keep_as_rule(schema, ("type", "format", "items", "required"), attributes, path)
+        self._attribute_reader.keep_as_rule(schema, ("type", "format", "items", "required"), attributes, path)
         return _ANY
 
     def _read_reference_or_choice(self, combined: Combined, path: SchemaPath, attributes: Attributes) -> Type:
         schema = combined.schema
         structure = ("properties", "required", "items", "additionalProperties")
-        self._keywords.keep_as_rule(schema, structure, attributes, path)
+        self._attribute_reader.keep_as_rule(schema, structure, attributes, path)
         if "$ref" in schema:
-            return _ref(self._keywords.resolve(schema["$ref"], path))
+            return _ref(self._attribute_reader.resolve(schema["$ref"], path))
         return self._read_options(combined, path)
 
     def _read_options(self, combined: Combined, path: SchemaPath) -> Type:
@@ -272,17 +273,17 @@ class SchemaReader:
         if isinstance(items, dict) and "prefixItems" not in schema:
             return Array(self._read_element(items, path.descend("items"), attributes))
         # A tuple has no single item type. Beside `prefixItems`, `items` applies only to the remaining items.
-        self._keywords.keep_as_rule(schema, ("items",), attributes, path)
+        self._attribute_reader.keep_as_rule(schema, ("items",), attributes, path)
         return Array(_ANY)
 
     def _read_map(self, schema: dict[str, Any], path: SchemaPath, attributes: Attributes) -> Type:
-        self._read_required(schema, attributes, path)
+        self._read_required(schema, attributes, path)  # Keeps the required keys as a rule.
         values = schema.get("additionalProperties")
         if isinstance(values, dict):
             return Map(self._read_element(values, path.descend("additionalProperties"), attributes))
         if values is True:
             return Map(_ANY)
-        self._keywords.keep_as_rule(schema, ("additionalProperties",), attributes, path)
+        self._attribute_reader.keep_as_rule(schema, ("additionalProperties",), attributes, path)
         return _OBJECT
 
     def _read_element(self, schema: dict[str, Any], path: SchemaPath, attributes: Attributes) -> Type:
@@ -318,11 +319,11 @@ class SchemaReader:
         additional = schema.get("additionalProperties")
         is_free_form = additional is True and not fields
         if additional is not None and not is_free_form:
-            self._keywords.add_rule(attributes, {"additionalProperties": additional}, path)
+            self._attribute_reader.add_rule(attributes, {"additionalProperties": additional}, path)
 
         bases = []
         if "$ref" in schema:
-            bases = [self._keywords.resolve(ref, path) for ref in (schema["$ref"], *combined.bases)]
+            bases = [self._attribute_reader.resolve(ref, path) for ref in (schema["$ref"], *combined.bases)]
         # `type` holds the alternatives, or else the first parent. All other parents go to `bases`.
         type_: Type = _OBJECT
         if combined.options:
@@ -360,7 +361,7 @@ class SchemaReader:
             raise path.at.child("required").error("required must be a list of names")
         unlisted = [name for name in required if name not in path.at.read_mapping(schema, "properties")]
         if unlisted:
-            self._keywords.add_rule(attributes, {"required": unlisted}, path)
+            self._attribute_reader.add_rule(attributes, {"required": unlisted}, path)
         return frozenset(required)
 
 

@@ -18,7 +18,8 @@ _FORMATS = {("contentEncoding", "base64"): "byte", ("contentMediaType", "applica
 def normalize_schema(schema: dict[str, Any]) -> dict[str, Any]:
     """Return one level of a schema in OpenAPI 3.0 form. The argument is not modified."""
     type_ = schema.get("type")
-    if _REWRITTEN.isdisjoint(schema) and not isinstance(type_, list) and type_ not in ("null", "file"):
+    needs_new_type = isinstance(type_, list) or type_ in ("null", "file")
+    if not needs_new_type and _REWRITTEN.isdisjoint(schema):
         return schema
     schema = dict(schema)
     if "const" in schema:
@@ -75,6 +76,7 @@ def _rewrite_type_list(schema: dict[str, Any], listed: list[Any]) -> None:
     if len(types) == 1:
         schema["type"] = types[0]
     elif types:
+        # The alternatives go under a keyword that the schema does not use yet.
         keyword = "oneOf" if "anyOf" in schema else "anyOf"
         options = []
         for name in types:

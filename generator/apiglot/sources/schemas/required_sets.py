@@ -38,18 +38,18 @@ def _required_fields(branch: Any) -> tuple[str, ...] | None:
 
 def _read_choice(keyword: str, branches: list[dict[str, Any]]) -> RequiredSet | None:
     members: list[tuple[str, ...]] = []
-    exceptions: list[dict[str, Any]] = []
+    other_branches: list[dict[str, Any]] = []
     for branch in branches:
         member = _required_fields(branch)
         if member is None:
-            exceptions.append(branch)
+            other_branches.append(branch)
         else:
             members.append(member)
     if not members:
         return None
-    if not exceptions:
+    if not other_branches:
         return RequiredSet(rule=_SET_RULES[keyword], members=tuple(members))
-    if keyword == "oneOf" and len(exceptions) == 1 and _is_none_of(exceptions[0], members):
+    if keyword == "oneOf" and len(other_branches) == 1 and _is_none_of(other_branches[0], members):
         return RequiredSet(rule="at-most-one", members=tuple(members))
     return None
 
@@ -64,7 +64,9 @@ def _read_exclusive_choice(branches: list[dict[str, Any]]) -> tuple[RequiredSet,
     for branch in branches:
         needed = _required_fields({"required": branch.get("required")})
         negation = _read_negation(branch.get("not"))
-        if branch.keys() != {"required", "not"} or needed is None or negation is None or negation.rule != "none":
+        if branch.keys() != {"required", "not"} or needed is None:
+            return ()
+        if negation is None or negation.rule != "none":
             return ()
         members.append(needed)
         forbidden.append([name for (name,) in negation.members])

@@ -46,6 +46,11 @@ class Box:
     """The closed items, rows, cells or summary."""
     has_markdown_blocks: bool = False
 
+    @property
+    def is_html(self) -> bool:
+        """Whether an HTML tag opened it."""
+        return bool(self.tag)
+
     def is_markdown(self, kind: Kind) -> bool:
         """Return whether it is a container of some kind that Markdown opened, and not HTML."""
         return self.kind == kind and not self.tag
@@ -82,7 +87,8 @@ def _convert_list(box: Box, positions: TextRanges) -> list[Block]:
     if not items:
         return []
     # A Markdown list has no tag. It has the attribute `start` if it is numbered.
-    if box.tag != "ol" and "start" not in box.attributes:
+    is_numbered = box.tag == "ol" or "start" in box.attributes
+    if not is_numbered:
         return [ListBlock(items=tuple(items))]
     start = box.read_number("start", default=1, limit=999_999_999)
     letters = box.attributes.get("type") == "a"

@@ -65,16 +65,16 @@ class BlockBuilder:
 
     # Containers
 
-    def find_open(self, kind: Kind) -> int:
-        """Return the index of the innermost element of a kind, or 0. HTML cannot close a container of Markdown."""
+    def find_open(self, kind: Kind) -> int | None:
+        """Return the index of the innermost element of a kind, if any. HTML cannot close a container of Markdown."""
         for index in reversed(range(max(1, len(self.boxes) - _MAX_SEARCH), len(self.boxes))):
             box = self.boxes[index]
             # A cell of a nested table does not belong to a row of the outer one.
-            if not box.tag or (kind == "row" and box.kind == "table"):
+            if not box.is_html or (kind == "row" and box.kind == "table"):
                 break
             if box.kind == kind:
                 return index
-        return 0
+        return None
 
     def close_down_to(self, count: int, end: int) -> None:
         """Close the innermost containers until `count` remain, and add each to its parent."""
@@ -90,7 +90,7 @@ class BlockBuilder:
                 parent.parts.append(box)
             elif box.kind == "heading":
                 parent.blocks += self._mark_heading(box)
-            elif parent.kind == "list" and parent.parts and parent.tag:
+            elif parent.kind == "list" and parent.parts and parent.is_html:
                 # Authors often put a nested list after its item instead of inside it.
                 parent.parts[-1].blocks += convert_box(box, self._positions)
             else:
@@ -118,7 +118,7 @@ class BlockBuilder:
     def _mark_heading(self, box: Box) -> list[Block]:
         """Give the text of an HTML heading its Markdown marker: `### Title` for `<h3>`."""
         match box.blocks:
-            case [Paragraph() as title, *others] if box.tag:
+            case [Paragraph() as title, *others] if box.is_html:
                 level = int(box.tag.removeprefix("h"))
                 marked = replace(title, text=f"{'#' * level} {title.text}")
                 self._positions[marked] = self._positions[title]
@@ -127,11 +127,14 @@ class BlockBuilder:
 
     def _join_cell(self, box: Box, end: int) -> None:
         """Make one text of an HTML cell that has several paragraphs or a list."""
-        if box.kind != "cell" or not box.tag or box.has_markdown_blocks:
+        if box.kind != "cell" or not box.is_html or box.has_markdown_blocks:
             return
         markup = self.mask_markers(box.start, end)
         is_one_text = len(box.blocks) == 1 and isinstance(box.blocks[0], Paragraph)
-        if box.blocks and not is_one_text and not re.search(r"(?i)<(?:pre|table|details)\b", markup):
+        if not box.blocks or is_one_text:
+            return
+        needs_blocks = re.search(r"(?i)<(?:pre|table|details)\b", markup)
+        if not needs_blocks:
             text, start = _strip(markup, box.start)
             box.blocks = [self._create_paragraph(text, start, start + len(text))]
 
@@ -144,13 +147,13 @@ class BlockBuilder:
         self.formatting_depth = 0
         box = self.boxes[-1]
         # The reader adds the title of a Markdown heading at its start. This run only repeats the title.
-        if box.kind == "heading" and not box.tag:
+        if box.is_markdown("heading"):
             self.boxes.pop()
             return
         if not run:
             return
-        start, end = run
-        text, start = _strip(self.mask_markers(start, end), start)
+        run_start, run_end = run
+        text, start = _strip(self.mask_markers(run_start, run_end), run_start)
         if not text:
             return
 
@@ -186,7 +189,8 @@ class BlockBuilder:
             self.add_text(text, start, start + len(text))
             return
 
-        for (_, node), (first, last) in zip(iter_translatable(blocks), search_positions(text, blocks), strict=True):
+        nodes = (node for _, node in iter_translatable(blocks))
+        for node, (first, last) in zip(nodes, search_positions(text, blocks), strict=True):
             self._positions[node] = self._source.locate(start + first, start + last)
         if blocks and isinstance(blocks[0], ListBlock):
             leading_list = blocks[0]
@@ -201,7 +205,7 @@ class BlockBuilder:
         """Remove the indentation that the further lines of a text have from its container."""
         if column := self.get_column(start):
             text = re.sub(rf"\n {{1,{column}}}", "\n", text)
-        if not self.boxes[-1].tag:
+        if not self.boxes[-1].is_html:
             return text
         # Inside HTML, indentation does not mean code.
         lines = mark_fenced_lines(text.split("\n"))
@@ -221,7 +225,7 @@ class BlockBuilder:
     def mask_markers(self, start: int, end: int) -> str:
         """Return a range of the text with spaces in place of the markers of the open quotations."""
         text = self._text[start:end]
-        depth = sum(box.kind == "quote" and not box.tag for box in self.boxes[:_MAX_SEARCH])
+        depth = sum(box.is_markdown("quote") for box in self.boxes[:_MAX_SEARCH])
         if depth:
             text = re.sub(rf"(?<=\n)(?: *>){{1,{depth}}}", lambda markers: " " * len(markers[0]), text)
         return restore_protected(text)

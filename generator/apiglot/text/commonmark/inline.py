@@ -57,7 +57,11 @@ _CODE_OR_BREAK = re.compile(
     r"(?<!`)(`+)(?!`).{1,1000}?(?<!`)\1(?!`)|(?P<break>(?<!\\)</?br\s*/?>|(?<=[^\s\\])\\ (?=\S))", re.IGNORECASE
 )
 # What `parse_spans` could take for markup. The underscore in `max_size` is safe.
-_SIGN = re.compile(r"[*`<\\]|(?<![^\W_])_|_(?![^\W_])|\](?=\()")
+_SIGN = re.compile(
+    r"[*`<\\]"
+    r"|(?<![^\W_])_|_(?![^\W_])"  # An underscore at the start or the end of a word.
+    r"|\](?=\()"  # The middle of `[a](b)`.
+)
 _KINDS = {"b": "Strong", "strong": "Strong", "i": "Emphasis", "em": "Emphasis", "a": "Link"}
 _WRAPPERS = frozenset({"abbr", "big", "font", "ins", "mark", "nobr", "picture", "small", "source", "span", "u", "wbr"})
 """Elements that `strip_harmless_tags` leaves if a text has only one of their tags."""
@@ -93,8 +97,10 @@ def read_inline(text: str, resolve: LinkResolver = lambda _: "", images: Contain
     text = re.sub(BARE_URL, _protect_url, protect_quoted_marks(text))
     if "<" in text:
         # Checks compare a mail anchor as text, so that a translation which spells out the address stays valid.
-        text = strip_harmless_tags(text, keeps_mail_links=resolve is not keep_target)
+        is_for_comparison = resolve is keep_target
+        text = strip_harmless_tags(text, keeps_mail_links=not is_for_comparison)
     markup = _Reader(text, resolve, images).read(is_strong=bool(heading))
+    # Several breaks, and the spaces around them, become one break.
     markup = re.sub(rf" ?{LINE_BREAK}[ {LINE_BREAK}]*", LINE_BREAK, markup)
     markup = markup.strip(f" {LINE_BREAK}")
     # `parse_spans` would take a leading `#` for a heading.
@@ -133,10 +139,10 @@ class _Reader:
 
     def __init__(self, text: str, resolve: LinkResolver, images: Container[str] | None) -> None:
         self._source = (_PREFIX + text).encode()
-        self._closed = list_closed_elements(text)
+        self._closed_tags = list_closed_elements(text)
         self._resolve = resolve
         self._images = images
-        self._open = [_Element("")]
+        self._open_elements = [_Element("Root")]
         self._pending: list[str] = []
         """Literal text that is not escaped and written yet."""
         self._list_numbers: list[int | None] = []
@@ -149,10 +155,10 @@ class _Reader:
         for event, span in events:
             if span["start"] >= self._read_until and isinstance(event, dict):
                 self._read_event(event, span["start"], span["end"])
-        while len(self._open) > 1:
-            self._close()
+        while len(self._open_elements) > 1:
+            self._close_innermost()
         self._flush_text()
-        markup = "".join(self._open[0].parts).removeprefix(_PREFIX.strip()).strip()
+        markup = "".join(self._open_elements[0].parts).removeprefix(_PREFIX.strip()).strip()
         return _emphasize(markup, "Strong") if is_strong else markup
 
     def _read_event(self, event: Any, start: int, end: int) -> None:
@@ -171,7 +177,7 @@ class _Reader:
                 target = scheme + restore_signs(link["dest_url"])
                 self._start(_Element("Link" if "Link" in tag else "Image", target, typed))
             case {"End": "Strong" | "Emphasis" | "Link" | "Image" as kind}:
-                self._end(kind, tag="")
+                self._close_matching(kind, tag="")
 
     def _read_html(self, markup: str, end: int) -> None:
         tag = parse_tag(markup)
@@ -183,12 +189,12 @@ class _Reader:
             label = _format_text(tag.attributes.get("alt", ""), is_label=True)
             self._write(self._format_link(image, label))
         # A placeholder, such as `<name>`.
-        elif not tag.is_markup(self._closed) and not self._opens_formatting(tag, end - len(markup), end):
+        elif not tag.is_markup(self._closed_tags) and not self._opens_formatting(tag, end - len(markup), end):
             self._pending.append(markup)
         elif tag.name in ("code", "kbd", "pre", "samp", "tt"):
             self._read_code(tag, end)
         elif tag.name in _KINDS and tag.is_closing:
-            self._end(_KINDS[tag.name], tag.name)
+            self._close_matching(_KINDS[tag.name], tag.name)
         elif tag.name in _KINDS:
             target = restore_signs(tag.attributes.get("href", ""))
             self._start(_Element(_KINDS[tag.name], target, markup, tag.name))
@@ -232,19 +238,19 @@ class _Reader:
 
     def _start(self, element: _Element) -> None:
         self._flush_text()
-        self._open.append(element)
+        self._open_elements.append(element)
 
-    def _end(self, kind: str, tag: str) -> None:
+    def _close_matching(self, kind: str, tag: str) -> None:
         """Close the innermost matching element and all that are open inside it. Ignore an end tag without a start."""
-        for index in reversed(range(max(1, len(self._open) - _MAX_NESTING), len(self._open))):
-            if (self._open[index].kind, self._open[index].tag) == (kind, tag):
-                while len(self._open) > index:
-                    self._close()
+        for index in reversed(range(max(1, len(self._open_elements) - _MAX_NESTING), len(self._open_elements))):
+            if (self._open_elements[index].kind, self._open_elements[index].tag) == (kind, tag):
+                while len(self._open_elements) > index:
+                    self._close_innermost()
                 return
 
-    def _close(self) -> None:
+    def _close_innermost(self) -> None:
         self._flush_text()
-        element = self._open.pop()
+        element = self._open_elements.pop()
         content = "".join(element.parts)
         is_link = element.kind in ("Link", "Image")
         self._write(self._format_link(element, content) if is_link else _emphasize(content, element.kind))
@@ -254,7 +260,7 @@ class _Reader:
         self._flush_text()
         if not markup:
             return
-        parts = self._open[-1].parts
+        parts = self._open_elements[-1].parts
         # The backticks of two code spans must not touch, so an invisible character goes between them.
         if markup.startswith("`") and parts and parts[-1].endswith("`"):
             markup = URL_END + markup
@@ -262,11 +268,11 @@ class _Reader:
 
     def _flush_text(self) -> None:
         if self._pending:
-            self._open[-1].parts.append(_format_text("".join(self._pending), is_label=self._is_in_link()))
+            self._open_elements[-1].parts.append(_format_text("".join(self._pending), is_label=self._is_in_link()))
             self._pending = []
 
     def _is_in_link(self) -> bool:
-        return any(element.kind in ("Link", "Image") for element in self._open[-_MAX_NESTING:])
+        return any(element.kind in ("Link", "Image") for element in self._open_elements[-_MAX_NESTING:])
 
     def _shows_image(self, url: str) -> bool:
         return self._images is None or url in self._images
@@ -296,20 +302,24 @@ def _format_other_link(element: _Element, label: str) -> str:
     # A link with another scheme, such as `[a](javascript:x)`, is shown as typed.
     is_autolink = element.typed.startswith(f"<{target}")
     if not _LOCAL_TARGET.match(target) and not is_autolink:
-        if element.tag:
+        is_html = bool(element.tag)
+        if is_html:
             return _format_text(element.typed) + label + _format_text("</a>")
         return _format_text(element.typed)
     shown = target.removeprefix("mailto:")
     if target.startswith("mailto:") and shown and label.strip():
         return mail_link(label.removeprefix("mailto:") or label, quote(target, safe=":?@&+,=%"))
-    return label if restore_signs(label) in (shown, target) else f"{label} ({_format_code(shown)})".lstrip()
+    if restore_signs(label) in (shown, target):
+        return label
+    return f"{label} ({_format_code(shown)})".lstrip()
 
 
 def _format_web_link(label: str, target: str, url: str) -> str:
     # In a target, `parse_spans` reads only parentheses that are balanced and not nested.
     if not re.fullmatch(r"[^()]*(?:\([^()]*\)[^()]*)*", url):
         url = url.replace("(", "%28").replace(")", "%29")
-    if restore_signs(label).strip() not in ("", target):
+    has_own_label = restore_signs(label).strip() not in ("", target)
+    if has_own_label:
         return f"[{label}]({url})"
     for spelling in (target, url):
         if re.fullmatch(ENCLOSED_URL, spelling):

@@ -150,7 +150,9 @@ def _dedent_docstring(text: str) -> Iterator[Edit]:
     paragraphs = text[indented[0].start :].split("\n\n")
     candidates = paragraphs[:1] if is_announced else paragraphs
     has_prose = any(looks_like_prose(paragraph.strip().split("\n"), after=first.text) for paragraph in candidates)
-    if has_bare_quotes or (has_prose and not _SECTION.fullmatch(first.text.strip())):
+    # `_open_docstring_sections` needs the indentation below a first line such as `Args:`.
+    starts_with_section = _SECTION.fullmatch(first.text.strip())
+    if has_bare_quotes or (has_prose and not starts_with_section):
         yield from ((line.start, line.start + margin, "") for line in indented)
 
 
@@ -167,6 +169,7 @@ def _remove_comments(text: str) -> Iterator[Edit]:
             # A second opening inside a comment is part of it.
             closed, mark, rest = text[start:end].rpartition("-->")
             masked[start:end] = _COMMENT.sub(lambda comment: f"<!--{' ' * len(comment[1])}-->", closed + mark) + rest
+    # An unescaped comment: the empty `<!-->`, or one that is closed before the next `<!--`.
     for match in re.finditer(r"(?<!\\)<!--(?:-?>|(?:(?!<!--).)*?-->)", "".join(masked), re.DOTALL):
         # An empty line in place of a row would end its table.
         is_row = text.endswith("|\n", 0, match.start()) and text.startswith("\n|", match.end())
@@ -205,7 +208,9 @@ def _starts_prose(line: str, *, after_blank: bool) -> bool:
     """Return whether a section's first line is prose. After an empty line, it may well be code."""
     if line.startswith(("{", "[", "<", "```")):
         return False
-    return not after_blank or bool(_ENTRY.match(line) or MARKER.match(line)) or looks_like_prose([line], after="")
+    if not after_blank:
+        return True
+    return bool(_ENTRY.match(line) or MARKER.match(line)) or looks_like_prose([line], after="")
 
 
 def _dedent_section(lines: Sequence[_Line], fenced: Container[_Line]) -> Iterator[Edit]:
@@ -220,7 +225,9 @@ def _dedent_section(lines: Sequence[_Line], fenced: Container[_Line]) -> Iterato
         if not line.text.strip():
             may_be_code = True
             continue
-        may_be_code = may_be_code and line.indentation >= margin + _CODE_INDENTATION
+        # Indented code starts after a blank line, and ends at the first line with less indentation.
+        if line.indentation < margin + _CODE_INDENTATION:
+            may_be_code = False
         is_nested = may_be_code or line in fenced or MARKER.match(line.text)
         prefix = " " * (line.indentation - margin) if is_nested else ""
         if is_list:
@@ -255,6 +262,7 @@ def _inline_reference_links(text: str) -> list[Edit]:
         if re.search(r"[\s<>\\]", target) or target.count("(") != target.count(")"):
             target = f"<{re.sub(r'[<>]', '', target)}>"
         if link["link_type"] == "Reference":
+            # The `[1]` of `[it][1]`.
             label = re.search(r"\[(?:[^\[\]\\]|\\.)*\]\Z", text[start:end], re.DOTALL)
             closing_bracket = start + label.start() - 1 if label else end - 1
             edits.append((closing_bracket, end, f"]({target})"))

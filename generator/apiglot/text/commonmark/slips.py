@@ -19,12 +19,19 @@ from apiglot.text.stand_ins import make_literal
 Edit = tuple[int, int, str]
 """The start and the end of a range, and its new text."""
 
-_LABEL = re.compile(r"""^ {0,3}(\[[^\[\]\n]+\]): *[^\s/#:<.]+\.?(?: +["'(].*| *)$""", re.MULTILINE)
+_LABEL = re.compile(
+    r"""^ {0,3}(\[[^\[\]\n]+\]): *"""  # `[Beta]: `
+    r"""[^\s/#:<.]+\.?"""  # A word without the signs of a URL.
+    r"""(?: +["'(].*| *)$""",  # An optional title.
+    re.MULTILINE,
+)
 """`[Beta]: Experimental.` has the form of a link's definition, but its target is a word."""
 _BRACKETS = re.compile(r"\[[^\[\]\n]+\]")
 _BAR = re.compile(r"(?<!\\)\|")
 _CODE_AFTER_FENCE = re.compile(
-    r"""( *)(?:`{3,}|~{3,}) *(?:(?:[a-z]+ +)?(?=[{\[]+ *(?:"|$))|(?=\w+ +(?:-|/|https?:)))"""
+    r"""( *)(?:`{3,}|~{3,}) *"""  # The indentation and the fence.
+    r"""(?:(?:[a-z]+ +)?(?=[{\[]+ *(?:"|$))"""  # An optional language before JSON: `json {"a": 1}`.
+    r"""|(?=\w+ +(?:-|/|https?:)))"""  # A command: `curl -X`, `GET /pets`.
 )
 """A fence and its language, if JSON or a command follows them on the same line."""
 
@@ -35,7 +42,9 @@ def protect_labels(text: str) -> Iterator[Edit]:
         return
     uses = Counter(label.casefold() for label in _BRACKETS.findall(text))
     for match in _LABEL.finditer(text):
-        if match[1].startswith("[^") or uses[match[1].casefold()] == 1:
+        is_footnote = match[1].startswith("[^")
+        is_unreferenced = uses[match[1].casefold()] == 1
+        if is_footnote or is_unreferenced:
             yield match.start(1), match.start(1) + 1, make_literal("[")
 
 
@@ -118,5 +127,8 @@ def _iter_fenced_blocks(text: str) -> Iterator[tuple[int, int]]:
     if "```" not in text and "~~~" not in text:
         return
     for name, value, start, end in iter_events(text):
-        if name == "CodeBlock" and value[0] != "Indented":
+        if name != "CodeBlock":
+            continue
+        kind, _ = value
+        if kind != "Indented":
             yield text.rfind("\n", 0, start) + 1, end

@@ -124,6 +124,7 @@ class _Reader:
             self._read_html(start, end)
 
     def _end(self, name: str, start: int) -> None:
+        """Close the Markdown element that began at `start`, with any HTML that is still open inside it."""
         if name in _INLINE_CONTAINERS:
             self._inline_depth = max(0, self._inline_depth - 1)
             return
@@ -153,9 +154,9 @@ class _Reader:
         self._read_until = end
         lines = restore_protected(content).split("\n")
         if kind == "Indented" and content.strip():
-            is_in_html = any(box.tag for box in self._builder.boxes)
+            is_in_html = any(box.is_html for box in self._builder.boxes)
             if is_in_html and TAG.match(content.lstrip()):
-                self._read_until = start
+                self._read_until = start  # `_read_html` would skip a range that counts as read.
                 self._read_html(start, end)
                 return
             first_paragraph = content.strip().partition("\n\n")[0]
@@ -198,7 +199,8 @@ class _Reader:
         if tag and tag.name in _FORMATTING & self._closed_tags:
             change = -1 if tag.is_closing else 1
             self._builder.formatting_depth = max(0, self._builder.formatting_depth + change)
-        if tag is None or self._inline_depth or not self._ends_text(tag, start, end):
+        is_in_link_or_emphasis = self._inline_depth > 0
+        if tag is None or is_in_link_or_emphasis or not self._ends_text(tag, start, end):
             self._extend(start, end)
             return
 

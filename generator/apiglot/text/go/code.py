@@ -15,9 +15,9 @@ from apiglot.text.lines import FENCE
 # The `yaml` of a fence's first line.
 _LANGUAGE = re.compile(r"[A-Za-z0-9_+#-]+")
 # The end of `as follows: "sel": {`.
-_OPEN = re.compile(r'(?:"[^"]*": ?)?[{\[]$')
+_JSON_START = re.compile(r'(?:"[^"]*": ?)?[{\[]$')
 # JSON starts a line or follows punctuation.
-_BEFORE_OPEN = frozenset({"", ": ", ". ", ", "})
+_BEFORE_JSON = frozenset({"", ": ", ". ", ", "})
 # What opens and closes JSON.
 _BRACKET = re.compile(r"[{}\[\]]")
 # `"a \" } b"`: brackets within it count for nothing.
@@ -26,13 +26,17 @@ _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 _BARS = re.compile(r" *(?:\|.*|[-*•| ]+)")
 
 # `fetch:`, `- name: "a"`, `min: 1`: a line of YAML with a key.
-_KEY = re.compile(r"(?P<space> *(?:- +)*)[\"']?[a-z$/][\w./$-]*(?<!\.)[\"']?:(?P<value>(?: .*)?)$")
+_YAML_KEY = re.compile(
+    r"(?P<space> *(?:- +)*)"  # The indentation, including bullets.
+    r"[\"']?[a-z$/][\w./$-]*(?<!\.)[\"']?:"  # The key, which does not end with a dot.
+    r"(?P<value>(?: .*)?)$"
+)
 # `- a`, `# comment`, `}`: a line of YAML without one.
-_ENTRY = re.compile(r"(?P<space> *)(?:- |#|[}\]])(?P<value>.*)")
+_KEYLESS_YAML = re.compile(r"(?P<space> *)(?:- |#|[}\]])(?P<value>.*)")
 # `it is this one`: four unquoted words in a row are prose, not a YAML value.
 _SENTENCE = re.compile(r"^[^\"'#{\[|>]*(?:[A-Za-z]+,? ){3,}[A-Za-z]+")
 # `The`, `"Always"`, `If`: what a sentence begins with; and a word of one.
-_BEGINNING = re.compile(r"[\"'`(*]*[A-Z][\w'\u2019-]*[\"'`),.:*]*")
+_FIRST_WORD = re.compile(r"[\"'`(*]*[A-Z][\w'\u2019-]*[\"'`),.:*]*")
 _WORD = re.compile(r"[\"'(]?(?:[A-Za-z]?[a-z'\u2019-]+|[AI]|[0-9]+)[\"')]?[.,;:!?]?\)?")
 
 _MIN_WORDS, _MIN_WORD_RATIO = 5, 0.7
@@ -98,8 +102,11 @@ def _find_unclosed_fence(lines: Sequence[str], index: int, fence: re.Match[str])
 def find_json(lines: Sequence[str], index: int) -> Code | None:
     """Find unfenced JSON, from an opening bracket at the end of a line to its closing bracket."""
     body = lines[index].strip()
-    match = _OPEN.search(body)
-    if match is None or body[max(0, match.start() - 2) : match.start()] not in _BEFORE_OPEN:
+    match = _JSON_START.search(body)
+    if match is None:
+        return None
+    before = body[: match.start()]
+    if before[-2:] not in _BEFORE_JSON:
         return None
     depth = 1
     for end in range(index + 1, min(index + _MAX_LINES, len(lines))):
@@ -111,7 +118,7 @@ def find_json(lines: Sequence[str], index: int) -> Code | None:
                 return Code(
                     end=end + 1,
                     lines=(body[match.start() :], *lines[index + 1 : end], line[: bracket.end()]),
-                    before=body[: match.start()].strip(),
+                    before=before.strip(),
                     after=line[bracket.end() :].strip(),
                 )
     return None
@@ -142,7 +149,7 @@ def find_indented_code(lines: Sequence[str], index: int, *, after_colon: bool) -
 
 def find_yaml(lines: Sequence[str], index: int) -> Code | None:
     """Find unfenced YAML: nested keys or an `apiVersion`. Blank lines may separate its keys."""
-    first = _KEY.match(lines[index])
+    first = _YAML_KEY.match(lines[index])
     if first is None or _SENTENCE.search(first["value"]):
         return None
     margin = len(first["space"])
@@ -152,7 +159,7 @@ def find_yaml(lines: Sequence[str], index: int) -> Code | None:
         line = lines[i]
         if not line.strip():
             continue
-        entry = _KEY.match(line) or _ENTRY.match(line)
+        entry = _YAML_KEY.match(line) or _KEYLESS_YAML.match(line)
         if entry is None or len(entry["space"]) < margin or _SENTENCE.search(entry["value"]):
             break
         # Prose has colons too, as in `status: ready`, so keys alone prove nothing.
@@ -164,7 +171,7 @@ def find_yaml(lines: Sequence[str], index: int) -> Code | None:
 
 def _is_nested_key(previous_line: str, line: str) -> bool:
     """Return whether a line has a key that is indented below a key without a value."""
-    parent, child = _KEY.match(previous_line), _KEY.match(line)
+    parent, child = _YAML_KEY.match(previous_line), _YAML_KEY.match(line)
     if parent is None or child is None:
         return False
     return not parent["value"].strip() and len(child["space"]) > len(parent["space"])
@@ -173,7 +180,7 @@ def _is_nested_key(previous_line: str, line: str) -> bool:
 def is_prose(lines: Sequence[str]) -> bool:
     """Return whether the lines start like a sentence and consist mostly of words."""
     tokens = " ".join(lines).split()
-    if len(tokens) < _MIN_WORDS or not _BEGINNING.match(tokens[0]):
+    if len(tokens) < _MIN_WORDS or not _FIRST_WORD.match(tokens[0]):
         return False
     words = list(filter(_WORD.fullmatch, tokens))
     return len(words) >= len(tokens) * _MIN_WORD_RATIO

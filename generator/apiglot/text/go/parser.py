@@ -38,10 +38,12 @@ _TERM = re.compile(r"""(?:`[^`]+`|'[^']+'|"[^"]+")(?: \([^)]*\))?(?:: | - |:?$)"
 # `"A"` or `"A":` with its meaning on the lines below.
 _BARE_TERM = re.compile(r"(?:`[^`]+`|'[^']+'|\"[^\"]+\"):?$")
 # `pods - the number of pods`, `every day:      0 3 * * *`: a name and what it means, in a line of its own.
-_DEFINED = re.compile(r"\S+ +(?:-{1,2}|[\u2013\u2014]) \S")
-_ALIGNED = re.compile(r"[^\s:][^:]{0,60}: {2,}\S")
+_DASH_ITEM = re.compile(r"\S+ +(?:-{1,2}|[\u2013\u2014]) \S")
+_ALIGNED_ITEM = re.compile(r"[^\s:][^:]{0,60}: {2,}\S")
 # `Always: the image is pulled`, where a colon announces a list; `Note: ` and the like are sentences.
-_MEANING = re.compile(r"(?!(?:Note|Important|Warning|Default|Deprecated|Example|Examples|TODO):)[A-Z]\w*: \S+ \S+ \S")
+_COLON_ITEM = re.compile(
+    r"(?!(?:Note|Important|Warning|Default|Deprecated|Example|Examples|TODO):)[A-Z]\w*: \S+ \S+ \S"
+)
 # `|---|:--:|`: what makes the line above it the head of a table.
 _RULER = re.compile(r" *\|?(?: *:?-+:? *\|)+(?: *:?-+:? *)?$")
 # A bar between two cells; `\|` is a character.
@@ -50,8 +52,11 @@ _BAR = re.compile(r"(?<!\\)\|")
 _STANDALONE = re.compile(r"#{1,6} |-{3,}$|={3,}$|\+[a-z][\w.:-]*(?:=|$)|TODO\b|>")
 # `> text`, `> > text`.
 _QUOTE = re.compile(r"((?:> ?)+)(.*)")
-# `> 0`, `>= 5` and `>>> code` start no quotation; a fence, a heading, a table row and `[!NOTE]` are not continued.
-_UNWRAPPED = re.compile(r"> ?(?:=|\d++(?![.)] ))|>>>|(?:> ?)+(?:$|```|~~~|#{1,6} |\||\[!\w+\]$)")
+_NOT_QUOTED_PROSE = re.compile(
+    r"> ?(?:=|\d++(?![.)] ))"  # The comparisons `>= 5` and `> 0`, but not the list `> 1. Renew`.
+    r"|>>>"  # Python's prompt.
+    r"|(?:> ?)+(?:$|```|~~~|#{1,6} |\||\[!\w+\]$)"  # A quoted blank line, fence, heading, table row or `[!NOTE]`.
+)
 # These start a paragraph if the line above lacks a full stop.
 _NOTE_LABEL = re.compile(r"D(?:eprecated|EPRECATED)\b|(?:Note|NOTE|Warning|WARNING|Important|IMPORTANT): ")
 # White space that a browser would show as one space.
@@ -136,7 +141,8 @@ class Parser:
             self.pending.append(code.before)
         self.end_paragraph()
         self.consumed += code.consumed
-        is_only_indented = line.startswith(" ") and not code.consumed
+        is_fenced = bool(code.consumed)
+        is_only_indented = line.startswith(" ") and not is_fenced
         # With fewer than four spaces, lines such as `Local - on the node.` are a list.
         if is_only_indented and not line.startswith("    ") and are_definitions(code.lines):
             items = tuple(Item(text=join_lines([entry.strip()])) for entry in code.lines)
@@ -154,7 +160,8 @@ class Parser:
         """Return the code that begins here, if any."""
         code = None
         if line[0] == " ":
-            after_colon = not self.depth and self.preceding_text().endswith(":") and not MARKER.match(line)
+            is_top_level = self.depth == 0
+            after_colon = is_top_level and self.preceding_text().endswith(":") and not MARKER.match(line)
             if after_colon or self.follows_blank:
                 code = find_indented_code(self.lines, self.index, after_colon=after_colon)
         elif body[0] in "|*":
@@ -163,7 +170,8 @@ class Parser:
         starts_item = self.depth > 0 and self.index == 0
         if code is None and self.at_sentence_start() and not starts_item:
             code = find_yaml(self.lines, self.index)
-        if code is None and self.searches_left and (body[0] in "`~" or body[-1] in "{["):
+        may_open_fence_or_json = body[0] in "`~" or body[-1] in "{["
+        if code is None and self.searches_left and may_open_fence_or_json:
             code = find_fenced_code(self.lines, self.index) or find_json(self.lines, self.index)
             if code is None:
                 self.searches_left -= 1
@@ -243,11 +251,12 @@ class Parser:
         else:
             end = next((i for i in range(1, len(lines)) if ends_unmarked_list(lines[i - 1], lines[i])), len(lines))
             starts = [start for start in starts if start < end]
-        return self.add_list(lines, starts, end)
+        self.add_list(lines, starts, end)
+        return True
 
     def read_meanings(self, body: str) -> bool:
         """Read two or more unmarked list items of the form `A - meaning`."""
-        first_item = _DEFINED.match(body) or _ALIGNED.match(body) or _MEANING.match(body)
+        first_item = _DASH_ITEM.match(body) or _ALIGNED_ITEM.match(body) or _COLON_ITEM.match(body)
         if first_item is None:
             return False
         follows_colon = self.preceding_text().endswith(":")
@@ -257,22 +266,22 @@ class Parser:
         lines = [line.strip() for line in take_paragraph(self.lines, self.index)]
         starts = [i for i, line in enumerate(lines) if shape.match(line)]
         # Without a colon before them, sentences such as `Format: a duration` have to be three in a row.
-        may_be_prose = shape is _MEANING and not follows_colon and starts[:3] != [0, 1, 2]
+        may_be_prose = shape is _COLON_ITEM and not follows_colon and starts[:3] != [0, 1, 2]
         if len(starts) == 1 or may_be_prose:
             return False
         sentences = [i for i in range(1, len(lines)) if i not in starts and is_next_sentence(lines[i - 1], lines[i])]
         # A sentence after the last item is not part of it, unless other items have several sentences too.
         end = sentences[0] if sentences and sentences[0] > starts[-1] else len(lines)
-        return self.add_list(lines, starts, end)
+        self.add_list(lines, starts, end)
+        return True
 
-    def add_list(self, lines: Sequence[str], starts: Sequence[int], end: int) -> bool:
+    def add_list(self, lines: Sequence[str], starts: Sequence[int], end: int) -> None:
         """Add a list whose items start at the given lines, and move past it."""
         self.end_paragraph()
         stripped = [line.strip() for line in lines[:end]]
         items = [Item(text=join_lines(stripped[start:stop])) for start, stop in pairwise([*starts, end])]
         self.blocks.append(ListBlock(items=tuple(items)))
         self.index += end
-        return True
 
     def at_sentence_start(self) -> bool:
         """Return whether the current line starts a new sentence."""
@@ -302,7 +311,7 @@ class Parser:
             escaped_bars = "".join(cells).count("|")
             self.consumed.append("|" * (row.count("|") - escaped_bars) + "\\" * escaped_bars)
         self.blocks.append(Table(rows=tuple(table)))
-        self.index += len(rows) + 1
+        self.index += len(rows) + 1  # The ruler is a line too.
         return True
 
     def starts_list(self, marker: re.Match[str]) -> bool:
@@ -413,7 +422,7 @@ class Parser:
 def are_definitions(lines: Sequence[str]) -> bool:
     """Return whether all lines have the form `A - meaning`, or all the form `A: meaning`."""
     entries = [line.strip() for line in lines]
-    return all(map(_DEFINED.match, entries)) or all(map(_MEANING.match, entries))
+    return all(map(_DASH_ITEM.match, entries)) or all(map(_COLON_ITEM.match, entries))
 
 
 def split_quote(line: str) -> tuple[str, str]:
@@ -425,10 +434,13 @@ def split_quote(line: str) -> tuple[str, str]:
 def continues_quote(first: str, line: str) -> bool:
     """Return whether a quoted line belongs to the paragraph that starts with the line `first`."""
     marker, text = split_quote(line)
-    if not text or split_quote(first)[0] != marker or _UNWRAPPED.match(first) or MARKER.match(text):
+    first_marker, _ = split_quote(first)
+    if marker != first_marker or _NOT_QUOTED_PROSE.match(first):
         return False
+    if not text or MARKER.match(text):
+        return False  # A blank line or a list item ends the paragraph.
     # After `> Wait for`, the line `> 30 seconds` is no comparison.
-    return text[0].isdigit() or not _UNWRAPPED.match(line)
+    return text[0].isdigit() or not _NOT_QUOTED_PROSE.match(line)
 
 
 def ends_unmarked_list(before: str, line: str) -> bool:

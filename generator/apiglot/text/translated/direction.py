@@ -27,10 +27,17 @@ _SIGN = r"!#$%&*+,\-./:;<=>?@\\^_`|~\u00a3\u00b0\u00b1\u20ac\u2212\u2264\u2265"
 _OPEN, _CLOSE = r"[(\[{]", r"[)\]}]"
 _INSIDE = rf"[{_ALNUM}{_SIGN} \x22']"
 # Up to three levels of brackets, of any kind: `{"a": [1, -2]}`, `[0, 1)`. `\x22` is the double quote.
-_BRACKETED = rf"{_OPEN}(?:{_INSIDE}|{_OPEN}(?:{_INSIDE}|{_OPEN}{_INSIDE}*{_CLOSE})*{_CLOSE})*{_CLOSE}"
+_ONE_LEVEL = rf"{_OPEN}{_INSIDE}*{_CLOSE}"
+_TWO_LEVELS = rf"{_OPEN}(?:{_INSIDE}|{_ONE_LEVEL})*{_CLOSE}"
+_BRACKETED = rf"{_OPEN}(?:{_INSIDE}|{_TWO_LEVELS})*{_CLOSE}"
+# Printable ASCII in double or single quotes, without a space at either end.
 _QUOTED = r"\x22(?! )[ !#-~]*(?<! )\x22|'(?! )[ -&(-~]*(?<! )'"
 # One unit of a phrase: a character, a bracketed or quoted value, or an apostrophe inside a word.
-_PART = rf"[{_ALNUM}{_SIGN}]|{_BRACKETED}|(?<=[{_ALNUM}])'(?=[{_LETTER}])|(?<![{_ALNUM}])(?:{_QUOTED})"
+_PART = (
+    rf"[{_ALNUM}{_SIGN}]|{_BRACKETED}"
+    rf"|(?<=[{_ALNUM}])'(?=[{_LETTER}])"  # `it's`
+    rf"|(?<![{_ALNUM}])(?:{_QUOTED})"  # A quotation, which cannot start inside a word.
+)
 _JOINERS = ("-", "/", "=", r"\+", "&", r"\|", ">", "<", "--", "->", "<-", "=>", "<=", ">=")
 """Between words, these belong to the sentence. Browsers mirror arrows and comparisons, as its direction requires."""
 _NOT_AT_START = (
@@ -38,6 +45,7 @@ _NOT_AT_START = (
     r"[,;]|[:!?](?![=:\w])|(?<=[^ (-])[:!?](?![=:])|\.+(?![./\w])",
     # Hebrew attaches a prefix with a hyphen, as Arabic does after a tatweel. Two hyphens and a word are a flag.
     r"(?<=[\u05d0-\u05ea\u0640])-(?!-[A-Za-z])",
+    # A full stop or slash that touches a Hebrew word.
     r"(?<=[\u05d0-\u05ea])[./]",
     # A joiner, unless it starts a comparison such as `> 0`.
     rf"(?![<>]=? -?\d)(?:{'|'.join(_JOINERS)}) ",
@@ -56,7 +64,10 @@ _QUANTITY = rf"\d+(?:[.,:]\d+)*[{_LETTER}0-9 ]*|[{_LOCAL_DIGIT}].*"
 # These four are also the expressions of assets/direction.js, so they have only syntax that JavaScript reads alike.
 RIGHT_TO_LEFT_LETTER = re.compile(r"[\u0590-\u065f\u066e-\u06ef\u06fa-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]")
 LATIN_PHRASE = re.compile(
-    rf"(?! |{'|'.join(_NOT_AT_START)})(?:{_PART}|(?<![.,;!? ]) ){{1,300}}(?!{'|'.join(_NOT_AT_END)})", re.ASCII
+    rf"(?! |{'|'.join(_NOT_AT_START)})"
+    rf"(?:{_PART}|(?<![.,;!? ]) ){{1,300}}"  # A space continues the phrase, except after punctuation or a space.
+    rf"(?!{'|'.join(_NOT_AT_END)})",
+    re.ASCII,
 )
 """Words, numbers and signs up to the next right-to-left word or punctuation mark: `kubectl get --all`."""
 SAFE_PHRASE = re.compile(rf"^(?:{_WORDS}|{_QUANTITY}|.|{'|'.join(_JOINERS)})$", re.ASCII)

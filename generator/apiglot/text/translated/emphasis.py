@@ -32,28 +32,32 @@ _VALUE = re.compile(rf"(?:{_VALUE_CHARACTER}|[./:-](?=[./:-]{{0,3}}{_VALUE_CHARA
 """A word with its signs: `*.example.com`, `*/scale`, `__init__`."""
 # The text between two marks. It does not start like the rest of `*.example.com` or `*/scale`.
 _WORDS = r"(?![\s*_.,/])[^*]{1,1000}?(?<![\s\\])"
-_WIDE = f"[{UNSPACED}\u3001-\u303f\uff01-\uff1f]"
+_UNSPACED_CHARACTER = f"[{UNSPACED}\u3001-\u303f\uff01-\uff1f]"
 """A letter or punctuation that needs no space beside it."""
 # `*not*`, `Pod**必须是**Lamp`. A Latin letter may touch a mark only if the mark's other side shows that this is no
 # formula, such as `2*a*b`.
 _PAIRED_STARS = (
-    r"(?<![*\\/])(?:(?<![A-Za-z0-9])|(?=\*+[^\x00-\x7f]))"  # before the pair
+    r"(?<![*\\/])"  # The pair continues no run of stars, escape or path.
+    r"(?:(?<![A-Za-z0-9])|(?=\*+[^\x00-\x7f]))"  # It follows no Latin word, unless it starts in another script.
     rf"(?P<stars>\*{{1,3}}){_WORDS}"
     r"(?:(?<![,(\u3001\uff0c\uff08])|(?=\*\*))(?P=stars)"  # a single star after a comma or `(` closes nothing
-    r"(?![*/])(?:(?![A-Za-z0-9])|(?<=[^\x00-\x7f]\*)|(?<=[^A-Za-z0-9]\*\*))"  # after the pair
+    r"(?![*/])"  # No star or path follows,
+    r"(?:(?![A-Za-z0-9])"  # and no Latin word,
+    r"|(?<=[^\x00-\x7f]\*)"  # unless the pair ends in another script,
+    r"|(?<=[^A-Za-z0-9]\*\*))"  # or is bold and ends with a sign: `**Note:**Set`.
 )
 _SPACED_LETTER = rf"[^\W{UNSPACED}]"
 # `_안내서_를`. Underscores may touch a letter only beside an unspaced script, so `a_b_c` has no pair.
 _PAIRED_UNDERSCORES = (
-    rf"(?:(?<!{_SPACED_LETTER})|(?<!_)(?=_+{_WIDE}))(?<![\\/])"  # before the pair
+    rf"(?:(?<!{_SPACED_LETTER})|(?<!_)(?=_+{_UNSPACED_CHARACTER}))(?<![\\/])"  # before the pair
     rf"(?P<underscores>__?){_WORDS}(?<!_)(?P=underscores)"
-    rf"(?![_/])(?:(?!{_SPACED_LETTER})|(?<={_WIDE}_)|(?<={_WIDE}__))"  # after the pair
+    rf"(?![_/])(?:(?!{_SPACED_LETTER})|(?<={_UNSPACED_CHARACTER}_)|(?<={_UNSPACED_CHARACTER}__))"  # after the pair
 )
 _PAIRED_MARKS = re.compile(f"{_PAIRED_STARS}|{_PAIRED_UNDERSCORES}")
 _RUN = re.compile(r"\*+|_+")
 # The wide ranges of these are slow to compile, and few texts need them, so `re` compiles them on first use.
-_TOUCHING_LITERAL = f"{_WIDE}{make_literal('*')}[{UNSPACED}]"
-_SINGLE_OPENING = f"{_WIDE}{make_opening('*')}(?!{make_opening('*')})"
+_TOUCHING_LITERAL = f"{_UNSPACED_CHARACTER}{make_literal('*')}[{UNSPACED}]"
+_SINGLE_OPENING = f"{_UNSPACED_CHARACTER}{make_opening('*')}(?!{make_opening('*')})"
 _UNSPACED_LETTER = f"[{UNSPACED}]"
 
 
@@ -82,17 +86,19 @@ def settle_marks(translation: str, source: str, *, is_markdown: bool = False) ->
     spare = _count_marks(prose) - _count_marks(source_prose)
 
     characters = list(translation)
-    prose = _mask_values(prose, source_prose)
+    candidates = _mask_values(prose, source_prose)
     source_has_emphasis = bool(_list_emphasis(source))
     # The pairs that `parse_spans` takes for emphasis without the help of the source.
     unambiguous = _list_emphasis(translation)
-    for start, end, mark in _find_pairs(prose, 0, len(prose)):
+    for start, end, mark in _find_pairs(candidates, 0, len(candidates)):
         sign, width = mark[0], len(mark)
         if source_has_emphasis:
             is_emphasis = True
         elif sign in literal_marks:
             # Where words touch marks anyway, two wildcards look just like emphasis.
-            is_emphasis = translation[start:end] in unambiguous and not re.search(_UNSPACED_LETTER, prose[start:end])
+            is_emphasis = translation[start:end] in unambiguous and not re.search(
+                _UNSPACED_LETTER, candidates[start:end]
+            )
         else:
             is_emphasis = mark == "**" or translation[start:end] in unambiguous
         if is_emphasis and spare[mark] >= 2:  # noqa: PLR2004 - a pair
@@ -101,10 +107,10 @@ def settle_marks(translation: str, source: str, *, is_markdown: bool = False) ->
             characters[end - width : end] = make_closing(mark)
 
     # The remaining marks are literal. Those of the pairs are already sentinels, which `make_literal` leaves alone.
-    for match in _LOOSE_MARK.finditer(mask_code_and_urls(translation)):
+    for match in _LOOSE_MARK.finditer(prose):
         position = match.start()
         is_escaped = translation.endswith("\\", 0, position)
-        is_known_literal = match[0] in literal_marks or prose[position] == MASK
+        is_known_literal = match[0] in literal_marks or candidates[position] == MASK
         is_left_to_parser = is_markdown and not is_known_literal
         if not is_escaped and not is_left_to_parser:
             characters[position] = make_literal(characters[position])
