@@ -177,7 +177,10 @@ class Translations:
         """Return whether a text has no translation and needs none: it is in this language, or only a name."""
         if self.is_native(text):
             return True
-        return text in self._names and not self.lookup(text, context).origin
+        if text not in self._names:
+            return False
+        is_translated = bool(self.lookup(text, context).origin)
+        return not is_translated
 
     def lookup(self, text: str, context: str = "") -> Localized:
         """Localize one block of a description. Its braces and percent signs are never read as a format."""

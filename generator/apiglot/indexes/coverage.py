@@ -81,6 +81,7 @@ def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageC
     all_texts = [text for text in (*own_texts, *document.iter_texts(page)) if text.msgid]
     if not all_texts:
         return None
+    # A page without descriptions of its own is measured by its shared texts.
     words = _count_words_by_state(own_texts or all_texts)
 
     # Unlike the percentages, the links always include the shared texts.
@@ -94,8 +95,9 @@ def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageC
     first_text = all_texts[0]
     return PageCoverage(
         percent=Coverage(words=words.total(), translated_words=words["translated"]).percent,
+        # Without any words, `Coverage` would report 100%.
         draft_percent=Coverage(words=words.total() or 1, translated_words=words["draft"]).percent,
-        has_draft_labels=document.locale.translations.has_draft_labels,
+        has_draft_labels=translations.has_draft_labels,
         has_fallback=bool(fallbacks),
         has_other_fallback=not all(map(translations.source.has_english, fallbacks)),
         built_in=_locate_built_in(own_texts, all_texts),

@@ -31,6 +31,7 @@ def link_example(text: str) -> str:
     scalars = _mark_up(root, path=(), seen=set()) if root else ()
     for node, start_tag, end_tag in scalars:
         start, end = node.start_mark.index, node.end_mark.index
+        # An omitted value has no text, and a key that is an alias has the earlier position of its anchor.
         if done <= start < end:
             parts += (escape(text[done:start]), start_tag, escape(text[start:end]), end_tag)
             done = end

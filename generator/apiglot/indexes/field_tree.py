@@ -47,7 +47,7 @@ Locate = Callable[[str, str], str]
 
 _EXPANDED_FIELD = "spec"
 _INLINE_TYPE = re.compile(r"(?<![\w.-])(?:[\w-]+\.)+([\w-]+)", re.ASCII)
-"""The name of an inline type. In Japanese, the word for "array" follows it without a space."""
+"""The name of an inline type: `Lamp.spec.bulb`. In Japanese, the word for "array" follows it without a space."""
 _LEADING_FIELDS = {"apiVersion": 0, "kind": 1, "metadata": 2}
 """The positions of the fields that come first in the tree of a kind, as they do in a manifest."""
 _FIRST_MARKER = 0xE000
@@ -124,7 +124,8 @@ class TreeBuilder:
         expanded = {}
         for entry in entries:
             children = fields_by_type.get(entry.target)
-            if entry.name == _EXPANDED_FIELD and not entry.shape and children:
+            is_single_object = not entry.shape
+            if entry.name == _EXPANDED_FIELD and is_single_object and children:
                 expanded[entry.name] = self.build_fields(children)
 
         is_release_dependent = filters.varies_by_release(page) if filters else self._has_release_dependent_fields()
@@ -300,7 +301,7 @@ def _split_label(phrase: Phrase, locale: LocaleTranslations) -> tuple[str, ...]:
     translated = locale.fill(phrase, markers)
 
     parts = []
-    text = ""
+    text = ""  # The text before the next value.
     for piece in _MARKER.split(translated):
         if piece not in values_by_marker:
             text += piece

@@ -89,7 +89,8 @@ class Indexer:
         Links to the catalogs have line numbers, which any edit can move, and the home page quotes other pages. A new
         title of one group moves the others, and may share their section.
         """
-        if index.home:
+        is_home_page = index.home is not None
+        if is_home_page:
             return self.index_page(src_uri)
         return replace(
             index,

@@ -32,7 +32,7 @@ class OriginalCollector:
     def __init__(self, document: Document, corrections: Corrections | None) -> None:
         """Take the Document. `corrections` is None if the project has no URL for correcting translations."""
         self._document = document
-        self._source = document.locale.translations.source
+        self._source_language = document.locale.translations.source
         self._corrections = corrections
         self._originals: dict[tuple[str, str], Original] = {}
 
@@ -53,8 +53,9 @@ class OriginalCollector:
         # Ids are short. If two messages share one, no original is better than the wrong one.
         texts = tuple(original for original in by_id.values() if original.id not in ambiguous)
         issue_form = self._corrections.issue_form if self._corrections else None
-        has_source_locale = any(text.lang == language_tag(self._source.locale) for text in texts)
-        locale = self._source.locale if has_source_locale else ENGLISH
+        # In a Korean project, all originals of a page can be English, such as those of an embedded Kubernetes type.
+        has_source_locale = any(text.lang == language_tag(self._source_language.locale) for text in texts)
+        locale = self._source_language.locale if has_source_locale else ENGLISH
         return PageOriginals(texts=texts, issue_form=issue_form, locale=locale) if texts else None
 
     def refresh(self, node: object, previous: PageOriginals | None) -> PageOriginals | None:
@@ -69,7 +70,8 @@ class OriginalCollector:
                 source_text = read_inline(source_text, self._document.resolve_link, images=())
             first, rest = _split_into_runs(source_text)
             correction = self._corrections.find(msgid, context) if self._corrections else None
-            lang = language_tag(self._source.of(msgid))
+            written_in = self._source_language.of(msgid)
+            lang = language_tag(written_in)
             self._originals[msgid, context] = Original(
                 id=message_id(msgid, context), first=first, rest=rest, correction=correction, lang=lang
             )
@@ -78,7 +80,7 @@ class OriginalCollector:
 
 @lru_cache(maxsize=16_384)
 def _split_into_runs(source_text: str) -> tuple[Runs, Runs]:
-    first, rest = split_summary(source_text, "")
+    first, rest = split_summary(source_text)
     return tuple(map(_convert_span, parse_spans(first))), tuple(map(_convert_span, parse_spans(rest)))
 
 
@@ -87,8 +89,10 @@ def _convert_span(span: Span) -> str | StyledPart:
         return span.text
     if span.kind == "code":
         return StyledPart(tag="code", text=span.text)
-    text = span.text if span.text == span.href else plain_text(span.text)
+    shows_url = span.text == span.href
+    text = span.text if shows_url else plain_text(span.text)
     if span.kind != "link":
         return StyledPart(tag="strong" if span.kind == "strong" else "em", text=text)
+    is_within_reference = bool(span.page)
     # A link within the reference becomes plain text, because the translation on the page has that link already.
-    return text if span.page else StyledPart(tag="a", text=text, url=span.href)
+    return text if is_within_reference else StyledPart(tag="a", text=text, url=span.href)

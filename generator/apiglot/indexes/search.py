@@ -58,7 +58,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
     elif isinstance(page, GroupPage):
         apis = (page.group,)
 
-    summary = _find_summary(page.blocks)
+    summary = _find_translated_summary(page.blocks)
     text, rest = split_search_text([_describe_page(page, summary, document)], summary)
     return SearchPage(
         name=page.title,
@@ -103,9 +103,12 @@ def _describe_page(page: Page, summary: str, document: Document) -> str:
     return document.locale.phrase(intro or "")
 
 
-def _find_summary(blocks: tuple[Block, ...]) -> str:
+def _find_translated_summary(blocks: tuple[Block, ...]) -> str:
     """Return the summary of a translation, which can have several sentences; empty in the source language."""
-    if not (blocks and isinstance(blocks[0], Paragraph) and blocks[0].msgid):
+    if not blocks or not isinstance(blocks[0], Paragraph):
+        return ""
+    is_in_source_language = not blocks[0].msgid
+    if is_in_source_language:
         return ""
     return " ".join(plain_text(first_sentence(blocks).text).split())
 
@@ -156,20 +159,24 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
     """Index each parameter once per page: under the first GET operation that has it, or else the first operation."""
 
     def is_shown(operation: OperationSection) -> bool:
-        if operation.responses:
+        has_full_section = bool(operation.responses)
+        if has_full_section:
             return True
         # In the compact layout, most operations are only rows of a table, which leaves out the deprecated ones.
         return document.outline.is_compact and not operation.deprecated
 
     shown = [operation for operation in operations if is_shown(operation)]
-    shown.sort(key=lambda operation: operation.deprecated)
-    owners: dict[str, str] = {}
-    for operation in sorted(shown, key=lambda operation: operation.method != "GET"):
+    shown.sort(key=lambda operation: operation.deprecated)  # The deprecated ones go last.
+    anchor_by_parameter: dict[str, str] = {}
+    get_first = sorted(shown, key=lambda operation: operation.method != "GET")
+    for operation in get_first:
         for entry in _iter_parameters(operation):
-            owners.setdefault(entry.name, operation.anchor)
+            anchor_by_parameter.setdefault(entry.name, operation.anchor)
     for operation in shown:
         request = f"{operation.method} {operation.path}"
-        parameters = (entry for entry in _iter_parameters(operation) if owners[entry.name] == operation.anchor)
+        parameters = (
+            entry for entry in _iter_parameters(operation) if anchor_by_parameter[entry.name] == operation.anchor
+        )
         yield SearchEntry(
             kind="operation",
             name=document.locale.phrase(operation.title),
@@ -270,7 +277,7 @@ def _index_badges(badges: Iterable[Badge], document: Document) -> tuple[SearchBa
 def _describe(details: Details) -> tuple[str, str]:
     """Return the summary and the remaining searchable text of a type, field or parameter."""
     blocks = _searchable_blocks(details)
-    text, rest = split_search_text(_iter_plain(blocks), _find_summary(blocks))
+    text, rest = split_search_text(_iter_plain(blocks), _find_translated_summary(blocks))
     values: list[str] = []
     for phrase in (*details.constraints, *details.item_constraints):
         for _, placeholder_values in phrase.values:

@@ -30,6 +30,8 @@ _APOSTROPHES = re.compile("\\[['\u2019\u02bc]+\\]|['\u2019\u02bc]")
 """An apostrophe of any form in a glossary's pattern, or a character class of them, such as `[']`."""
 _KINDS = {"type": 1, "operation": 2, "heading": 3}
 _SHAPES = ("", "[]", "{}")
+_NO_TEXT = -1
+_NEXT_TEXT = 0
 _MAX_SUMMARY = 80
 """Characters. A longer first sentence is cut at a word, and repeated in full in the rest."""
 
@@ -72,27 +74,29 @@ def split_search_text(paragraphs: Iterable[str], summary: str = "") -> tuple[str
 def _gather_tags(pages: Iterable[SearchPage]) -> list[SearchPage]:
     """List the operations that have their own pages under their tag, so that a tag's size does not affect results."""
     pages = list(pages)
-    moved: dict[str, list[SearchEntry]] = {page.src_uri: [] for page in pages if page.src_uri}
+    entries_by_tag: dict[str, list[SearchEntry]] = {page.src_uri: [] for page in pages if page.src_uri}
     gathered = []
     for page in pages:
-        if page.tag in moved:
-            moved[page.tag] += (replace(entry, url=page.url) for entry in page.entries)
+        if page.tag in entries_by_tag:
+            entries_by_tag[page.tag] += (replace(entry, url=page.url) for entry in page.entries)
         else:
             gathered.append(page)
     for number, page in enumerate(gathered):
-        if entries := moved.get(page.src_uri):
+        if entries := entries_by_tag.get(page.src_uri):
             gathered[number] = replace(page, entries=(*page.entries, *_drop_repeated_parameters(entries)))
     return gathered
 
 
 def _drop_repeated_parameters(entries: list[SearchEntry]) -> Iterator[SearchEntry]:
     """Keep each parameter under one operation, preferably a GET, as on the page of a small tag."""
-    owners: dict[str, str] = {}
-    for entry in sorted(entries, key=lambda entry: not entry.text.startswith("GET ")):
+    anchor_by_parameter: dict[str, str] = {}
+    # The text of an operation is its method and path.
+    get_first = sorted(entries, key=lambda entry: not entry.text.startswith("GET "))
+    for entry in get_first:
         for child in entry.children:
-            owners.setdefault(child.name, entry.anchor)
+            anchor_by_parameter.setdefault(child.name, entry.anchor)
     for entry in entries:
-        children = tuple(child for child in entry.children if owners[child.name] == entry.anchor)
+        children = tuple(child for child in entry.children if anchor_by_parameter[child.name] == entry.anchor)
         yield replace(entry, children=children)
 
 
@@ -131,7 +135,8 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
     }
     texts = _encode_texts(entry.rest for _, entry in entries)
     sections = {number: entry for number, (_, entry) in enumerate(entries) if isinstance(entry, SearchEntry)}
-    if any(entry.inputs is not None for entry in sections.values()):
+    has_rest_operations = any(entry.inputs is not None for entry in sections.values())
+    if has_rest_operations:
         index["hasRestOperations"] = True
         texts["operations"] = _encode_rest_operations(sections, numbers)
     subpages = {number: entry.url for number, entry in sections.items() if entry.url}
@@ -157,7 +162,7 @@ def _encode_rest_operations(entries: Mapping[int, SearchEntry], numbers: Mapping
     inputs: dict[tuple[object, ...], int] = {}
     operations = []
     for number, entry in entries.items():
-        if entry.inputs is None:
+        if entry.inputs is None:  # Not a REST operation.
             continue
         input_numbers = []
         for item in entry.inputs:
@@ -221,13 +226,17 @@ def _encode_texts(texts: Iterable[str]) -> dict[str, object]:
     >>> _encode_texts(["One.", "One.", "", "Two."])
     {'texts': ['One.', 'Two.'], 'says': [0, 1, -1, 0]}
     """
-    # The empty text is not stored. It also makes `len(numbers)` count the others from 1.
-    numbers = {"": -1}
+    numbers: dict[str, int] = {}
     references = []
     for text in texts:
-        references.append(numbers.get(text, 0))
-        numbers.setdefault(text, len(numbers))
-    return {"texts": list(numbers)[1:], "says": references}
+        if not text:
+            references.append(_NO_TEXT)
+        elif text in numbers:
+            references.append(numbers[text])
+        else:
+            references.append(_NEXT_TEXT)
+            numbers[text] = len(numbers) + 1
+    return {"texts": list(numbers), "says": references}
 
 
 def _encode_page(page: SearchPage, numbers: Mapping[str, int]) -> list[object]:

@@ -34,6 +34,7 @@ def encode_translations(glossary: Glossary, pages: Sequence[SearchPage]) -> list
         unindexed = term.terms if term.reading else term.terms[1:]
         others = [word.partition("(")[0].strip() for word in unindexed]
         rows.append([term.en, *(word for word in others if word and word != term.reading)])
+    # Leave out the rows that have only the English word.
     return [row for row in rows if len(row) > 1]
 
 
@@ -56,7 +57,8 @@ def _iter_names(pages: Sequence[SearchPage]) -> Iterator[str]:
         group = api.partition("/")[0]
         # A custom resource can have the name of a built-in kind.
         is_built_in = "." not in group or f".{group}".endswith(".k8s.io")
-        yield page.name if is_built_in and page.aliases else ""
+        is_kind = bool(page.aliases)
+        yield page.name if is_built_in and is_kind else ""
         for entry in page.entries:
             yield f"{page.name}#{entry.anchor}" if is_built_in and entry.kind == "operation" else ""
             for child in entry.children:

@@ -221,6 +221,7 @@ class _LocaleMerge:
     def run(self) -> None:
         for message in self._messages:
             self._new_entries[message.key] = self._merge_message(message)
+        # Only now is it known which old translations were inherited.
         self._archive_unused()
         # The archive is only for unused messages. Anything left there for a current one moves to its entry's notes.
         for key, entry in self._new_entries.items():
@@ -236,7 +237,7 @@ class _LocaleMerge:
             yield _fit_plural_forms(layout.po(self._locale, domain, entries, existing.get(domain)))
         outdated = [entry for entry in self._new_entries.values() if entry.state == "outdated"]
         if ARCHIVE in existing:
-            # The flag outlasts the review, which changes no other file and can be reverted.
+            # An archived entry keeps AWAITS_REVIEW after its copy is reviewed, because a review can be reverted.
             outdated += [entry for entry in existing[ARCHIVE].entries if AWAITS_REVIEW in entry.flags]
         if archived := mark_awaiting_review(self._archive.list_entries(), outdated):
             yield layout.po(self._locale, ARCHIVE, archived, existing.get(ARCHIVE))
@@ -244,6 +245,7 @@ class _LocaleMerge:
     def _add_old_entries(self, catalog: Catalog) -> None:
         """Add a file's entries to the old ones or to the archive. Of two for one message, the more complete wins."""
         for stored in catalog.entries:
+            # An approved entry can still have the status lines of its draft.
             entry = stored.as_reviewed() if stored.translated else stored
             if catalog.domain == ARCHIVE or entry.obsolete:
                 self._archive.add(entry)
@@ -292,7 +294,7 @@ class _LocaleMerge:
         return any(has_own_text(self._old_entries[predecessor.key]) for predecessor in predecessors)
 
     def _restore_earlier(self, message: Message) -> PoEntry | None:
-        """Step 2: take back an earlier translation of the same text, if there is one."""
+        """Step 2: take back an earlier translation of the same text, if there is one, and record the outcome."""
         if self._archive.has_text(message.key):
             entry = self._archive.take(message.key)
         elif outdated := self._outdated_by_original.get(message.key):
@@ -305,7 +307,7 @@ class _LocaleMerge:
         return entry
 
     def _inherit_from_predecessor(self, message: Message) -> PoEntry | None:
-        """Steps 3 and 4: reuse the translation of a replaced message, if there is one."""
+        """Steps 3 and 4: reuse the translation of a replaced message, if there is one, and record the outcome."""
         predecessors = self._history.list_predecessors(message.key)
         inheritance = inherit_translation(message, predecessors, self._old_entries)
         if inheritance is None:
@@ -396,6 +398,7 @@ def _fit_plural_forms(catalog: Catalog) -> Catalog:
     size = plural_rule(catalog.locale, catalog.header).size
 
     def fit(entry: PoEntry) -> PoEntry:
+        # `plurals` lacks the first form, which is `msgstr`.
         wanted = size - 1 if entry.msgid_plural else 0
         if len(entry.plurals) == wanted:
             return entry

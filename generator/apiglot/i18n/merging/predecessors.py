@@ -62,9 +62,9 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
     old, messages = tuple(old), tuple(messages)
     old_keys = {entry.key for entry in old}
     before, now = index_blocks(old), index_blocks(messages)
-    versions: dict[str, list[str]] = {}
+    places_in_any_version: dict[str, list[str]] = {}
     for place in before:
-        versions.setdefault(drop_version(place), []).append(place)
+        places_in_any_version.setdefault(drop_version(place), []).append(place)
 
     changed_places = _list_places(message for message in messages if message.key not in old_keys)
     # A predecessor at the same path goes before one from another API version.
@@ -72,9 +72,9 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
 
     predecessors: dict[MessageKey, dict[MessageKey, Predecessor]] = {}
     for place in changed_places:
-        field = parse_reference(f"{place}:1").field
+        field = parse_reference(f"{place}:1").field  # Any block number gives the same field.
         new_blocks = _list_blocks(now, place)
-        old_places = [place] if place in before else versions.get(drop_version(place), [])
+        old_places = [place] if place in before else places_in_any_version.get(drop_version(place), [])
         old_descriptions = [_list_blocks(before, old_place) for old_place in old_places]
         for old_blocks in _sort_by_likeness(old_descriptions, new_blocks):
             for (old_key, *joined), new_key in pair_blocks(old_blocks, new_blocks):
@@ -113,8 +113,10 @@ def find_closest(new: Iterable[MessageKey], old: Iterable[MessageKey]) -> Iterat
     old_words = {key: _collect_words(key) for key in old}
     for key in new:
         words = _collect_words(key)
-        # The Jaccard similarity: shared words divided by all words.
-        likeness = {other: len(words & others) / max(len(words | others), 1) for other, others in old_words.items()}
+        likeness = {}
+        for old_key, other_words in old_words.items():
+            # The Jaccard similarity: shared words divided by all words.
+            likeness[old_key] = len(words & other_words) / max(len(words | other_words), 1)
         closest = max(likeness, key=likeness.__getitem__, default=None)
         if closest and likeness[closest] >= _MIN_SHARED:
             yield key, closest
@@ -151,12 +153,14 @@ def _pair_changed_blocks(
         origins = [old_key for old_key in old if successors[old_key] == new_key]
         joined = [old_key for old_key in origins if share(old_key, new_key) >= _MIN_JOINED]
         closest = max(old, key=lambda old_key: likeness(old_key, new_key))
-        if len(old) == len(new) and (is_related(old[position], new_key) or not is_related(closest, new_key)):
+        resembles_old_block = is_related(closest, new_key)
+        has_same_count = len(old) == len(new)
+        if has_same_count and (is_related(old[position], new_key) or not resembles_old_block):
             # Edited in place, or rewritten so much that only its position is left to go by.
             yield [old[position]], new_key
         elif len(joined) > 1:
             # Several paragraphs became one.
             yield joined, new_key
-        elif is_related(closest, new_key) or successors[closest] == new_key:
+        elif resembles_old_block or successors[closest] == new_key:
             # Moved, or split off from a longer paragraph.
             yield [closest], new_key

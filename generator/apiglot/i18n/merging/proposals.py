@@ -58,7 +58,10 @@ def takes_proposal(entry: PoEntry, msgstr: str, previous: str) -> bool:
 
 
 def add_proposal(entry: PoEntry, msgstr: str, previous: str, notes: Iterable[str]) -> PoEntry:
-    """Fill an untranslated entry with a proposal that was translated from the English `previous`."""
+    """Fill an untranslated entry with a proposal that was translated from the English `previous`.
+
+    `previous` is empty if that source text is unknown. Without a `msgstr`, the proposal consists of its notes.
+    """
     entry = replace(clear_supplied(entry), msgstr=msgstr, previous=previous).with_notes(*notes)
     if not msgstr:
         return entry

@@ -37,6 +37,7 @@ Author = Literal["reviewer", "person", "model"]
 _RECORD = re.compile(
     rf"^{WRITTEN_FOR}(?P<source>\w{{8}}); text (?P<text>\w{{8}}), (?P<wording>.+)\.[ \t]*$", re.MULTILINE
 )
+"""Matches `Written for English 9c46bdc4; text e6688e49, by a model.`"""
 _WORDING: dict[Author, str] = {
     "reviewer": "then reviewed",
     "person": "by a person",
@@ -96,8 +97,11 @@ def read_provenance(entry: PoEntry) -> Provenance | None:
     """Return an entry's recorded author and source text, or None if it has no record or was edited since."""
     for source_checksum, text_checksum, wording in _RECORD.findall(entry.notes):
         if wording in _AUTHORS and text_checksum == checksum_text(*entry.forms):
-            quoted = (text for text in (entry.previous, entry.msgid) if checksum_text(text) == source_checksum)
-            return Provenance(next(quoted, ""), _AUTHORS[wording])
+            author = _AUTHORS[wording]
+            for source_text in (entry.previous, entry.msgid):
+                if checksum_text(source_text) == source_checksum:
+                    return Provenance(source_text, author)
+            return Provenance(msgid="", author=author)
     return None
 
 
@@ -167,7 +171,7 @@ def forget_source(entry: PoEntry) -> PoEntry:
     The record has no msgctxt, so the text would be restored for other places than it was written for.
     """
     provenance = read_provenance(entry) if entry.state == "outdated" else None
-    return entry if provenance is None else record_text(entry, "", provenance.author)
+    return entry if provenance is None else record_text(entry, source_text="", author=provenance.author)
 
 
 def restore_original(entry: PoEntry) -> PoEntry:
@@ -193,7 +197,8 @@ def needs_draft(entry: PoEntry) -> bool:
         return not entry.is_deleted_draft
     has_checksum = any(map(entry.has_note, (WRITTEN_FOR, BUILT_IN_COPY, SENTENCE_DRAFT)))
     is_edited = has_checksum and read_provenance(entry) is None
-    return entry.state == "outdated" and bool(entry.previous) and not is_edited
+    has_known_source = bool(entry.previous)
+    return entry.state == "outdated" and has_known_source and not is_edited
 
 
 def may_be_persons_text(entry: PoEntry) -> bool:

@@ -53,8 +53,8 @@ class SentenceMemory:
         # The archive comes last, so that a translation in use is preferred.
         self._catalogs = sorted(catalogs, key=lambda catalog: catalog.domain == ARCHIVE)
         self._find_built_in = find_built_in
-        self._own: _Matches = {}
-        """The cache of `_find_own`, which searches the project's catalogs."""
+        self._project_matches: _Matches = {}
+        """The cache of `_find_in_project`, which searches the project's catalogs."""
         self._paired: dict[tuple[str, str], _Matches] = {}
         """The cache of `_index_sentences`, by msgid and msgstr."""
 
@@ -63,21 +63,21 @@ class SentenceMemory:
         return [self._look_up(sentence) for sentence in split_sentences(original)]
 
     def _look_up(self, original: str) -> Sentence:
-        if own := find_match(original, partial(self._find_own, original)):
+        if own := find_match(original, partial(self._find_in_project, original)):
             return Sentence(original, own.text)
         if self._find_built_in and (built_in := find_match(original, self._find_built_in)):
             return Sentence(original, built_in.text, is_built_in=True)
         return Sentence(original)
 
-    def _find_own(self, original: str, digest: str) -> list[BuiltInMatch]:
+    def _find_in_project(self, original: str, digest: str) -> list[BuiltInMatch]:
         # Pairing sentences is slow, so only the entries with the sentence's rarest word are tried.
-        if digest not in self._own:
+        if digest not in self._project_matches:
             entries_per_word = (self._entries_by_word.get(word, []) for word in _list_words(original))
             matches = []
             for entry in min(entries_per_word, key=len):
                 matches += self._index_sentences(entry).get(digest, [])
-            self._own[digest] = matches
-        return self._own[digest]
+            self._project_matches[digest] = matches
+        return self._project_matches[digest]
 
     def _index_sentences(self, entry: PoEntry) -> _Matches:
         texts = (entry.msgid, entry.msgstr)
@@ -120,14 +120,15 @@ def add_sentence_drafts(
     """
 
     def draft(entry: PoEntry) -> PoEntry:
-        if entry.key in kept:
+        if entry.key in kept or entry.has_note(DELETED_DRAFT):
             return entry
-        if entry.has_note(DELETED_DRAFT) or (entry.has_text and not is_unedited_sentence_draft(entry)):
+        if entry.has_text and not is_unedited_sentence_draft(entry):
             return entry
         empty = clear_supplied(entry).without_notes(SENTENCE_DRAFT)
         if entry.key in inherited or not _is_plain_description(entry, catalog):
             return empty
         drafted = _compose_draft(empty, memory.split(entry.msgid))
+        # A deleted draft leaves its note behind, whose checksum shows whether this is the same draft again.
         was_deleted = not entry.has_text and entry.has_note(SENTENCE_DRAFT + checksum_text(drafted.msgstr))
         return entry if was_deleted else drafted
 

@@ -20,11 +20,14 @@ from apiglot.i18n.po.formats import omits_unused_labels
 
 
 def set_aside_labels(
-    messages: Iterable[Message], unused: Container[MessageKey], catalogs: Sequence[Catalog], own: Container[MessageKey]
+    messages: Iterable[Message],
+    unused: Container[MessageKey],
+    catalogs: Sequence[Catalog],
+    project_labels: Container[MessageKey],
 ) -> list[Message]:
     """Return the messages with the unused labels last, marked, and only for the locales that have translated them.
 
-    The project's `own` labels stay in `ui.pot`, so that a new one can be told from an unused one.
+    The `project_labels` stay in `ui.pot`, so that a new one can be told from an unused one.
     """
     translated_in: dict[MessageKey, list[str]] = {}
     for catalog in catalogs:
@@ -38,22 +41,25 @@ def set_aside_labels(
             in_use.append(message)
             continue
         locales = tuple(locale for locale in translated_in.get(message.key, ()) if message.concerns(locale))
-        if not locales and message.key not in own:
+        if not locales and message.key not in project_labels:
             continue
         # The mark comes first, because an editor that wraps comments then leaves it in one piece.
         set_aside.append(replace(message, locales=locales, comment=f"{UNUSED_LABEL}\n{message.comment}".rstrip()))
     return in_use + set_aside
 
 
-def read_unused_labels(stored: Catalogs, messages: Iterable[Message], own: Container[MessageKey]) -> set[MessageKey]:
+def read_unused_labels(
+    stored: Catalogs, messages: Iterable[Message], project_labels: Container[MessageKey]
+) -> set[MessageKey]:
     """Return the labels that the last update did not find in use."""
     if not any(map(omits_unused_labels, stored.pots)):
         # Up to catalog format 5, only the PO files had the mark.
         return _read_marks(stored.pots) or _read_marks(stored.catalogs)
     # A URL that a translator has just added is not in the POT file either.
     in_ui = (message for message in messages if message.domain == UI and message.msgctxt != URL)
-    labels = {message.key for message in in_ui if message.key not in own}
-    left_out = labels.difference(*(pot.by_key for pot in stored.pots))
+    labels = {message.key for message in in_ui if message.key not in project_labels}
+    pot_keys = [pot.by_key for pot in stored.pots]
+    left_out = labels.difference(*pot_keys)
     return left_out | _read_marks(stored.pots)
 
 

@@ -26,12 +26,14 @@ _TITLE = re.compile(
     r"[^.]*(?:\.\s*|$)",
     re.IGNORECASE,
 )
+"""Matches the first sentence of `List the lit lamps. It is slow.`"""
 _METADATA = re.compile(
     r"(?:`?metadata`? (?:is|contains) )?(?:the )?"
     r"(?:(?:standard )?(?:object|list)(?:'s)? metadata|standard metadata of the (?:object|list))"
     r"(?:[.;]|(?= More info:)|$)",
     re.IGNORECASE,
 )
+"""Matches `Standard object's metadata.` and `metadata is the standard metadata of the list.`"""
 
 
 class RestoredMessage(NamedTuple):

@@ -58,7 +58,8 @@ def find_msgid_changes(api: Api, splits: Splits, known: Collection[str]) -> Iter
     for described in iter_descriptions(api):
         path = described.path
         keys = list_keys(str(described.text), path, splits)
-        had_badges = not path.part and not path.owner.startswith("operations/")
+        is_main_description = not path.part
+        had_badges = is_main_description and not path.owner.startswith("operations/")
         # Many places share a description, and would yield the same changes.
         case = (described.text, keys, had_badges, untrimmed.get(path))
         if case in seen:
@@ -68,7 +69,8 @@ def find_msgid_changes(api: Api, splits: Splits, known: Collection[str]) -> Iter
             yield from _find_cuts(described, keys, splits)
         if path in untrimmed:
             yield from _find_boilerplate(described, keys, untrimmed[path])
-        if "\n" in described.text or "<" in described.text:
+        may_have_several_blocks = "\n" in described.text or "<" in described.text
+        if may_have_several_blocks:
             yield from _find_splits(described, keys, by_content)
 
 
@@ -93,7 +95,8 @@ def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits)
         remaining = [sentence for sentence in sentences if sentence not in cut]
         old_text = " ".join(remaining) if removed else text
         # A paragraph that was cut entirely had no block number, and `message_contexts` addresses blocks by number.
-        old_context = find_context(splits, described.path.at(len(siblings) + 1))
+        old_block_number = len(siblings) + 1
+        old_context = find_context(splits, described.path.at(old_block_number))
         old_key = (old_context, old_text)
         if old_text:
             siblings.append(old_key)

@@ -109,14 +109,18 @@ def _cut(msgid: str, entry: PoEntry | None) -> Iterator[_Piece]:
         words = " ".join(translated_parts[::2]).split()
         translations[filled_indexes[0]] = _strip_markers(" ".join(words), msgid)
 
-    # Words that a translation has where the source has none go with the nearest text.
-    for index, text in enumerate(texts):
-        if translations[index] and not text:
+    _attach_stray_words(translations, filled_indexes)
+    for index in filled_indexes:
+        yield _Piece(texts[index], translations[index], entry if translations[index] else None)
+
+
+def _attach_stray_words(translations: list[str], filled_indexes: Sequence[int]) -> None:
+    """Add the words that a translation has where the source has none to the nearest text, in place."""
+    for index, translation in enumerate(translations):
+        if translation and index not in filled_indexes:
             nearest = min(filled_indexes, key=lambda other: abs(other - index))
             first, second = sorted((index, nearest))
             translations[nearest] = f"{translations[first]} {translations[second]}"
-    for index in filled_indexes:
-        yield _Piece(texts[index], translations[index], entry if translations[index] else None)
 
 
 def _name_borders(parts: Sequence[str]) -> list[str]:
@@ -126,13 +130,16 @@ def _name_borders(parts: Sequence[str]) -> list[str]:
 
 def _strip_markers(text: str, original: str = "") -> str:
     """Remove the markers of a quote, an item or a heading. A translation has them only if its `original` does."""
-    original = (original or text).strip()
-    has_markers = _MARKERS.sub("", original) != original
+    source_text = (original or text).strip()
+    has_markers = _MARKERS.sub("", source_text) != source_text
     return _MARKERS.sub("", text.strip()) if has_markers else text.strip()
 
 
 def _find_pieces(msgid: str, pieces: Sequence[_Piece], cursor: int) -> tuple[list[tuple[int, _Piece]], int]:
-    """Return the next run of pieces that make up a new message, each with its position, and the index after it."""
+    """Find the first consecutive pieces, from `pieces[cursor]` on, that contain all the prose of a new message.
+
+    Return each piece with its offset in `msgid`, and the cursor for the next message.
+    """
     for first in range(cursor, len(pieces)):
         run = []
         position = 0

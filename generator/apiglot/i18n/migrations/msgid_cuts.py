@@ -3,7 +3,7 @@
 This is a frozen copy of that release's rules, mistakes included: it must reproduce the msgids that users have in their
 catalogs. Improvements belong in `apiglot.text.inference`.
 
-A sentence was cut if a badge (a "mark") or the table of enum values said all of it. So "The name. This field is
+A sentence was cut if a badge or the table of enum values said all of it. So "The name. This field is
 immutable." had the msgid "The name." `find_cut_sentences` first infers the badges, and then tests each sentence.
 """
 
@@ -18,6 +18,7 @@ from apiglot.record import Record
 
 Stage = Literal["", "alpha", "beta"]
 
+# Without enum values, only a paragraph that has one of these was examined.
 _HINTS = (
     "deprecated", "alpha", "beta", "feature gate", "feature-gate", "that enable", "immutable", "not be ", "n't be ",
     "read-only", "default", "value", " be ", "one of",
@@ -85,7 +86,7 @@ _IMMUTABLE = re.compile(
     rf"|(?:(?:once|when|after) {_SET}, )?(?:{_ITSELF} )?(?:is immutable|{_CHANGED})(?=[.,;]|$| (?:once|after|later)\b)",
     re.IGNORECASE,
 )
-# `... if the type is changed` says when, and marks nothing; so does `Once populated, ...`, which is no user's doing.
+# A condition that rules out the badge: `... if the type is changed`, `Once populated, ...`; not `Once set, ...`.
 _CONDITION = re.compile(
     r"(?:once|after|when|if) (?!set,|created,|specified,|defined,)|.*\b(?:if|when|unless|while|until)\b", re.IGNORECASE
 )
@@ -115,14 +116,14 @@ _DEFAULT_ASIDE = re.compile(
     rf"|[,;] (?i:(?:it |and |which )?(?:defaults? to|default is)) {_VALUE})\.?"
 )
 _DEFAULT_NAMED = re.compile(r"\[Default: ([^\s\]]+)\]\.?(?P<more>)")
-"""Matches `[Default: 90s]`. The empty group `more` lets `_default` treat it like `_DEFAULT`."""
+"""Matches `[Default: 90s]`. The empty group `more` lets `_read_default` treat it like `_DEFAULT`."""
 _DEFAULT_USED = re.compile(
     rf"(?i:{_IF_UNSET}), the default(?: value)? (?:of )?{_VALUE} (?:will be|is) used\.?(?P<more>)"
 )
 """Matches `When empty, the default Room is used.`"""
 
 _GATES = r"(?:the )?`?\w+`?(?: and `?\w+`?)? feature[ -]?gates?"
-# What says no more than one mark: immutable, deprecated, the stage, the gate.
+# Sentences that say no more than one badge: `Cannot be updated`, `This field is deprecated`, `This field is beta`.
 _ONLY_IMMUTABLE = re.compile(
     rf"(?:{_THIS} is immutable|(?:{_ITSELF} )?(?:is immutable|{_CHANGED})|immutable)(?: after creation)?", re.IGNORECASE
 )
@@ -155,7 +156,7 @@ class _Default(NamedTuple):
     says_nothing_else: bool
 
 
-class _Marks(Record, frozen=True, kw_only=True):
+class _Badges(Record, frozen=True, kw_only=True):
     deprecated: bool
     stage: Stage
     feature_gate: str
@@ -168,22 +169,22 @@ def find_cut_sentences(paragraphs: Sequence[str], values: Collection[str]) -> fr
     """Return the sentences that were cut from a description, given its paragraphs and its enum values."""
     sentences: list[str] = []
     for paragraph in paragraphs:
-        if values or _hinted(paragraph.lower()):
+        if values or _has_hint(paragraph.lower()):
             sentences += split_as_released(paragraph)
     if not sentences:
         return frozenset()
     pairs = list(pairwise([*sentences, ""]))
-    defaults = {stated.value for stated in map(_default, sentences) if stated}
-    marks = _Marks(
+    defaults = {stated.value for stated in map(_read_default, sentences) if stated}
+    badges = _Badges(
         deprecated=any(map(_DEPRECATED.match, sentences)) or _ITSELF_DEPRECATED.match(paragraphs[0]) is not None,
-        stage=_stage(pairs),
-        feature_gate=next(filter(None, map(_gate, sentences)), ""),
+        stage=_read_stage(pairs),
+        feature_gate=next(filter(None, map(_read_gates, sentences)), ""),
         immutable=any(_IMMUTABLE.match(sentence) and not _CONDITION.match(sentence) for sentence in sentences),
         read_only=any(map(_READ_ONLY.fullmatch, sentences)),
-        # Several defaults are those of several cases.
+        # Different defaults apply to different cases, so none became a badge.
         default=defaults.pop() if len(defaults) == 1 else None,
     )
-    return frozenset(sentence for sentence, after in pairs if _was_cut(sentence, after, marks, values))
+    return frozenset(sentence for sentence, after in pairs if _was_cut(sentence, after, badges, values))
 
 
 def split_as_released(text: str) -> list[str]:
@@ -200,19 +201,20 @@ def paraphrase(sentence: str) -> tuple[str, dict[str, str]] | None:
     bare = sentence.rstrip(".")
     if default := _DEFAULT.fullmatch(sentence) or _DEFAULT_NAMED.fullmatch(sentence):
         return None if "optional" in bare.lower() else ("Default: {value}", {"value": default[1]})
-    if _ONLY_GATE.fullmatch(bare) and (gate := _gate(sentence)):
-        stage = _stage([(sentence, "")])
+    if _ONLY_GATE.fullmatch(bare) and (gate := _read_gates(sentence)):
+        stage = _read_stage([(sentence, "")])
         names = ", ".join(f"`{name}`" if f"`{name}`" in bare else name for name in gate.split(", "))
         suffix = f" ({stage})" if stage else ""
         return None if "optional" in bare else ("Feature gate: {gate}" + suffix, {"gate": names})
     if listed := _LISTED.fullmatch(sentence):
         hedged = re.search(r"\b(?:currently|include|should)\b", bare, re.IGNORECASE)
         return None if hedged else ("Valid values: {values}", {"values": _BETWEEN.sub(", ", listed["values"])})
+    stage_word = "alpha" if "alpha" in bare.lower() else "beta"
     words = {
         "immutable": _ONLY_IMMUTABLE.fullmatch(bare),
         "deprecated": _ONLY_DEPRECATED.fullmatch(bare),
         "read-only": _READ_ONLY.fullmatch(sentence),
-        "alpha" if "alpha" in bare.lower() else "beta": _ONLY_STAGE.fullmatch(bare),
+        stage_word: _ONLY_STAGE.fullmatch(bare),
     }
     for word, match in words.items():
         # "Cannot be changed or removed" says more than "immutable".
@@ -221,45 +223,47 @@ def paraphrase(sentence: str) -> tuple[str, dict[str, str]] | None:
     return None
 
 
-def _hinted(text: str) -> bool:
+def _has_hint(text: str) -> bool:
     return any(hint in text for hint in _HINTS)
 
 
-def _default(sentence: str) -> _Default | None:
+def _read_default(sentence: str) -> _Default | None:
     """Return the default that a sentence states, and whether it says nothing else."""
     match = _DEFAULT.fullmatch(sentence) or _DEFAULT_USED.fullmatch(sentence) or _DEFAULT_NAMED.fullmatch(sentence)
     if match:
-        return _Default(_bare(match[1]), says_nothing_else=not match["more"])
+        return _Default(_unquote(match[1]), says_nothing_else=not match["more"])
+    # "efault" finds both "Default" and "default".
     aside = _DEFAULT_ASIDE.fullmatch(sentence) if "efault" in sentence else None
-    return _Default(_bare(aside[1] or aside[2]), says_nothing_else=False) if aside else None
+    return _Default(_unquote(aside[1] or aside[2]), says_nothing_else=False) if aside else None
 
 
-def _bare(value: str) -> str:
+def _unquote(value: str) -> str:
     """Return a value without the quotes that it has in prose."""
     bare = value[1:-1] if value[0] in "`\"'" else value
     return bare.lower() if bare in {"True", "False"} else bare
 
 
-def _was_cut(sentence: str, following: str, marks: _Marks, values: Collection[str]) -> bool:
-    """Return whether the marks, or the table of values, say all that a sentence says."""
+def _was_cut(sentence: str, following: str, badges: _Badges, values: Collection[str]) -> bool:
+    """Return whether the badges, or the table of values, say all that a sentence says."""
     bare = sentence.rstrip(".")
-    if default := _default(sentence):
-        return default.says_nothing_else and marks.default is not None
+    if default := _read_default(sentence):
+        return default.says_nothing_else and badges.default is not None
     if _ONLY_STAGE.fullmatch(bare):
-        # `(Alpha)` belongs to the sentence behind it.
-        is_alone = bare[0] != "(" or _was_cut(following, "", marks, values)
-        return is_alone and bool(marks.stage) and marks.stage in bare.lower()
+        # `(Alpha)` was cut only together with the sentence after it.
+        if bare[0] == "(" and not _was_cut(following, following="", badges=badges, values=values):
+            return False
+        return bool(badges.stage) and badges.stage in bare.lower()
     if _ONLY_GATE.fullmatch(bare):
-        return _gate(sentence) == marks.feature_gate and _stage([(sentence, "")]) in {"", marks.stage}
+        return _read_gates(sentence) == badges.feature_gate and _read_stage([(sentence, "")]) in {"", badges.stage}
     if values and (listed := _LISTED.fullmatch(sentence)):
         return {value.strip("`\"'") for value in _BETWEEN.split(listed["values"])} == set(values)
-    says_only_immutable = marks.immutable and _ONLY_IMMUTABLE.fullmatch(bare) is not None
-    says_only_deprecated = marks.deprecated and _ONLY_DEPRECATED.fullmatch(bare) is not None
-    says_only_read_only = marks.read_only and _READ_ONLY.fullmatch(sentence) is not None
+    says_only_immutable = badges.immutable and _ONLY_IMMUTABLE.fullmatch(bare) is not None
+    says_only_deprecated = badges.deprecated and _ONLY_DEPRECATED.fullmatch(bare) is not None
+    says_only_read_only = badges.read_only and _READ_ONLY.fullmatch(sentence) is not None
     return says_only_immutable or says_only_deprecated or says_only_read_only
 
 
-def _stage(pairs: list[tuple[str, str]]) -> Stage:
+def _read_stage(pairs: list[tuple[str, str]]) -> Stage:
     """Return the stage from sentences, each with the next one: `(Alpha)` stands before the sentence that it marks."""
     for index, (sentence, following) in enumerate(pairs):
         match = _STAGE.match(sentence) or _STAGE_TAG.match(f"{sentence} {following}")
@@ -271,7 +275,7 @@ def _stage(pairs: list[tuple[str, str]]) -> Stage:
     return ""
 
 
-def _gate(sentence: str) -> str:
+def _read_gates(sentence: str) -> str:
     """Return the feature gates that a sentence requires, as in `Foo, Bar`, or an empty string."""
     if not _NEEDS.match(sentence):
         return ""

@@ -89,7 +89,7 @@ def _translate_sentence(sentence: str, stock: Mapping[str, str]) -> str:
 
 def drop_operation_title(translation: str) -> str:
     """Remove the opening "watch changes to a {kind}.": the new msgid has no placeholder to fill."""
-    rest = split_sentence(translation)[1]
+    _, rest = split_sentence(translation)
     return PLACEHOLDER.sub("…", rest or translation)
 
 
@@ -147,4 +147,5 @@ def _add_link_targets(translation: str, msgid: str) -> str:
     urls = [url for url in _LINK_TARGET.findall(msgid) if url not in translation]
     if len(urls) == len(_REFERENCE_LINK.findall(translation)):
         return _REFERENCE_LINK.sub(lambda match: f"{match[1]}({urls.pop(0)})", translation)
+    # The labels cannot be paired with the URLs, so the URLs follow the text.
     return " ".join([translation, *urls])

@@ -118,11 +118,16 @@ def _has_first_format(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool
 
     In a later format, a msgid that gains "Defaults to 5." was edited, and its translation must become outdated.
     """
-    return expects_first_format(pots) and _has_unmigrated_translations(files, pots, read_format)
+    return expects_first_format(pots) and _has_unmigrated_translations(files, pots, _is_after_first_format)
+
+
+def _is_after_first_format(catalog: Catalog) -> bool:
+    """Format 1 recorded no number."""
+    return bool(read_format(catalog))
 
 
 def _has_unmigrated_translations(
-    files: Iterable[Catalog], pots: Sequence[Catalog], is_migrated: Callable[[Catalog], object]
+    files: Iterable[Catalog], pots: Sequence[Catalog], is_migrated: Callable[[Catalog], bool]
 ) -> bool:
     """Return whether a file of an older format translates a message that no migrated POT file has."""
     migrated_pots = [pot for pot in pots if is_migrated(pot)]
@@ -241,7 +246,7 @@ class _FirstFormatMigration:
         self._index = index
         self._locale = index.files[0].locale
         self._glossary = glossary
-        self._upgraded_domains = {catalog.domain for catalog in index.files if read_format(catalog)}
+        self._upgraded_domains = {catalog.domain for catalog in index.files if _is_after_first_format(catalog)}
         """The domains whose files record a format, and so have no msgids of format 1."""
         self._stock = stock_wording(self._locale, index.entries)
 
@@ -260,9 +265,10 @@ class _FirstFormatMigration:
             if retired := self._index.retired.get((msgctxt, msgid)):
                 yield replace(retired, msgid=msgid)
         _, old_msgid = change.old
+        was_cut_entirely = not old_msgid
         if old and not old.is_published:
             yield from self._rewrite(old, change)
-        elif not old_msgid:
+        elif was_cut_entirely:
             yield from self._translate_cut_paragraph(change)
 
     def _translate_cut_paragraph(self, change: MsgidChange) -> Iterator[PoEntry]:

@@ -82,7 +82,8 @@ def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None 
             old = entries.get((rewording.old_context, rewording.old))
             new = entries.get(key)
             # A string that only became plural keeps its key, so `new` is then the old entry.
-            needed = new is None or (new is old and rewording.plural != new.msgid_plural)
+            only_plural_changed = new is not None and new is old and rewording.plural != new.msgid_plural
+            needed = new is None or only_plural_changed
             if old and old.msgstr and needed:
                 added.setdefault(key, carry_record(old, _reword(old, rewording, catalog)))
     if not added:

@@ -63,10 +63,11 @@ STATUS_NOTES = (
 )
 _SOURCE_NOTE = re.compile(rf"\n(?:{'|'.join(map(re.escape, (OUTDATED, MAYBE_OUTDATED, DOUBTFUL, PROPOSED_FROM)))})")
 """A line break, and a status line that puts a draft's source text in doubt."""
-_OWN_NOTES = tuple(prefix for prefix in STATUS_NOTES if prefix != DOUBTFUL)
+_APIGLOT_ONLY_NOTES = tuple(prefix for prefix in STATUS_NOTES if prefix != DOUBTFUL)
 AWAITS_REVIEW = "apiglot-awaits-review"
 """The flag of an archived text that was copied into an outdated entry. Platforms never rewrite the archive."""
 ALTERNATIVE = "Also translated as: "
+_BEFORE_ALTERNATIVE = re.compile(rf"\n(?={ALTERNATIVE.strip()})")
 _PROPOSED_ALTERNATIVE = re.compile(rf"^{PROPOSED_FROM}.*?, (?:alternative|doubtful):(?: |$)", re.MULTILINE)
 """The start of `Proposed from pod.md, alternative: Der Name`."""
 
@@ -97,6 +98,10 @@ def is_whole(key: MessageKey) -> bool:
 def is_example(key: MessageKey) -> bool:
     """Return whether a message is a string in an example, and not prose."""
     return key[0].startswith(EXAMPLE)
+
+
+def _without_spaces(text: str) -> str:
+    return "".join(text.split())
 
 
 class PoEntry(Record, frozen=True, kw_only=True, gc=False):
@@ -176,7 +181,8 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
             return "outdated"
         if self.has_note(DOUBTFUL):
             return "incomplete" if self.has_note(INCOMPLETE) else "doubtful"
-        return "unverified" if not self.previous and self.has_note(PROPOSED_FROM) else "draft"
+        has_unknown_source = not self.previous and self.has_note(PROPOSED_FROM)
+        return "unverified" if has_unknown_source else "draft"
 
     @property
     def is_deleted_draft(self) -> bool:
@@ -194,12 +200,12 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
     def remarks(self) -> tuple[str, ...]:
         """The parts of the translator's comment that people wrote: their own notes, and each alternative."""
         notes = self.as_reviewed().notes
-        return tuple(filter(None, re.split(rf"\n(?={ALTERNATIVE.strip()})", notes)))
+        return tuple(filter(None, _BEFORE_ALTERNATIVE.split(notes)))
 
     @property
     def has_status(self) -> bool:
         """Whether Apiglot has written status lines. It never writes a doubt alone, so such a line is a person's."""
-        return bool(self.notes) and any(line.startswith(_OWN_NOTES) for line in self.notes.split("\n"))
+        return bool(self.notes) and any(line.startswith(_APIGLOT_ONLY_NOTES) for line in self.notes.split("\n"))
 
     def has_note(self, prefix: str) -> bool:
         """Return whether a line of the translator's comment starts with the prefix."""
@@ -219,7 +225,7 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
         """Return a copy whose translator's comment also has these remarks, however an editor wrapped them."""
         entry = self
         for remark in remarks:
-            if "".join(remark.split()) not in "".join(entry.as_reviewed().notes.split()):
+            if _without_spaces(remark) not in _without_spaces(entry.as_reviewed().notes):
                 entry = replace(entry, notes=f"{entry.notes}\n{remark}" if entry.notes else remark)
         return entry
 
@@ -230,9 +236,9 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
 
     def without_alternatives(self, *texts: str) -> PoEntry:
         """Return a copy whose comment does not quote these translations, however an editor wrapped them."""
-        quotes = {"".join((ALTERNATIVE + text).split()) for text in texts}
-        parts = re.split(rf"\n(?={ALTERNATIVE.strip()})", self.notes)
-        return replace(self, notes="\n".join(part for part in parts if "".join(part.split()) not in quotes))
+        quotes = {_without_spaces(ALTERNATIVE + text) for text in texts}
+        parts = _BEFORE_ALTERNATIVE.split(self.notes)
+        return replace(self, notes="\n".join(part for part in parts if _without_spaces(part) not in quotes))
 
     def without_notes(self, *prefixes: str) -> PoEntry:
         """Return a copy without the comment lines that start with one of the prefixes."""

@@ -75,7 +75,8 @@ def _build_catalog(entries: list[PoEntry], where: str, domain: str, locale: str)
     head = _find_header_entry(entries)
     header = _parse_header(head.msgstr)
     language = dict(header).get("Language", "")
-    if locale and names_other_language(language, locale):
+    is_pot = not locale
+    if not is_pot and names_other_language(language, locale):
         message = f"Language is {language!r}, but the file is in the {locale!r} folder; move it or correct the header"
         raise CatalogError(message, where=where, lineno=head.lineno)
     messages = tuple(entry for entry in entries if entry.msgid or entry.msgctxt)

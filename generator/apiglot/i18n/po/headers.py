@@ -46,8 +46,9 @@ def names_other_language(value: str, locale: str) -> bool:
     The field is free text to gettext (`uk_UA`, `ukr`, `Ukrainian`), so only two-letter codes are compared.
     """
     stated, expected = primary_language(value), primary_language(locale)
+    are_two_letter_codes = len(stated) == len(expected) == _CODE_LENGTH
     # `LL` is gettext's placeholder for a language.
-    return len(stated) == len(expected) == _CODE_LENGTH and stated not in {expected, "ll"}
+    return are_two_letter_codes and stated not in {expected, "ll"}
 
 
 def read_source_locale(catalog: Catalog) -> str:
@@ -64,7 +65,8 @@ def make_header(title: str, locale: str = "", source: str = ENGLISH) -> Header:
         ("Content-Type", _CONTENT_TYPE),
         ("Content-Transfer-Encoding", "8bit"),
     ]
-    if locale:
+    is_pot = not locale
+    if not is_pot:
         fields.append(("Plural-Forms", plural_forms(locale)))
     if source != ENGLISH:
         fields.append((_SOURCE_FIELD, language_code(source)))
@@ -86,11 +88,12 @@ def merge_header(existing: Catalog, title: str, source: str = ENGLISH) -> Header
 def header_problems(catalog: Catalog) -> Iterator[tuple[str, str, str]]:
     """Yield (field, value, expected value) for each header field that is wrong for the catalog's locale."""
     fields = dict(catalog.header)
-    if catalog.locale and names_other_language(fields.get("Language", ""), catalog.locale):
+    is_pot = not catalog.locale
+    if not is_pot and names_other_language(fields.get("Language", ""), catalog.locale):
         yield "Language", fields["Language"], language_code(catalog.locale)
     if not re.search(r"charset\s*=\s*utf-?8", fields.get("Content-Type", _CONTENT_TYPE), re.IGNORECASE):
         yield "Content-Type", fields["Content-Type"], _CONTENT_TYPE
-    if catalog.locale and (value := fields.get("Plural-Forms")):
+    if not is_pot and (value := fields.get("Plural-Forms")):
         rule = parse_plural_forms(value)
         # Tools disagree on the exact number of forms (French has 2 or 3), but none gives Ukrainian only two.
         if rule is None or rule.size <= _ENGLISH_PLURAL_FORMS < plural_rule(catalog.locale).size:

@@ -64,9 +64,9 @@ def interpret_entry(stored: PoEntry) -> PoEntry:
         elif not GUARD_MARK.fullmatch(reference):
             files.append(reference)
     entry = migrate_model_written(interpret_notes(replace(stored, references=tuple(files))))
-    if _is_stand_in(entry):
+    if _is_source_stand_in(entry):
         return entry.without_text()
-    if _has_dots(entry):
+    if _is_dots_stand_in(entry):
         # The other status lines stay, since they can record a deleted draft.
         flags = tuple(flag for flag in entry.flags if flag != "fuzzy")
         return replace(entry, msgstr="", plurals=("",) * len(entry.plurals), flags=flags).without_notes(MERGE_GUARD)
@@ -97,7 +97,8 @@ def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
 
     def prepare(entry: PoEntry) -> PoEntry:
         old = before.get(entry.key)
-        if entry.fuzzy and not (old and old.fuzzy):
+        was_fuzzy = old is not None and old.fuzzy
+        if entry.fuzzy and not was_fuzzy:
             # A new draft gets no placeholder flags. One reviewer's editor would drop them from the line of flags,
             # while another reviewer's approval deletes that line, and git would report a conflict.
             entry = _drop_placeholder_flags(entry, kept=())
@@ -159,12 +160,12 @@ def has_checksum(stored: PoEntry) -> bool:
     return any(reference.startswith(_CHECKSUM) for reference in stored.references)
 
 
-def _is_stand_in(entry: PoEntry) -> bool:
+def _is_source_stand_in(entry: PoEntry) -> bool:
     # Some tools drop comments, so a fuzzy copy of the msgid without any comment counts too.
     return entry.fuzzy and (entry.has_note(STAND_IN) or not entry.notes) and entry.is_source_copy
 
 
-def _has_dots(entry: PoEntry) -> bool:
+def _is_dots_stand_in(entry: PoEntry) -> bool:
     """Return whether an entry's text is the dots of a stand-in, even if a tool dropped its flag or its comment."""
     return entry.msgstr in _DOTS and entry.msgid not in _DOTS
 

@@ -36,8 +36,9 @@ _TOKEN = re.compile(
 
 The prefix `#~` marks a line of an obsolete entry, and `#|` a line of the previous source text.
 """
+# An octal, hexadecimal or character escape: `\303`, `\xc3`, `\n`.
 _ESCAPE = re.compile(r"\\(?:([0-7]{1,3})|x([0-9a-fA-F]+)|([\s\S]))")
-# Bytes wait as lone surrogates, which decoded text never contains, until their run is complete.
+# A byte from a numeric escape is held as a lone surrogate, which no decoded text has, until adjacent bytes are known.
 _BYTE_BASE = 0xDC00
 _BYTES = re.compile(r"[\udc00-\udcff]+")
 ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v", "\\": "\\", '"': '"'}

@@ -27,9 +27,9 @@ def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
     `merge_entry` decides if both sides changed an entry. An entry that one side removed stays if a person on the other
     has worked on it, for `update` to archive.
     """
-    ours, theirs = _clear_rival_copies(ours, theirs), _clear_rival_copies(theirs, ours)
+    ours, theirs = _clear_superseded_copies(ours, theirs), _clear_superseded_copies(theirs, ours)
     additions = _find_additions(base, ours, theirs)
-    entries = list(additions[None])
+    entries = list(additions[None])  # Our additions above the first shared entry.
     for key, their_entry in theirs.by_key.items():
         base_entry, our_entry = base.by_key.get(key), ours.by_key.get(key)
         if our_entry is not None:
@@ -38,6 +38,7 @@ def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
             entries.append(their_entry)
         entries += additions[key]
 
+    # Keep the obsolete entries of both sides, unless their message is in use.
     obsolete = {entry.key: entry for entry in (*theirs.entries, *ours.entries) if entry.obsolete}
     for entry in entries:
         obsolete.pop(entry.key, None)
@@ -50,7 +51,7 @@ def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
     )
 
 
-def _clear_rival_copies(catalog: Catalog, other: Catalog) -> Catalog:
+def _clear_superseded_copies(catalog: Catalog, other: Catalog) -> Catalog:
     """Empty the copies of the source that a platform wrote, where the other side has a translation.
 
     The rest stay, because the project's settings may mark them as intended.
@@ -58,9 +59,9 @@ def _clear_rival_copies(catalog: Catalog, other: Catalog) -> Catalog:
     cleared = clear_english_copies(catalog).by_key
 
     def clear(entry: PoEntry) -> PoEntry:
-        rival = other.by_key.get(entry.key)
-        has_rival = rival is not None and rival.has_text and not rival.is_source_copy
-        return cleared[entry.key] if has_rival and not entry.obsolete else entry
+        counterpart = other.by_key.get(entry.key)
+        is_superseded = counterpart is not None and counterpart.has_text and not counterpart.is_source_copy
+        return cleared[entry.key] if is_superseded and not entry.obsolete else entry
 
     return catalog.mapped(clear)
 
@@ -177,7 +178,7 @@ def _rank(base: PoEntry | None, entry: PoEntry) -> _Rank:
     # An unrevised outdated text is no person's change: it is there only because the source text changed.
     is_edited = _is_persons_change(base, entry) and not needs_draft(entry)
     return _Rank(
-        changes_text_or_state=_describe_text(entry) != _describe_text(base),
+        changes_text_or_state=_describe_text_and_state(entry) != _describe_text_and_state(base),
         is_approved=entry.translated,
         has_new_wording=_has_new_wording(base, entry),
         is_persons_work=(is_edited or entry.is_deleted_draft) and not entry.is_source_copy,
@@ -198,7 +199,7 @@ def _is_new_approval(base: PoEntry | None, entry: PoEntry) -> bool:
     return base is not None and base.fuzzy and entry.translated
 
 
-def _describe_text(entry: PoEntry | None) -> tuple[object, ...]:
+def _describe_text_and_state(entry: PoEntry | None) -> tuple[object, ...]:
     """Return an entry's text and review state. A side that changed neither has only commented on it."""
     if entry is None or not (entry.has_text or entry.is_deleted_draft):
         return ()

@@ -46,14 +46,14 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
         CatalogError: The existing content cannot be parsed.
     """
     if catalog.domain == ARCHIVE:
-        return _update_archive(existing, prepare_entries(catalog, None))
+        return _update_archive(existing, prepare_entries(catalog, stored=None))
     if existing is None:
-        return format_po(prepare_entries(catalog, None)).encode()
+        return format_po(prepare_entries(catalog, stored=None)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
-    catalog = prepare_entries(catalog, old)
-    if existing == format_po(catalog).encode() or _is_current(old, catalog):
+    new = prepare_entries(catalog, old)
+    if existing == format_po(new).encode() or _is_current(old, new):
         return existing
-    return "\n".join(format_entries(existing, old, catalog)).encode()
+    return "\n".join(format_entries(existing, old, new)).encode()
 
 
 def _update_archive(existing: bytes | None, catalog: Catalog) -> bytes:
@@ -71,12 +71,13 @@ def _update_archive(existing: bytes | None, catalog: Catalog) -> bytes:
 
 
 def _drop_comment(entry: PoEntry) -> PoEntry:
+    """Remove the extracted comment. In an archive, it holds the numbered lines of archive_slots.py."""
     return replace(entry, comment="")
 
 
 def _is_current(old: Catalog, new: Catalog) -> bool:
     has_same_head = old.notes == new.notes and read_format(old) == read_format(new) and not _needs_new_header(old)
-    return has_same_head and set(map(_content, old.entries)) == set(map(_content, new.entries))
+    return has_same_head and set(map(_content_key, old.entries)) == set(map(_content_key, new.entries))
 
 
 def format_entries(existing: bytes, old: Catalog, new: Catalog) -> list[str]:
@@ -86,8 +87,8 @@ def format_entries(existing: bytes, old: Catalog, new: Catalog) -> list[str]:
         # The file may be in another encoding, in which case only its ASCII strings are recognised.
         wrapping = Wrapping(existing.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
         return [format_entry(entry, wrapping.format_string) for entry in entries]
-    texts, format_usual = _learn_layout(existing, old)
-    return [texts.get(_content(entry)) or format_entry(entry, format_usual) for entry in entries]
+    texts, format_like_file = _learn_layout(existing, old)
+    return [texts.get(_content_key(entry)) or format_entry(entry, format_like_file) for entry in entries]
 
 
 def _learn_layout(existing: bytes, old: Catalog) -> tuple[dict[_Content, str], Callable[[str, str], list[str]]]:
@@ -112,7 +113,7 @@ def differ_only_in_hints(before: bytes, after: bytes) -> bool:
         entry = interpret_entry(stored)
         bare = entry.as_reviewed()
         flags = tuple(flag for flag in bare.flags if flag not in MANAGED_FLAGS)
-        return entry.state, _content(replace(bare, flags=flags, comment="", references=()))
+        return entry.state, _content_key(replace(bare, flags=flags, comment="", references=()))
 
     old = {strip_hints(entry) for entry in read_po(before, where="", domain="").entries}
     new = {strip_hints(entry) for entry in read_po(after, where="", domain="").entries}
@@ -125,9 +126,10 @@ def _needs_new_header(catalog: Catalog) -> bool:
     return lacks_rule or "Content-Type" not in fields or any(header_problems(catalog))
 
 
-def _content(entry: PoEntry) -> _Content:
+def _content_key(entry: PoEntry) -> _Content:
     """Return an entry's content, ignoring line wrapping and the fuzzy flag of the header."""
-    if not entry.msgid:
+    is_header = not entry.msgid
+    if is_header:
         entry = entry.as_reviewed()
     comment = "".join(entry.comment.split())
     references = "".join("".join(entry.references).split())
@@ -140,12 +142,13 @@ def _split_entries(text: str) -> dict[_Content, str]:
     texts = {}
     for paragraph in text.split("\n\n"):
         try:
-            (entry,) = parse_entries(paragraph, "")
+            (entry,) = parse_entries(paragraph, where="")
         except (CatalogError, ValueError):
+            # The paragraph is not exactly one entry.
             continue
         # A comment after the last string would become part of the next entry.
         if paragraph.rstrip().endswith('"'):
-            texts[_content(entry)] = paragraph.strip("\n") + "\n"
+            texts[_content_key(entry)] = paragraph.strip("\n") + "\n"
     return texts
 
 
@@ -200,7 +203,9 @@ def _wrap(keyword: str, text: str) -> list[str]:
         return [line]
     lines = [""]
     for piece in _PIECE.findall(text):
-        if lines[-1].endswith("\n") or (lines[-1] and _width(quote(lines[-1] + piece)) > WIDTH):
+        current = lines[-1]
+        is_full = bool(current) and _width(quote(current + piece)) > WIDTH
+        if is_full or current.endswith("\n"):
             lines.append("")
         lines[-1] += piece
     return [f'{keyword} ""', *map(quote, lines)]

@@ -132,12 +132,12 @@ def kind_messages(api: Api, messages: Iterable[Message]) -> dict[str, list[Messa
 def _measure_locale(
     translations: Translations, messages: Iterable[Message], kinds: dict[str, list[Message]]
 ) -> LocaleStats:
-    is_counted = partial(_is_counted, translations)
-    shown = list(filter(is_counted, messages))
+    applies = partial(_applies_to_locale, translations)
+    shown = list(filter(applies, messages))
     # These messages, such as inherited labels, are counted apart from the coverage.
     left_out = {message.key: message.domain for message in shown if translations.inherits_own_text(message.key)}
     label_count = sum(domain == UI for domain in left_out.values())
-    kinds = {name: list(filter(is_counted, members)) for name, members in kinds.items()}
+    shown_by_kind = {name: list(filter(applies, members)) for name, members in kinds.items()}
 
     domains: dict[str, list[Message]] = {}
     for message in shown:
@@ -153,16 +153,18 @@ def _measure_locale(
         locale=translations.locale,
         total=measure(shown),
         domains=tuple(CoveragePart(name=name, coverage=measure(domains[name])) for name in sorted(domains)),
-        kinds=tuple(CoveragePart(name=name, coverage=measure(members)) for name, members in kinds.items()),
+        kinds=tuple(CoveragePart(name=name, coverage=measure(members)) for name, members in shown_by_kind.items()),
         built_in_labels=label_count,
         built_in_descriptions=len(left_out) - label_count,
         is_source=translations.locale == translations.source.locale,
     )
 
 
-def _is_counted(translations: Translations, message: Message) -> bool:
+def _applies_to_locale(translations: Translations, message: Message) -> bool:
     """Return whether a locale's coverage includes a message. That of the source locale includes the API's own text."""
-    return message.concerns(translations.locale) or (message.domain != UI and _is_original(translations, message.msgid))
+    if message.concerns(translations.locale):
+        return True
+    return message.domain != UI and _is_original(translations, message.msgid)
 
 
 def _is_original(translations: Translations, text: str) -> bool:
@@ -192,7 +194,7 @@ def _find_status(translations: Translations, key: MessageKey) -> _Status:
 
 def measure_messages(messages: Iterable[Message], translations: Translations) -> Coverage:
     """Return the coverage of some messages in one locale, by the same rule as `measure_locales`."""
-    return _measure_locale(translations, messages, {}).total
+    return _measure_locale(translations, messages, kinds={}).total
 
 
 def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _Status]) -> Coverage:
@@ -204,11 +206,12 @@ def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _St
     for status, word_counts in lengths.items():
         number, words = len(word_counts), sum(word_counts)
         counts.update(messages=number, words=words)
-        if status.origin:
+        is_translated = bool(status.origin)
+        if is_translated:
             counts.update(translated=number, translated_words=words)
         if status.origin == "built-in":
             counts.update(built_in=number, built_in_words=words)
-        elif status.origin:
+        elif is_translated:
             counts.update(reviewed=number, reviewed_words=words)
         if status.origin == "shared":
             counts.update(shared=number, shared_words=words)
@@ -218,7 +221,7 @@ def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _St
             counts.update(fuzzy=number)
         if status.is_draft:
             counts.update(drafts=number, draft_words=words)
-        is_covered = status.origin or status.is_draft
+        is_covered = is_translated or status.is_draft
         counts.update(covered_words=words if is_covered else 0)
     return Coverage(**counts)
 

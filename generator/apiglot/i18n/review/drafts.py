@@ -66,7 +66,8 @@ def publishable_drafts(catalogs: Iterable[Catalog], context: CheckContext) -> It
 def selector_names(catalog: Catalog, entry: PoEntry) -> tuple[str, ...]:
     """Return the names that select an entry: its locale, domain and file, and the page that it was harvested from."""
     origin = proposal_origin(entry)
-    return catalog.locale, catalog.domain, catalog.where, origin, origin.rpartition("/")[2]
+    _, _, origin_file_name = origin.rpartition("/")
+    return catalog.locale, catalog.domain, catalog.where, origin, origin_file_name
 
 
 def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selection
@@ -114,7 +115,8 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         else:
             reason, detail = _REASONS[state], ""
         reason = reason or held.get((locale, entry.key), "")
-        if not reason:
+        is_accepted = not reason
+        if is_accepted:
             return _publish_again(entry) if is_still_valid else entry.as_reviewed()
         context, msgid = entry.key
         skipped.append(

@@ -12,7 +12,11 @@ from apiglot.i18n.translations import PoPosition
 
 _PLACEHOLDER = re.compile(r"\{(path|line|locale|domain|text)\}")
 # Weblate's editor and search pages. Their `q` is a query language, in which a bare sentence is not a phrase.
-_WEBLATE_QUERY = re.compile(r'(/(?:translate|search|zen|browse)/[^?]+/\?(?:[^#]*&)?q=[^&{]*?)(%22|"|)\{text\}\2')
+_WEBLATE_QUERY = re.compile(
+    r"(/(?:translate|search|zen|browse)/[^?]+/"  # The page.
+    r"\?(?:[^#]*&)?q=[^&{]*?)"  # Any other parameters, and the start of the query.
+    r'(%22|"|)\{text\}\2'  # The placeholder, with or without quotes.
+)
 """Matches `/search/api/uk/?q=source:="{text}"`. The first group ends before the opening quote."""
 _MAX_PHRASE = 200
 _MAX_ENCODED_TEXT = 2000
@@ -27,13 +31,14 @@ def translation_url(pattern: str, location: PoPosition, locale: str, msgid: str)
     Of a text that is too long for a URL, only the start is sent, and an exact query becomes a search for that start.
     """
     excerpt = _fit_into_url(msgid) if "{text}" in pattern else msgid
+    is_shortened = excerpt != msgid
 
     def quote_phrase(query: re.Match[str]) -> str:
         prefix = query[1]
         text = excerpt
         if not _EXACT_OPERATOR.search(prefix):
             text = excerpt[:_MAX_PHRASE]
-        elif excerpt != msgid:
+        elif is_shortened:
             prefix = _EXACT_OPERATOR.sub("", prefix)
         phrase = text.replace("\\", r"\\").replace('"', r"\"").replace("\n", r"\n")
         return prefix + quote(f'"{phrase}"', safe="")

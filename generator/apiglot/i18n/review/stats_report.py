@@ -124,7 +124,8 @@ def _rank(parts: Iterable[CoveragePart]) -> list[CoveragePart]:
 
 def _format_row(name: str, coverage: Coverage) -> tuple[str, ...]:
     shares = (coverage.percent, coverage.reviewed_percent, coverage.draft_percent)
-    return name, *(f"{share:3} %" for share in shares), f"{coverage.words}", f"{coverage.fuzzy}"
+    percentages = [f"{share:3} %" for share in shares]
+    return name, *percentages, f"{coverage.words}", f"{coverage.fuzzy}"
 
 
 def _align(rows: Sequence[Sequence[str]]) -> Iterator[str]:

@@ -20,10 +20,11 @@ from apiglot.text.inline import MASK, iter_leaf_spans, plain_text
 from apiglot.text.sentences import split_sentences
 
 _NAME = r"\S*(?: \S+){0,3}"
-"""Matches the value of a placeholder."""
+"""Matches the value of a placeholder: up to four words."""
 _TITLE = r".{0,120}"
 """Matches the title that a page gives to a URL."""
 _VARIABLE = re.compile(rf"{PLACEHOLDER.pattern}|%\(\w+\)s")
+"""Matches `{kind}` and `%(kind)s`."""
 _LINK_TARGET = re.compile(r"(?<=\])\([^\s()]*\)|\{[#.:][^{}]*\}")
 """The target of a relative link, and the attributes that follow an element on a hand-written page."""
 _URL_MASK = "\N{REPLACEMENT CHARACTER}"
@@ -46,7 +47,7 @@ class TextSearch:
     """One search for copied text."""
 
     def __init__(self, copied: str) -> None:
-        words = [_fold(word) for word in _show(copied).split()]
+        words = [_fold(word) for word in _strip_markdown(copied).split()]
         self._words = " ".join(word for word in words if word)
         self._letters = self._words.replace(" ", "")
 
@@ -54,19 +55,21 @@ class TextSearch:
         """Return how well a message, a translation or a paragraph of Markdown matches."""
         if not self._letters:
             return Fit.NONE
-        shown = _show(text)
+        shown = _strip_markdown(text)
         letters = _fold(shown)
         if self._letters == letters:
             return Fit.WHOLE
         if self._letters in letters:
-            if self._letters in _join_runs([_fold(sentence) for sentence in split_sentences(shown)]):
+            sentences = [_fold(sentence) for sentence in split_sentences(shown)]
+            if self._letters in _join_runs(sentences):
                 return Fit.SENTENCES
             return Fit.PART if _is_distinctive(self._letters) else Fit.NONE
         return Fit.PART if self.count_letters_around_gaps(text) else Fit.NONE
 
     def count_letters_around_gaps(self, text: str) -> int:
         """Return how many letters a text matches outside its placeholders and URLs; 0 if the search does not fit it."""
-        if not ("{" in text or "%(" in text or "://" in text):
+        may_have_gaps = "{" in text or "%(" in text or "://" in text
+        if not may_have_gaps:
             return 0
         count = 0
         spans = iter_leaf_spans(_VARIABLE.sub(MASK, text))
@@ -84,7 +87,7 @@ class TextSearch:
         return count
 
 
-def _show(text: str) -> str:
+def _strip_markdown(text: str) -> str:
     """Return a text without its Markdown, as a page shows it."""
     return html.unescape(_LINK_TARGET.sub("", plain_text(" ".join(text.split()))))
 

@@ -103,6 +103,7 @@ def _is_built_in_type(via: Field, target: Definition) -> bool:
 
 class _KindRules(Record, frozen=True, kw_only=True):
     immutable: dict[str, list[str]] = msgspec.field(default_factory=dict)
+    """Field names, by the dotted path of their parent; that is empty at the top level."""
     mutable: tuple[str, ...] = ()
     no_default: tuple[str, ...] = ()
 
@@ -132,9 +133,10 @@ def root_context(resource: Resource) -> BadgeContext:
         for parent, names in known.immutable.items():
             for name in names:
                 rules.add(f"{parent}.{name}".lstrip("."), "built-in", BadgeOverrides(immutable=True))
-        for key, overrides in CORRECTIONS.items():
-            for path in getattr(known, key):
-                rules.add(path, "built-in", overrides)
+        for path in known.mutable:
+            rules.add(path, "built-in", CORRECTIONS["mutable"])
+        for path in known.no_default:
+            rules.add(path, "built-in", CORRECTIONS["no_default"])
     for path, overrides in resource.path_badges:
         rules.add(path, "overlay", overrides)
     return BadgeContext(custom, rules=rules, is_root=True)

@@ -117,7 +117,7 @@ class BadgeResolver:
         if prerelease:
             is_alpha = prerelease[1] == "alpha" or "alpha" in badges
             _apply(badges, BadgeOverrides(stage="alpha" if is_alpha else "beta"), "schema")
-        finished = _finish(badges, definition.badges)
+        finished = _apply_overlays(badges, definition.badges)
         return tuple(badge for badge in finished if badge.name in _BADGES_OF_KINDS)
 
     def for_definition(self, definition: Definition) -> tuple[BadgeFact, ...]:
@@ -128,24 +128,25 @@ class BadgeResolver:
             contexts = self._kinds_by_context.get(definition.name, ())
             embeddings = [context.embedding for context in contexts]
             _drop_inferred(badges, max(embeddings, default=Embedding.NONE))
-        return _finish(badges, definition.badges)
+        return _apply_overlays(badges, definition.badges)
 
     def for_parameter(self, parameter: Parameter) -> tuple[BadgeFact, ...]:
         """Return the badges of a parameter."""
         badges = self._from_source(parameter)
         if self._stages.describes_kubernetes:
             mark_unconfirmed(badges)
-        return _finish(badges, parameter.badges)
+        return _apply_overlays(badges, parameter.badges)
 
     def for_operation(self, operation: Operation) -> tuple[BadgeFact, ...]:
         """Return the deprecation and the stage of an operation."""
         badges = self._from_description(operation.description)
         # As in a template, "immutable" and "read-only" would be about something else.
         _drop_inferred(badges, Embedding.TEMPLATE)
-        _apply(badges, BadgeOverrides(deprecated=operation.deprecated or None), "schema")
+        if operation.deprecated:
+            _apply(badges, BadgeOverrides(deprecated=True), "schema")
         if release := self._added_operations.get(f"{operation.method} {operation.path}"):
             badges["since"] = BadgeFact(name="since", origin="schema", release=release)
-        return _finish(badges, operation.badges)
+        return _apply_overlays(badges, operation.badges)
 
     @cached_property
     def _added_operations(self) -> dict[str, str]:
@@ -252,6 +253,7 @@ class BadgeResolver:
     def _iter_targets(self, field: Field) -> Iterator[Definition]:
         """Yield the types of a field, also through named lists and aliases."""
         names = list(iter_references(field.type))
+        # The loop also visits the names that it appends.
         for name in names:
             target = self._definitions.get(name)
             if target is None:
@@ -310,7 +312,7 @@ class BadgeResolver:
         corrections = rules.corrections if rules else {}
         for overrides in corrections.get("built-in", ()):
             _apply(badges, overrides, "built-in")
-        return _finish(badges, field.badges, *corrections.get("overlay", ()))
+        return _apply_overlays(badges, field.badges, *corrections.get("overlay", ()))
 
     def _from_field(self, field: Field, owner: Definition) -> Badges:
         """Return the badges of a field before its context and overlays count. Callers must not change the result."""
@@ -346,10 +348,15 @@ class BadgeResolver:
         is_zero = field.default is not UNSET and str(field.default) in _ZERO_VALUES
         if not is_zero or owner.name not in self._from_openapi_v3:
             return False
+        if owner.name.startswith(KUBERNETES_PREFIXES):
+            return True
+        # The inline types of a custom resource have a heading, such as `Issuer.spec.acme`.
         is_custom_resource = bool(owner.kinds or owner.heading)
-        is_built_in = owner.name.startswith(KUBERNETES_PREFIXES)
-        is_unusable = field.required or (bool(field.enum) and field.default not in field.enum)
-        return is_built_in or (is_unusable and not is_custom_resource)
+        if is_custom_resource:
+            return False
+        # In any other type, only a default that can never take effect counts.
+        is_outside_enum = bool(field.enum) and field.default not in field.enum
+        return field.required or is_outside_enum
 
     @cached_property
     def _from_openapi_v3(self) -> set[str]:
@@ -412,13 +419,13 @@ class BadgeResolver:
 
 def _choose_candidates(badges_by_context: Mapping[BadgeContext, tuple[BadgeFact, ...]]) -> tuple[BadgeFact, ...]:
     """Return one badge of each name in display order, from a context that is not embedded if there is one."""
-    direct = [context for context in badges_by_context if not context.embedding]
+    direct = [context for context in badges_by_context if context.embedding is Embedding.NONE]
     candidates: Badges = {}
     # A later badge replaces an earlier one of its name, so the direct contexts come again at the end.
     for context in (*badges_by_context, *direct):
         for badge in badges_by_context[context]:
             candidates[badge.name] = badge
-    return _finish(candidates)
+    return _in_display_order(candidates)
 
 
 def _has_badge(badges: tuple[BadgeFact, ...], wanted: BadgeFact) -> bool:
@@ -434,7 +441,7 @@ def _qualify(
     If Pod is the only kind that uses a type directly, and the exceptions are templates, the result is "immutable in
     Pod". If several kinds use it directly, the result is "immutable" with `outside_templates`.
     """
-    direct = [context for context in kinds_by_context if not context.embedding]
+    direct = [context for context in kinds_by_context if context.embedding is Embedding.NONE]
     direct_kinds: set[str] = set()
     for context in direct:
         direct_kinds |= kinds_by_context[context]
@@ -442,7 +449,7 @@ def _qualify(
     for context in exceptions:
         true_in_kinds -= kinds_by_context[context]
 
-    fails_only_when_embedded = all(context.embedding for context in exceptions)
+    fails_only_when_embedded = all(context.embedding is not Embedding.NONE for context in exceptions)
     if len(direct_kinds) == 1 and true_in_kinds:
         yield replace(badge, only_in=min(true_in_kinds))
     elif direct and badge.name != "default" and fails_only_when_embedded:
@@ -492,9 +499,13 @@ def _apply(badges: Badges, overrides: BadgeOverrides, origin: Origin) -> None:
         update("feature-gate", is_present=bool(overrides.feature_gate), value=Json(overrides.feature_gate))
 
 
-def _finish(badges: Badges, *overlays: BadgeOverrides | None) -> tuple[BadgeFact, ...]:
-    """Apply the corrections of overlays and return the badges in display order."""
+def _apply_overlays(badges: Badges, *overlays: BadgeOverrides | None) -> tuple[BadgeFact, ...]:
+    """Apply the corrections of overlays to `badges`, in place, and return them in display order."""
     for overrides in filter(None, overlays):
         drop_overridden_status(badges, overrides)
         _apply(badges, overrides, "overlay")
+    return _in_display_order(badges)
+
+
+def _in_display_order(badges: Badges) -> tuple[BadgeFact, ...]:
     return tuple(badges[name] for name in _ORDER if name in badges)

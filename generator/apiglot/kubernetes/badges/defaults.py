@@ -29,14 +29,23 @@ _QUANTITY = r"[0-9]+(?:\.[0-9]+)?(?:[KMGTPE]i|[numkMGTPE])?"
 """Matches `500m` and `1.5Gi`."""
 # Unquoted words that cannot be English: a duration, a quantity, a percentage, a version, a path, a URL.
 _LITERAL = re.compile(
-    rf"(?:[0-9]+(?:\.[0-9]+)?(?:[num]?s|m|h))+|(?![0-9]+$){_QUANTITY}|[0-9]+%|v?[0-9]+(?:\.[0-9]+)+|v[0-9]\w*"
-    r"|/\S*|https?://\S+|[Tt]rue|[Ff]alse|TCP|UDP|HTTPS?"
+    r"(?:[0-9]+(?:\.[0-9]+)?(?:[num]?s|m|h))+"  # 1h30m
+    rf"|(?![0-9]+$){_QUANTITY}"  # 1.5Gi, but no plain integer
+    r"|[0-9]+%"
+    r"|v?[0-9]+(?:\.[0-9]+)+|v[0-9]\w*"  # 1.2.3, v1beta1
+    r"|/\S*|https?://\S+"
+    r"|[Tt]rue|[Ff]alse|TCP|UDP|HTTPS?"
 )
 _CONSTANT = re.compile(r"(?:[A-Z]+[a-z]+){4,}")
 """Such as ReadWriteOnceWithFSType. A shorter word in this style often names a type or a field."""
-# Quoted words that stand for a value without being one: `<name>-tls`, `spec.host`, `nil`, "10 minutes".
+# Quoted words that stand for a value without being one.
 _NOT_LITERAL = re.compile(
-    r"[<{$\[]|(?:^|\.)(?:spec|metadata|status)\.|^--|^(?:nil|null)$|^[0-9.]+ [a-z]+$", re.IGNORECASE
+    r"[<{$\[]"  # A placeholder, as in `<name>-tls`.
+    r"|(?:^|\.)(?:spec|metadata|status)\."  # Another field, such as `spec.host`.
+    r"|^--"  # A command-line flag.
+    r"|^(?:nil|null)$"
+    r"|^[0-9.]+ [a-z]+$",  # An amount, such as "10 minutes".
+    re.IGNORECASE,
 )
 
 
@@ -129,7 +138,8 @@ def _looks_literal(stated: StatedDefault, siblings: Collection[str]) -> bool:
 
 def _is_listed(word: str, description: str) -> bool:
     """Return whether the description offers a word as one of several values: "Must be ClientIP or None"."""
-    lead = r"(?i:one of|either|s are|(?:can|must|should) be|supports):?"
+    lead = r"(?i:one of|either|s are|(?:can|must|should) be|supports):?"  # "s are" ends "Valid values are".
     value = r"[`\"']?[\w-]+[`\"']?"
-    lists = re.findall(rf"{lead} ({value}(?:(?:,? (?:or|and)|,) {value})+)", " ".join(description.split()))
+    separator = r"(?:,? (?:or|and)|,)"
+    lists = re.findall(rf"{lead} ({value}(?:{separator} {value})+)", " ".join(description.split()))
     return any(word in re.findall(r"[\w-]+", values) for values in lists)

@@ -27,7 +27,7 @@ from apiglot.model.api import BadgeOverrides
 from apiglot.model.types import Json, stability
 from apiglot.text.inference import infer_gate_default, infer_status
 
-_STATED: tuple[BadgeName, ...] = (*STAGES, "feature-gate")
+_STAGES_AND_GATE: tuple[BadgeName, ...] = (*STAGES, "feature-gate")
 _LAST_UNDATED = 19
 """The tables date the fields that came after 1.19."""
 _STATUS_NOTES: tuple[BadgeName, ...] = ("stable", "ungated", "history", "outdated-status")
@@ -80,7 +80,9 @@ def _find_late_enabling(subject: Subject) -> int:
     """Return the release that turned an existing field on by default, or 0 if it is not known to have been off."""
     history = find_history(subject)
     # A field without a date can be younger than its gate, and would get a release that lacks it.
-    if not subject.field or history.on_from <= (history.added or _LAST_UNDATED):
+    certainly_present_in = history.added or _LAST_UNDATED
+    is_type = not subject.field
+    if is_type or history.on_from <= certainly_present_in:
         return 0
     # A gate can be younger than its field, which then worked without one.
     before = find_maturity(subject, history.on_from - 1)
@@ -89,24 +91,26 @@ def _find_late_enabling(subject: Subject) -> int:
 
 def mark_unconfirmed(badges: Badges) -> None:
     """Mark an inferred stage and feature gate as resting on the description alone."""
-    for name in _STATED:
+    for name in _STAGES_AND_GATE:
         if name in badges and badges[name].origin == "inferred":
             badges[name] = replace(badges[name], is_unconfirmed=True)
 
 
 def _replace_status(badges: Badges, status: Iterable[BadgeFact]) -> None:
-    for name in _STATED:
+    """Replace the stage and the feature gate in `badges` with the tables' `status`."""
+    for name in _STAGES_AND_GATE:
         badges.pop(name, None)
     badges.update((badge.name, badge) for badge in status)
 
 
 def _describe_maturity(subject: Subject, maturity: Maturity, release: int, description: str) -> Iterator[BadgeFact]:
-    if not maturity.gates:
+    is_ungated = not maturity.gates
+    if is_ungated:
         yield from _describe_stable(subject, description)
         return
     # A type is no more stable than its API version.
     version_stage = "" if subject.field else _find_version_stage(subject)
-    for stage in STAGES:
+    for stage in STAGES:  # The least stable comes first.
         if stage in (maturity.stage, version_stage):
             yield BadgeFact(name=stage, origin="built-in")
             break
@@ -140,7 +144,8 @@ def _describe_stable(subject: Subject, description: str) -> Iterator[BadgeFact]:
     """Yield nothing, unless the description still speaks of an earlier stage or of the gate."""
     stable_from = find_history(subject).stable_from
     if stable_from and _contradicts(description, subject, Maturity("stable", gates=(), disabled_gates=())):
-        name: BadgeName = "ungated" if _find_version_stage(subject) else "stable"
+        is_prerelease_version = bool(_find_version_stage(subject))
+        name: BadgeName = "ungated" if is_prerelease_version else "stable"
         yield BadgeFact(name=name, origin="built-in", release=format_release(stable_from))
         yield BadgeFact(name="outdated-status", origin="built-in")
 
@@ -157,7 +162,8 @@ def _apply_history(badges: Badges, subject: Subject, description: str) -> None:
 
 
 def _describe_gated_history(subject: Subject, history: StageHistory, description: str) -> Iterator[BadgeFact]:
-    if history != StageHistory():
+    has_milestones = history != StageHistory()
+    if has_milestones:
         yield BadgeFact(name="history", origin="built-in", history=history)
     latest = history.off_as_of or history.stable_from or history.on_from
     maturity = find_maturity(subject, latest)
