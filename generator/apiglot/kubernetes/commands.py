@@ -93,7 +93,8 @@ def kubectl_names(families: Sequence[Sequence[Resource]]) -> dict[GroupVersionKi
 def resource_commands(operation: Operation, resource: Resource, name: str) -> tuple[str, ...]:
     """Return the commands for an operation of a kind. `name` comes from `kubectl_names`."""
     segments = subresource_path(operation, resource)
-    curl = () if segments and segments[0] in STREAMING_SUBRESOURCES else (_curl(operation),)
+    is_streaming = bool(segments) and segments[0] in STREAMING_SUBRESOURCES
+    curl = () if is_streaming else (_curl(operation),)
     return (*_kubectl(operation, resource, name, segments), *curl)
 
 
@@ -131,8 +132,8 @@ def subresource_path(operation: Operation, resource: Resource) -> tuple[str, ...
     if resource.plural not in segments:
         return ()
     last_plural = len(segments) - 1 - segments[::-1].index(resource.plural)
-    object_name = last_plural + 1
-    return tuple(segments[object_name + 1 :])
+    name_position = last_plural + 1
+    return tuple(segments[name_position + 1 :])
 
 
 def _kubectl(operation: Operation, resource: Resource, name: str, segments: tuple[str, ...]) -> Iterator[str]:
@@ -156,7 +157,9 @@ def _choose_template(operation: Operation, resource: Resource) -> str:
     segments = subresource_path(operation, resource)
     if not segments:
         return _RESOURCE_COMMANDS.get(operation.action, "")
-    sub = segments[0] if len(segments) == 1 else ""
+    if len(segments) > 1:
+        return ""  # Such as `proxy/{path}`.
+    sub = segments[0]
     if (sub, operation.method) == ("scale", "PUT"):
         return ""  # `kubectl replace -f` cannot map a Scale to its resource.
     if sub in _SUBRESOURCES:
@@ -201,7 +204,8 @@ def _content_type(operation: Operation) -> str:
             if patch_type in stated:
                 return patch_type
         return stated[0] if stated else _MERGE_PATCH
-    usual = _JSON if operation.tag else _YAML
+    is_on_tag_page = bool(operation.tag)
+    usual = _JSON if is_on_tag_page else _YAML
     return usual if not stated or usual in stated else stated[0]
 
 

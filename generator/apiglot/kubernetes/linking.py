@@ -55,6 +55,7 @@ def link_copies(
     """
     inline: dict[str, Definition] = {}
     for resource in api.resources:
+        # An inline type has its path as a heading, such as `App.spec.affinity`.
         inline |= {definition.name: definition for definition in resource.definitions if definition.heading}
     originals = dict(_find_linkable_copies(inline, linkable, is_pinned))
     if not originals:
@@ -62,7 +63,8 @@ def link_copies(
 
     removed = dict(originals)
     for name, original in originals.items():
-        removed |= dict.fromkeys(claim_reachable([name], inline, {name}), original)
+        inner_types = claim_reachable([name], inline, taken={name})
+        removed |= dict.fromkeys(inner_types, original)
 
     def link_field(field: Field) -> Field:
         name = next((name for name in iter_references(field.type) if name in originals), None)
@@ -86,7 +88,9 @@ def link_named_types(api: Api, linkable: Container[str]) -> tuple[Api, dict[str,
         The model, and each removed type under its own name. Kubernetes' own API and REST APIs stay as they are.
     """
     has_built_in_kinds = any(is_built_in(resource.definitions[0].name) for resource in api.resources)
-    if has_built_in_kinds or not api.resources or any(operation.is_rest for operation in api.standalone_operations):
+    if has_built_in_kinds or not api.resources:
+        return api, {}
+    if any(operation.is_rest for operation in api.standalone_operations):
         return api, {}
 
     definitions = {definition.name: definition for definition in api.definitions()}
@@ -115,7 +119,7 @@ def _find_linkable_copies(
         if known is None:
             continue
         if known.name in linkable and _adds_nothing(definition, known, inline, is_pinned):
-            claim_reachable([name], inline, covered)
+            claim_reachable([name], inline, covered)  # Adds the types inside it to `covered`.
             yield name, known.name
             continue
         for child, original in _pair_children(definition, known, inline):

@@ -81,6 +81,7 @@ def load_original_fields() -> Mapping[str, Mapping[str, OriginalField]]:
     """Return the fields of Kubernetes' types, by the type's full name and the field's name."""
     types: dict[str, dict[str, OriginalField]] = {}
     for type_name, field, shape, required, texts in read_rows(ORIGINAL_FIELDS):
+        # A row with a type's name starts that type. The rows after it are its fields.
         if type_name:
             fields = types[type_name] = {}
         else:
@@ -128,8 +129,12 @@ def _is_original(field: Field, known: KnownType) -> bool:
     if (adds_required or drops_required) and key not in _REQUIRED_IN_GO:
         return False
     if known.targets.get(field.name, "").endswith(".Quantity"):
-        return not adds_constraints(field, _QUANTITY)
-    return not adds_constraints(field, _REFERENT_NAME if field.name == "name" else _MARKERS.get(key, _NONE))
+        markers = _QUANTITY
+    elif field.name == "name":
+        markers = _REFERENT_NAME
+    else:
+        markers = _MARKERS.get(key, _NONE)
+    return not adds_constraints(field, markers)
 
 
 def _describe_shape(type_: Type) -> str:
@@ -150,5 +155,8 @@ def _continues_text(description: str, original: OriginalField) -> bool:
         return False
     lengths = [int(digest.partition(":")[0]) for digest in original.texts]
     copied_count = max((length for length in lengths if digest_words(words[:length]) in original.texts), default=0)
+    if not copied_count:
+        return False
+    first_added_word = words[copied_count]
     # Kubernetes' OpenAPI document leaves out these notes, and some versions of controller-gen keep them.
-    return bool(copied_count) and not words[copied_count].startswith(("---", "TODO"))
+    return not first_added_word.startswith(("---", "TODO"))

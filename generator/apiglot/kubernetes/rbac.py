@@ -71,8 +71,10 @@ def rbac_rule(operation: Operation, resource: Resource) -> RbacRule | None:
     if verb is None:
         return None
     subresource = subresource_path(operation, resource)[:1]
+    is_core_group = not resource.group
+    is_streaming = bool(subresource) and subresource[0] in STREAMING_SUBRESOURCES
     # Since Kubernetes 1.35, opening a WebSocket to a pod requires `create` as well.
-    is_websocket = verb == "get" and not resource.group and not STREAMING_SUBRESOURCES.isdisjoint(subresource)
+    is_websocket = verb == "get" and is_core_group and is_streaming
     target = "/".join((resource.plural, *subresource))
     return RbacRule(
         api_group=resource.group,

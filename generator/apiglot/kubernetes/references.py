@@ -11,11 +11,17 @@ from apiglot.model.types import Array, Scalar, iter_references
 _STRINGS = frozenset({Scalar("string"), Array(Scalar("string"))})
 _NAME_FIELD = re.compile(r"(?:(.*)N|n)ames?")
 """Matches `name`, `names` and `storageClassName`, in which it captures `storageClass`."""
-# "the name of the ServiceAccount to use", "a reference to the PersistentVolume backing this claim"
-_KIND_IN_DESCRIPTION = re.compile(
-    r"\b(?:[Nn]ames? of|[Rr]eference to) (?:the |an? |this |existing |referenced )*`?([A-Z]\w+)`?(?=[.,;:)]|$"
+_KIND = r"`?([A-Z]\w+)`?"
+_END_OF_NOUN = (
+    r"(?=[.,;:)]|$"
     r"| (?:that|to|in|which|for|objects?|resource|required|from|where|used|containing|associated|backing)\b)"
-    r"|\b[Rr]eferences an? `?([A-Z]\w+)`? name\b"
+)
+"""Rules out a kind that only qualifies another noun, as in "the name of the Secret key"."""
+_KIND_IN_DESCRIPTION = re.compile(
+    # "the name of the ServiceAccount to use", "a reference to the PersistentVolume backing this claim"
+    rf"\b(?:[Nn]ames? of|[Rr]eference to) (?:the |an? |this |existing |referenced )*{_KIND}{_END_OF_NOUN}"
+    # "references a DeviceClass name"
+    rf"|\b[Rr]eferences an? {_KIND} name\b"
 )
 _SELECTOR_FIELD = re.compile(r"(ConfigMap|Secret)(?:Key)?(?:Ref)?s?$")
 """Matches the end of `ConfigMapKeyRef` and `ImagePullSecrets`."""

@@ -49,7 +49,8 @@ def match_types(imported: Api, handwritten: Api) -> dict[str, str]:
     for page in imported.resources:
         if page.gvk in own_kinds:
             for name, own_name in _pair_by_place(page, own_kinds[page.gvk].definitions[0], own_types):
-                if name not in matches and own_name not in matches.values():
+                are_both_unmatched = name not in matches and own_name not in matches.values()
+                if are_both_unmatched:
                     matches[name] = own_name
     return matches
 
@@ -170,11 +171,11 @@ def _settle_dependencies(remaining: Api, omitted: Collection[Page], handwritten:
     omitted_kinds = Api(resources=tuple(page for page in omitted if isinstance(page, Resource)))
     used_by_omitted_kinds = _find_reachable(_list_references(omitted_kinds), definitions)
     independent = tuple(page for page in remaining.common if page.definitions[0].name not in used_by_omitted_kinds)
-    referenced = _list_references(replace(remaining, common=independent)) | _list_references(handwritten)
-    needed = _find_reachable(referenced, definitions) | _collect_names(independent)
+    used_by_roots = _list_references(replace(remaining, common=independent)) | _list_references(handwritten)
+    needed = _find_reachable(used_by_roots, definitions) | _collect_names(independent)
 
     common = [page for page in remaining.common if needed & _collect_names([page])]
-    referenced |= _list_references(Api(common=tuple(common)))
+    referenced = used_by_roots | _list_references(Api(common=tuple(common)))
     for page in omitted:
         # These types are still in use, but have lost their page.
         stranded = {definition.name: definition for definition in page.definitions if definition.name in needed}
@@ -201,8 +202,8 @@ def _find_reachable(names: set[str], definitions: Mapping[str, Definition]) -> s
 
 def _create_pages(page: Page, types: Mapping[str, Definition], referenced: set[str]) -> Iterator[CommonDefinition]:
     """Yield a page for each of the types that is `referenced` from elsewhere. The others follow the type above them."""
-    taken = referenced & types.keys()
-    heads = sorted(taken)
+    heads = sorted(referenced & types.keys())
+    taken = set(heads)  # The types that have a page. `claim_reachable` adds to it.
     package = page.package if isinstance(page, CommonDefinition) else ""
     # A type can also be needed by one of another omitted page, which `referenced` does not know.
     for name in dict.fromkeys((*heads, *types)):

@@ -56,28 +56,28 @@ def merge_import(
     """
     handwritten = select_handwritten(current, is_handwritten)
     handwritten_keys = {parameter.key for parameter in handwritten.parameters}
-    imported = restore_keys(imported, current, handwritten, alternative_keys)
-    replacement_keys = match_parameters(imported, current, handwritten_keys)
-    imported = omit_handwritten(imported, handwritten)
-    imported = set_since(imported, _collect_since(current))
-    kept = _keep_unreplaced(current, imported, replaced_sources, is_handwritten)
+    with_stored_keys = restore_keys(imported, current, handwritten, alternative_keys)
+    replacement_keys = match_parameters(with_stored_keys, current, handwritten_keys)
+    without_handwritten = omit_handwritten(with_stored_keys, handwritten)
+    incoming = set_since(without_handwritten, _collect_since(current))
+    kept = _keep_unreplaced(current, incoming, replaced_sources, is_handwritten)
 
-    reserved = _find_reserved_parameters(kept, imported, current, handwritten)
-    imported = _choose_keys(imported, replacement_keys, reserved)
-    imported = _keep_unchanged_operations(current, imported)
+    reserved = _find_reserved_parameters(kept, incoming, current, handwritten)
+    with_final_keys = _choose_keys(incoming, replacement_keys, reserved)
+    added = _keep_unchanged_operations(current, with_final_keys)
 
-    resources = kept.resources + imported.resources
-    common = kept.common + imported.common
-    operations = kept.standalone_operations + imported.standalone_operations
+    resources = kept.resources + added.resources
+    common = kept.common + added.common
+    operations = kept.standalone_operations + added.standalone_operations
     needed_keys = _used_keys(resources, operations) | handwritten_keys
-    parameters = {parameter.key: parameter for parameter in (*current.parameters, *imported.parameters)}
+    parameters = {parameter.key: parameter for parameter in (*current.parameters, *added.parameters)}
     needed_sources = set(replaced_sources)
     for entries in (resources, common, operations):
         needed_sources.update(entry.source for entry in entries)
     merged = Api(
-        title=current.title or imported.title,
+        title=current.title or added.title,
         groups=Stems(current).groups(),
-        sources=_merge_sources(current, imported, needed_sources),
+        sources=_merge_sources(current, added, needed_sources),
         resources=resources,
         common=common,
         standalone_operations=operations,
@@ -87,7 +87,7 @@ def merge_import(
         sorts_operations=current.sorts_operations,
     )
     api = record_urls(sort_model(merged), current)
-    return MergedModel(api, imported, replaced_sources, handwritten, frozenset(replacement_keys.values()))
+    return MergedModel(api, added, replaced_sources, handwritten, frozenset(replacement_keys.values()))
 
 
 def _keep_unreplaced(
@@ -153,7 +153,8 @@ def _find_reserved_parameters(kept: Api, imported: Api, current: Api, handwritte
     """Return, by key, the parameters that an import must not change: a user wrote them, or a kept page uses them."""
     # A CRD does not describe its parameters, so its pages follow the document that does.
     crd_sources = {source.name for source in kept.sources if source.format == "crd"}
-    resources = [page for page in kept.resources if page.source and page.source not in crd_sources]
+    earlier_imports = [page for page in kept.resources if page.source]
+    resources = [page for page in earlier_imports if page.source not in crd_sources]
     operations = [
         operation for operation in kept.standalone_operations if operation not in handwritten.standalone_operations
     ]

@@ -60,8 +60,10 @@ def _compare_path_parameters(operation: Operation, parameters: Mapping[str, Para
     unused = [name for name in listed if name not in in_path]
     unlisted = [name for name in in_path if name not in listed]
     implied = [name for name in ("name", "namespace") if operation.kind and name not in in_path]
+    # An unlisted name may be a misspelling of an unused parameter, or else of one that every kind can have.
+    likely_placeholders = [f"{{{name}}}" for name in unused or implied]
     for name in unlisted:
-        advice = suggest_name(f"{{{name}}}", [f"{{{other}}}" for other in unused or implied])
+        advice = suggest_name(f"{{{name}}}", likely_placeholders)
         advice = advice or f"; add one with `name: {name}` and `in: path` to `parameters`"
         yield "path", f"{{{name}}} in the path is not a parameter of this operation{advice}"
     # A misspelled name leaves one parameter unlisted and one unused, and is reported only once.

@@ -70,7 +70,7 @@ def sort_for_reading(definitions: Iterable[Definition]) -> tuple[Definition, ...
 def claim_reachable(starts: Collection[str], types: Mapping[str, Definition], taken: set[str]) -> tuple[str, ...]:
     """Return the `types` that `starts` lead to, breadth first. Skip those in `taken`, and add the rest to it."""
     reached = [*starts]
-    for name in reached:
+    for name in reached:  # It grows during the loop.
         following = [inner for inner in used_types(types[name]) if inner in types and inner not in taken]
         taken.update(following)
         reached += following

@@ -58,15 +58,17 @@ def _choose_key(parameter: Parameter, same_keys: Iterable[str], candidates: Coll
 
     `same_keys` are the keys of the model's parameters that have the same name, schema and kind of use.
     """
-    stored_key = re.compile(rf"{re.escape(parameter.key)}(?:\.\d+)?")
+    numbered_key = re.compile(rf"{re.escape(parameter.key)}(?:\.\d+)?")
     # Overlays and guides may name the key that an earlier import gave it, such as `dryRun.2`.
-    if any(stored_key.fullmatch(key) and key not in candidates for key in same_keys):
+    earlier_imported_keys = [key for key in same_keys if key not in candidates]
+    if any(map(numbered_key.fullmatch, earlier_imported_keys)):
         return ""
-    own_keys = [key for key in same_keys if key in candidates]
-    if parameter.key in own_keys:
+    candidate_keys = [key for key in same_keys if key in candidates]
+    if parameter.key in candidate_keys:
         return parameter.key
-    # A key such as `limit.books` marks the wording of some operations. `{name}` has one for each kind.
-    general_keys = [key for key in own_keys if not key.startswith(f"{parameter.name}.")]
+    # Under different keys, only general wordings match. `limit.books` is worded for some operations, and a path
+    # parameter such as `{name}` for one kind.
+    general_keys = [key for key in candidate_keys if not key.startswith(f"{parameter.name}.")]
     is_general = parameter.key == parameter.name and parameter.location != "path"
     return general_keys[0] if is_general and len(general_keys) == 1 else ""
 

@@ -93,7 +93,8 @@ def _settle_splits(imported: Api, stored: Mapping[_Use, Parameter], handwritten_
     for old_key, uses in uses_by_key.items():
         ranking = Counter(key for _, key in uses).most_common()
         successors = [parameters[key] for key, _ in ranking]
-        heirs = _choose_heirs(stored[uses[0]], successors, is_handwritten=old_key in handwritten_keys)
+        old = stored[uses[0]]  # All of these uses had the same parameter.
+        heirs = _choose_heirs(old, successors, is_handwritten=old_key in handwritten_keys)
         for request, key in uses:
             if key in heirs:
                 kept_keys[request, key] = old_key
@@ -134,21 +135,23 @@ class _NewKeys:
         self._taken = {key.lower() for key in kept_keys}
         self._known_names: set[str] = set()
         """The names of the stored parameters, without the hand-written ones that this import does not use."""
-        self._other_keys: dict[Parameter, str] = {}
-        """The key of each stored REST parameter that only other sources have, or that loses its operations."""
-        self._other_rest_keys = find_rest_keys(current) - kept_keys - handwritten_keys
+        self._reusable_keys = find_rest_keys(current) - kept_keys - handwritten_keys
+        """The keys of the stored REST parameters that only other sources have, or that lose their operations. Only an
+        identical parameter can take one."""
+        self._reusable_key_by_parameter: dict[Parameter, str] = {}
         self._stored_keys = {parameter.key for parameter in current.parameters} - handwritten_keys
         for parameter in current.parameters:
             if parameter.key in kept_keys or parameter.key not in handwritten_keys:
                 self._known_names.add(parameter.name)
-            if parameter.key in self._other_rest_keys:
-                self._other_keys.setdefault(omit_key(parameter), parameter.key)
+            if parameter.key in self._reusable_keys:
+                self._reusable_key_by_parameter.setdefault(omit_key(parameter), parameter.key)
 
     def choose(self, newcomers: list[Parameter], alternatives: Mapping[str, Sequence[str]]) -> dict[str, str]:
         """Map the proposed key of each new parameter to its key in the model."""
         keys = {}
+        # Kubernetes' parameters choose first, before all stored keys count as taken.
         # All of Kubernetes means the same by `dryRun`, so a new kind can take a key that other kinds have.
-        self._taken.update(key.lower() for key in self._other_rest_keys)
+        self._taken.update(key.lower() for key in self._reusable_keys)
         for parameter in newcomers:
             if parameter.key not in self._rest_keys:
                 keys[parameter.key] = take_free_key([parameter.key], self._taken)
@@ -161,7 +164,7 @@ class _NewKeys:
         return keys
 
     def _choose_rest_key(self, parameter: Parameter, alternatives: Sequence[str]) -> str:
-        if identical := self._other_keys.get(omit_key(parameter)):
+        if identical := self._reusable_key_by_parameter.get(omit_key(parameter)):
             return identical
         # A namesake gets a label even if the bare name is free. Two branches that each add one then differ in the key.
         if parameter.name in self._known_names and alternatives:

@@ -88,6 +88,7 @@ def require_any(*names: str) -> Clause:
 
 
 def _is_about_fields(clause: Clause) -> bool:
+    """Return False for a clause that only restricts values in an opaque way, such as `self.min < self.max`."""
     asks_for_field = any(condition.value is None and not condition.negated for condition in clause.conditions)
     return not clause.tests_values or asks_for_field or clause.needs_unknown_fields
 
@@ -102,8 +103,10 @@ def _parse(tokens: list[str], *, negated: bool, depth: int) -> _Formula:
         return [Clause(needs_unknown_fields=True)]
     match parse_operation(tokens):
         case "?", (test, then, otherwise):
+            # `a ? b : c` is `(!a || b) && (a || c)`. Its negation negates only `b` and `c`.
             if_true = _either(parse(test, negate=True), parse(then))
-            return if_true + _either(parse(test, negate=False), parse(otherwise))
+            if_false = _either(parse(test, negate=False), parse(otherwise))
+            return if_true + if_false
         case "||" | "&&" as operator, (first, *_):
             # Each further operand counts as a level of nesting, which bounds the work for a long chain.
             left, right = parse(first), parse(tokens[len(first) + 1 :])
@@ -130,9 +133,11 @@ def _parse_test(text: str, *, negated: bool) -> _Formula:
         return [Clause(conditions=(Condition(field=match[1], negated=negated),))]
     if match := _COMPARISON.fullmatch(text):
         return _parse_comparison(match, negated=negated)
-    count = _COUNT.fullmatch(text)
-    if not negated and (count or _EXISTS_ONE.fullmatch(text) or _DIFFERENT.fullmatch(text)):
-        return _count_fields(_HAS.findall(text), count["relation"] if count else "==")
+    if not negated:
+        if match := _COUNT.fullmatch(text):
+            return _count_fields(_HAS.findall(text), match["relation"])
+        if _EXISTS_ONE.fullmatch(text) or _DIFFERENT.fullmatch(text):
+            return _count_fields(_HAS.findall(text), "==")
     return [_parse_opaque_test(text, negated=negated)]
 
 
@@ -140,8 +145,8 @@ def _parse_opaque_test(text: str, *, negated: bool) -> Clause:
     """In `self.ports.all(p, !has(p.tls) || has(p.key))`, `tls` is the trigger that demands a field."""
     trigger = ""
     demands_field = False
-    for negation, name in _NESTED_HAS.findall(text):
-        tests_absence = not negation if negated else bool(negation)
+    for prefix, name in _NESTED_HAS.findall(text):
+        tests_absence = prefix == ("" if negated else "!")
         if tests_absence:
             trigger = name
         else:
@@ -156,11 +161,11 @@ def _parse_comparison(match: re.Match[str], *, negated: bool) -> _Formula:
     # An absent field compares as its fallback.
     if match["fallback"] and match["fallback"][1:-1] in literals:
         conditions.append(Condition(field=name, negated=True))
-    if match["relation"] == "!=":
-        negated = not negated
-    if not negated:
+    needs_listed_value = negated if match["relation"] == "!=" else not negated
+    if needs_listed_value:
         return [Clause(conditions=tuple(conditions))]
-    if literals == [""] and match["field"]:  # Reading a field that is not set is an error.
+    # `self.name != ""` requires the field, because reading one that is not set is an error.
+    if literals == [""] and not match["guarded"]:
         return [require_any(name)]
     return [Clause(conditions=(replace(condition, negated=not condition.negated),)) for condition in conditions]
 

@@ -29,12 +29,13 @@ _QUANTITY = _LIST
 _OPTIONAL = cel.Type.List(_DYN)
 """Nor can they return an optional value. It is a list of at most one item, which `adapt_expression` converts."""
 # A format is its name. A URL, an IP address, a CIDR range and a version are their text.
+
+_ORIGIN = r"(?P<scheme>[A-Za-z][A-Za-z0-9+.-]*)://(?P<host>(?P<hostname>[\w.-]*)(?::(?P<port>\d*))?)"
+_NO_ORIGIN = r"(?!//)"
+_PATH = r"(?P<path>/[\w./~-]*)"
+_QUERY = r"(?:\?[\w=&.-]*)"
 # This pattern has only the URLs that Go does not rewrite.
-_URL = re.compile(
-    r"(?:(?P<scheme>[A-Za-z][A-Za-z0-9+.-]*)://(?P<host>(?P<hostname>[\w.-]*)(?::(?P<port>\d*))?)|(?!//))"
-    r"(?P<path>/[\w./~-]*)?(?:\?[\w=&.-]*)?",
-    re.ASCII,
-)
+_URL = re.compile(f"(?:{_ORIGIN}|{_NO_ORIGIN}){_PATH}?{_QUERY}?", re.ASCII)
 """Matches `https://example.com:8443/a?b=c` and `/a`."""
 
 
@@ -87,7 +88,7 @@ def _merge_maps(maps: list[dict[Any, Any]]) -> dict[Any, Any]:
 
 
 def _sum(items: list[Any]) -> list[Any]:
-    """Return a list with the total. That of durations is a text."""
+    """Return a list with the total. That of durations is a text, which the CEL in `_AGGREGATES` converts."""
     if items and isinstance(items[0], timedelta):
         return [f"{sum(items, timedelta()).total_seconds():f}s"]
     return [sum(items)]
@@ -102,7 +103,8 @@ def _validate_format(name: str, text: str) -> list[list[None]]:
     is_valid = FORMATS[name](text)
     if is_valid is None:
         raise NotImplementedError(f"validate() got a {name} of an unusual form")
-    return [] if is_valid else [[None]]
+    unreadable_errors = [None]
+    return [] if is_valid else [unreadable_errors]
 
 
 _Overloads = list[tuple[str, list[cel.Type], cel.Type, Callable[..., Any]]]
@@ -197,9 +199,9 @@ def adapt_expression(expression: str) -> str:
 
 def _adapt_call(name: str, arguments: list[str]) -> str | None:  # noqa: PLR0911 - one return for each form
     match name, arguments:
-        case _, [""]:
+        case _, [""]:  # A call without arguments.
             return _AGGREGATES.get(name)
-        # These return `_OPTIONAL`.
+        # These return an `_OPTIONAL` list, which `[?0]` turns into a real optional value.
         case "named" | "validate", [argument]:
             return f"{name}({argument})[?0]"
         # The strings extension has these names, which cannot be declared twice. Only a list passes any type to Python.

@@ -49,6 +49,8 @@ def list_format_samples(rule: str, field: str = "") -> list[str]:
     """Return a valid string for each format that a rule uses, or only for those that it applies to one `field`."""
     samples = []
     for name, argument in _USE.findall(rule):
-        if name in FORMATS and (not field or unescape_field(argument) == f"self.{field}"):
+        if field and unescape_field(argument) != f"self.{field}":
+            continue
+        if name in FORMATS:
             samples.append(SAMPLES[_SCHEMA_FORMATS[name]] if name in _SCHEMA_FORMATS else "example")
     return samples

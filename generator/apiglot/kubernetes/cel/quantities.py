@@ -62,7 +62,10 @@ def add(left: Quantity, right: Quantity | int, *, sign: int = 1) -> Quantity:
 
 
 def _create(amount: Decimal, *, is_whole: bool) -> Quantity:
-    return [str(amount.normalize() or 0), 0.0 if is_whole else -0.0]
+    # Equal amounts need equal texts, also `-0` and `0`.
+    text = str(amount.normalize() or 0)
+    signed_zero = 0.0 if is_whole else -0.0
+    return [text, signed_zero]
 
 
 def _is_stored_as_integer(text: str) -> bool:

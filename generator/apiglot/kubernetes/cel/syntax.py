@@ -18,12 +18,15 @@ from typing import Any, NamedTuple
 COMPARISONS = ("<", "<=", ">", ">=", "==", "!=", "in")
 
 _TOKEN = re.compile(
-    r"""//[^\n]*|("{3}.*?"{3}|'{3}.*?'{3}|[rR]"[^"]*"|[rR]'[^']*'|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'"""
-    r"|\d+\.\d+|\w+|&&|\|\||[<>=!]=|\.\?|\S)",
+    r"//[^\n]*"  # A comment, which is not captured.
+    r"""|("{3}.*?"{3}|'{3}.*?'{3}"""  # A triple-quoted string.
+    r"""|[rR]"[^"]*"|[rR]'[^']*'"""  # A raw string.
+    r"""|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'"""  # A plain string.
+    r"|\d+\.\d+|\w+"  # A number or a word.
+    r"|&&|\|\||[<>=!]=|\.\?"  # An operator of two characters.
+    r"|\S)",  # Any other character.
     re.DOTALL,
 )
-"""Matches a comment, which is not captured, or a token: a triple-quoted, raw or plain string, `1.5`, a word, an
-operator such as `<=` or `.?`, or any other character except white space."""
 _ESCAPES = {"dash": "-", "dot": ".", "slash": "/", "underscores": "__"}
 
 
@@ -37,7 +40,7 @@ class CelOperation(NamedTuple):
 
 
 def tokenize(rule: str) -> list[str]:
-    """Split a rule into tokens, without comments and with uniform quotes."""
+    """Split a rule into tokens, without comments. A simple string such as `'a'` becomes `"a"`."""
     return [re.sub(r"""\A'([^'"\\]*)'\Z""", r'"\1"', token) for token in _TOKEN.findall(rule) if token]
 
 
@@ -48,7 +51,9 @@ def parse_operation(tokens: list[str]) -> CelOperation:
     def find(*wanted: str) -> list[int]:
         return [position for position in outer if tokens[position] in wanted]
 
-    cuts_by_operator = {"?": find("?")[:1] + find(":")[:1], "||": find("||"), "&&": find("&&")}
+    # Conditionals group from the right, so the first is the outermost. Comparisons group from the left.
+    first_conditional = find("?")[:1] + find(":")[:1]
+    cuts_by_operator = {"?": first_conditional, "||": find("||"), "&&": find("&&")}
     for operator, cuts in cuts_by_operator.items():
         if cuts:
             return CelOperation(operator, _cut(tokens, cuts))

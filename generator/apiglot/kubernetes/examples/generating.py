@@ -88,7 +88,7 @@ class _Generator:
         if type_ is None:
             return self._fill_root(manifest)
         owner = self._definitions.get(type_.name) if isinstance(type_, Ref) else None
-        if owner is None or not isinstance(spec, dict) or _list_scalars(spec):
+        if owner is None or not isinstance(spec, dict) or _has_scalars(spec):
             return manifest
 
         def accepts(candidate: dict[str, Any]) -> bool:
@@ -99,7 +99,7 @@ class _Generator:
     def _fill_root(self, manifest: dict[str, Any]) -> dict[str, Any]:
         """Add main fields to a kind without a spec, which has its settings beside `metadata`."""
         settings = tuple(field for field in self._kind.fields if field.name not in (*RESOURCE_FIELDS, "status"))
-        if any(_list_scalars(manifest.get(field.name, {})) for field in settings):
+        if any(_has_scalars(manifest.get(field.name, {})) for field in settings):
             return manifest
         return self._add_main_fields(replace(self._kind, fields=settings), manifest, (), _MAIN_FIELDS, self.is_valid)
 
@@ -112,11 +112,14 @@ class _Generator:
         accepts: Callable[[dict[str, Any]], bool],
     ) -> dict[str, Any]:
         """Return an object with values in up to `count` fields. A field that `accepts` refuses is passed over."""
+        is_nested = count < _MAIN_FIELDS  # Only a spec and its wrappers get the full count.
         added: list[Field] = []
         for field in self._ranking.rank_fields(owner):
-            if len(added) == count or (added and self._ranking.is_minor(field)):
+            if len(added) == count:
                 break
-            if _may_conflict(field, added, is_nested=count < _MAIN_FIELDS):
+            if added and self._ranking.is_minor(field):
+                break  # A minor field is shown only for lack of a better one.
+            if _may_conflict(field, added, is_nested=is_nested):
                 continue
             sample = self._create_sample(field.type, field, (*parents, owner.name), _count_inner_fields(field, count))
             extended = value | {field.name: sample}
@@ -134,7 +137,7 @@ class _Generator:
         if inferred and inferred.value and keywords.default is UNSET:
             return inferred.value
         value = self._search.find_value(type_, keywords, parents)
-        if value is UNSET or _list_scalars(value):
+        if value is UNSET or _has_scalars(value):
             return value
         match type_:
             case Ref(name) if name in self._definitions and isinstance(value, dict):
@@ -170,6 +173,11 @@ def _count_inner_fields(field: Field, count: int) -> int:
     if is_reference(field):
         return 1
     return count if _is_wrapper(field) else max(count - 1, 1)
+
+
+def _has_scalars(value: Any) -> bool:
+    """Return whether a value has more than empty lists and objects, unlike `{"tls": {}}`."""
+    return bool(_list_scalars(value))
 
 
 def _list_scalars(value: Any) -> list[Any]:

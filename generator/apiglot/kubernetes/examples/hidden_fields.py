@@ -53,7 +53,8 @@ class ManifestFilter:
             return text  # No page shows it.
         kept = self._filter_manifest(resource, manifest)
         hidden_names = self._values.list_hidden_fields(Ref(resource.definitions[0].name))
-        if kept is UNSET or (kept == manifest and not hidden_names):
+        has_nothing_to_hide = kept == manifest and not hidden_names
+        if kept is UNSET or has_nothing_to_hide:
             return text
 
         removed = {path[-1] for path in _iter_removed_paths(manifest, kept, ())}
@@ -80,7 +81,8 @@ class ManifestFilter:
         match kept:
             case {"metadata": {"annotations": dict(annotations)}}:
                 words = _WORD.findall(str(annotations.get(_LAST_APPLIED, "")))
-                if not self._values.list_hidden_fields(type_).isdisjoint(words):
+                copy_names_hidden_field = not self._values.list_hidden_fields(type_).isdisjoint(words)
+                if copy_names_hidden_field:
                     del annotations[_LAST_APPLIED]
         return kept
 

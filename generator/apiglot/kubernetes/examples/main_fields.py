@@ -74,7 +74,9 @@ class FieldRanking:
         self._in_columns: set[str] = set()
         """The names in the paths of the settings that `kubectl get` shows by default."""
         for column in resource.printer_columns:
-            if not column.json_path.startswith((".status", ".metadata")) and not column.priority:
+            is_setting = not column.json_path.startswith((".status", ".metadata"))
+            is_shown_by_default = not column.priority
+            if is_setting and is_shown_by_default:
                 self._in_columns.update(step.partition("[")[0] for step in column.json_path.split("."))
 
     def rank_fields(self, owner: Definition) -> list[Field]:
@@ -112,8 +114,10 @@ class FieldRanking:
 def _is_settable(field: Field) -> bool:
     if field.read_only or is_discouraged(field) or infer_status(field.description).read_only:
         return False
-    # Any other switch could turn off a protection, whatever its name.
-    return not _is_switch(field) or field.default is not UNSET or field.name.startswith("enable")
+    if not _is_switch(field):
+        return True
+    # Only these switches are safe to set. Any other could turn off a protection, whatever its name.
+    return field.default is not UNSET or field.name.startswith("enable")
 
 
 def _is_switch(field: Field) -> bool:
@@ -125,6 +129,6 @@ def _states_value(field: Field) -> bool:
 
 
 def _split_words(name: str) -> list[str]:
-    """Return the words of a name in lower case, and without the `s` of a plural."""
+    """Return the words of a name in lower case, and in the singular: `ports` is `port`, `classes` is `class`."""
     words = (word.lower().replace("sses", "ss") for word in _WORD.findall(name))
     return [word if word.endswith("ss") else word.removesuffix("s") for word in words]

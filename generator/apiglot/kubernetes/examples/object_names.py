@@ -110,6 +110,7 @@ def _iter_suggested_names(kind: Definition) -> Iterator[str]:
     """Yield the strings in the constraints on the name, then names that start or end with them or fit a length."""
     literals = _list_literals(kind)
     strings = list(dict.fromkeys(literal for literal in literals if isinstance(literal, str)))
+    # Any of the strings may be a regular expression, as in `matches('^db-[a-z]+$')`.
     matches = [sample_string(pattern) for pattern in strings[:_MAX_CANDIDATES]]
     yield from dict.fromkeys(filter(None, (*strings, *matches)))
     for prefix, suffix in permutations(["", *strings[:_MAX_AFFIXES]], 2):
@@ -117,6 +118,7 @@ def _iter_suggested_names(kind: Definition) -> Iterator[str]:
     length_limits = [literal for literal in literals if type(literal) is int and 0 < literal < _MAX_LENGTH]
     for limit in length_limits:
         for seed in filter(None, (DEFAULT_NAME, *matches[:_MAX_AFFIXES])):
+            # The limit may be exclusive, as in `size() < 10`.
             for length in (limit, limit - 1, limit + 1):
                 yield from iter_resized(seed, length)
 
@@ -124,6 +126,7 @@ def _iter_suggested_names(kind: Definition) -> Iterator[str]:
 def _iter_compared_expressions(rule: str) -> Iterator[str]:
     """Yield each expression that a rule compares with the name, unless it is a literal."""
     pending = [tokenize(rule)]
+    # Breadth first: `pending` grows during the loop.
     for tokens in islice(pending, _MAX_OPERATIONS):
         operator, operands = parse_operation(tokens)
         if operator == "==" and _NAME_TOKENS in operands:

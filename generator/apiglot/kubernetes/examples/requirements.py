@@ -77,7 +77,8 @@ def has_known_requirements(kind_definition: str) -> bool:
 
 def is_required(field: Field, owner: Definition) -> bool:
     """Return whether the schema or the server requires a field. An overlay has the last word."""
-    if field.required or (field.badges and field.badges.required is not None):
+    is_set_by_overlay = field.badges is not None and field.badges.required is not None
+    if field.required or is_set_by_overlay:
         return field.required
     known = _find_known_type(owner.name)
     return known is not None and field.name in known.required
@@ -152,7 +153,7 @@ def _adapt_clause(clause: Clause, names: set[str]) -> Clause | None:
     """Return a clause without the fields that the type lacks, as in an older release; None if it then always holds."""
 
     def adapt(condition: Condition) -> Condition:
-        # CEL writes `__namespace__`.
+        # CEL escapes a field whose name is a keyword: `__namespace__`.
         name = condition.field if condition.field in names else condition.field.strip("_")
         value = None if condition.value is None else format_inline(Json(condition.value))
         return replace(condition, field=name, value=value)
@@ -238,7 +239,7 @@ def _parse_implication(cause: str, effect: str) -> Clause:
     """Parse the notation of requirements.yaml.
 
     The cause `type=A` with the effect `x|y` gives "type is not A, or x is set, or y is set". An empty cause always
-    applies.
+    applies. The cause `a > b` applies if `a` is set and has the field `b` somewhere below it.
     """
     parent, _, trigger = cause.partition(" > ")
     causes = [replace(_parse_condition(parent), negated=True)] if parent else []
@@ -247,5 +248,6 @@ def _parse_implication(cause: str, effect: str) -> Clause:
 
 
 def _parse_condition(text: str) -> Condition:
+    """Parse `name` or `name=value`. A leading `!` negates either."""
     name, equals, value = text.removeprefix("!").partition("=")
     return Condition(field=name, value=value if equals else None, negated=text.startswith("!"))

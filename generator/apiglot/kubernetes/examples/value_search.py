@@ -143,6 +143,7 @@ class ValueSearch:
         else:
             yield [item] * count
         if count > 1:
+            # A list of type `set` or `map` refuses the copies above.
             yield self._list_distinct_items(items, keywords, parents, count)
 
     def _iter_maps(self, values: Type, keywords: Keywords, parents: tuple[str, ...]) -> Iterator[dict[str, Any]]:
@@ -202,7 +203,9 @@ class ValueSearch:
         illustrated = [field.name for field in owner.fields if self._is_illustrated(field)]
         # Crossplane requires the fields of `forProvider` in a rule on `spec`, which this type's schema does not show.
         needed = tuple(self._crossplane_parameters.get(owner.name, ()))
-        if owner.name in self._crossplane_parameters and not (needed or illustrated):
+        is_for_provider = owner.name in self._crossplane_parameters
+        would_be_empty = not needed and not illustrated
+        if is_for_provider and would_be_empty:
             illustrated = choose_sample_parameters(owner)
 
         field_sets = islice(_iter_field_sets(owner, needed), _MAX_FIELD_SETS)
@@ -213,7 +216,8 @@ class ValueSearch:
 
     def _choose_field_value(self, owner: Definition, field: Field, parents: tuple[str, ...]) -> Any:
         """Return the first valid candidate or UNSET. A string gets the format that a rule of its object asks for."""
-        if list(_iter_stated_values(field)):
+        stated_values = list(_iter_stated_values(field))
+        if stated_values:
             return self.find_value(field.type, field, parents)
         for validation in owner.validations:
             for sample in list_format_samples(validation.rule, field.name):
@@ -241,7 +245,8 @@ class ValueSearch:
     def _matching_labels(self, fields: Mapping[str, Field], candidate: dict[str, Any]) -> dict[str, Any]:
         """Return the changes that make a generated selector match the template beside it."""
         template, selector = candidate.get("template"), candidate.get("selector")
-        if not isinstance(template, dict) or selector not in ({}, {"matchLabels": _LABELS}):
+        is_generated_selector = selector in ({}, {"matchLabels": _LABELS})
+        if not (isinstance(template, dict) and is_generated_selector):
             return {}
         template_type = fields["template"].type
         definition = self._definitions.get(next(iter_references(template_type), ""))

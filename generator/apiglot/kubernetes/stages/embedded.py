@@ -92,7 +92,8 @@ def _find_best_match(definition: Definition, definitions: Mapping[str, Definitio
     if not matches:
         return []
     size, *other_sizes = map(_count_matching_fields, matches)
-    if size in other_sizes:
+    is_tie = size in other_sizes
+    if is_tie:
         return []
     best = matches[0]
     _, original = best[0]
@@ -177,8 +178,11 @@ def _index_types() -> dict[str, list[KnownType]]:
     index: dict[str, list[KnownType]] = {}
     for name, known in load_tables().types.items():
         is_kind = {"apiVersion", "kind", "metadata"} <= known.fields.keys()
-        is_stable = name.startswith(BUILT_IN_PREFIXES) and not stability(name.split(".")[-2])
-        if is_kind or not is_stable:
+        if is_kind or not name.startswith(BUILT_IN_PREFIXES):
+            continue
+        version = name.split(".")[-2]
+        is_prerelease = bool(stability(version))
+        if is_prerelease:
             continue
         if constant_fields := list_constant_fields(name):
             index.setdefault(min(constant_fields), []).append(known)

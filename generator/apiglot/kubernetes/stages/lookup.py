@@ -32,6 +32,11 @@ class Placement(NamedTuple):
     is_covered: bool = False
     """Whether the release is certain and within the tables."""
 
+    @property
+    def is_embedded(self) -> bool:
+        """Whether it is part of another API, and so belongs to no release of Kubernetes."""
+        return self.release is None
+
 
 class StageLookup:
     """Places the types and fields of a model.
@@ -56,7 +61,7 @@ class StageLookup:
         if type_name.startswith(KUBERNETES_PREFIXES):
             return self._place_named(Subject(type_name, field))
         if original := self._embedded.get(type_name):
-            # A CRD gives an inline type the description of its field, which has the facts already.
+            # A CRD gives an inline type the description of its field, and the field is placed already.
             return Placement(Subject(original, field)) if field else None
         if not field or type_name not in self._custom_types:
             return None
@@ -67,7 +72,7 @@ class StageLookup:
     def knows_first_release(self, type_name: str, field: str = "") -> bool:
         """Return whether the tables date a type or field of Kubernetes' own API."""
         placement = self.place(type_name, field)
-        if placement is None or placement.release is None:
+        if placement is None or placement.is_embedded:
             return False
         lifetime = find_lifetime(placement.subject)
         return bool(lifetime and lifetime.first)
@@ -92,7 +97,7 @@ class StageLookup:
         if placement is None:
             return not names_kubernetes_gate(gates)
         if placement.release is None:
-            return False
+            return False  # Another API, such as a CRD, embeds the field.
         release = placement.release if placement.is_covered else load_tables().releases[-1]
         maturity = find_maturity(placement.subject, release)
         return bool(maturity and maturity.gates)
@@ -102,7 +107,7 @@ class StageLookup:
         if page is None or page.source not in self._releases:
             return Placement(subject)
         release = self._releases[page.source]
-        if release is None:
+        if release is None:  # The source is Kubernetes, but its release is unknown.
             return Placement(subject, self._oldest_possible[page.source])
         return Placement(subject, release, is_covered=release in load_tables().releases)
 

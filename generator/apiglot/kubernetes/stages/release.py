@@ -23,6 +23,8 @@ _VERSION = re.compile(r"v?1\.(\d{1,3})(?:[.+-]\S*)?")
 """`1.34`, `v1.34.3` or `v1.34.3-gke.100`."""
 MIXED = "mixed"
 """The version of a source whose kinds were imported from several releases."""
+_HANDWRITTEN = ""
+"""The `source` of a hand-written page."""
 _POD_SPEC = "io.k8s.api.core.v1.PodSpec"
 _CONSEQUENCE = "so stages follow the descriptions, which can be out of date"
 
@@ -92,7 +94,8 @@ def add_recognized_release(api: Api) -> Api:
         for source in api.sources
         if source.format != "crd" and source.title in (TITLE, "") and not states_version(source)
     }
-    names = (unversioned - _list_mixed_sources(api)) & list_kubernetes_sources(api)
+    recognizable = unversioned - _list_mixed_sources(api)
+    names = recognizable & list_kubernetes_sources(api)
     release = recognize_release(iter_definitions(api, names))
     return api if release is None else _set_version(api, names, format_release(release))
 
@@ -105,7 +108,8 @@ def mark_mixed_sources(current: Api, imported: Api, replaced_sources: Collection
     mixed = set()
     for page in current.resources:
         is_kept = page.source not in replaced_sources and page.gvk not in imported_kinds
-        if not (is_kept and page.source in before and page.source in after):
+        is_kubernetes_in_both = page.source in before and page.source in after
+        if not (is_kept and is_kubernetes_in_both):
             continue
         old, new = before[page.source], after[page.source]
         if old:
@@ -170,10 +174,10 @@ def find_releases(api: Api, setting: str = "") -> dict[str, int | None]:
     stated = {source.name: parse_release(source.version) for source in api.sources if source.title in (TITLE, "")}
     configured = read_release_setting(api, setting)
     names = list_kubernetes_sources(api)
-    imported = {stated.get(name) for name in names if name}
-    if len(imported) == 1:
-        # Hand-written pages have no source, and extend the release that the rest of the model describes.
-        stated[""] = imported.pop()
+    imported_releases = {stated.get(name) for name in names if name != _HANDWRITTEN}
+    if len(imported_releases) == 1:
+        # Hand-written pages extend the release that the rest of the model describes.
+        stated[_HANDWRITTEN] = imported_releases.pop()
     return {name: configured or stated.get(name) for name in names}
 
 

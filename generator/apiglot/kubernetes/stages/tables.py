@@ -106,10 +106,14 @@ class Tables:
         newest = max(map(read_release, {first for _, _, _, first, *_ in rows}))
         types: dict[str, KnownType] = {}
         for type_name, field, target, first, last, first_at_path, openings in rows:
-            lifetime = Lifetime(read_release(first), read_release(last) or newest, read_release(first_at_path or first))
+            lifetime = Lifetime(
+                first=read_release(first),
+                last=read_release(last) or newest,  # The cell is empty until a release removes it.
+                first_at_path=read_release(first_at_path or first),
+            )
             # A row with a type's name starts that type. The rows after it are its fields.
             if type_name:
-                owner = types[type_name] = KnownType(type_name, lifetime, {}, {}, {})
+                owner = types[type_name] = KnownType(type_name, lifetime, fields={}, targets={}, openings={})
                 package = type_name.rpartition(".")[0]
                 continue
             owner.fields[field] = lifetime

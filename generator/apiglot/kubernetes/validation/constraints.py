@@ -29,7 +29,9 @@ def check_type(schema: Schema, value: Any) -> Problem | None:
     """Return the problem if a value has the wrong JSON type."""
     allowed = _allowed_types(schema)
     actual = "integer" if isinstance(value, float) and value.is_integer() else _JSON_TYPES.get(type(value))
-    if not allowed or actual in allowed or (actual == "integer" and "number" in allowed):
+    allows_any_type = not allowed
+    counts_as_number = actual == "integer" and "number" in allowed
+    if allows_any_type or actual in allowed or counts_as_number:
         return None
     shown = "null" if value is None else repr(value)
     return Problem(keyword="type", message=f"{shown} is not of type {' or '.join(map(repr, allowed))}")
@@ -74,7 +76,8 @@ def same_value(left: Any, right: Any) -> bool:
 
 
 def _check_enum(keywords: Keywords, value: Any) -> Iterator[Problem]:
-    # The diff validates many manifests against one enum, which can have thousands of values.
+    # The diff validates many manifests against one enum, which can have thousands of values. For speed, they are
+    # parsed in one call, and `==` picks the few that need the stricter `same_value`.
     allowed = json.loads(f"[{','.join([member.text for member in keywords.enum])}]")
     if not any(same_value(value, member) for member in allowed if member == value):
         yield Problem(keyword="enum", message=f"{value!r} is not one of {allowed!r}")

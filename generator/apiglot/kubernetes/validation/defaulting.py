@@ -40,8 +40,13 @@ class Normalizer:
         """Return whether an object keeps the fields that its schema does not list."""
         if schema.keeps_unknown_fields:
             return True
-        is_emptied = self._custom_resource and isinstance(schema.type, Object) and not schema.built_in
-        return not schema.fields and not is_emptied
+        if schema.fields:
+            return False
+        if schema.built_in:
+            return True
+        # A bare `type: object` loses all its content in a custom resource.
+        is_emptied = self._custom_resource and isinstance(schema.type, Object)
+        return not is_emptied
 
     def _object(self, schema: Schema, value: dict[str, Any], path: Path, *, keep_unknown: bool) -> dict[str, Any]:
         result = {}
@@ -55,8 +60,11 @@ class Normalizer:
             else:
                 self.pruned[*path, key] = schema
         for name, field in schema.fields.items():
-            if field.default is not UNSET and name not in result and (child := schema.child(name)):
+            if field.default is UNSET or name in result:
+                continue
+            if child := schema.child(name):
                 default = self._default(child, (*path, name))
+                # A stated default does not apply if it is null, a Go zero value, or already being expanded.
                 if default is not UNSET:
                     result[name] = default
         return result
@@ -64,10 +72,12 @@ class Normalizer:
     def _default(self, schema: Schema, path: Path) -> Any:
         """Return a default with the defaults inside it applied. That of a recursive type is expanded only once."""
         default = schema.default()
-        identity = id(schema.layers[0])
+        outermost_keywords = schema.layers[0]  # The other layers are the types that it refers to.
+        identity = id(outermost_keywords)
         if default is UNSET or identity in self._expanding:
             return UNSET
         self._expanding.add(identity)
+        # `keep_unknown` keeps the default's own keys out of `pruned`, which is reported against the manifest.
         result = self.normalize(schema, default, path, keep_unknown=True)
         self._expanding.remove(identity)
         return result

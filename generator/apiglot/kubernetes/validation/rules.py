@@ -38,7 +38,11 @@ _LIST_ARITHMETIC = r"[=!]=\s*\[|\+\s*(?:\[|(?:self|oldSelf)[\w.]*+(?!\())"
 @lru_cache(maxsize=2048)
 def is_transition_rule(rule: str) -> bool:
     """Return whether a rule reads the previous value."""
-    return "oldSelf" in rule and bool(re.search(r"(?<![\w.])oldSelf\b", re.sub(_STRINGS_AND_COMMENTS, "", rule)))
+    if "oldSelf" not in rule:
+        return False
+    code = re.sub(_STRINGS_AND_COMMENTS, "", rule)
+    # Only the variable counts, and not a field such as `self.oldSelf`.
+    return re.search(r"(?<![\w.])oldSelf\b", code) is not None
 
 
 def check_rules(schema: Schema, value: Any, old: Any) -> Iterator[Problem]:
@@ -65,19 +69,22 @@ def _passes(validation: Validation, schema: Schema, value: Any, old: Any) -> boo
     binds_only_self = old is UNSET and not validation.optional_old_self
     if binds_only_self and isinstance(value, str) and isinstance(schema.type, Scalar):
         return _string_passes(rule, schema.type, value)
-    converter = _Converter(sort=re.fullmatch(_PLAIN_COMPARISON, rule) is not None)
+    is_plain_comparison = re.fullmatch(_PLAIN_COMPARISON, rule) is not None
+    converter = _Converter(sort=is_plain_comparison)
     result = _decide(rule, converter.variables(validation, schema, value, old))
     # The server compares and concatenates lists of type `set` and `map` as sets, which the library cannot do.
     if converter.saw_unordered_list:
         when_sorted = evaluate(rule, _Converter(sort=True).variables(validation, schema, value, old))
-        if result != when_sorted or (not result and re.search(_LIST_ARITHMETIC, rule)):
+        depends_on_order = result != when_sorted
+        may_pass_as_sets = not result and re.search(_LIST_ARITHMETIC, rule) is not None
+        if depends_on_order or may_pass_as_sets:
             raise UnsupportedError("its result depends on how a list of type set or map is compared")
     return result
 
 
 @lru_cache(maxsize=4096)
 def _string_passes(rule: str, type_: Scalar, value: str) -> bool:
-    """The search for a counterexample validates the same string again in each object that it builds around it."""
+    """Evaluate a rule on a string, with a cache: the search for a counterexample validates one string many times."""
     return _decide(rule, {"self": _convert_scalar(type_, value)})
 
 
@@ -108,6 +115,7 @@ class _Converter:
     def __init__(self, *, sort: bool) -> None:
         self._sort = sort
         self.saw_unordered_list = False
+        """Whether `variables` has met a list of type `set` or `map`."""
 
     def variables(self, validation: Validation, schema: Schema, value: Any, old: Any) -> dict[str, Any]:
         variables = {"self": self._convert(schema, value)}

@@ -121,7 +121,8 @@ def _check(schema: Schema, value: Any, old: Any, path: Path) -> list[Problem]:
         problems = _prefix_paths(path, [wrong_type])
     else:
         problems = _prefix_paths(path, [*check_constraints(schema, value), *_check_options(schema, value)])
-        if path and schema.embedded and isinstance(value, dict):
+        is_root = not path  # `check_metadata` checks the apiVersion and kind of a whole manifest.
+        if schema.embedded and not is_root and isinstance(value, dict):
             problems += _check_embedded_resource(value, path)
         for step, child, previous in _children(schema, value, old):
             problems += _check(child, value[step], previous, (*path, step))
@@ -155,14 +156,15 @@ def _check_options(schema: Schema, value: Any) -> list[Problem]:
     results = (_check(option, value, UNSET, ()) for option in _flatten_options(schema, schema.type))
     # One alternative without a definite error is enough. Take the one with the fewest unchecked constraints.
     possible = (problems for problems in results if all(problem.unchecked for problem in problems))
-    return min(possible, key=len, default=[Problem(keyword="type", message=f"{value!r} is not of type {schema.type}")])
+    mismatch = Problem(keyword="type", message=f"{value!r} is not of type {schema.type}")
+    return min(possible, key=len, default=[mismatch])
 
 
 def _flatten_options(schema: Schema, choice: OneOf) -> Iterator[Schema]:
     """Yield each alternative once. One that is a choice itself is replaced by its alternatives."""
     seen: set[Type] = set()
     pending = list(choice.options)
-    for type_ in pending:
+    for type_ in pending:  # It grows during the loop.
         if type_ in seen:
             continue
         seen.add(type_)

@@ -63,8 +63,10 @@ def flatten_model(api: Api) -> dict[EntryPath, ModelEntry]:
         page = ("pages", content.definitions[0].name) if isinstance(content, Page) else ()
         if page:
             entries[page] = ModelEntry(stem, page, source, data)
+        # This also takes the nested entries out of the attributes that are already stored in `entries`.
         for location, attributes in _pop_children(data, section="", parent=()):
-            entries[location] = ModelEntry(stem, page, attributes.pop("source", source), attributes)
+            entry_source = attributes.pop("source", source)
+            entries[location] = ModelEntry(stem, page, entry_source, attributes)
     return entries
 
 

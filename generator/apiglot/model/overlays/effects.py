@@ -61,10 +61,10 @@ def _check_patch(patch: Mapping[str, Any], before: Any, after: Any, section: str
     known_keys = [field.encode_name for field in msgspec.structs.fields(after)]
     for key, value in patch.items():
         below = f"{pointer}/{escape_pointer(key)}"
-        if key not in known_keys:
+        if key not in known_keys:  # In a valid overlay, its value can only be null.
             yield UnusedKey(below, f"there is no such key to remove{suggest_name(key, known_keys)}")
         elif value is None:
-            continue
+            continue  # Null removes the key.
         elif key in CHILDREN.get(section, ()):
             yield from _check_entries(value, _index_entries(before, key), _index_entries(after, key), key, below)
         elif before is None:
@@ -78,9 +78,10 @@ def _check_entries(
 ) -> Iterator[UnusedKey]:
     for name, changes in patch.items():
         below = f"{pointer}/{escape_pointer(name)}"
-        if changes is None and name not in before:
+        is_removal = changes is None
+        if is_removal and name not in before:
             yield UnusedKey(below, f"there is no such entry to remove{suggest_name(name, before)}")
-        elif changes is not None and name in after:
+        elif not is_removal and name in after:
             yield from _check_patch(changes, before.get(name), after[name], section, below)
 
 

@@ -302,7 +302,8 @@ def _apply_sections(overlay: Overlay, content: Content, api: Api) -> Content:
     path_badges: dict[str, BadgeOverrides] = {}
     for section, attribute in ATTRIBUTE_BY_SECTION.items():
         for key, value in getattr(overlay.file, section).items():
-            if section == "badges" and key not in targets and _is_path(key, content, api):
+            is_path_badge = section == "badges" and key not in targets and _is_field_path(key, content, api)
+            if is_path_badge:
                 _, _, path_below_kind = key.partition(".")
                 path_badges[path_below_kind] = value
             else:
@@ -328,6 +329,7 @@ def _change_entries(content: Content, changes: Mapping[EntryPath, dict[str, Any]
             return target
         target = replace(target, **attributes)
         badges = attributes.get("badges")
+        # The badge also corrects the `required` flag, which only fields and parameters have.
         if badges and badges.required is not None and hasattr(target, "required"):
             return replace(target, required=badges.required)
         return target
@@ -347,7 +349,7 @@ def _change_entries(content: Content, changes: Mapping[EntryPath, dict[str, Any]
     return content
 
 
-def _is_path(key: str, content: Content, api: Api) -> bool:
+def _is_field_path(key: str, content: Content, api: Api) -> bool:
     """Return whether a key is a field path that starts at the kind of a page: `Deployment.spec.replicas`."""
     kind, *steps = key.split(".")
     if not isinstance(content, Resource) or kind != content.kind:

@@ -60,7 +60,8 @@ def _compare_badges(target: Target, badges: BadgeOverrides, *, replaces_all: boo
         yield (key,)
     in_overlay = to_data(badges)
     for key, value in to_data(target).get("badges", {}).items():
-        if (replaces_all or key in in_overlay) and in_overlay.get(key) != value:
+        is_replaced = replaces_all or key in in_overlay
+        if is_replaced and in_overlay.get(key) != value:
             yield "badges", key
 
 
@@ -90,7 +91,7 @@ def _compare_patch(
         if value is not None and key in CHILDREN.get(section, ()):
             entries = {entry_name(key, entry): entry for entry in in_model.get(key, ())}
             for name, changes in value.items():
-                if changes is None:
+                if changes is None:  # The patch removes the entry.
                     yield _locate_in_patch((*path, key, name))
                 elif name in entries:
                     yield from _compare_patch(changes, entries[name], key, (*path, key, name))

@@ -37,6 +37,7 @@ IDENTITY = {
     "sources": ("name",),
 }
 """For each list of named entries, the keys whose values make up the name of an entry."""
+_PAGE_IDENTITY = ("group", "version", "kind")
 CHILDREN = {"": ("definitions", "operations", "parameters", "sources"), "definitions": ("fields",)}
 """The lists of named entries at the top of a file, and inside an entry of another list."""
 _Payload = TypeVar("_Payload", Body, Response)
@@ -70,17 +71,17 @@ def apply_patch(record: _Record, patch: Mapping[str, Any]) -> _Record:
     Raises:
         ConversionError: The patch is malformed or its result is invalid. The pointer is relative to the patch.
     """
-    data = _merge(to_data(record), patch, section="", pointer="")
+    data = _patch_in_place(to_data(record), patch, section="", pointer="")
     try:
         return convert_data(data, type(record))
     except ConversionError as error:
         raise ConversionError(error.message, _name_steps(error.pointer, data)) from None
 
 
-def _merge(data: dict[str, Any], patch: Any, section: str, pointer: str) -> dict[str, Any]:
+def _patch_in_place(data: dict[str, Any], patch: Any, section: str, pointer: str) -> dict[str, Any]:
     """Patch one entry in place. `section` names the list that it is in, and is "" for the file itself."""
     for key, value in _require_mapping(patch, pointer).items():
-        if key in IDENTITY.get(section, ("group", "version", "kind")):
+        if key in IDENTITY.get(section, _PAGE_IDENTITY):
             raise ConversionError(f"a patch cannot change {key!r}; remove this key", f"{pointer}/{key}")
         if value is None:
             data.pop(key, None)
@@ -105,8 +106,9 @@ def _merge_entries(entries: Any, patch: Any, section: str, pointer: str) -> list
                 advice = suggest_name(name, by_name) or f"; remove it, or give it the key {needed!r} to add it"
                 raise ConversionError(f"{name!r} is not among the {section}{advice}", below)
             by_name[name] = _parse_entry_name(section, name)
-        _merge(by_name[name], changes, section, below)
-    if section == "definitions" and entries and entry_name(section, entries[0]) not in by_name:
+        _patch_in_place(by_name[name], changes, section, below)
+    removes_first_type = section == "definitions" and entries and entry_name(section, entries[0]) not in by_name
+    if removes_first_type:
         raise ConversionError("a patch cannot remove the type that names the page; use `hide` in apiglot.yml", pointer)
     return list(by_name.values())
 
@@ -169,6 +171,7 @@ def _spread_formats(responses: Sequence[Response], produces: Sequence[str]) -> t
             continue
         old_names = _list_formats([response])
         names = [name for name in produces if name in old_names or name not in previously_produced]
+        # A response that would lose all its formats gets those of the operation.
         changed.append(_set_formats(response, names or produces))
     return tuple(changed)
 
