@@ -62,7 +62,8 @@ def classify_operation(operation: Operation, kubernetes_sources: set[str]) -> Op
     """
     is_api_server = operation.source in kubernetes_sources
     tag = choose_tag(operation, kubernetes=is_api_server)
-    if not tag:
+    is_discovery_endpoint = not tag
+    if is_discovery_endpoint:
         return replace(operation, tag="")
     is_kubernetes = operation.kind or (is_api_server and GROUP_PATH.match(operation.path))
     return replace(operation, tag=tag, api_type="kubernetes" if is_kubernetes else "rest")

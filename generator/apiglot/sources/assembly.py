@@ -47,7 +47,7 @@ from apiglot.text.origins import merge_origins
 # Groups such as snapshot.storage.k8s.io give names with the same prefix, so only the known repositories count.
 _GO_PACKAGE = re.compile(r"io\.k8s\.((?:api|apimachinery|[a-z-]+\.pkg)\.[a-z0-9.-]+)\Z")
 """Matches `io.k8s.api.storage.v1` and `io.k8s.kube-aggregator.pkg.apis.apiregistration.v1`."""
-_SHARED = re.compile(r"io\.k8s\.apimachinery\.pkg\.apis\.(?P<group>[^.]+)\.(?P<version>[^.]+)\.[^.]+\Z")
+_APIMACHINERY_TYPE = re.compile(r"io\.k8s\.apimachinery\.pkg\.apis\.(?P<group>[^.]+)\.(?P<version>[^.]+)\.[^.]+\Z")
 """Matches `io.k8s.apimachinery.pkg.apis.meta.v1.Status`."""
 
 
@@ -85,7 +85,7 @@ class Parts:
                 if name != root:
                     self.roots[name] = root
             elif self._trace:
-                merge_origins(_index_parts(self.definitions[name]), _index_parts(definition))
+                merge_origins(_with_fields_by_name(self.definitions[name]), _with_fields_by_name(definition))
             elif definition != self.definitions[name]:
                 self._resolve_conflict(definition, document)
 
@@ -93,7 +93,8 @@ class Parts:
         known = self.definitions[definition.name]
         first = self.origins[definition.name].where
         has_same_fields = set(definition.fields) == set(known.fields)
-        if has_same_fields and replace(definition, kinds=known.kinds, fields=known.fields) == known:
+        is_otherwise_equal = replace(definition, kinds=known.kinds, fields=known.fields) == known
+        if has_same_fields and is_otherwise_equal:
             # Each document of a server lists its own groups on shared types such as DeleteOptions.
             self.definitions[known.name] = replace(known, kinds=tuple(sorted({*known.kinds, *definition.kinds})))
             return
@@ -122,10 +123,12 @@ class Parts:
     def add_operation(self, parsed: ParsedOperation, document: ParsedDocument) -> None:
         """Add an operation of an OpenAPI document."""
         key = _identify(parsed.operation)
-        first = self.operations.setdefault(key, parsed)
-        origin = self._operation_origins.setdefault(key, document)
-        if first is parsed:
+        if key not in self.operations:
+            self.operations[key] = parsed
+            self._operation_origins[key] = document
             return
+        first = self.operations[key]
+        origin = self._operation_origins[key]
         if self._trace:
             merge_origins(first, parsed)
         elif not _is_same_operation(first, parsed):
@@ -155,10 +158,12 @@ def _identify(operation: Operation) -> tuple[str, str]:
 
 def _is_same_operation(first: ParsedOperation, second: ParsedOperation) -> bool:
     """Compare two operations, apart from their servers and the other attributes that only REST pages show."""
-    return first.parameters == second.parameters and _as_kubernetes(first.operation) == _as_kubernetes(second.operation)
+    if first.parameters != second.parameters:
+        return False
+    return _without_rest_attributes(first.operation) == _without_rest_attributes(second.operation)
 
 
-def _index_parts(definition: Definition) -> tuple[Definition, dict[str, Field]]:
+def _with_fields_by_name(definition: Definition) -> tuple[Definition, dict[str, Field]]:
     """Return a definition in a form in which `merge_origins` pairs the fields by name, and not by position."""
     return replace(definition, fields=()), {field.name: field for field in definition.fields}
 
@@ -195,6 +200,7 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> tuple[Api,
     """Return the whole model of an import, and the alternatives to the key of each parameter.
 
     `held` has the parameters that are already in the project. The operations of CRDs reuse them.
+    `parts` is changed: its definitions get the inferred kinds, and its sources get their complete tags.
     """
     written = tuple(parts.operations.values())
     independent = find_independent_sources(parts.sources, (parsed.operation for parsed in written), parts.definitions)
@@ -203,9 +209,9 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> tuple[Api,
     keyed = _assign_keys(written, _list_derived_operations(parts), api_servers, held)
 
     # Distribute the operations, and then the types, over the pages.
-    pages, without_kind = _assign_operations(keyed.operations, parts)
+    pages, unassigned = _assign_operations(keyed.operations, parts)
     owners = assign_pages(parts.definitions, [page.definition for page in pages], parts.roots)
-    without_kind = [classify_operation(operation, api_servers) for operation in without_kind]
+    without_kind = [classify_operation(operation, api_servers) for operation in unassigned]
 
     in_order = _sort_as_written(without_kind, parts)
     parts.sources = {name: _complete_tags(source, in_order) for name, source in parts.sources.items()}
@@ -292,7 +298,7 @@ def _drop_unshown_attributes(operation: Operation) -> Operation:
     """Reduce a Kubernetes operation without a kind. It keeps its source and tag, because no kind's page has them."""
     if operation.is_rest:
         return operation
-    return replace(_as_kubernetes(operation), source=operation.source, tag=operation.tag)
+    return replace(_without_rest_attributes(operation), source=operation.source, tag=operation.tag)
 
 
 def _complete_tags(source: Source, operations: Iterable[Operation]) -> Source:
@@ -308,7 +314,7 @@ def _complete_tags(source: Source, operations: Iterable[Operation]) -> Source:
     return replace(source, tags=tuple(tags.values()))
 
 
-def _as_kubernetes(operation: Operation) -> Operation:
+def _without_rest_attributes(operation: Operation) -> Operation:
     """Remove the attributes that only REST pages show. The summary becomes the first paragraph."""
     description = join_paragraphs(operation.summary, operation.description)
     return replace(
@@ -323,7 +329,7 @@ def _as_kubernetes(operation: Operation) -> Operation:
         other_tags=(),
         unread_parameters=(),
         code_samples=(),
-        body=operation.body and replace(operation.body, content=()),
+        body=replace(operation.body, content=()) if operation.body else None,
         responses=tuple(replace(response, content=()) for response in operation.responses),
     )
 
@@ -342,6 +348,7 @@ def _assign_operations(operations: list[Operation], parts: Parts) -> tuple[list[
         page = pages.setdefault(names[gvk], _Page(gvk, names[gvk], plural))
         page.namespaced |= any(path.namespaced for path, _ in uses)
         page.operations += (operation for _, operation in uses)
+    # Each CRD gets a page, even if no operation led to one.
     for gvk in sorted(parts.customs):
         pages.setdefault(names[gvk], _Page(gvk, names[gvk], parts.customs[gvk].resource.plural))
     without_kind: list[Operation] = []
@@ -361,7 +368,7 @@ def _find_parent(operation: Operation, pages: Iterable[_Page]) -> _Page | None:
     if not (path and path.subresource and path.group):
         return None
     _, _, parent_group = path.group.partition(".")
-    groups = {path.group, parent_group} - {""}
+    groups = {path.group, parent_group} - {""}  # "" would match the core group.
     candidates = [page for page in pages if page.plural == path.plural and page.gvk.group in groups]
     same_version = [page for page in candidates if page.gvk.version == path.version]
     return max(same_version or candidates, key=lambda page: version_priority(page.gvk.version), default=None)
@@ -392,7 +399,7 @@ def _served_kind(uses: Uses, names: Mapping[GroupVersionKind, str]) -> GroupVers
 
 def _build_resource(page: _Page, owners: Ownership, parts: Parts) -> Resource:
     definitions = tuple(parts.definitions[name] for name in owners.pages[page.definition])
-    operations = tuple(map(_as_kubernetes, sorted(page.operations, key=_identify)))
+    operations = tuple(map(_without_rest_attributes, sorted(page.operations, key=_identify)))
     samples = tuple(dict.fromkeys(parts.samples[page.gvk]))
     if custom := parts.customs.get(page.gvk):
         return replace(custom.resource, definitions=definitions, operations=operations, samples=samples)
@@ -421,8 +428,9 @@ def _build_common_pages(owners: Ownership, parts: Parts) -> tuple[CommonDefiniti
         kinds = parts.definitions[name].kinds
         # A type without exactly one kind of its own takes the group of the kinds in its package.
         package = name.rpartition(".")[0]
-        gvk = kinds[0] if len(kinds) == 1 else packages.get(package)
-        gvk = _shared_group(name) or gvk
+        gvk = _find_apimachinery_group(name)
+        if gvk is None:
+            gvk = kinds[0] if len(kinds) == 1 else packages.get(package)
         common.append(
             CommonDefinition(
                 group=gvk.group if gvk else None,
@@ -434,9 +442,9 @@ def _build_common_pages(owners: Ownership, parts: Parts) -> tuple[CommonDefiniti
     return tuple(label_pages(common))
 
 
-def _shared_group(name: str) -> GroupVersionKind | None:
+def _find_apimachinery_group(name: str) -> GroupVersionKind | None:
     """Return the group of an apimachinery type such as Status, whichever groups it is sent with."""
-    match = _SHARED.match(name)
+    match = _APIMACHINERY_TYPE.match(name)
     return GroupVersionKind(group=match["group"], version=match["version"], kind="") if match else None
 
 
@@ -446,4 +454,4 @@ def _find_package_groups(definitions: Mapping[str, Definition]) -> dict[str, Gro
     for name, definition in definitions.items():
         if len(definition.kinds) == 1:
             groups_by_package[name.rpartition(".")[0]].add(replace(definition.kinds[0], kind=""))
-    return {package: min(groups) for package, groups in groups_by_package.items() if len(groups) == 1}
+    return {package: groups.pop() for package, groups in groups_by_package.items() if len(groups) == 1}

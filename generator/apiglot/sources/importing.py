@@ -136,6 +136,7 @@ def _record_unselected(api: Api, unselected: list[LeftOut]) -> Api:
 
 
 def _list_unplaced_kinds(api: Api, parts: Parts) -> tuple[str, ...]:
+    """Return the names of the kinds on common pages, but only if no path serves any kind."""
     if api.resources:
         return ()
     independent = find_independent_sources(parts.sources, api.standalone_operations, parts.definitions)
@@ -212,7 +213,8 @@ def _record_omissions(source: Source, left_out: tuple[Omission, ...]) -> Source:
 
 def _is_inlined(kind: Definition, parts: Parts) -> bool:
     """Return whether a kind references no named type but ObjectMeta, as is true of every published CRD."""
-    return all(name in parts.roots or ".ObjectMeta" in name for name in used_types(kind))
+    nested_types = parts.roots.keys()
+    return all(name in nested_types or ".ObjectMeta" in name for name in used_types(kind))
 
 
 def _read_crd(document: ParsedDocument, parts: Parts, context: ReadContext) -> None:
@@ -223,8 +225,10 @@ def _read_crd(document: ParsedDocument, parts: Parts, context: ReadContext) -> N
         if document.format == "xrd":
             contents = list(xrd.derive_crds(document.data, document.at, context))
             context.omit_keys(document.data["spec"].keys() - xrd.READ_KEYS, document.at.child("spec"))
+        # One assignment, so that an error in an XRD's second CRD also skips its first.
         versions = [version for data in contents for version in read_crd(crd._replace(data=data), context)]
         parts.sources.setdefault(document.source, Source(name=document.source, format="crd"))
+    # Outside the block: a conflict with another document is never skipped.
     for version in versions:
         parts.add_custom_resource(version, crd)
 
@@ -242,7 +246,7 @@ def _read_openapi(apis: list[ParsedDocument], files: Iterable[InputFile], parts:
         # The documents of one server repeat shared schemas, which are read once. Tracing needs every position.
         repeated = {name for name in schemas if name in seen and seen[name] == schemas[name]}
         if not context.trace:
-            seen = schemas | seen
+            seen = schemas | seen  # The first schema of each name stays.
         contents = OpenApiReader(document, source, registry, context).read(skip=from_crds | repeated)
         parts.sources[document.source] = contents.source
         for definitions in contents.definitions:
@@ -272,9 +276,10 @@ def _read_versions_from_names(api: Api, documents: Iterable[ParsedDocument]) -> 
     paths = {document.source: _name_file_or_folder(document.file) for document in documents}
     sources = []
     for source in api.sources:
-        named = re.match(rf"{re.escape(source.title)}[-_](v?\d+(?:\.\d+)+)", paths.get(source.name, ""), re.IGNORECASE)
-        if named and not source.version and not is_too_old(api, source.name, named[1]):
-            sources.append(msgspec.structs.replace(source, version=named[1]))
+        pattern = rf"{re.escape(source.title)}[-_](?P<version>v?\d+(?:\.\d+)+)"
+        named = re.match(pattern, paths.get(source.name, ""), re.IGNORECASE)
+        if named and not source.version and not is_too_old(api, source.name, named["version"]):
+            sources.append(msgspec.structs.replace(source, version=named["version"]))
         else:
             sources.append(source)
     return msgspec.structs.replace(api, sources=tuple(sources))
@@ -282,7 +287,10 @@ def _read_versions_from_names(api: Api, documents: Iterable[ParsedDocument]) -> 
 
 def _name_file_or_folder(file: InputFile) -> str:
     """Return the name of a file, or of the folder in which it was found."""
-    return PurePosixPath(file.name.removesuffix(file.member) if file.found else file.name).name
+    if file.found:
+        folder = file.name.removesuffix(file.member)
+        return PurePosixPath(folder).name
+    return PurePosixPath(file.name).name
 
 
 def _count_unselected(whole: Api, api: Api) -> list[LeftOut]:

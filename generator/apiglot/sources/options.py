@@ -46,10 +46,15 @@ class ReadContext(ImportOptions, frozen=True, kw_only=True):
             self.omit("operation-keyword", key, "not supported", at.child(key))
 
     def omit_reference(self, ref: str, name: str, at: Position, cause: str = "") -> None:
-        """Note an unresolved reference, or raise a SourceError in a strict import."""
-        if not self.strict:
-            self.omit("dangling-ref", ref if cause else name, cause or "referenced by a $ref, but not defined", at)
-        elif cause:
-            raise at.error(f"$ref {ref!r}: {cause}")
+        """Note an unresolved reference, or raise a SourceError in a strict import.
+
+        Without a `cause`, the target `name` is simply not defined.
+        """
+        if cause:
+            if self.strict:
+                raise at.error(f"$ref {ref!r}: {cause}")
+            self.omit("dangling-ref", ref, cause, at)
         else:
-            raise UnresolvedRefError(ref, where=at.where, pointer=at.pointer)
+            if self.strict:
+                raise UnresolvedRefError(ref, where=at.where, pointer=at.pointer)
+            self.omit("dangling-ref", name, "referenced by a $ref, but not defined", at)

@@ -56,11 +56,11 @@ def assign_pages(
     contains it, whose page it shares.
     """
     roots = roots or {}
-    kinds = frozenset(page_kinds)
-    lists = _find_lists(definitions, kinds)
+    served_kinds = frozenset(page_kinds)
+    lists = _find_lists(definitions, served_kinds)
     # A kind that no path serves owns its types too.
     all_kinds = {name for name, definition in definitions.items() if is_kind(definition)}
-    owners = kinds | (all_kinds - lists.keys() - roots.keys())
+    owners = served_kinds | (all_kinds - lists.keys() - roots.keys())
     fixed_owners = {}
     for kind in sorted(owners):
         for name in _find_spec_and_status(definitions[kind], definitions):
@@ -75,10 +75,11 @@ def assign_pages(
         owner = outermost if outermost in owners else fixed_owners.get(outermost, "")
         if not owner and not is_common(outermost):
             owner = _nearest_owner(outermost, users, owners)
+        # A type that no kind owns starts a common page.
         pages[owner or outermost].append(name)
     return Ownership(
         pages={owner: _in_order(owner, names, definitions) for owner, names in pages.items()},
-        common=tuple(sorted(pages.keys() - kinds)),
+        common=tuple(sorted(pages.keys() - served_kinds)),
     )
 
 
@@ -120,7 +121,7 @@ def _nearest_owner(name: str, users: Mapping[str, set[str]], owners: frozenset[s
         level = {user for inner in level for user in users.get(inner, ())} - seen
         seen |= level
         if nearest := level & owners:
-            return min(nearest) if len(nearest) == 1 else ""
+            return nearest.pop() if len(nearest) == 1 else ""
     return ""
 
 

@@ -21,14 +21,15 @@ def label_pages(pages: Sequence[CommonDefinition]) -> Iterator[CommonDefinition]
     """Yield the pages with `package` set if there are several, and `slug` where the type's name is not enough."""
     packages = {_package_of(page) for page in pages} - {""}
     labels = {package: _shorten(package, packages) for package in packages}
-    uses = Counter(_slugify(page.definitions[0].short_name) for page in pages if page.group is None)
+    slug_counts = Counter(_slugify(page.definitions[0].short_name) for page in pages if page.group is None)
     for page in pages:
         first = page.definitions[0]
         label = labels.get(_package_of(page), "")
         slug = _slugify(first.short_name)
-        if first.name.startswith(INLINE_PREFIX) and first.heading:
+        is_declared_in_operation = first.name.startswith(INLINE_PREFIX) and first.heading
+        if is_declared_in_operation:
             yield replace(page, slug=slug)
-        elif label and uses[slug] > 1:
+        elif label and slug_counts[slug] > 1:
             yield replace(page, package=label, slug=f"{_slugify(label)}-{slug}")
         else:
             yield replace(page, package=label if len(packages) > 1 else "")
@@ -47,7 +48,8 @@ def _shorten(package: str, packages: set[str]) -> str:
     for length in range(1, len(segments)):
         end = ".".join(segments[-length:])
         matches = [other for other in packages if f".{other}".endswith(f".{end}")]
-        if len(matches) == 1 and not has_stage(end):
+        is_only_version = has_stage(end)
+        if len(matches) == 1 and not is_only_version:
             return end
     return package
 

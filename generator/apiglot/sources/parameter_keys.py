@@ -55,6 +55,7 @@ def propose_keys(
     taken: set[str] = set()
     for parameter, label in _label_kubernetes_parameters(of_kubernetes).items():
         proposals[parameter] = (take_free_key([_format_key(parameter, label)], taken),)
+    # Reserved only now, so that Kubernetes can have these keys and a REST API cannot. `taken` is in lower case.
     taken.update(key.lower() for key in crd_keys)
     for parameter, operations in of_rest.items():
         labels = _list_rest_labels(parameter, operations, components.get(parameter, ""))
@@ -99,6 +100,7 @@ def _find_distinct_traits(namesakes: list[Parameter], users: _Users) -> dict[Par
     """Return the best trait of each parameter that no namesake shares, if it has one."""
     distinct: dict[Parameter, str] = {}
     rows = [_list_traits(users[parameter]) for parameter in namesakes]
+    # A column has one trait, such as the action, of all namesakes. The best trait comes first.
     for column in zip(*rows, strict=True):
         for parameter, trait in zip(namesakes, column, strict=True):
             if trait and column.count(trait) == 1:

@@ -21,9 +21,11 @@ from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.ownership import is_object
 
 _PATH = re.compile(
-    r"/(?:api|apis/(?P<group>[^/{}]+))/(?P<version>[^/{}]+)/(?P<watch>watch/)?"
-    r"(?P<namespaced>namespaces/\{namespace\}/)?(?P<plural>[^/{}]+)"
-    r"(?:/\{name\}(?:/(?P<rest>.+))?)?/?\Z",
+    r"/(?:api|apis/(?P<group>[^/{}]+))/(?P<version>[^/{}]+)/"  # /api/v1/, /apis/apps/v1/
+    r"(?P<watch>watch/)?"
+    r"(?P<namespaced>namespaces/\{namespace\}/)?"
+    r"(?P<plural>[^/{}]+)"  # deployments
+    r"(?:/\{name\}(?:/(?P<rest>.+))?)?/?\Z",  # /{name}, /{name}/scale, /{name}/proxy/{path}
 )
 """Matches `/api/v1/nodes` and `/apis/apps/v1/namespaces/{namespace}/deployments/{name}/scale`."""
 _ACTIONS = {"GET": "get", "PUT": "put", "POST": "post", "PATCH": "patch", "DELETE": "delete"}
@@ -95,7 +97,8 @@ def choose_tag(operation: Operation, *, kubernetes: bool = True) -> str:
         return operation.tag or "Webhooks"
     if kubernetes and is_discovery_path(operation.path):
         return ""
-    segment = _PREFIX.sub("", operation.path, count=1).partition("/")[0].strip("{}")
+    after_prefix = _PREFIX.sub("", operation.path, count=1)
+    segment = after_prefix.partition("/")[0].strip("{}")
     return operation.tag or segment.replace(".well-known", "well-known") or "Root"
 
 

@@ -106,24 +106,20 @@ def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
     users_files = old.present - old.own - {_RECORD}
     if not users_files:
         (staged / _RECORD).write_bytes(format_record(new))
-        try:
-            _swap(staged, site_dir)
-        except OSError as error:
-            if error.errno not in _IMMOVABLE:
-                raise
-        else:
+        if _try_swap(staged, site_dir):
             return ()
     # The user's own versions of these two files stay, and are no conflict.
     new -= {".nojekyll", LLMS} & users_files
     refuse_to_overwrite([str(site_dir / path) for path in _find_conflicts(staged, site_dir, new, old)])
     notices = report_outdated_copies(staged, site_dir, old)
+    stale = old.own - new
     site_dir.mkdir(exist_ok=True)
     try:
-        _move_files(staged, site_dir, new, old.own - new)
+        _move_files(staged, site_dir, new, stale)
     except OSError as error:
         if error.errno != errno.EXDEV:
             raise
-        _copy_then_move_files(staged, site_dir, new, old.own - new)
+        _copy_then_move_files(staged, site_dir, new, stale)
     return notices
 
 
@@ -188,6 +184,17 @@ def _copy_then_move_files(staged: Path, site_dir: Path, new: set[str], stale: fr
         _move_files(copy, site_dir, new, stale)
     finally:
         shutil.rmtree(copy, ignore_errors=True)
+
+
+def _try_swap(staged: Path, site_dir: Path) -> bool:
+    """Exchange the folders, or return False if they cannot be renamed."""
+    try:
+        _swap(staged, site_dir)
+    except OSError as error:
+        if error.errno not in _IMMOVABLE:
+            raise
+        return False
+    return True
 
 
 def _swap(staged: Path, site_dir: Path) -> None:

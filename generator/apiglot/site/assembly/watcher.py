@@ -44,7 +44,7 @@ def watch_paths(paths: set[Path], stop: threading.Event) -> Iterator[frozenset[P
                 # A new folder can get the inode of the one that it replaces, so an event for the folder counts too.
                 needs_new_watch = folders != _identify_folders(paths) or any(folder in changes for folder in folders)
                 if needs_new_watch:
-                    break
+                    break  # `batch` is kept, and yielded once the new watch runs.
                 yield frozenset(batch)
                 batch = set()
 

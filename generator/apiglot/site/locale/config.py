@@ -83,6 +83,7 @@ def read_settings(path: Path, config: MkDocsConfig, *, inherit: bool = True) -> 
     except RecursionError:
         raise ConfigError("inherits from itself; correct `INHERIT`", where=path.name) from None
     except (TypeError, AttributeError):
+        # MkDocs looks for `INHERIT` without checking that the file has a mapping.
         settings = None
     if not isinstance(settings, dict):
         raise ConfigError("is not a valid MkDocs configuration: expected a mapping of settings", where=path.name)

@@ -38,12 +38,12 @@ def add_download_links(html: str, page: Page, env: jinja2.Environment, config: M
     if not config.extra.get(_KEY):
         return html
     if page.meta.get(INTRODUCTION):
-        shown = page.meta[INTRODUCTION]
-    elif page.meta.get("groups"):
-        shown = INDEX
+        shown_src_uri = page.meta[INTRODUCTION]
+    elif page.meta.get("groups"):  # Such a page lists the groups, as the index of the reference does.
+        shown_src_uri = INDEX
     else:
-        shown = page.file.src_uri
-    downloads = [download for download in list_downloads(config) if download.page == shown]
+        shown_src_uri = page.file.src_uri
+    downloads = [download for download in list_downloads(config) if download.page == shown_src_uri]
     if not downloads:
         return html
     urls = {download.path: relative_url(download.path, page.url) for download in downloads}

@@ -56,11 +56,14 @@ def states_release(page: Page, indexes: Indexes) -> bool:
 def add_introduction(markdown: str, page: Page, indexes: Indexes, files: Files, translate: Translator) -> str:
     """Return a page's Markdown, with the overview of the site's only API if it is a home page with `groups: true`.
 
-    The overview follows the user's own text, and replaces only the words that `apiglot init` wrote.
+    The overview follows the user's own text, and replaces only the words that `apiglot init` wrote. Its path and
+    description are recorded in `page.meta`.
     """
     home = _get_home(indexes)
-    is_home = page.is_index and "/" not in page.file.src_uri
-    if not (home and home.introduction and is_home and page.meta.get("groups")):
+    is_home_page = page.is_index and "/" not in page.file.src_uri
+    if not is_home_page or not page.meta.get("groups"):
+        return markdown
+    if not home or not home.introduction:
         return markdown
     overview = files.get_file_from_path(home.introduction)
     if overview is None:

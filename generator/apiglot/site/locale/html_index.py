@@ -50,6 +50,7 @@ def index_html(html: str, title: str, *, without: tuple[str, ...] = ()) -> Searc
         text, rest = split_search_text(section.paragraphs)
         entry = SearchEntry(kind="heading", name=section.name, anchor=section.anchor, text=text, rest=rest)
         if section.tag == "dt" and entries:
+            # A heading with terms is indexed like a type with fields.
             heading = entries[-1]
             children = (*heading.children, replace(entry, kind="field"))
             entries[-1] = replace(heading, kind="type", children=children)
@@ -66,8 +67,10 @@ def _collect(element: Any, sections: list[_Section]) -> None:
         return
     is_below_subheading = len(sections) > 1
     can_start_section = element.tag in _HEADINGS or (element.tag == "dt" and is_below_subheading)
-    if element.tag == "h1" and not is_below_subheading and not sections[0].name:
-        sections[0].name = _read_name(element)
+    top = sections[0]
+    is_page_title = element.tag == "h1" and not is_below_subheading and not top.name
+    if is_page_title:
+        top.name = _read_name(element)
     elif can_start_section and element.get("id"):
         sections.append(_Section(element.tag, element.get("id"), _read_name(element)))
     elif element.tag in _BLOCKS:

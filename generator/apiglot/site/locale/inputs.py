@@ -55,31 +55,33 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInput
     The list is complete only if `find_unknown_input` finds none.
     """
     files = InputFiles()
-    all_pages = [path for path in files.list_folder(Path(config.docs_dir).parent) if path.endswith(markdown_extensions)]
+    pages_of_all_locales = [
+        path for path in files.list_folder(Path(config.docs_dir).parent) if path.endswith(markdown_extensions)
+    ]
     docs = files.list_folder(config.docs_dir)
     theme_files = files.list_folder(config.theme.custom_dir) if config.theme.custom_dir else []
     pages = [path for path in docs if path.endswith(markdown_extensions)]
     files.add({*docs, *theme_files}.difference(pages))
     _add_project_files(files, project, locale)
     # The files so far can affect any page. Those added below affect only the pages that show them.
-    common = dict(files.digests)
+    common_files = dict(files.digests)
     files.add((*pages, project / progress_path(locale)))
     snippets = _find_snippets(pages, config)
     if snippets is None:
         return None
     files.add(snippets)
     is_standard = _has_standard_theme(config, theme_files)
-    shared_inputs: dict[str, object] = {
+    common_inputs: dict[str, object] = {
         **{f"the MkDocs setting {name}": value for name, value in describe_settings(config).items()},
-        **{relative_path(path, project): digest for path, digest in common.items()},
+        **{relative_path(path, project): digest for path, digest in common_files.items()},
         # Links depend on the pages that exist, and the language switcher also on those of the other locales.
-        "the list of pages": all_pages,
+        "the list of pages": pages_of_all_locales,
         "the list of offered languages": sorted(find_hidden_locales(project)),
         "the date, which the theme's overrides may show,": "" if is_standard else get_build_date(),
     }
     return LocaleInputs(
-        common={name: digest_values(value) for name, value in shared_inputs.items()},
-        texts={path: digest for path, digest in files.digests.items() if path not in common},
+        common={name: digest_values(value) for name, value in common_inputs.items()},
+        texts={path: digest for path, digest in files.digests.items() if path not in common_files},
         files=files,
         has_standard_theme=is_standard,
     )

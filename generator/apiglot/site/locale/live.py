@@ -69,8 +69,8 @@ class LiveLocale:
         """
         if self._needs_full_build:
             return Rebuilt(stale=True)
-        extra = {COVERAGE_PAGE} if coverage else set()
-        return self._run(lambda _: self._build_changed(paths, _decode(indexes), extra, opened))
+        extra_uris = {COVERAGE_PAGE} if coverage else set()
+        return self._run(lambda _: self._build_changed(paths, _decode(indexes), extra_uris, opened))
 
     def close(self) -> Rebuilt:
         """Send MkDocs' shutdown event, if the startup event was sent."""
@@ -108,31 +108,36 @@ class LiveLocale:
         gc.freeze()
         return Rebuilt(site_name=unescape(str(config.site_name)))
 
-    def _build_changed(self, paths: Iterable[str], indexes: Indexes, extra: set[str], opened: str | None) -> Rebuilt:
+    def _build_changed(
+        self, paths: Iterable[str], indexes: Indexes, extra_uris: set[str], opened: str | None
+    ) -> Rebuilt:
         files = self._observer.files
         plugin = get_plugin(self._config)
         affected = self._find_affected(paths, files)
-        changed = {uri: index for uri, index in indexes.items() if index != plugin.indexes.get(uri)}
-        if affected is None or _changes_navigation(plugin.indexes, changed):
+        changed_indexes = {uri: index for uri, index in indexes.items() if index != plugin.indexes.get(uri)}
+        if affected is None or _changes_navigation(plugin.indexes, changed_indexes):
             return Rebuilt(stale=True)
         # A page with `groups: true`, usually the home page, shows the summaries of kinds.
-        if any(index.home != plugin.indexes[uri].home for uri, index in changed.items()):
-            self._observer.env.globals.update(home_variables(plugin.indexes | changed, files))
-            affected |= {uri for uri, file in files.src_uris.items() if file.page and file.page.meta.get("groups")}
-        affected.update(changed)
+        if any(index.home != plugin.indexes[uri].home for uri, index in changed_indexes.items()):
+            self._observer.env.globals.update(home_variables(plugin.indexes | changed_indexes, files))
+            for uri, file in files.src_uris.items():
+                if file.page and file.page.meta.get("groups"):
+                    affected.add(uri)
+        affected.update(changed_indexes)
         overview = find_included_overview(files)
         if overview and overview.file.src_uri in affected:
             return Rebuilt(stale=True)  # The home page includes it.
-        plugin.indexes.update(changed)
+        plugin.indexes.update(changed_indexes)
         plugin.converter.clear_snippets()
-        return self._build_pages(_find_pages(sorted(affected | extra), files), opened)
+        return self._build_pages(_find_pages(sorted(affected | extra_uris), files), opened)
 
     def _build_pages(self, pages: list[Page], opened: str | None) -> Rebuilt:
         """Read and write some pages again, or only the one of them whose URL is `opened`."""
         config = self._config
         files = self._observer.files
         waiting: tuple[str, ...] = ()
-        if opened is not None:
+        postpones_others = opened is not None
+        if postpones_others:
             waiting = tuple(f"{self._locale}/{page.file.src_uri}" for page in pages if page.url != opened)
             pages = [page for page in pages if page.url == opened]
         for page in pages:
@@ -144,7 +149,7 @@ class LiveLocale:
             write_page(page, config, files, self._observer.nav, self._observer.env)
         get_plugin(config).accept_forwarded_links(files)
         self._unchecked += pages
-        if opened is None:
+        if not postpones_others:
             for page in self._unchecked:
                 page.validate_anchor_links(files=files, log_level=config.validation.links.anchors)
             self._unchecked = []

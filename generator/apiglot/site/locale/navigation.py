@@ -33,11 +33,11 @@ MAX_SUBPAGES = 300
 """If a page has more subpages than this, the sidebar lists none of them. The page itself links to them."""
 
 
-class _SharedSection(Section):
+class _NavGroupSection(Section):
     """A section of several tags or API groups. Its title is already translated."""
 
 
-class _IndexedSection(Section):
+class _IndexOnlySection(Section):
     """A section of which the sidebar shows only the index page, which links to the others."""
 
     def __init__(self, section: Section) -> None:
@@ -48,7 +48,7 @@ class _IndexedSection(Section):
             child.parent = self
 
 
-class _SubpageSection(_IndexedSection):
+class _SubpageSection(_IndexOnlySection):
     """A tag or a shared type with its subpages. The sidebar has plain links to them, so it is the same on each."""
 
     def __init__(self, page: Page, subpages: list[Page], indexes: Indexes) -> None:
@@ -82,7 +82,7 @@ def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator)
             items.append(item)
     items = _arrange(items, None, indexes, translate)
     items = _nest_subpages(items, subpages, indexes)
-    nav.items = [_shorten(item) for item in items]
+    nav.items = [_collapse_definitions(item) for item in items]
     nav.pages = list(iter_pages(nav.items))
     if nav.homepage:
         nav.homepage.title = translate(phrases.OVERVIEW.msgid if INTRODUCTION in nav.homepage.meta else HOME)
@@ -106,19 +106,19 @@ def _lift_reference(items: list[StructureItem], indexes: Indexes) -> Iterator[St
     """Yield the items of the reference, with the tags of a REST API and their groups in place of their folder."""
     others = []
     for item in items:
-        if not isinstance(item, Section) or not _first_path(item).startswith(OPERATIONS):
+        if not (isinstance(item, Section) and _first_path(item).startswith(OPERATIONS)):
             others.append(item)
             continue
-        item.children = _gather_sections(item.children, indexes)
+        item.children = _gather_nav_groups(item.children, indexes)
         # A user's own index page makes the folder a section.
         if len(item.children) > MAX_LISTED or any(_is_index(child) for child in item.children):
             yield item
         else:
             yield from item.children
-    yield from _gather_sections(others, indexes)
+    yield from _gather_nav_groups(others, indexes)
 
 
-def _gather_sections(items: list[StructureItem], indexes: Indexes) -> list[StructureItem]:
+def _gather_nav_groups(items: list[StructureItem], indexes: Indexes) -> list[StructureItem]:
     """Return the items with those of each `nav_group` in one section."""
     others: list[StructureItem] = []
     sections: dict[str, Section] = {}
@@ -126,16 +126,16 @@ def _gather_sections(items: list[StructureItem], indexes: Indexes) -> list[Struc
         path = _first_path(item)
         title = indexes[path].nav_group if path in indexes else ""
         if title:
-            sections.setdefault(title, _SharedSection(escape(title), [])).children.append(item)
+            sections.setdefault(title, _NavGroupSection(escape(title), [])).children.append(item)
         else:
             others.append(item)
     return [*others, *sections.values()]
 
 
-def _shorten(item: StructureItem) -> StructureItem:
+def _collapse_definitions(item: StructureItem) -> StructureItem:
     """Reduce the section of common definitions to its index page if it has too many for the sidebar."""
     if isinstance(item, Section) and len(item.children) > MAX_LISTED and _first_path(item) == DEFINITIONS:
-        return _IndexedSection(item)
+        return _IndexOnlySection(item)
     return item
 
 
@@ -156,6 +156,7 @@ def _nest_subpages(
 
 def _title_subpage(page: Page, index: PageIndex) -> str:
     title = escape(index.nav_title) or str(page.title)
+    # The subpage of an operation has its method here, and that of a type has none.
     for anchor in index.methods:
         title = _label_operation(title, anchor, index.methods, index.webhooks)
         if anchor in index.deprecated:
@@ -178,6 +179,7 @@ def _drop_unlisted_pages(items: list[StructureItem], subpages: set[str]) -> list
                 continue
         if isinstance(item, Page):
             if "on_home_page" in item.meta:
+                # The page is still built, and would link to the neighbours that MkDocs gave it.
                 item.parent = item.previous_page = item.next_page = None
                 continue
             if "forwards_anchors" in item.meta or item.file.src_uri in subpages:
@@ -188,7 +190,7 @@ def _drop_unlisted_pages(items: list[StructureItem], subpages: set[str]) -> list
 
 def find_unlisting_section(page: Page) -> Section | None:
     """Return a page's section if the sidebar does not list the page, and so is the same for all its siblings."""
-    return page.parent if isinstance(page.parent, _IndexedSection) and not page.is_index else None
+    return page.parent if isinstance(page.parent, _IndexOnlySection) and not page.is_index else None
 
 
 def _arrange(
@@ -202,7 +204,7 @@ def _arrange(
             index_pages = [child for child in item.children if _is_index(child)]
             if index_pages:
                 item.title = str(index_pages[0].title)
-            elif not isinstance(item, _SharedSection):
+            elif not isinstance(item, _NavGroupSection):
                 item.title = translate(item.title)
         elif (index := indexes.get(_first_path(item))) and index.nav_title:
             item.title = escape(index.nav_title)
@@ -211,16 +213,17 @@ def _arrange(
         """Sort the folder's index page first, then the reference in its own order, then other pages by title."""
         path = _first_path(item)
         # The top level also has the index of the reference, which must not displace the home page.
-        is_first = _is_index(item) and (parent is not None or "/" not in path)
+        is_lifted = parent is None and "/" in path
+        is_first = _is_index(item) and not is_lifted
         position = indexes[path].position if path in indexes else len(indexes)
         is_reference = path.startswith(REFERENCE)
         title = "" if _is_index(item) else str(item.title)
         return not is_first, not is_reference, position, title
 
-    return _group_into_sections(sorted(items, key=order), parent)
+    return _apply_nav_sections(sorted(items, key=order), parent)
 
 
-def _group_into_sections(items: list[StructureItem], parent: Section | None) -> list[StructureItem]:
+def _apply_nav_sections(items: list[StructureItem], parent: Section | None) -> list[StructureItem]:
     """Group a folder's items by the `nav_sections` in its index page's front matter. Unlisted items come last.
 
     `nav_sections: {Basics: [install.md]}` puts that page into a section "Basics".
@@ -279,7 +282,7 @@ def iter_pages(items: Iterable[StructureItem]) -> Iterator[Page]:
             yield item
         # mkdocs-section-index makes items that are both.
         if isinstance(item, Section):
-            yield from iter_pages(item.all_children if isinstance(item, _IndexedSection) else item.children)
+            yield from iter_pages(item.all_children if isinstance(item, _IndexOnlySection) else item.children)
 
 
 def label_operations(page: Page, methods: Mapping[str, str], webhooks: Mapping[str, str]) -> None:
@@ -311,11 +314,13 @@ def _label_operation(title: str, anchor: str, methods: Mapping[str, str], webhoo
 def mark_deprecated(page: Page, words: Mapping[str, str]) -> None:
     """Mark the deprecated operations that `label_operations` has labelled. `words` has the mark by their anchor."""
     for entry in _walk_contents(page.toc):
-        if entry.id in words and "<s>" not in entry.title:
+        is_marked = "<s>" in entry.title
+        if entry.id in words and not is_marked:
             entry.title = _strike_out(entry.title, words[entry.id])
 
 
 def _strike_out(label: str, word: str) -> str:
+    """Strike out the title in a result of `_label_operation`, and put `word` after it."""
     method, _, title = label.removesuffix("</span>").partition("<span>")
     return f'{method}<span><s>{title}</s> <small class="deprecated">{escape(word)}</small></span>'
 

@@ -84,7 +84,7 @@ class PublishedFiles:
         """The files that `are_intact` has verified."""
 
     def are_intact(self, names: Iterable[str]) -> bool:
-        """Return whether all the files are still as a build wrote them."""
+        """Return whether all the files are still as a build wrote them. Remember the intact ones for `digest_site`."""
         for name in names:
             path = f"{self._folder}/{name}"
             if not is_inner_path(name) or os.path.islink(path):
@@ -136,18 +136,19 @@ class PageReuse:
     _extras: Extras
     _pages: dict[str, Page]
     _links: dict[str, dict[str, dict[str, str]]]
+    """The `_RenderedPage.links` of each page, by `src_uri`."""
     _frame: str
 
     def __init__(self, previous: RenderedPages, published: PublishedFiles) -> None:
         self._previous = previous
         self._published = published
-        self._keys: dict[str, str] = {}
+        self._page_digests: dict[str, str] = {}
         """The digest of each page that may qualify for reuse, by `src_uri`."""
-        self._written_titles: dict[str, str] = {}
-        """The titles of the hand-written pages in `_keys`."""
+        self._hand_written_titles: dict[str, str] = {}
+        """The titles of the hand-written pages in `_page_digests`."""
         self._unconverted: set[str] = set()
         """The pages whose digest is unchanged, and which therefore skipped their conversion."""
-        self._snippets: dict[str, str] = {}
+        self._snippet_digests: dict[str, str] = {}
         """The digest of each snippet, by the line that includes it."""
         self._kept_views: dict[str, list[str]] = {}
         """The files of the print views to reuse, by the URL of their group."""
@@ -160,34 +161,37 @@ class PageReuse:
         self._indexes, self._converter = indexes, converter
         for file in files.documentation_pages():
             if isinstance(file.page, FastPage) and file.src_uri in indexes:
-                file.page.restore = self._restore
+                file.page.restore = self._skip_generated_conversion
 
-    def _restore(self, page: FastPage, files: Files) -> bool:
+    def _skip_generated_conversion(self, page: FastPage, files: Files) -> bool:
         """Skip the conversion of a generated page if it is unchanged, and return whether it is."""
-        if "generated_by" not in page.meta or "title" not in page.meta or _shows_other_pages(page):
+        if "generated_by" not in page.meta or _shows_other_pages(page):
             return False
+        if "title" not in page.meta:
+            return False  # MkDocs then takes the title from the converted page.
         markdown = page.markdown or ""
         index = msgspec.msgpack.encode(self._indexes[page.file.src_uri])
         snippets = [self._digest_snippet(line) for line in markdown.split("\n") if _SNIPPET_MARKER in line]
         key = digest_values(page.meta, digest(markdown.encode()), snippets, digest(index))
-        return self._take_previous(page, files, key)
+        return self._record_and_restore(page, files, key)
 
     def skip_written_conversion(self, page: Page, markdown: str, config: MkDocsConfig) -> None:
         """Make a hand-written page, which MkDocs has just read, skip its conversion if it is unchanged."""
         if _is_hand_written(page) and not _shows_other_pages(page) and not _includes_snippets(markdown, config):
-            replace_conversion(page, self._convert_written)
+            replace_conversion(page, self._convert_hand_written)
 
-    def _convert_written(self, page: Page, config: MkDocsConfig, files: Files) -> None:
-        if self._take_previous(page, files, digest_values(page.meta, page.markdown)):
+    def _convert_hand_written(self, page: Page, config: MkDocsConfig, files: Files) -> None:
+        is_unchanged = self._record_and_restore(page, files, digest_values(page.meta, page.markdown))
+        if is_unchanged:
             page.title = self._previous.pages[page.file.src_uri].title
         else:
             Page.render(page, config, files)
-        self._written_titles[page.file.src_uri] = str(page.title)
+        self._hand_written_titles[page.file.src_uri] = str(page.title)
 
-    def _take_previous(self, page: Page, files: Files, key: str) -> bool:
+    def _record_and_restore(self, page: Page, files: Files, key: str) -> bool:
         """Record a page's digest. If it is unchanged, restore what link validation needs, and return True."""
         src_uri = page.file.src_uri
-        self._keys[src_uri] = key
+        self._page_digests[src_uri] = key
         previous = self._previous.pages.get(src_uri)
         if previous is None or previous.key != key:
             return False
@@ -198,9 +202,9 @@ class PageReuse:
         return True
 
     def _digest_snippet(self, line: str) -> str:
-        if line not in self._snippets:
-            self._snippets[line] = digest(expand_snippets(line, self._converter.include).encode())
-        return self._snippets[line]
+        if line not in self._snippet_digests:
+            self._snippet_digests[line] = digest(expand_snippets(line, self._converter.include).encode())
+        return self._snippet_digests[line]
 
     def select_pages(self, files: Files, env: jinja2.Environment, extras: Extras) -> list[Page]:
         """Decide which pages and print views to keep, once all pages are read.
@@ -212,7 +216,9 @@ class PageReuse:
         self._pages = {file.src_uri: file.page for file in files.documentation_pages() if file.page}
         # Copy the links now. The plugin is about to remove those that subpages answer, and the next build must
         # check them again.
-        self._links = {src_uri: _name_targets(page.links_to_anchors or {}) for src_uri, page in self._pages.items()}
+        self._links = {
+            src_uri: _copy_links_by_src_uri(page.links_to_anchors or {}) for src_uri, page in self._pages.items()
+        }
         self._frame = digest_values(*self._describe_frame(self._pages.values()))
         if self._frame == self._previous.frame:
             self._keep_intact_pages()
@@ -282,16 +288,16 @@ class PageReuse:
         for names in self._kept_views.values():
             self._published.link(names, site_dir)
         rendered = dict(self.kept)
-        for src_uri in self._keys.keys() - self.kept.keys():
+        for src_uri in self._page_digests.keys() - self.kept.keys():
             page = self._pages[src_uri]
-            title = self._written_titles.get(src_uri)
+            title = self._hand_written_titles.get(src_uri)
             is_hand_written = title is not None
             took_fast_route = isinstance(page, FastPage) and page.took_fast_route
             # An unconverted page qualified in the build that converted it.
             if is_hand_written or took_fast_route or src_uri in self._unconverted:
                 copies = self._extras.list_copies(page, self._indexes.get(src_uri))
                 rendered[src_uri] = _RenderedPage(
-                    key=self._keys[src_uri],
+                    key=self._page_digests[src_uri],
                     anchors=frozenset(page.present_anchor_ids or ()),
                     links=self._links[src_uri],
                     added_sections=search.added_sections.get(src_uri, ()),
@@ -318,5 +324,5 @@ def _includes_snippets(markdown: str, config: MkDocsConfig) -> bool:
     return any(line.lstrip(" \t-").startswith(_SNIPPET_MARKER) for line in markdown.splitlines())
 
 
-def _name_targets(links: Mapping[File, dict[str, str]]) -> dict[str, dict[str, str]]:
+def _copy_links_by_src_uri(links: Mapping[File, dict[str, str]]) -> dict[str, dict[str, str]]:
     return {target.src_uri: dict(anchors) for target, anchors in links.items()}

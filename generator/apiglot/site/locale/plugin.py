@@ -158,7 +158,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
 
     def on_page_read_source(self, /, *, page: Page, config: MkDocsConfig) -> str | None:
         """Supply the Markdown of the coverage page."""
-        if page.file.src_uri == COVERAGE_PAGE and page.file.generated_by:
+        is_built_in_coverage_page = page.file.src_uri == COVERAGE_PAGE and page.file.generated_by
+        if is_built_in_coverage_page:
             jinja = create_environment(find_template_folders(self.project), self.translations)
             return render_coverage_page(read_progress(self.project, self.locale), jinja)
         return None
@@ -202,7 +203,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.env = env
         self.extras.start(env, self.nav, files, self.converter.include, find_release(self.indexes))
         if self.reuse:
-            self._convert_skipped_pages(self.reuse.select_pages(files, env, self.extras), config, files)
+            needed_pages = self.reuse.select_pages(files, env, self.extras)
+            self._convert_skipped_pages(needed_pages, config, files)
         self.accept_forwarded_links(files)
         return env
 
@@ -266,12 +268,12 @@ class LocalePlugin(BasePlugin[NoSettings]):
     def _add_kept_page(self, page: Page, index: PageIndex | None, reuse: PageReuse) -> None:
         """Add a page that is not rendered again to the search index, and to its print view if that is rendered."""
         kept = reuse.kept[page.file.src_uri]
-        if index:
+        if index:  # A generated page.
             self.search.add_page(page, index, kept.added_sections)
             if reuse.is_printed(page):
                 self._add_notices(page, index)
                 self.extras.add_article(page, index)
-        elif kept.search:
+        elif kept.search:  # A hand-written page that search does not exclude.
             self.search.pages[page.url] = kept.search
 
     def _find_shown_index(self, page: Page) -> PageIndex | None:
@@ -291,7 +293,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
     def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         """Add the tree, originals and search, and set `lang`, which is wrong for a language that the theme lacks."""
         # MkDocs writes no file for empty output, so the reused one stays.
-        if self.reuse and self.reuse.link_page(page, Path(config.site_dir)):
+        was_linked = self.reuse and self.reuse.link_page(page, Path(config.site_dir))
+        if was_linked:
             return ""
         output = _HTML_LANG.sub(f'<html lang="{language_tag(self.locale)}"', scope_article(output), count=1)
         if INTRODUCTION in page.meta and (shown := self._find_shown_index(page)):
@@ -319,7 +322,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
             self._write_data(page, f"{page.url}{name}", content, config)
         if index.tree:
             output = insert_field_tree(output, index.tree, page, self.env, config)
-        if index.methods and index.fields:
+        has_operations = bool(index.methods)
+        if has_operations and index.fields:
             output = insert_body_trees(output, page, self.env)
         return output
 

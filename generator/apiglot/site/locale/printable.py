@@ -37,12 +37,13 @@ _TITLE = re.compile(r"<h1(?P<attributes>[^<>]*)>(?P<text>.*?)</h1>", re.DOTALL)
 _SECTION = re.compile(r'<h2 id="([^"]*)"[^<>]*>(.*?)</h2>', re.DOTALL)
 _SUBHEADING_TAG = re.compile(r"<(?P<slash>/?)h(?P<level>[2-5])")
 _UNDESCRIBED = re.compile(
-    r'<dt id="(?P<type>[^"]*)-(?P<name>apiVersion|kind|metadata)">.*</dt>\s*<dd>(?=(?:<!-- -->)?</dd>)'
+    r'<dt id="(?P<type>[^"]*)-(?P<name>apiVersion|kind|metadata)">.*</dt>\s*<dd>'
+    r"(?=(?:<!-- -->)?</dd>)"  # The definition has at most an empty comment.
 )
 """A standard field without a description: `<dt id="Pod-kind">kind</dt><dd></dd>`."""
 _PARAMETER = re.compile(
-    r'(?P<term><dt class="param" id="(?P<anchor>[^"]*)">.*</dt>\s*)<dd>\s*'
-    r"(?P<text><details open[^<>]*>\s*<summary>(?P<summary>.*)</summary>"
+    r'(?P<term><dt class="param" id="(?P<anchor>[^"]*)">.*</dt>\s*)<dd>\s*'  # The parameter's name.
+    r"(?P<text><details open[^<>]*>\s*<summary>(?P<summary>.*)</summary>"  # Its first sentence.
     r"[^<]*(?:<(?!/?dd>)[^<]*)*</details>)\s*</dd>"  # Any text and tags but `<dd>` and `</dd>`.
 )
 """A parameter whose description is one collapsible section, with its first sentence as the summary."""
@@ -198,10 +199,15 @@ def _build_view(url: str, subject: Article, printed: list[_PrintedArticle]) -> P
     return PrintView(
         url=url,
         back=subject.url,
-        title=number_marks(_find_title(subject.html), None),
+        title=_clear_original_marks(_find_title(subject.html)),
         contents=tuple(article.heading for article in printed),
         html="".join(article.html for article in printed),
     )
+
+
+def _clear_original_marks(html: str) -> str:
+    """Remove the message ids from translated texts, because a print view does not show their originals."""
+    return number_marks(html, originals=None)
 
 
 def _print_articles(view_url: str, articles: _Chapters) -> Iterator[_PrintedArticle]:
@@ -213,7 +219,7 @@ def _print_articles(view_url: str, articles: _Chapters) -> Iterator[_PrintedArti
 
 def _shorten_repeats(printed: Iterable[_PrintedArticle]) -> Iterator[_PrintedArticle]:
     """Yield the articles. A parameter that an earlier one describes keeps its first sentence, and gets a link."""
-    links: dict[str, str] = {}
+    links: dict[str, str] = {}  # By description: the link to the first parameter that has it.
     for heading, html in printed:
         shortened, new_anchors = _shorten_parameters(html, links)
         yield _PrintedArticle(heading, shortened)
@@ -256,7 +262,7 @@ def _demote_heading(tag: re.Match[str]) -> str:
 def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> _PrintedArticle:
     """Return one page as a numbered chapter. `prefixes` has the anchor prefix of each page in the view, by URL."""
     prefix = prefixes[article.url]
-    html = _PERMALINK.sub("", number_marks(article.html, None))
+    html = _PERMALINK.sub("", _clear_original_marks(article.html))
     aliases = _format_aliases(article, html)
     html = _rewrite_values(html, _ID, lambda anchor: f' id="{prefix}--{anchor}"')
     html = _rewrite_values(html, _HREF, lambda url: f' href="{_rebase_link(url, article.url, view_url, prefixes)}"')
@@ -265,6 +271,7 @@ def _print_article(number: str, article: Article, view_url: str, prefixes: dict[
     html = _BARE_LINK.sub(r' href="\1" class="bare"', html)
     html = _DETAILS.sub("<details open", html)
     html = _REQUEST_PATH.sub(_allow_line_breaks, html)
+    # Collect the sections now: their ids have the prefix, and their headings are still `<h2>`.
     sections = tuple((f"#{anchor}", title) for anchor, title in _SECTION.findall(html))
     html = _SUBHEADING_TAG.sub(_demote_heading, html)
     title = _find_title(html)
@@ -328,7 +335,8 @@ def _rewrite_values(html: str, attribute: re.Pattern[str], rewrite: Callable[[st
 def _rebase_link(href: str, page_url: str, view_url: str, prefixes: dict[str, str]) -> str:
     """Return a page's link as the view needs it: an anchor if the target is in the view too."""
     path, separator, anchor = href.partition("#")
-    if ":" in path or path.startswith("/"):
+    is_absolute = ":" in path or path.startswith("/")
+    if is_absolute:
         return href
     target = posixpath.normpath(posixpath.join(page_url, path)) if path else page_url
     if path.endswith("/"):

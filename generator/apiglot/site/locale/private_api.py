@@ -136,7 +136,10 @@ def disable_theme_indexing(plugins: PluginCollection) -> bool:
     worker never loads. MaterialX's Pagefind provider has no worker to replace, so it is left alone.
     """
     search = plugins.get("material/search") or plugins.get("materialx/search")
-    if search is None or not search.config.get("enabled", True) or search.config.get("provider", "lunr") != "lunr":
+    if search is None or not search.config.get("enabled", True):
+        return False
+    has_worker = search.config.get("provider", "lunr") == "lunr"
+    if not has_worker:
         return False
     remove_event_handlers(plugins, ("page_context", "post_build"), only=search)
     return True
@@ -192,7 +195,8 @@ def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
     `render(nav_item, ...)`, and only if the navigation and its templates are the usual ones.
     """
     is_overridden = config.theme.custom_dir and any(Path(config.theme.custom_dir).glob("partials/nav*.html"))
-    if config.theme.name not in THEMES or config.nav or is_overridden or env.loader is None:
+    has_usual_sidebar = config.theme.name in THEMES and not config.nav and not is_overridden
+    if not has_usual_sidebar or env.loader is None:
         return
     rendered: dict[tuple[object, ...], str] = {}
 
@@ -200,6 +204,7 @@ def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
         if not page or not page.url.startswith(REFERENCE):
             return render
         is_tag = page.url.startswith(OPERATIONS)
+        # The key below holds only for a tag or for a page inside a group.
         if page.parent is None and not is_tag:
             return render
 
@@ -230,7 +235,8 @@ def cache_frame(env: jinja2.Environment, config: MkDocsConfig) -> None:
     custom = Path(config.theme.custom_dir or bundled_path("templates", "theme")).resolve()
     is_custom = not is_built_in_theme(custom)
     is_overridden = is_custom and (custom / "partials").exists()
-    if config.theme.name != "material" or config.nav or is_overridden or _has_assets_among_pages(config):
+    has_usual_frame = config.theme.name == "material" and not config.nav and not is_overridden
+    if not has_usual_frame or _has_assets_among_pages(config):
         return
     for name in (*_SHARED_PARTIALS, *_SECTION_PARTIALS):
         template = env.get_template(f"partials/{name}.html")
@@ -263,17 +269,21 @@ def _cache_output(render: _Render, *, by_section: bool) -> _Render:
     def render_once(context: Context) -> Iterator[str]:
         page = context.get("page")
         is_generated = page and page.url.startswith(REFERENCE) and "generated_by" in page.meta
-        section = find_unlisting_section(page) if is_generated and by_section else None
-        if not is_generated or (by_section and not section):
+        if not is_generated:
+            yield from render(context)
+            return
+        section = find_unlisting_section(page) if by_section else None
+        is_listed_in_sidebar = by_section and not section
+        if is_listed_in_sidebar:
             yield from render(context)
             return
         key = (id(section), page.url.count("/"))
         # A page links to itself as `./`, which its siblings cannot use.
         folder_name = page.url.rstrip("/").rpartition("/")[2]
-        own_link = f'href="../{folder_name}/"'
+        link_from_siblings = f'href="../{folder_name}/"'
         if key not in rendered:
-            rendered[key] = "".join(render(context)).replace('href="./"', own_link)
-        yield rendered[key].replace(own_link, 'href="./"')
+            rendered[key] = "".join(render(context)).replace('href="./"', link_from_siblings)
+        yield rendered[key].replace(link_from_siblings, 'href="./"')
 
     return render_once
 

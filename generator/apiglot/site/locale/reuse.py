@@ -65,7 +65,8 @@ class PreviousBuild:
         """Return the paths of the pages and snippets that will probably not have to be converted."""
         if self._entry is None or self.pages is None:
             return frozenset()
-        return frozenset(path for path, _ in self._inputs.texts.items() & self._entry.texts.items())
+        same_digests = self._inputs.texts.items() & self._entry.texts.items()
+        return frozenset(path for path, _ in same_digests)
 
     def link_if_unchanged(self, site_dir: Path, load_indexes: Callable[[], bytes]) -> BuiltLocale | None:
         """If no input and no published file has changed, put the files into `site_dir` and return their record."""

@@ -32,7 +32,11 @@ from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOpt
 _OWN_LOGGER = "mkdocs.plugins.apiglot"
 _BUILDING = threading.RLock()
 """MkDocs has one logger, and shares some plugins between the configurations of a process."""
-_NAMED_PAGE = re.compile(r"(?:apiglot: )?(?:Doc file|Error (?:reading|building) page) '([^']+)':?\s*(.*)", re.DOTALL)
+_NAMED_PAGE = re.compile(
+    r"(?:apiglot: )?"  # A plugin's logger adds its name.
+    r"(?:Doc file|Error (?:reading|building) page) '(?P<page>[^']+)':?\s*(?P<message>.*)",
+    re.DOTALL,
+)
 """A message that names its page: `Doc file 'a.md' contains a link`, `Error reading page 'a.md': reason`."""
 
 
@@ -128,11 +132,14 @@ class BuildLog(logging.Handler):
     def explain(self, error: Exception, project: Path) -> RenderError:
         """Return the error that ended a build, with its page and MkDocs' own message."""
         logged = self.errors[0] if self.errors else BuildWarning(message="", page=self.current_page)
-        reason = explain_encoding_error(error) or str(error) or type(error).__name__
         if isinstance(error, Abort):
             # For a plugin's error, MkDocs logs the page first and the reason afterwards.
             reason = next((entry.message for entry in self.errors if entry.message), "")
-        message = logged.message if reason in logged.message else f"{logged.message} {reason}".strip()
+        else:
+            reason = explain_encoding_error(error) or str(error) or type(error).__name__
+        message = logged.message
+        if reason not in message:
+            message = f"{message} {reason}".strip()
         where = f"docs/{self.locale}/{logged.page}" if logged.page else _find_config_file(project, self.locale).name
         return RenderError(f"the page cannot be built: {message}", where=where)
 

@@ -66,18 +66,20 @@ class SiteSearch:
         if index is None:
             is_status_page = page.file.src_uri == COVERAGE_PAGE and page.file.generated_by
             title = unescape(str(page.title or ""))
-            indexed = index_html(page.content or "", title, without=_STATISTICS if is_status_page else ())
-            indexed = replace(indexed, older="canonical" in page.meta)
+            search_page = index_html(page.content or "", title, without=_STATISTICS if is_status_page else ())
+            search_page = replace(search_page, older="canonical" in page.meta)
         else:
             if added is None:
                 added = tuple(_index_added_sections(page, index))
             self.added_sections[page.file.src_uri] = added
-            indexed = replace(index.search, entries=(*index.search.entries, *added))
-        self.pages[page.url] = replace(indexed, url="" if page.is_homepage else page.url, src_uri=page.file.src_uri)
+            search_page = replace(index.search, entries=(*index.search.entries, *added))
+        self.pages[page.url] = replace(search_page, url="" if page.is_homepage else page.url, src_uri=page.file.src_uri)
 
     def install_worker(self, html: str) -> str:
         """Return a page that starts our search worker instead of the theme's."""
-        replaced = replace_search_worker(html, WORKER) if self.enabled else html
+        if not self.enabled:
+            return html
+        replaced = replace_search_worker(html, WORKER)
         if replaced is None and not self._warned:
             self._warned = True
             _log.warning("Search will find nothing: the theme's `config` block does not name Material's search worker.")
@@ -95,11 +97,11 @@ def _index_added_sections(page: Page, index: PageIndex) -> list[SearchEntry]:
     if not added:
         return []
     entries: list[SearchEntry] = []
-    for heading in index_html(page.content or "", "").entries:
+    for heading in index_html(page.content or "", title="").entries:
         if heading.anchor in added:
             entries += (heading, *heading.children)
-    indexed = set(index.anchors)
-    return [replace(entry, kind="heading", children=()) for entry in entries if entry.anchor not in indexed]
+    indexed_anchors = set(index.anchors)
+    return [replace(entry, kind="heading", children=()) for entry in entries if entry.anchor not in indexed_anchors]
 
 
 def _iter_subheadings(entries: Iterable[AnchorLink]) -> Iterator[str]:

@@ -64,7 +64,8 @@ def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate:
     config.site_name = Markup(escape(unescape(config.site_name)))  # noqa: S704 - escaped on this line
     built_in = bundled_path("templates", "theme").resolve()
     if built_in not in (Path(path).resolve() for path in config.theme.dirs):
-        config.theme.dirs.insert(1 if config.theme.custom_dir else 0, str(built_in))
+        after_custom_dir = 1 if config.theme.custom_dir else 0
+        config.theme.dirs.insert(after_custom_dir, str(built_in))
     hidden = {f"/{code}/" for code in find_hidden_locales(project) - {locale}}
     languages = list_languages(project, config.extra.get("alternate"))
     config.extra["alternate"] = [entry for entry in languages if entry.get("link") not in hidden]

@@ -66,16 +66,16 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         RenderError: A page cannot be built.
         WorkerNeededError: The locale was declined.
     """
-    is_shared = max_seconds is not None
-    with capture_build(project, locale, is_shared=is_shared) as log:
-        if is_shared and not _can_share_process(project, locale, options or MkDocsOptions()):
+    in_callers_process = max_seconds is not None
+    with capture_build(project, locale, is_shared=in_callers_process) as log:
+        if in_callers_process and not _can_share_process(project, locale, options or MkDocsOptions()):
             raise WorkerNeededError(locale)
         config = load_locale_config(project, locale, site_dir, options)
         config.extra[SCHEMAS] = load_config(project).schemas
         announce_downloads(config, downloads)
 
         unknown_input = find_unknown_input(config)
-        if unknown_input and is_shared:
+        if unknown_input and in_callers_process:
             raise WorkerNeededError(locale)
         previous = None
         if not unknown_input:
@@ -83,23 +83,25 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
             skip_hidden_theme_folders(config.theme)
             if published and (inputs := list_inputs(project, locale, config)):
                 previous = PreviousBuild(project, locale, published, inputs)
-        load_indexes = cache(load_indexes or partial(encode_indexes, {}))
-        if previous and (unchanged := previous.link_if_unchanged(site_dir, load_indexes)):
+        load_indexes_once: Callable[[], bytes] = cache(load_indexes or partial(encode_indexes, {}))
+        if previous and (unchanged := previous.link_if_unchanged(site_dir, load_indexes_once)):
             return unchanged
         if max_seconds is not None and _estimate_seconds(config, previous) > max_seconds:
             raise WorkerNeededError(locale)
 
         plugin = get_plugin(config)
-        plugin.supplied_indexes = decode_indexes(load_indexes())
+        plugin.supplied_indexes = decode_indexes(load_indexes_once())
         plugin.reuse = previous.pages if previous else None
         built = _run_mkdocs(config, locale, log, report)
         if previous:
-            previous.replace_with(built, site_dir, load_indexes())
+            previous.replace_with(built, site_dir, load_indexes_once())
             reason = previous.explain_rebuild()
-        elif published:
-            reason = unknown_input or "snippets in block notation, or in another encoding, can include any file"
-        else:
+        elif not published:
             reason = "a build without a project has no cache"
+        elif unknown_input:
+            reason = unknown_input
+        else:  # `list_inputs` returned None.
+            reason = "snippets in block notation, or in another encoding, can include any file"
         return replace(built, rebuild_reason=reason)
 
 

@@ -146,12 +146,13 @@ class _Reader:
             raise self._error("schema is missing; an apiextensions.k8s.io/v1 CRD needs one in each version", pointer)
         if not isinstance(schema.get("properties") or {}, dict):
             raise self._error("must be a mapping", f"{pointer}/schema/openAPIV3Schema/properties")
-        pointer = f"{self._document.pointer}{pointer}/schema/openAPIV3Schema"
+        pointer_in_file = f"{self._document.pointer}{pointer}/schema/openAPIV3Schema"
         if self._context.strict:
-            check_structural(schema, self._document.where, pointer, self._context.limits)
+            check_structural(schema, self._document.where, pointer_in_file, self._context.limits)
+        # The root is not a field, so it is given a type to keep it out of the report.
         for path in find_untyped_fields({"type": "object"} | schema, gvk.kind):
             self._context.notes.add("no-type", path, "the CRD declares no type for it", where=self._document.where)
-        place = SchemaPath(custom_resource_name(gvk), gvk.kind, Position(self._document.where, pointer))
+        place = SchemaPath(custom_resource_name(gvk), gvk.kind, Position(self._document.where, pointer_in_file))
         return self._schemas.read_named(_add_object_fields(schema, gvk), place)
 
     def _printer_columns(self, version: dict[str, Any], pointer: str) -> tuple[PrinterColumn, ...]:
@@ -245,7 +246,7 @@ _STATES_A_TYPE = frozenset(
 
 def find_untyped_fields(schema: dict[str, Any], kind: str) -> Iterator[str]:
     """Yield the path of each field without a type, such as `Widget.spec.size`."""
-    for value, path, _, _ in _walk_schemas(schema, kind, ""):
+    for value, path, _, _ in _walk_schemas(schema, kind, root_pointer=""):
         if not isinstance(value, dict) or not _STATES_A_TYPE.intersection(value):
             yield path
 
@@ -279,7 +280,7 @@ def check_structural(schema: dict[str, Any], where: str, pointer: str, limits: L
     """
     if schema.get("type") != "object":
         raise SourceError("not structural: the root must have type: object", where=where, pointer=pointer)
-    for value, _, at, depth in _walk_schemas(schema, "", pointer):
+    for value, _, at, depth in _walk_schemas(schema, kind="", root_pointer=pointer):
         if depth > limits.schema_depth:
             message = f"schemas are nested more than {limits.schema_depth} levels deep; flatten them"
             raise Position(where, at).shorten().error(message + suggest_limit("schema_depth"))

@@ -111,19 +111,19 @@ def _note_discarded(schema: _Schema, at: Position, context: ReadContext) -> None
         elif (key, schema[key]) != ("required", ["spec"]):  # Every derived CRD requires `spec`.
             note(f"{key} at the root", at.child(key))
     properties = at.read_mapping(schema, "properties")
-    at = at.child("properties")
+    properties_at = at.child("properties")
     for name in sorted(properties.keys() - {"apiVersion", "kind", "metadata", *_COPIED}):
-        note(f"the field {name}", at.child(name))
+        note(f"the field {name}", properties_at.child(name))
     for name, copied in _COPIED.items():
-        for key in sorted(at.read_mapping(properties, name).keys() - {"type", *copied}):
-            note(f"{key} of {name}", at.child(name).child(key))
-    metadata = at.read_mapping(properties, "metadata")
-    at = at.child("metadata")
-    for name, rules in at.read_mapping(metadata, "properties").items():
+        for key in sorted(properties_at.read_mapping(properties, name).keys() - {"type", *copied}):
+            note(f"{key} of {name}", properties_at.child(name).child(key))
+    metadata = properties_at.read_mapping(properties, "metadata")
+    metadata_at = properties_at.child("metadata")
+    for name, rules in metadata_at.read_mapping(metadata, "properties").items():
         kept = {"type", "maxLength"} if name == "name" else {"type"}
         discarded = rules.keys() - kept if isinstance(rules, dict) else set()
         for key in sorted(discarded):
-            note(f"{key} of metadata.{name}", at.child("properties").child(name).child(key))
+            note(f"{key} of metadata.{name}", metadata_at.child("properties").child(name).child(key))
 
 
 def _limit_name(properties: _Schema) -> _Schema:
@@ -138,9 +138,9 @@ def _limit_name(properties: _Schema) -> _Schema:
 def _extend_schema(holder: _Schema, at: Position, spec_fields: _Schema) -> _Schema:
     """Return the CRD's schema: the copied parts of the author's, plus `spec_fields` and `status.conditions`."""
     schema = at.read_mapping(holder, "openAPIV3Schema")
-    at = at.child("openAPIV3Schema")
-    stated = at.read_mapping(schema, "properties")
-    at = at.child("properties")
+    schema_at = at.child("openAPIV3Schema")
+    stated = schema_at.read_mapping(schema, "properties")
+    properties_at = schema_at.child("properties")
     properties = {"metadata": _limit_name(stated)}
     condition = _strings("", "type", "status", "reason", "lastTransitionTime")
     condition["properties"] |= {"message": _STRING, "observedGeneration": {"type": "integer", "format": "int64"}}
@@ -151,9 +151,9 @@ def _extend_schema(holder: _Schema, at: Position, spec_fields: _Schema) -> _Sche
         "items": condition,
     }
     for name, added in (("spec", spec_fields), ("status", {"conditions": conditions})):
-        author_schema = at.read_mapping(stated, name)
+        author_schema = properties_at.read_mapping(stated, name)
         copied = {key: value for key, value in author_schema.items() if key in _COPIED[name]}
-        fields = at.child(name).read_mapping(copied, "properties") | added
+        fields = properties_at.child(name).read_mapping(copied, "properties") | added
         properties[name] = copied | {"type": "object", "properties": fields}
     described = {"description": schema["description"]} if "description" in schema else {}
     return described | {"type": "object", "properties": properties, "required": ["spec"]}
@@ -178,7 +178,7 @@ def _composite_fields(spec: dict[str, Any], scope: str) -> _Schema:
 
 def _claim_fields(spec: dict[str, Any]) -> _Schema:
     deletion = "How the composite resource is deleted together with this claim."
-    return _composition_fields(None) | {
+    return _composition_fields(update_policy=None) | {
         "compositeDeletePolicy": _choice(
             deletion, spec.get("defaultCompositeDeletePolicy"), "Background", "Foreground"
         ),
@@ -188,14 +188,12 @@ def _claim_fields(spec: dict[str, Any]) -> _Schema:
 
 
 def _composition_fields(update_policy: Any) -> _Schema:
-    labels = {"properties": {"matchLabels": {"type": "object", "additionalProperties": _STRING}}}
     updates = "Whether new revisions of the Composition are applied automatically."
     return {
         "compositionRef": _strings("Selects the Composition by name.", "name"),
-        "compositionSelector": _strings("Selects the Composition by labels.", "matchLabels") | labels,
+        "compositionSelector": _label_selector("Selects the Composition by labels."),
         "compositionRevisionRef": _strings("Selects a revision of the Composition by name.", "name"),
-        "compositionRevisionSelector": _strings("Selects a revision of the Composition by labels.", "matchLabels")
-        | labels,
+        "compositionRevisionSelector": _label_selector("Selects a revision of the Composition by labels."),
         "compositionUpdatePolicy": _choice(updates, update_policy, "Automatic", "Manual"),
     }
 
@@ -207,6 +205,15 @@ def _strings(description: str, *names: str) -> _Schema:
         "description": description,
         "required": [*names],
         "properties": dict.fromkeys(names, _STRING),
+    }
+
+
+def _label_selector(description: str) -> _Schema:
+    return {
+        "type": "object",
+        "description": description,
+        "required": ["matchLabels"],
+        "properties": {"matchLabels": {"type": "object", "additionalProperties": _STRING}},
     }
 
 

@@ -50,8 +50,8 @@ class InfoReader:
         self._scheme_names: dict[str, str] = {}
         """The name in the source of each security scheme of this document."""
         self._internal_tags: set[str] = set()
-        self._read_info()
-        self._read_schemes(resolver)
+        self._add_info_to_source()
+        self._add_schemes_to_source(resolver)  # Fills `_scheme_names`, which `read_security` needs.
         self.default_servers = self.read_servers(self._data, self._at)
         self.default_security = self.read_security(self._data, self._at)
 
@@ -63,9 +63,11 @@ class InfoReader:
         """Record and return the servers of a document, path or operation."""
         servers = [self._read_server(server, here) for server, here in at.read_items(owner, "servers")]
         # Swagger 2 has one host, but an operation can override `schemes`.
-        if owner is self._data or "schemes" in owner:
+        is_document = owner is self._data
+        if is_document or "schemes" in owner:
             servers += [Server(url=url) for url in self._list_swagger_urls(_strings(owner.get("schemes")))]
         if self._context.trace:
+            # A repeated server is dropped below, so the first one takes its positions.
             for known, server in product(self.source.servers, servers):
                 if known == server:
                     merge_origins(known, server)
@@ -99,7 +101,7 @@ class InfoReader:
             alternatives.append(tuple(credentials))
         return tuple(alternatives)
 
-    def _read_info(self) -> None:
+    def _add_info_to_source(self) -> None:
         at = self._at.child("info")
         info = self._data.get("info")
         info = info if isinstance(info, dict) else {}
@@ -121,6 +123,7 @@ class InfoReader:
         )
 
     def _read_tags(self) -> dict[str, Tag]:
+        """Return the tags of the source merged with those of this document, and fill `_internal_tags`."""
         tags = {tag.name: tag for tag in self.source.tags}
         for tag, here in self._at.read_items(self._data, "tags"):
             title_key = "x-displayName" if "x-displayName" in tag else "summary"
@@ -185,7 +188,7 @@ class InfoReader:
             internal=read_mark(server.get(INTERNAL)),
         )
 
-    def _read_schemes(self, resolver: Resolver) -> None:
+    def _add_schemes_to_source(self, resolver: Resolver) -> None:
         components = self._at.read_mapping(self._data, "components")
         schemes = {scheme.name: scheme for scheme in self.source.security_schemes}
         for name, stated, position in chain(
@@ -204,21 +207,21 @@ class InfoReader:
         for flow, stated, here in _read_entries(data, "flows", at):
             self._context.omit_keys(stated.keys() - _FLOW_KEYS, here)
             flows.append(_read_flow(flow, stated, here))
-        if flow := _string(data, "flow"):
-            flows.append(_read_flow(_SWAGGER_FLOWS.get(flow, flow), data, at))
+        if swagger_flow := _string(data, "flow"):
+            flows.append(_read_flow(_SWAGGER_FLOWS.get(swagger_flow, swagger_flow), data, at))
         if data.get("type") not in (*_SCHEME_TYPES, "basic"):
             self._context.notes.warn(
                 f"{at.where}: the type of the security scheme {name} must be one of {', '.join(_SCHEME_TYPES)}",
                 kind="scheme-type",
             )
-        is_basic = data.get("type") == "basic"
+        is_swagger_basic = data.get("type") == "basic"
         return SecurityScheme(
             name=name,
-            type="http" if is_basic else _string(data, "type"),
+            type="http" if is_swagger_basic else _string(data, "type"),
             description=at.read_text(data),
             location=_string(data, "in"),
             parameter=_string(data, "name"),
-            scheme="basic" if is_basic else _string(data, "scheme").lower(),
+            scheme="basic" if is_swagger_basic else _string(data, "scheme").lower(),
             bearer_format=_string(data, "bearerFormat"),
             discovery_url=_string(data, "openIdConnectUrl"),
             flows=tuple(flows),
@@ -257,7 +260,9 @@ def _read_flow(name: str, data: dict[str, Any], at: Position) -> OAuthFlow:
 
 def _read_entries(data: dict[str, Any], key: str, at: Position) -> Iterator[tuple[str, dict[str, Any], Position]]:
     for name, value in sorted(at.read_mapping(data, key).items()):
-        if isinstance(value, dict) or not name.startswith("x-"):
+        # A name such as `x-api-key` is an ordinary entry if its value is a mapping.
+        is_extension = name.startswith("x-") and not isinstance(value, dict)
+        if not is_extension:
             here = at.child(key).child(name)
             yield name, here.require_mapping(value), here
 

@@ -28,7 +28,8 @@ def read_example(name: str, data: dict[str, Any], at: Position, media_type: str)
     """
     value = data.get("dataValue", data.get("value", UNSET))
     serialized = "" if data.get("serializedValue") is None else str(data["serializedValue"])
-    if media_type and serialized:
+    is_for_body = bool(media_type)
+    if is_for_body and serialized:
         value = _choose_body(value, serialized, media_type)
         serialized = ""
     return Example(

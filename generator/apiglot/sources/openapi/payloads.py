@@ -100,6 +100,7 @@ def _only_limits_stream(schema: dict[str, Any], item_schema: Any) -> bool:
 
 
 def _add_distinct(schemas: list[Target], new: Target) -> None:
+    """Append a format's schema, if it has one. A duplicate only adds its positions to the first."""
     for known in schemas:
         if known.value == new.value:
             merge_origins(known.value, new.value)
@@ -164,7 +165,7 @@ class PayloadReader:
         self._context.omit_keys(
             data.keys() - {"description", "required", "content", "schema", "name", "in", INTERNAL}, at
         )
-        content = self._read_content(data, at, f"{owner}.body", _REQUEST_KEYS)
+        content = self._read_content(data, at, f"{owner}.body", is_response=False)
         return Body(
             type=content.type or AnyType(),
             required=at.is_set(data, "required"),
@@ -215,7 +216,7 @@ class PayloadReader:
         self._context.omit_keys(
             data.keys() - {"summary", "description", "schema", "content", "headers", "examples", INTERNAL}, at
         )
-        content = self._read_content(data, at, label, _RESPONSE_KEYS)
+        content = self._read_content(data, at, label, is_response=True)
         examples = content.examples
         # Swagger 2 has one example for each media type.
         for media, value in sorted(at.read_mapping(data, "examples").items()):
@@ -269,14 +270,13 @@ class PayloadReader:
             attributes["examples"] = tuple(examples)
         return type_, attributes
 
-    def _read_content(self, data: dict[str, Any], at: Position, label: str, media_keys: frozenset[str]) -> _Content:
+    def _read_content(self, data: dict[str, Any], at: Position, label: str, *, is_response: bool) -> _Content:
         """Read the schemas and examples of a body or response.
 
         If JSON and XML share one schema, that is the payload's type. If they differ, each media type gets its own
         (`body`, `body.2`), and the payload's type is the choice between them.
         """
-        formats = self._collect_formats(data, at, media_keys)
-        is_response = media_keys is _RESPONSE_KEYS
+        formats = self._collect_formats(data, at, _RESPONSE_KEYS if is_response else _REQUEST_KEYS)
         summary = at.read_text(data, "summary") if is_response else ""
         texts = [summary, at.read_text(data)]
         media_types = {name: _create_media_type(name, formats) for name in formats.schemas}
@@ -296,6 +296,7 @@ class PayloadReader:
                     media_types[name] = replace(media_types[name], type=option, facts=_to_record(option_attributes))
             type_ = OneOf(tuple(options)) if len(options) > 1 else options[0]
         if not any(texts):
+            # The schema's description stands in for the payload's, and is not shown twice.
             texts.append(attributes.pop("description", ""))
         return _Content(
             type=type_,
@@ -352,9 +353,10 @@ class PayloadReader:
         return Array(item_type), attributes
 
     def _read_schema(self, schema: Any, at: Position, *labels: str) -> tuple[Type, Attributes]:
-        """Read an inline schema. Its types get the first label that no different schema has."""
+        """Read an inline schema. Its types go to `inline_types`, named by the first label that is free for it."""
         name = INLINE_PREFIX + labels[0]
-        if isinstance(schema, dict) and not _MAY_NEST.isdisjoint(schema):
+        may_declare_types = isinstance(schema, dict) and not _MAY_NEST.isdisjoint(schema)
+        if may_declare_types:
             name = self._resolver.registry.claim_name(schema, *(INLINE_PREFIX + label for label in labels))
         type_, attributes, nested = self._schemas.read_inline(
             schema, SchemaPath(name, name.removeprefix(INLINE_PREFIX), at)

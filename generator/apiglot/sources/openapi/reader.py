@@ -111,14 +111,14 @@ class OpenApiReader:
         if not is_generated:  # Generated documents are large and have no such references.
             self._resolver.inline_loose_references()
         self._info = InfoReader(document, source, self._resolver, context)
-        # Titles in older documents may already be translated, so they stay.
+        # A title that repeats a name is dropped, except in older documents, where it may already be translated.
         is_3_1_or_later = not str(document.data.get("openapi", "3.0")).startswith("3.0")
         is_rest = not is_generated and not any(map(_is_kind, named_schemas(document).values()))
         self._schemas = SchemaReader(context, self._resolver, zeros, drop_name_titles=is_3_1_or_later, is_rest=is_rest)
         self._payloads = PayloadReader(self._schemas, self._resolver, context)
         self._body_owners: dict[Position, str] = {}
         """The first user of each Swagger body, after which its inline types are named."""
-        self._inputs: dict[tuple[str, str], _Input | None] = {}
+        self._input_cache: dict[tuple[str, str], _Input | None] = {}
         """A cache of parameters, by their file and the `repr` of their data."""
         self._input_owners: dict[tuple[str, str], str] = {}
         """The first user of each of those parameters."""
@@ -171,11 +171,13 @@ class OpenApiReader:
                     self._context.omit("unused-component", name, "not used by any operation", here.child(name))
 
     def _read_paths(self, key: str) -> Iterator[ParsedOperation]:
+        """Yield the operations under `paths` or `webhooks`, and queue those with callbacks in `_callers`."""
+        is_webhook = key != "paths"
         paths, base = self._resolver.follow(self._document.data.get(key) or {}, self._document.at.child(key))
         numbers = {path: number for number, path in enumerate(paths or {})}
         # Paths are read in sorted order, so that generated type names do not depend on the order of keys.
         for path in sorted(numbers):
-            if key == "paths" and path.startswith("x-"):
+            if not is_webhook and path.startswith("x-"):
                 self._context.omit_keys([path], base)
                 continue
             data, at = self._resolver.follow(paths[path], base.child(path))
@@ -183,7 +185,7 @@ class OpenApiReader:
             self._context.omit_keys(data.keys() - _PATH_KEYS, at)
             item = _PathItem(
                 path,
-                webhook=key != "paths",
+                webhook=is_webhook,
                 inputs=self._read_inputs(data, at, path),
                 servers=self._info.read_servers(data, at) or self._info.default_servers,
                 description=join_paragraphs(at.read_text(data, "summary"), at.read_text(data)),
@@ -191,8 +193,9 @@ class OpenApiReader:
             )
             for method, (operation, here), place in self._iter_methods(data, at):
                 parsed = self._read_operation(operation or {}, here, method, item)
-                parsed = parsed._replace(position=(_WEBHOOKS if item.webhook else _PATHS, numbers[path], *place))
-                if self._has_callbacks(item) and "callbacks" in (operation or {}):
+                section = _WEBHOOKS if is_webhook else _PATHS
+                parsed = parsed._replace(position=(section, numbers[path], *place))
+                if self._allows_callbacks(item) and "callbacks" in (operation or {}):
                     self._callers.append(_Caller(parsed, operation, here))
                 yield parsed
 
@@ -211,7 +214,7 @@ class OpenApiReader:
             else:
                 yield method, self._resolver.follow(stated, here), (keys.index("additionalOperations"), index)
 
-    def _has_callbacks(self, item: _PathItem) -> bool:
+    def _allows_callbacks(self, item: _PathItem) -> bool:
         return not item.webhook and self._document.format != "openapi-v2"
 
     def _read_callbacks(self, caller: _Caller) -> list[ParsedOperation]:
@@ -229,14 +232,14 @@ class OpenApiReader:
         return [callback._replace(position=(_CALLBACKS, *place, index)) for index, callback in enumerate(callbacks)]
 
     def _read_callback(self, name: str, stated: Any, at: Position, caller: Operation) -> Iterator[ParsedOperation]:
-        callback, at = self._resolver.follow(stated or {}, at)
+        callback, callback_at = self._resolver.follow(stated or {}, at)
         if not callback:
             return
         extensions = [key for key in callback if key.startswith("x-")]
-        self._context.omit_keys(extensions, at)
+        self._context.omit_keys(extensions, callback_at)
         urls = [key for key in callback if key not in extensions]
         for url in urls:
-            data, here = self._resolver.follow(callback[url] or {}, at.child(url))
+            data, here = self._resolver.follow(callback[url] or {}, callback_at.child(url))
             # The first URL keeps its name when another one is added.
             path = f"{name} ({caller.request})" if url == urls[0] else f"{name} {url} ({caller.request})"
             for parsed in self._read_callback_url(data or {}, here, path, f"{caller.id}.{name}"):
@@ -249,15 +252,23 @@ class OpenApiReader:
         self._context.omit_keys(data.keys() - _PATH_KEYS, at)
         description = join_paragraphs(at.read_text(data, "summary"), at.read_text(data))
         inputs = self._read_inputs(data, at, owner)
-        item = _PathItem(path, webhook=True, inputs=inputs, servers=(), description=description, owner=owner)
-        item = item._replace(is_internal=read_mark(data.get(INTERNAL)))
+        item = _PathItem(
+            path,
+            webhook=True,
+            inputs=inputs,
+            servers=(),
+            description=description,
+            owner=owner,
+            is_internal=read_mark(data.get(INTERNAL)),
+        )
         for method, (operation, here), _ in self._iter_methods(data, at):
             yield self._read_operation(operation or {}, here, method, item)
 
     def _read_operation(self, data: dict[str, Any], at: Position, method: str, item: _PathItem) -> ParsedOperation:
-        read_elsewhere = {"callbacks"} if self._has_callbacks(item) else set()
+        read_elsewhere = {"callbacks"} if self._allows_callbacks(item) else set()
         self._context.omit_keys(data.keys() - _OPERATION_KEYS - read_elsewhere, at)
         id_ = str(data.get("operationId") or f"{method.lower()}{item.path}")
+        # The operation's inline types are named after this.
         owner = str(data.get("operationId") or item.owner or id_)
         inputs = item.inputs + self._read_inputs(data, at, owner)
         body_inputs = [entry for entry in inputs if isinstance(entry, Target)]
@@ -327,7 +338,8 @@ class OpenApiReader:
         # The operation's parameters come after those of its path, and override them.
         for body, here in reversed(inputs):
             if body["in"] == "body":
-                return self._payloads.read_body(body, here, self._body_owners.setdefault(here, owner)), consumes
+                first_owner = self._body_owners.setdefault(here, owner)
+                return self._payloads.read_body(body, here, first_owner), consumes
         if not inputs:
             return None, ()
         has_file = any(field.value.get("type") == "file" for field in inputs)
@@ -345,30 +357,35 @@ class OpenApiReader:
             key = (here.where, repr(stated))  # Kubernetes repeats the same few parameters thousands of times.
             # The cache is bypassed where the position matters: it names a body's type, and locates a traced text.
             has_own_texts = self._context.trace and stated.keys() != {"$ref"}
-            if key not in self._inputs or stated.get("in") == "body" or has_own_texts:
-                self._inputs[key] = self._read_input(stated, here, self._input_owners.setdefault(key, owner))
-            if entry := self._inputs[key]:
+            position_matters = stated.get("in") == "body" or has_own_texts
+            if key not in self._input_cache or position_matters:
+                first_owner = self._input_owners.setdefault(key, owner)
+                self._input_cache[key] = self._read_input(stated, here, first_owner)
+            if entry := self._input_cache[key]:
                 if self._context.trace and isinstance(entry, Parameter):
+                    # The name keeps the position of its definition, and gains that of this use.
                     entry = replace(entry, name=copy_origins(entry.name, entry.name, stated))
                 inputs.append(entry)
         return inputs
 
     def _read_input(self, stated: dict[str, Any], at: Position, owner: str) -> _Input | None:
         target = self._resolver.follow(stated, at)
-        data, at = target
+        data, target_at = target
         if data is None:
             return None
         if data.get("in") != "body" and not isinstance(data.get("name"), str):
-            raise at.error("a parameter has no name")
+            raise target_at.error("a parameter has no name")
         if data.get("in") in ("body", "formData"):
             return target
         name = copy_origins(data["name"], data)
-        parameter = self._payloads.read_parameter(data | {"name": name}, at, owner)
-        if parameter and "$ref" in stated:
+        parameter = self._payloads.read_parameter(data | {"name": name}, target_at, owner)
+        if parameter is None:
+            return name  # Its location is not supported.
+        if "$ref" in stated:
             # `couponSearch`, for both `#/components/parameters/couponSearch` and `parameters/couponSearch.yaml`.
             file, _, pointer = str(stated["$ref"]).partition("#")
             self._components.setdefault(parameter, pointer.rpartition("/")[2] or PurePosixPath(file).stem)
-        return parameter or name
+        return parameter
 
 
 def _read_tags(operation: dict[str, Any]) -> list[str]:
@@ -398,6 +415,7 @@ def _sort_parameters(inputs: list[_Input], path: str) -> tuple[Parameter, ...]:
             continue
         key = entry.location, entry.name
         if overridden := by_name.get(key):
+            # A traced name has the positions of both.
             by_name[key] = replace(entry, name=copy_origins(entry.name, entry.name, overridden.name))
         else:
             by_name[key] = entry

@@ -86,7 +86,7 @@ class Bundler:
         Raises:
             SourceError: A reference cannot be resolved, or cannot be replaced by its target.
         """
-        value, file, pointer = self._read(self._root)
+        value, file, pointer = self._with_translations(self._root)
         self._declare_components(value)
         rest = {key: member for key, member in value.items() if key not in ("components", *_SWAGGER_SECTIONS)}
         bundle: dict[str, Any] = self._copy("document", rest, file, pointer)
@@ -111,7 +111,7 @@ class Bundler:
         top = self._root._replace(value=document)
         components = None
         if isinstance(document.get("components"), dict):
-            components = self._follow(_enter(top, "components"))
+            components = self._follow_chain(_enter(top, "components"))
         for section in _SWAGGER_SECTIONS:
             self._declare_section((section,), top, parent_kind="document")
         if components:
@@ -122,7 +122,7 @@ class Bundler:
         section = address[-1]
         kind = find_child_kind(parent_kind, section).removeprefix(MAP)
         if kind and isinstance(parent.value.get(section), dict):
-            entries = self._follow(_enter(parent, section))
+            entries = self._follow_chain(_enter(parent, section))
             for name in entries.value:
                 self._declare((*address, name), kind, _enter(entries, name))
 
@@ -133,13 +133,15 @@ class Bundler:
             # As in an import, an entry that only points to another file gives its name to what is there.
             target = self._resolve(entry.value[REF], entry.file)
             first_address = self._addresses.setdefault((target.file, target.pointer), address)
-            if first_address == address:
+            is_first_name = first_address == address
+            if is_first_name:
                 entry = target
         self._declared[address] = _Component(kind, entry)
-        if is_public and kind in ("schema", "security scheme"):
-            self._use(address)
+        is_shown_even_if_unused = kind in ("schema", "security scheme")
+        if is_public and is_shown_even_if_unused:
+            self._queue_component(address)
 
-    def _use(self, address: _Address) -> None:
+    def _queue_component(self, address: _Address) -> None:
         """Queue a component for copying, once."""
         if address not in self._used:
             self._used.add(address)
@@ -152,7 +154,7 @@ class Bundler:
         if kind == DATA:
             return self._copy_data(Located(value, file, pointer))
         if kind == PROSE:
-            text = self._follow(Located(value, file, pointer)).value if isinstance(value, dict) else value
+            text = self._follow_chain(Located(value, file, pointer)).value if isinstance(value, dict) else value
             return self._rewrite_prose(remove_comments(text)) if isinstance(text, str) else text
         return self._copy(kind, value, file, pointer)
 
@@ -171,8 +173,11 @@ class Bundler:
                 return referenced
             copy = referenced
         for key, inner in value.items():
-            inner_kind = PROSE if kind == TEXTS and not key.startswith("x-") else classify_key(kind, key)
-            if not inner_kind or (has_reference and key == REF):
+            is_text = kind == TEXTS and not key.startswith("x-")
+            inner_kind = PROSE if is_text else classify_key(kind, key)
+            is_private = not inner_kind
+            is_copied_already = has_reference and key == REF
+            if is_private or is_copied_already:
                 continue
             member = self._copy_member(inner_kind, inner, file, (*pointer, key))
             lost_all_items = member == [] and inner != []
@@ -180,9 +185,9 @@ class Bundler:
                 # In a map, `items` is a name that the author chose, and not the keyword.
                 if key in _REQUIRED_SCHEMAS and not kind.startswith(MAP):
                     copy[key] = {}
-            elif not lost_all_items:
+            elif not lost_all_items:  # A list of only withheld items is left out with its key.
                 copy[key] = member
-        return self._finish(kind, copy, file)
+        return self._repair_object(kind, copy, file)
 
     def _copy_list(self, kind: str, source: Located) -> list[Any]:
         inner_kind = PROSE if kind == TEXTS else kind.removeprefix(LIST)
@@ -191,7 +196,7 @@ class Bundler:
             item = _enter(source, index)
             copy = self._copy_member(inner_kind, *item)
             if copy is UNSET and inner_kind == "parameter":
-                copy = self._replace_path_parameter(self._follow(item).value)
+                copy = self._replace_path_parameter(self._follow_chain(item).value)
             if copy is not UNSET:
                 items.append(copy)
         return items
@@ -203,8 +208,8 @@ class Bundler:
         type_ = {"type": "string"} if self._is_swagger else {"schema": {"type": "string"}}
         return {"name": parameter.get("name"), "in": "path", "required": True, **type_}
 
-    def _finish(self, kind: str, copy: dict[str, Any], file: SourceFile) -> Any:
-        """Correct the parts of an object that refer to others without a `$ref`."""
+    def _repair_object(self, kind: str, copy: dict[str, Any], file: SourceFile) -> Any:
+        """Correct a copied object in place, where copying its keys is not enough. Return it, or UNSET."""
         if kind == "discriminator":
             if isinstance(copy.get("mapping"), dict):
                 copy["mapping"] = {name: self._refer_to_subtype(ref, file) for name, ref in copy["mapping"].items()}
@@ -223,12 +228,13 @@ class Bundler:
     def _copy_reference(self, kind: str, ref: str, file: SourceFile) -> Any:
         """Return a reference within the copy, or else the target itself."""
         target = self._resolve(ref, file)
-        if kind == "schema" and not isinstance(target.value, list):
+        is_single_schema = kind == "schema" and not isinstance(target.value, list)
+        if is_single_schema:
             return {REF: self._refer_to_schema(target)}
         key = target.file, target.pointer
         address = self._addresses.get(key)
         if address and self._declared[address].kind == kind:
-            self._use(address)
+            self._queue_component(address)
             return {REF: _format_reference(address)}
         if key in self._inlining:
             raise SourceError(f"$ref {ref!r} is circular; move its target to `components`", where=file.document.name)
@@ -244,21 +250,24 @@ class Bundler:
             steps = target.pointer[len(self._root.pointer) :]
             if self._keeps_position(target, steps):
                 return _format_reference(steps)
-            self._name_schema(target)
-        self._use(self._addresses[key])
+            self._declare_schema(target)
+        self._queue_component(self._addresses[key])
         return _format_reference(self._addresses[key])
 
     def _keeps_position(self, target: Located, steps: Pointer) -> bool:
         """Return whether the copy has a schema at the same steps, such as `#/components/schemas/Pet/properties/id`."""
+        # The address of the enclosing schema, such as `("components", "schemas", "Pet")`.
         owner = tuple(map(str, steps[: len(self._schema_section) + 1]))
         is_in_named_schema = target.file is self._root.file and owner[:-1] == self._schema_section
-        if not is_in_named_schema or owner not in self._used or self._is_removed(target):
+        is_owner_copied = is_in_named_schema and owner in self._used
+        if not is_owner_copied or self._is_removed(target):
             return False
         # The copy may lack the earlier items of a list, or an extension.
         return all(isinstance(step, str) and not step.startswith("x-") for step in steps)
 
-    def _name_schema(self, target: Located) -> None:
+    def _declare_schema(self, target: Located) -> None:
         """Name a schema after its key or its file, in the characters that OpenAPI allows."""
+        # A pointer starts with the number of the document in its file.
         keys = [step for step in target.pointer[1:] if isinstance(step, str)]
         name = re.sub(r"[^A-Za-z0-9._-]+", "_", keys[-1] if keys else target.file.path.stem)
         address = (*self._schema_section, name)
@@ -281,7 +290,7 @@ class Bundler:
         """Copy a value such as an example or an enum, following a `$ref` where an import does."""
         value, file, pointer = source
         if pointer[-1] in _REFERABLE_DATA and _is_reference(value) and not self._is_literal_example(source):
-            value, file, pointer = self._follow(source)
+            value, file, pointer = self._follow_chain(source)
             if self._withheld:
                 value = self._withheld.filter_value(value)
             if value is UNSET:
@@ -326,7 +335,7 @@ class Bundler:
     def _is_removed(self, source: Located) -> bool:
         return self._withheld is not None and self._withheld.is_removed(source.file, source.pointer)
 
-    def _follow(self, source: Located) -> Located:
+    def _follow_chain(self, source: Located) -> Located:
         """Return the end of a chain of references."""
         for _ in range(_MAX_HOPS):
             if not _is_reference(source.value):
@@ -339,9 +348,9 @@ class Bundler:
         if target is None:
             message = f"$ref {ref!r} is not a path to a value in the source's files; correct it"
             raise SourceError(message, where=file.document.name)
-        return self._read(target)
+        return self._with_translations(target)
 
-    def _read(self, source: Located) -> Located:
+    def _with_translations(self, source: Located) -> Located:
         """Return a value with its translations."""
         if source.file not in self._translated:
             return source

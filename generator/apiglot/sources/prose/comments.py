@@ -17,7 +17,11 @@ _COMMENT = re.compile(
     rb"""|^[ >]*\[[^\]\n]+\]: *(?:#|<>) +["'(][^\n]*""",  # `[//]: # (note)` defines a link that nothing uses.
     re.DOTALL | re.MULTILINE,
 )
-_DEFINITION = re.compile(rb"^ {0,3}(\[[^\]^\n]+\]): *\S*/[^\n]*", re.MULTILINE)
+_DEFINITION = re.compile(
+    rb"^ {0,3}(?P<label>\[[^\]^\n]+\]): *"  # `[wiki]: `, but not `[^1]: `.
+    rb"\S*/[^\n]*",  # A target with a slash, and the rest of the line.
+    re.MULTILINE,
+)
 """Matches a link definition such as `[wiki]: https://example.com/a`, but no footnote."""
 _COMMENT_START = re.compile(r"<!--|\]: *(?:#|<>) ")
 """A quick test for `<!--` or `]: # `, which spares most texts from being parsed."""
@@ -53,10 +57,10 @@ def _remove_unused_definitions(text: str) -> str:
 
     def keep_if_used(match: re.Match[bytes]) -> bytes:
         # The parser reports no block for a real definition.
-        is_text = any(start <= match.start(1) < end for start, end in blocks)
+        is_text = any(start <= match.start("label") < end for start, end in blocks)
         if is_text:
             return match[0]
-        label = match[1].decode().casefold()
+        label = match["label"].decode().casefold()
         is_used = text.casefold().count(label) > 1
         return match[0] if is_used else b""
 

@@ -132,7 +132,8 @@ class FileSet:
         try:
             here = Located(file.values[0], file, (0,))
             for step in map(unescape_segment, steps):
-                if isinstance(here.value, dict) and step not in here.value and isinstance(here.value.get("$ref"), str):
+                is_reference = isinstance(here.value, dict) and isinstance(here.value.get("$ref"), str)
+                if is_reference and step not in here.value:
                     here = self.resolve(here.value["$ref"], here.file) or here
                 key = int(step) if isinstance(here.value, list) else step
                 here = Located(here.value[key], here.file, (*here.pointer, key))
@@ -145,7 +146,7 @@ class FileSet:
         files = [root.file]
         if not is_openapi(root.value):
             return files
-        for file in files:
+        for file in files:  # The list grows during the loop.
             if file is not root.file and file.path.suffix.lower() not in _DATA_SUFFIXES:
                 continue
             with suppress(SourceError):
@@ -167,7 +168,7 @@ class FileSet:
             if file.is_data:
                 target = self.resolve(ref, start)
                 if target is None or target.file is not file:
-                    target = self.resolve("#", file)
+                    target = self.resolve("#", file)  # The whole document.
             yield target or Located(value=None, file=file, pointer=())
 
     def open(self, relative: str, start: SourceFile) -> SourceFile | None:
@@ -186,11 +187,15 @@ class FileSet:
                 return None
             data = Gate(root).read(path, self._limits.size, name)
             document = replace(referrer, name=name, data=data, path=path, root=root)
-            is_openapi_3 = start.yaml_1_2
-            if is_openapi_3 is None:
-                is_openapi_3 = any(isinstance(value, dict) and "openapi" in value for value in start.values)
-            self._files[path] = SourceFile(document, self._limits, yaml_1_2=is_openapi_3)
+            self._files[path] = SourceFile(document, self._limits, yaml_1_2=_uses_yaml_1_2(start))
         return self._files[path]
+
+
+def _uses_yaml_1_2(file: SourceFile) -> bool:
+    """Return whether a file is part of an OpenAPI 3 document. The files that it references inherit the answer."""
+    if file.yaml_1_2 is not None:
+        return file.yaml_1_2
+    return any(isinstance(value, dict) and "openapi" in value for value in file.values)
 
 
 def is_openapi(value: Any) -> bool:
@@ -200,7 +205,7 @@ def is_openapi(value: Any) -> bool:
 
 def _find_roots(file: SourceFile) -> Iterator[Located]:
     waiting = [Located(value, file, (number,)) for number, value in enumerate(file.values)]
-    for located in waiting:
+    for located in waiting:  # The list grows during the loop.
         value, _, pointer = located
         if isinstance(value, list):
             waiting += [Located(item, file, (*pointer, index)) for index, item in enumerate(value)]
@@ -229,6 +234,7 @@ def _iter_references(values: Any) -> Iterator[str]:
         elif isinstance(value, dict):
             waiting += value.values()
             refs = [value.get("$ref"), value.get("externalValue")]
-            if "propertyName" in value and isinstance(value.get("mapping"), dict):
+            is_discriminator = "propertyName" in value
+            if is_discriminator and isinstance(value.get("mapping"), dict):
                 refs += value["mapping"].values()
             yield from (ref for ref in refs if isinstance(ref, str))

@@ -49,7 +49,7 @@ class NodeGraph:
         """Return the nodes reachable from `starts`. The `components` are reached only by reference, not as children."""
         reached: dict[NodeId, SourceNode] = {}
         waiting = list(starts)
-        for node in waiting:
+        for node in waiting:  # The list grows during the loop.
             if identify(node) in reached or (skips_internal and self.is_internal(node)):
                 continue
             reached[identify(node)] = node
@@ -115,7 +115,10 @@ class NodeGraph:
             return [operations]
         # These stay even if their content is internal: a response without its schema still has a status code.
         is_swagger_body = node.value.get("in") == "body"
-        if node.kind in ("response", "body", "example", "server") or is_swagger_body or "properties" in node.value:
+        if node.kind in ("response", "body", "example", "server") or is_swagger_body:
+            return []
+        # An object with fields of its own only loses the internal ones.
+        if "properties" in node.value:
             return []
 
         groups = []

@@ -84,40 +84,41 @@ class Pairing:
         self._operations: list[_Pair] = []
         self.tag_names: dict[str, str] = {}
         self._shared_ids = _list_unique_ids(first) & _list_unique_ids(second)
-        self._first_strays: list[SourceNode] = []
-        self._second_strays: list[SourceNode] = []
+        self._unmatched_in_first: list[SourceNode] = []
+        self._unmatched_in_second: list[SourceNode] = []
         """The operations of each document that the other lacks at that path and method."""
         self._operations_are_settled = False
-        """Whether `_match_strays` has run. After that, an unmatched operation is reported at once."""
+        """Whether `_match_moved_operations` has run. After that, an unmatched operation is reported at once."""
         self._seen: set[tuple[SourceFile, Pointer, SourceFile, Pointer]] = set()
 
         # Tags are known only by their operations, so they wait for those.
-        postponed: list[_Pair] = []
-        self._walk([(first.root, second.root)], postponed)
-        self._walk(self._match_strays(), postponed)
+        tag_lists = self._walk([(first.root, second.root)], postpone_tags=True)
+        tag_lists += self._walk(self._match_moved_operations(), postpone_tags=True)
         self._match_tags()
-        self._walk(postponed, postponed=None)
+        self._walk(tag_lists, postpone_tags=False)
         # A tag's display name is found both as a key and as its title.
         distinct = {(left.file, left.pointer, right.file, right.pointer): (left, right) for left, right in self.places}
         self.places = list(distinct.values())
         self.differences.sort(key=lambda difference: difference.label)
 
-    def _walk(self, pairs: Sequence[_Pair], postponed: list[_Pair] | None) -> None:
-        """Compare pairs of nodes breadth-first. Lists of tags and tag groups go to `postponed`, unless it is None."""
+    def _walk(self, pairs: Sequence[_Pair], *, postpone_tags: bool) -> list[_Pair]:
+        """Compare pairs of nodes breadth-first. Return the lists of tags and tag groups that were postponed."""
+        postponed: list[_Pair] = []
         waiting = deque(pairs)
         while waiting:
             left, right = waiting.popleft()
             identity = (left.file, left.pointer, right.file, right.pointer)
-            if postponed is not None and left.kind in (LIST + "tag", LIST + "tag group"):
+            if postpone_tags and left.kind in (LIST + "tag", LIST + "tag group"):
                 postponed.append((left, right))
-            elif self._are_other_operations(left, right):
+            elif self._have_conflicting_ids(left, right):
                 self._note_unmatched(left, self._first)
                 self._note_unmatched(right, self._second)
             elif identity not in self._seen:
                 self._seen.add(identity)
                 waiting += self._compare(left, right)
+        return postponed
 
-    def _are_other_operations(self, left: SourceNode, right: SourceNode) -> bool:
+    def _have_conflicting_ids(self, left: SourceNode, right: SourceNode) -> bool:
         """Return whether two operations have different ids, one of which has its match elsewhere."""
         if left.kind != "operation":
             return False
@@ -134,11 +135,12 @@ class Pairing:
         if left_target and right_target and self._refers_elsewhere(left, right, right_target):
             self._note(left.trail, left.value[REF], right.value[REF])
             return
-        # One document may inline what the other refers to. If both refer, the keys beside `$ref` are compared too.
-        if left_target or right_target:
+        if left_target and right_target:
+            yield left_target, right_target  # The keys beside `$ref` are compared below.
+        elif left_target or right_target:
+            # One document inlines what the other refers to.
             yield left_target or left, right_target or right
-            if not (left_target and right_target):
-                return
+            return
         if type(left.value) is not type(right.value):
             self._note(left.trail, left.value, right.value)
             return
@@ -146,8 +148,10 @@ class Pairing:
         left_children = self._first.list_children(left)
         right_children = self._second.list_children(right)
         if isinstance(left.value, dict):
-            left_data = _strip(left, left_places, left_children, is_followed=bool(left_target))
-            right_data = _strip(right, right_places, right_children, is_followed=bool(right_target))
+            left_data = _without_prose_and_children(left, left_places, left_children, is_followed=bool(left_target))
+            right_data = _without_prose_and_children(
+                right, right_places, right_children, is_followed=bool(right_target)
+            )
             self._compare_values(left, left_data, right_data)
         if left.kind == "operation" and not left_target:
             self._operations.append((left, right))
@@ -174,7 +178,10 @@ class Pairing:
                 self.places.append((place, by_key[place.key]))
 
     def _compare_values(self, node: SourceNode, left: dict[str, Any], right: dict[str, Any]) -> None:
-        """Record the differences outside prose. Tag names may be translated, so they are mapped back or skipped."""
+        """Record the differences outside prose.
+
+        Tag names may be translated, so they are first removed from `left` and `right`, or mapped back.
+        """
         if node.kind in ("operation", "tag"):
             key = "tags" if node.kind == "operation" else "name"
             left.pop(key, None)
@@ -184,10 +191,10 @@ class Pairing:
         elif node.kind == "tag group" and isinstance(right.get("tags"), list):
             right["tags"] = [self.tag_names.get(str(name), name) for name in right["tags"]]
         earlier_count = len(self.differences)
-        self._note_differences(node.trail, left, right)
-        self._find_translated_examples(node, self.differences[earlier_count:])
+        self._compare_data(node.trail, left, right)
+        self._record_translated_examples(node, self.differences[earlier_count:])
 
-    def _find_translated_examples(self, node: SourceNode, differences: Sequence[Difference]) -> None:
+    def _record_translated_examples(self, node: SourceNode, differences: Sequence[Difference]) -> None:
         if not differences:
             return
         places = {place.label: place for place in list_example_strings(node)}
@@ -199,12 +206,12 @@ class Pairing:
             if translation.strip() and (has_words(place.text) or has_words(translation)):
                 self.examples.append((place, difference))
 
-    def _note_differences(self, trail: Trail, left: Any, right: Any) -> None:
+    def _compare_data(self, trail: Trail, left: Any, right: Any) -> None:
         if left == right:
             return
         if isinstance(left, dict) and isinstance(right, dict):
             for key in left | right:
-                self._note_differences((*trail, key), left.get(key, _ABSENT), right.get(key, _ABSENT))
+                self._compare_data((*trail, key), left.get(key, _ABSENT), right.get(key, _ABSENT))
         elif not (isinstance(left, list) and isinstance(right, list)):
             self._note(trail, left, right)
         elif trail[-1] in _UNORDERED:
@@ -212,7 +219,7 @@ class Pairing:
                 self._note(trail, left, right)
         elif len(left) == len(right):
             for index, items in enumerate(zip(left, right, strict=True)):
-                self._note_differences((*trail, str(index)), *items)
+                self._compare_data((*trail, str(index)), *items)
         else:
             self._note(trail, left, right)
 
@@ -236,12 +243,12 @@ class Pairing:
         extra = list(unmatched.values())
         if parent.trail == ("paths",):
             for identify in (_identify_without_slash, _list_operation_ids):
-                for left, right in _take_unique_pairs(missing, extra, identify):
+                for left, right in _pop_unique_pairs(missing, extra, identify):
                     self._note(left.trail, left.trail[-1], right.trail[-1])
                     yield left, right
 
         if parent.kind == LIST + "parameter":
-            yield from _take_unique_pairs(missing, extra, _locate_variable)
+            yield from _pop_unique_pairs(missing, extra, _locate_variable)
 
         # One item that differs in an otherwise equal list is the same item with drift, such as a translated enum.
         is_only_item = isinstance(parent.value, list) and len(missing) == len(extra) == 1
@@ -254,15 +261,16 @@ class Pairing:
             self._note_unmatched(child, self._second)
 
     def _note_unmatched(self, node: SourceNode, document: ProseDocument) -> None:
-        """Report a node that the other document lacks. An operation with an id first waits for `_match_strays`."""
+        """Report a node that the other document lacks. An operation with an id waits, since it may have moved."""
         # Tags need no declaration, and a document in several files may need no `components`.
         if node.trail[0] == "tags" or _is_shared_section(node.trail):
             return
-        members = document.list_children(node) if node.kind in (LIST + "parameter", "path") else [node]
+        is_reported_by_member = node.kind in (LIST + "parameter", "path")
+        members = document.list_children(node) if is_reported_by_member else [node]
         for member in members:
             if member.kind == "operation" and _find_operation_id(member) and not self._operations_are_settled:
-                strays = self._second_strays if document is self._second else self._first_strays
-                strays.append(member)
+                unmatched = self._unmatched_in_second if document is self._second else self._unmatched_in_first
+                unmatched.append(member)
             else:
                 self._note_absence(member, document)
 
@@ -272,15 +280,15 @@ class Pairing:
         else:
             self._note(node.trail, _ABSENT, node.value)
 
-    def _match_strays(self) -> list[_Pair]:
+    def _match_moved_operations(self) -> list[_Pair]:
         """Return the operations that have the same `operationId` at another path or method."""
         self._operations_are_settled = True
-        pairs = _take_unique_pairs(self._first_strays, self._second_strays, _find_operation_id)
+        pairs = _pop_unique_pairs(self._unmatched_in_first, self._unmatched_in_second, _find_operation_id)
         for left, right in pairs:
             self._note(left.trail, format_trail(left.trail), format_trail(right.trail))
-        for node in self._first_strays:
+        for node in self._unmatched_in_first:
             self._note_absence(node, self._first)
-        for node in self._second_strays:
+        for node in self._unmatched_in_second:
             self._note_absence(node, self._second)
         return pairs
 
@@ -310,8 +318,8 @@ class Pairing:
         right_value = _as_mapping(self._second.resolve(right).value)
         left_names = _as_mapping(left_value.get("properties")).keys()
         right_names = _as_mapping(right_value.get("properties")).keys()
-        has_same_fields = 2 * len(left_names & right_names) >= len(left_names | right_names)
-        return left_value.get("type") == right_value.get("type") and has_same_fields
+        shares_half = len(left_names & right_names) >= len(left_names | right_names) / 2
+        return left_value.get("type") == right_value.get("type") and shares_half
 
     def _match_tags(self) -> None:
         """Pair the tags that have the same name, or else mostly the same operations."""
@@ -345,7 +353,7 @@ class Pairing:
     def _match_parent_tags(self, left_tags: dict[str, ProsePlace], right_tags: dict[str, ProsePlace]) -> None:
         """Pair the parents of paired tags. A parent may have no operations, and is then known only by its children."""
         matched = list(self.tag_names.items())
-        for right_name, left_name in matched:
+        for right_name, left_name in matched:  # The list grows during the loop.
             left_parent = _find_parent(left_tags, left_name)
             right_parent = _find_parent(right_tags, right_name)
             is_new = right_parent not in self.tag_names and left_parent not in self.tag_names.values()
@@ -373,7 +381,7 @@ def _list_parts(document: ProseDocument) -> set[str]:
     return parts
 
 
-def _take_unique_pairs(
+def _pop_unique_pairs(
     left_nodes: list[SourceNode], right_nodes: list[SourceNode], identify: Callable[[SourceNode], Hashable]
 ) -> list[_Pair]:
     """Remove the nodes that have an identity which occurs once in each list, and return them in pairs."""
@@ -483,7 +491,7 @@ def _count_siblings(place: ProsePlace, places: Sequence[ProsePlace]) -> int:
     return sum(1 for sibling in places if re.sub(r"\.\d+", "", sibling.key) == pattern)
 
 
-def _strip(
+def _without_prose_and_children(
     node: SourceNode, places: Sequence[ProsePlace], children: Sequence[SourceNode], *, is_followed: bool
 ) -> dict[str, Any]:
     """Return the value of a node without its prose, and without the parts that are compared as nodes."""
