@@ -19,17 +19,19 @@ from apiglot.i18n.po.files import PoEntry
 from apiglot.text.inline import MASK
 from apiglot.text.sentences import NEVER_FINAL, SELDOM_FINAL
 
-_RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(?<=[a-z'’]))+(?![\w-])")
-"""Two or more Latin words in a row, none of which ends in a capital: `of the pod`, `get, list`."""
+_LATIN_WORD = r"[A-Za-z'’]++(?<=[a-z'’])"
+"""A word that does not end in a capital: `Pod`, but not `API`."""
+_RUN = re.compile(rf"(?<![\w.-]){_LATIN_WORD}(?:,? {_LATIN_WORD})+(?![\w-])")
+"""Two or more such words in a row: `of the pod`, `get, list`."""
 _YAML_FIELD = re.compile(r'[\w./-]+: (?:[A-Z]\w+|"[^"\s]*"|string|integer|number|boolean|object|array)')
 """Matches `kind: Pod` and `example.com/role: "heater"`."""
-_LONGEST_RUN = 4
+_CERTAIN_PHRASE_WORDS = 4
 """This many copied words are a phrase, even without a function word such as "the"."""
 _BRACKETED = re.compile(
     r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|（[^（）]*）|「[^「」]*」|'[^']*'|<[^<>]*>|\[[^\[\]]*\](?!\()"
 )
 """Text in brackets or quotes, such as `"no such key"`, but not the label of a Markdown link."""
-_PLAIN = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
+_PLAIN_WORD = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
 """An ordinary word: `Speed`, but not `PodSpec` or `spec.name`."""
 _MIN_WORDS = 3
 
@@ -44,7 +46,7 @@ _KOREAN_SENTENCE_END = re.compile(r"[다요오자](?:\([^()]*\))?\.\s*\Z")
 
 _INVISIBLE = re.compile("[\u200b\u2060\ufeff\u00ad]")
 """A zero-width space, word joiner, byte order mark or soft hyphen."""
-_DOUBLED = re.compile(r"(?<=\S)[ \u00a0]{2,}(?=\S)")
+_DOUBLED_SPACE = re.compile(r"(?<=\S)[ \u00a0]{2,}(?=\S)")
 
 
 def check_formatting(pair: Pair, context: CheckContext) -> Iterator[Hit]:
@@ -59,7 +61,8 @@ def check_formatting(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         yield hit("punctuation-different", wanted=wanted, found=found)
     for edge in _find_uneven_newlines(pair.entry.msgid, msgstr):
         yield hit("newline-different", edge=edge)
-    if "  " in msgstr or msgstr != msgstr.strip() or not msgstr.isprintable():
+    may_have_stray_space = "  " in msgstr or msgstr != msgstr.strip() or not msgstr.isprintable()
+    if may_have_stray_space:
         yield from _check_spaces(pair)
 
 
@@ -98,11 +101,11 @@ def _check_copy(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     # Quotations and names such as `<the signer name>` may stay in English. A short text without tags is judged whole.
     if len(english_words) > _MIN_WORDS or pair.source.tags:
         prose = _BRACKETED.sub(" ", prose)
-    words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in PRODUCTS]
+    words = [word for word in _PLAIN_WORD.findall(prose) if word not in context.names.kinds and word not in PRODUCTS]
     # In the Latin script, a short phrase may be a loan.
     min_words = _MIN_WORDS if uses_latin_script(context.locale) else 1
     if len(words) >= min_words:
-        yield hit("english-left", words=" ".join(words[:_LONGEST_RUN]))
+        yield hit("english-left", words=" ".join(words[:_CERTAIN_PHRASE_WORDS]))
 
 
 def _check_english_runs(pair: Pair) -> Iterator[Hit]:
@@ -125,12 +128,13 @@ def _is_english_phrase(run: str) -> bool:
     if FUNCTION_WORDS.intersection(folded):
         return True
     is_name = all(word[0].isupper() for word in others)
-    return len(words) >= _LONGEST_RUN and not is_name
+    return len(words) >= _CERTAIN_PHRASE_WORDS and not is_name
 
 
 def _is_literal(pair: Pair, context: CheckContext) -> bool:
     """Return whether a message is a type name, an HTTP reason phrase, a line of YAML, or a value in a list."""
     msgid = pair.entry.msgid
+    # A path ends with the number of its block. A lone "Quiet" after the first block is taken for a list item.
     block = context.path(pair.key).rpartition(":")[2]
     is_later_block = block.isdecimal() and int(block) > 1
     is_listed_value = is_later_block and msgid.isalpha() and msgid.istitle()
@@ -141,17 +145,18 @@ def _is_literal(pair: Pair, context: CheckContext) -> bool:
 def _check_spaces(pair: Pair) -> Iterator[Hit]:
     msgid, msgstr = pair.entry.msgid, pair.entry.msgstr
     # A newline at either end is left to `newline-different`.
-    if msgstr.strip() != msgstr.strip("\n") and msgid.strip() == msgid:
+    has_outer_space = msgstr.strip() != msgstr.strip("\n")
+    if has_outer_space and msgid.strip() == msgid:
         yield hit("space-stray", what="leading or trailing whitespace")
-    doubled = _DOUBLED.search(pair.translation.prose)
-    if doubled and not _DOUBLED.search(msgid):
+    doubled = _DOUBLED_SPACE.search(pair.translation.prose)
+    if doubled and not _DOUBLED_SPACE.search(msgid):
         yield hit("space-stray", *doubled.span(), what="a doubled space")
     invisible = _INVISIBLE.search(msgstr)
     if invisible and not _INVISIBLE.search(msgid):
         yield hit("space-stray", *invisible.span(), what=f"an invisible character (U+{ord(invisible[0]):04X})")
 
 
-_LAST = re.compile(rf"[\w)\]»”`{MASK}]\Z")
+_ENDS_WITH_WORD = re.compile(rf"[\w)\]»”`{MASK}]\Z")
 """A final letter, digit, closing mark or code span, which a full stop can follow."""
 _CJK = re.compile("[\u3040-\u30ff\u3400-\u9fff]")
 _ABBREVIATIONS = tuple(f"{word}." for word in NEVER_FINAL | SELDOM_FINAL)
@@ -186,7 +191,7 @@ def _fix_whitespace(msgstr: str, msgid: str) -> str:
             msgstr = f"\n{msgstr}" if msgid.startswith("\n") else msgstr.lstrip("\n")
         else:
             msgstr = f"{msgstr}\n" if msgid.endswith("\n") else msgstr.rstrip("\n")
-    for pattern, replacement in ((_INVISIBLE, ""), (_DOUBLED, " ")):
+    for pattern, replacement in ((_INVISIBLE, ""), (_DOUBLED_SPACE, " ")):
         if not pattern.search(msgid):
             matches = pattern.finditer(MaskedText(msgstr).prose)
             msgstr = apply_edits(msgstr, [(match, replacement) for match in matches])
@@ -197,6 +202,6 @@ def _add_full_stop(msgstr: str, msgid: str) -> str:
     """Add a full stop if the English has one and the translation ends with a word."""
     if not msgid.endswith((".", "。")) or msgid.lower().endswith(("..", *_ABBREVIATIONS)):
         return msgstr
-    if _describe_ending(msgstr) == _NO_PUNCTUATION and _LAST.search(MaskedText(msgstr).prose):
+    if _describe_ending(msgstr) == _NO_PUNCTUATION and _ENDS_WITH_WORD.search(MaskedText(msgstr).prose):
         return msgstr + ("。" if _CJK.search(msgstr) else ".")
     return msgstr

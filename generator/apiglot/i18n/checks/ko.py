@@ -19,15 +19,17 @@ _DOUBLE = re.compile(
     r"은\(는\)|는\(은\)|을\(를\)|를\(을\)|이\(가\)|가\(이\)|과\(와\)|와\(과\)|\(으\)로|\(이\)라|\(이\)나|은/는|을/를|이/가|과/와"
 )
 """Both forms of a particle at once: `을(를)`, `이/가`."""
-# 이, 만, 보다 stand alone as words of their own.
 _DETACHED = re.compile(r" (을|를|은|는|가|과|와|의|에|에서|에게|으로|로|부터|까지|처럼|마다)(?=[ .,;:)\n]|$)")
+"""A particle after a space: `파드 를`. 이, 만 and 보다 are left out, since they are also words of their own."""
 _BEFORE_PARTICLE = re.compile(rf"[가-힣A-Za-z0-9)\]}}\"'”’»{MASK}]")
 _HANGUL = re.compile(r"(?<![가-힣])[가-힣]+[을를은는이가과와로](?![가-힣])")
 """A Korean word whose last syllable may be a particle: `파드를`."""
 _GLOSSED = re.compile(r"(?<![가-힣])([가-힣]+)\([^()가-힣]*\)(으로|[을를은는이가과와로])(?![가-힣])")
 """A word, a gloss and a particle: `파드(Pod)를`. The particle agrees with the word."""
 _LATIN_PARTICLE = re.compile(
-    r"(?<![A-Za-z0-9_.])([A-Za-z][A-Za-z0-9]*|[0-9]+)([`\"'”’]?)(?:\([^()]*\))?(으로|[을를은는이가과와로])(?![가-힣(])"
+    r"(?<![A-Za-z0-9_.])([A-Za-z][A-Za-z0-9]*|[0-9]+)"  # a whole name or number
+    r"([`\"'”’]?)(?:\([^()]*\))?"  # any closing quote, and any gloss in parentheses
+    r"(으로|[을를은는이가과와로])(?![가-힣(])"  # a particle that starts neither a word nor a double form
 )
 """A name or number, any closing quote, and a particle: `API를`, `"Pod"가`, `3을`."""
 
@@ -48,7 +50,7 @@ def _is_detached(match: re.Match[str], prose: str, raw: str) -> bool:
     before = match.start() - 1
     if before < 0 or not _BEFORE_PARTICLE.match(prose[before]):
         return False
-    # A URL needs the space, or the particle would become part of it.
+    # A URL needs the space, or the particle would become part of it. Other masked text is code or a placeholder.
     follows_url = prose[before] == MASK and raw[before] not in "`}"
     is_ga_after_digit = match[1] == "가" and prose[before].isdigit()  # `3 가` is accepted.
     return not follows_url and not is_ga_after_digit
@@ -61,12 +63,12 @@ def _check_agreement(prose: str, raw: str, context: CheckContext) -> Iterator[Hi
         particle = "으로" if word.endswith("으로") else word[-1]
         noun = word[: -len(particle)]
         if noun and not _agrees(noun, particle) and readings.is_noun(noun):
-            yield _report_particle(match, noun, noun, particle)
+            yield _report_particle(match, noun, reading=noun, particle=particle)
     if "(" in prose:
         for match in _GLOSSED.finditer(prose):
             word, particle = match.groups()
             if not _agrees(word, particle) and readings.is_noun(word):
-                yield _report_particle(match, word, word, particle)
+                yield _report_particle(match, word, reading=word, particle=particle)
     for match in _LATIN_PARTICLE.finditer(raw):
         name, _, particle = match.groups()
         reading = readings.reading(name)

@@ -82,9 +82,10 @@ def _find_lead_in(pair: Pair) -> re.Match[str] | None:
     rest = pair.entry.msgstr[lead_in.end() :].lstrip()
     first_word = rest.partition(" ")[0]
     # `istitle` is false for a word with an apostrophe, such as «Імʼя».
-    is_capitalized = first_word[:1].isupper() and first_word == first_word.capitalize() and not first_word.isascii()
-    starts_anew = pair.entry.msgid.startswith(f"{first_word} ") or is_capitalized
-    return lead_in if starts_anew else None
+    is_capitalized = first_word[:1].isupper() and first_word == first_word.capitalize()
+    starts_local_sentence = is_capitalized and not first_word.isascii()
+    starts_like_source = pair.entry.msgid.startswith(f"{first_word} ")
+    return lead_in if starts_like_source or starts_local_sentence else None
 
 
 @cache
@@ -104,10 +105,12 @@ def _name_other_script(pair: Pair, locale: str) -> str:
         # A Korean particle is attached to a Latin name, so the last letter decides.
         letters_by_script[_script_of(word[-1])] += len(word)
 
+    # Take out the locale's scripts, so that only foreign ones remain.
     expected_letters = 0
     for script in expected_scripts:
         expected_letters += letters_by_script.pop(script, 0)
-    if expected_letters or sum(word.isascii() for word in words) < _MIN_LATIN_WORDS:
+    may_be_latin_text = not expected_letters and sum(word.isascii() for word in words) >= _MIN_LATIN_WORDS
+    if not may_be_latin_text:
         # Every language uses Latin names and abbreviations.
         del letters_by_script["LATIN"]
     if not letters_by_script:

@@ -13,20 +13,16 @@ from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
 
-_OPENING = re.compile(
-    # An optional label, which may follow the name: `Optional: `, `teaPot is Optional: `.
-    r"(?:(?P<first>(?P<first_name>\w+) is )??(?:Optional|Required|Deprecated|DEPRECATED)[.:] )?"
-    # The name: `TeaPot`, `The "teaPot" field`.
-    r"(?P<opening>(?:(?:An?|The) )?(?P<quote>[`'\"]?)(?P<name>[\w$-]+|\{kind\})(?P=quote)(?: field)?"
-    # A linking verb, or any other continuation but one such as `Name of the pod`.
-    r"(?:(?P<link> (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) (?!not\b))"
-    r"|(?: -|[:,])? (?!(?:of|for|to|in|that|which|and|or)\b)))"
-)
-"""The start of a Go comment.
-
-In `teaPot is Optional: TeaPot is the pot`, `first` is "teaPot is", `opening` is "TeaPot is", `name` is "TeaPot" and
-`link` is its verb. The verb of "is not" stays, so that the negation is still checked.
-"""
+_LABEL = r"(?P<before_label>(?P<name_before_label>\w+) is )??(?:Optional|Required|Deprecated|DEPRECATED)[.:] "
+"""Matches `Optional: ` and `teaPot is Optional: `."""
+_SUBJECT = r"(?:(?:An?|The) )?(?P<quote>[`'\"]?)(?P<name>[\w$-]+|\{kind\})(?P=quote)(?: field)?"
+"""Matches `TeaPot`, `A {kind}` and `The "teaPot" field`."""
+_LINKING_VERB = r" (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) (?!not\b)"
+"""The verb of "is not" does not match. It stays in the text, so that the negation is still checked."""
+_SEPARATOR = r"(?: -|[:,])? (?!(?:of|for|to|in|that|which|and|or)\b)"
+"""What follows the name in `TeaPot: the pot` and `TeaPot brews`, but not in `Name of the pod`."""
+_OPENING = re.compile(f"(?:{_LABEL})?(?P<opening>{_SUBJECT}(?:(?P<verb>{_LINKING_VERB})|{_SEPARATOR}))")
+"""The start of a Go comment. In `Optional: TeaPot is the pot`, the group `opening` is "TeaPot is "."""
 _CAMEL_CASE = re.compile(r".*[a-z].*[A-Z]|.+[A-Z][a-z]")
 """Matches `TeaPot` and `DNSPolicy`, but not `Selector` or `DNS`."""
 _EMBEDDED_FIELDS = {"ObjectMeta": "metadata", "ListMeta": "metadata"}
@@ -45,8 +41,8 @@ def drop_unrepeated_opening(pair: Pair, context: CheckContext) -> Pair:
 
     label = msgid[: match.start("opening")]
     # Some comments have the name twice: "secretRef is Optional: SecretRef is the secret".
-    if match["first"] and _fold(match["first_name"]) == _fold(match["name"]):
-        label = label.removeprefix(match["first"])
+    if match["before_label"] and _fold(match["name_before_label"]) == _fold(match["name"]):
+        label = label.removeprefix(match["before_label"])
     return pair.with_msgid(label + msgid[match.end("opening") :])
 
 
@@ -69,12 +65,12 @@ def _is_own_name(opening: re.Match[str], pair: Pair, context: CheckContext) -> b
 
     # The name in Go may differ from the one in JSON. It then names nothing that a reader could look up.
     opens_description = any(path.block == 1 and not path.part for path in paths)
-    is_go_name = bool(opening["link"] and _CAMEL_CASE.match(name)) and name not in context.names.identifiers
+    is_go_name = bool(opening["verb"] and _CAMEL_CASE.match(name)) and name not in context.names.identifiers
     return opens_description and is_go_name
 
 
 def _shorten_owner(owner: str) -> str:
-    """Return `Pod` for `io.k8s.api.core.v1.Pod`, and `limit` for `parameters/limit`."""
+    """Return `Pod` for `io.k8s.api.core.v1.Pod`, and `limit` for `parameters/limit` or `parameters/limit-2`."""
     name = owner.rpartition(".")[2].removeprefix("parameters/")
     return name.partition("-")[0]
 

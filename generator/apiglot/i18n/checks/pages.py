@@ -54,9 +54,10 @@ def check_published_fuzzy(
         # Pages put the first sentence of some texts on a line of its own, as a summary.
         first_sentence = next(iter(split_sentences(text)), "")
         summary = _letters(first_sentence)
-        suspects -= {summary, _letters(text).removeprefix(summary)}
-    for text in sorted(suspects):
-        catalog, entry = fuzzy[text]
+        after_summary = _letters(text).removeprefix(summary)
+        suspects -= {summary, after_summary}
+    for letters in sorted(suspects):
+        catalog, entry = fuzzy[letters]
         yield from locate_hits([hit("fuzzy-published")], catalog.where, entry, context)
 
 

@@ -24,17 +24,21 @@ from apiglot.text.translated.reading import read_source_text, read_translation
 
 _SPAN_HINT = re.compile(r"[`<\]]|://")
 """A quick test for a text that may have code, a tag or a link."""
-_LOCAL_DIGIT = re.compile(r"(?![0-9])\d|[\u066b\u066c\uff05]|(?<=\d)\uff0e(?=\d)|(?<=[\uff10-\uff19])\uff0c(?=\d)")
-"""A digit outside ASCII, or one of `_LOCAL_SIGNS` where it belongs to a number."""
-_OTHER_DIGIT = re.compile(r"[^\D0-9]")
-"""A digit outside ASCII. Looking for one is much faster than trying `_LOCAL_DIGIT`."""
+_LOCAL_DIGIT_OR_SIGN = re.compile(
+    r"(?![0-9])\d"  # a digit outside ASCII
+    r"|[\u066b\u066c\uff05]"  # an Arabic separator, or the full-width percent sign
+    r"|(?<=\d)\uff0e(?=\d)"  # a full-width dot between digits
+    r"|(?<=[\uff10-\uff19])\uff0c(?=\d)"  # a full-width comma between digits, of which the first is full-width too
+)
+_LOCAL_DIGIT = re.compile(r"[^\D0-9]")
+"""A digit outside ASCII. Looking for one is much faster than trying `_LOCAL_DIGIT_OR_SIGN`."""
 _LOCAL_SIGNS = {"\u066b": ".", "\u066c": ",", "\uff05": "%", "\uff0e": ".", "\uff0c": ","}
 """The Arabic and full-width signs inside numbers."""
 _TAG = re.compile(r"</?[^\W\d_][^<>\n]*/?>")
 _PLACEHOLDER = re.compile(r"\{[a-z_][a-z0-9_]*(?:[:|][^{}\s]*)?\}|%\(\w+\)[sd]")
 """Matches `{kind}`, `{kind:gen}` and `%(num)s`."""
 _PUNCTUATION = ".,;:!?()[]{}\"'“”‘’«»…*"
-_NONE: frozenset[str] = frozenset()
+_EMPTY: frozenset[str] = frozenset()
 
 
 class MaskedText:
@@ -57,22 +61,25 @@ class MaskedText:
     """`<placeholders>` outside code."""
 
     def __init__(self, raw: str, shown: str | None = None) -> None:
-        self.raw = prose = raw
+        self.raw = raw
         self.shown = raw if shown is None else shown
-        self.codes = self.urls = self.tags = _NONE
+        self.codes = self.urls = self.tags = _EMPTY
         if _SPAN_HINT.search(self.shown):
             spans = list(iter_nested_spans(self.shown))
             self.codes = frozenset(span.text for span in spans if span.kind == "code")
             self.urls = frozenset(span.href for span in spans if span.kind == "link")
+
+        prose = raw
         if "`" in raw or "://" in raw:
             prose = mask_literals(raw, [_end_as_linked(literal, self.urls) for literal in find_literals(raw)])
         if "{" in raw or "%(" in raw:
             prose = _PLACEHOLDER.sub(_mask, prose)
         if "<" in prose:
             self.tags = frozenset(_TAG.findall(prose))
-        self.prose = prose = to_ascii_digits(prose)
-        lower = prose.lower()
-        self.lower = lower if len(lower) == len(prose) else "".join(map(_lower, prose))
+        self.prose = to_ascii_digits(prose)
+        self.lower = self.prose.lower()
+        if len(self.lower) != len(self.prose):
+            self.lower = "".join(map(_lower_keeping_length, self.prose))
 
     @property
     def length(self) -> int:
@@ -150,12 +157,12 @@ def to_ascii_digits(text: str) -> str:
     """Replace local digits and separators, such as the full-width ones, without changing the length of a text."""
     if text.isascii():
         return text
-    if not _OTHER_DIGIT.search(text) and not any(sign in text for sign in _LOCAL_SIGNS):
+    if not _LOCAL_DIGIT.search(text) and not any(sign in text for sign in _LOCAL_SIGNS):
         return text
-    return _LOCAL_DIGIT.sub(lambda match: _LOCAL_SIGNS.get(match[0]) or str(unicodedata.digit(match[0])), text)
+    return _LOCAL_DIGIT_OR_SIGN.sub(lambda match: _LOCAL_SIGNS.get(match[0]) or str(unicodedata.digit(match[0])), text)
 
 
-def _lower(letter: str) -> str:
+def _lower_keeping_length(letter: str) -> str:
     """Return a letter in lower case, unless that would shift positions: `İ` becomes two characters."""
     lower = letter.lower()
     return lower if len(lower) == 1 else letter
@@ -177,16 +184,16 @@ _INNER_CAPITAL = re.compile(r"(?=.*[a-z]).+[A-Z]")
 """Matches `nodeName`, but not `Pod` or `API`."""
 _GATE = re.compile(r"\b`?([A-Z]\w+)`? (?:[Ff]eature[ -])[Gg]ates?\b")
 """Captures the name in `the Sidecars feature gate`."""
-_HINT = re.compile(r"[A-Za-z0-9](?:[A-Z]|\.[A-Za-z_])")
+_IDENTIFIER_HINT = re.compile(r"[A-Za-z0-9](?:[A-Z]|\.[A-Za-z_])")
 """A quick test for an inner capital or dot."""
 _TOKEN = re.compile(r"(?<![A-Za-z0-9_])[A-Za-z_][A-Za-z0-9_]*(?:(?:-+|\.)[A-Za-z_][A-Za-z0-9_]*)*")
 """A word, or several joined by dots or hyphens: `spec.nodeName`, `per-StorageClass`."""
-_JOINT = re.compile(r"[.-]+")
+_DOTS_OR_HYPHENS = re.compile(r"[.-]+")
 _CAMEL = re.compile(r"[a-z0-9]*[a-z][A-Z]|[A-Z]\w*[a-z][A-Z]")
 """The start of `nodeName` or `PodSpec`."""
-_CAPITALS = re.compile(r"[A-Z0-9_]+s?\Z")
+_ACRONYM = re.compile(r"[A-Z0-9_]+s?\Z")
 """An acronym or its plural: `API`, `IPs`."""
-_JOINED = re.compile(r"[a-z]+\.[A-Z][a-z]*\Z")
+_RUN_ON_SENTENCES = re.compile(r"[a-z]+\.[A-Z][a-z]*\Z")
 """Two sentences without a space between them: `field.The`."""
 _ABBREVIATION = re.compile(r"(?:[A-Za-z]\.)+[A-Za-z]\Z")
 """Matches `e.g` and `i.e`."""
@@ -227,14 +234,15 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
 
     def find_in_prose(self, text: MaskedText) -> frozenset[str]:
         """Return the identifiers outside code spans, with plurals reduced to the singular."""
-        if not self._plain_gates and not _HINT.search(text.prose):
-            return _NONE
+        if not self._plain_gates and not _IDENTIFIER_HINT.search(text.prose):
+            return _EMPTY
         return frozenset(self._find_identifiers(text.prose))
 
     def _candidates(self, msgid: str) -> list[str]:
         """Return the words with an inner capital or a dot, which saves scanning the others."""
         words, written = split_english_words(msgid)
         if self._plain_gates:
+            # A gate such as `Sidecars` has neither, so any word can be one.
             return list(written)
         return [word for word, lower in zip(written, words, strict=True) if word[1:] != lower[1:] or "." in word]
 
@@ -244,17 +252,17 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
 
     def _split_token(self, token: str) -> Iterator[str]:
         """Yield a known or dotted name whole, and otherwise the parts of the token that are identifiers."""
-        is_dotted_name = "." in token and not _ABBREVIATION.match(token) and not _JOINED.match(token)
+        is_dotted_name = "." in token and not _ABBREVIATION.match(token) and not _RUN_ON_SENTENCES.match(token)
         if is_dotted_name or token in self.identifiers:
             yield token
         else:
-            parts = _JOINT.split(token) if "-" in token or "." in token else (token,)
+            parts = _DOTS_OR_HYPHENS.split(token) if "-" in token or "." in token else (token,)
             for part in parts:
                 if self._is_identifier(part):
                     yield self._singular(part)
 
     def _is_identifier(self, word: str) -> bool:
-        if _CAPITALS.match(word):
+        if _ACRONYM.match(word):
             return word in self.gates
         return bool(_CAMEL.match(word)) or self._singular(word) in self.identifiers
 

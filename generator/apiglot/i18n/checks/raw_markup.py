@@ -18,8 +18,14 @@ _MARKS = (
     re.compile(r"`+"),
     re.compile(r"\*\*+"),
     # A single asterisk or underscore is a mark only at the edge of a word: not in `2 * 3`, `*.io` or `a_b`.
-    re.compile(r"(?<![\w*])\*(?=[^\W\d])|(?<=[^\W\d])\*(?![A-Za-z0-9*])"),
-    re.compile(r"(?<!\w)_+(?=[^\W\d_])|(?<=[^\W\d_])_+(?![^\W\u3040-\ud7a3])"),
+    re.compile(
+        r"(?<![\w*])\*(?=[^\W\d])"  # `*word`
+        r"|(?<=[^\W\d])\*(?![A-Za-z0-9*])"  # `word*`
+    ),
+    re.compile(
+        r"(?<!\w)_+(?=[^\W\d_])"  # `_word`
+        r"|(?<=[^\W\d_])_+(?![^\W\u3040-\ud7a3])"  # `word_`, which Chinese, Japanese or Korean may touch
+    ),
     # A link that a space or a full-width bracket has broken. U+FFFC masks its URL.
     re.compile(r"\] ?[(\uff08](?=\ufffc)"),
     re.compile(r"</?(?:b|i|em|strong|code|tt)>"),
@@ -27,7 +33,7 @@ _MARKS = (
 
 
 def check_raw_markup(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
-    """Report the first kind of mark that the translation shows more often than the English."""
+    """Report the first kind of mark that the translation shows and the English does not."""
     if not _HINT.search(pair.entry.msgstr):
         return
     shown_source = show_prose(pair.source.shown)

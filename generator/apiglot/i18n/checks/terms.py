@@ -71,7 +71,7 @@ class TermIndex:
         mentions: dict[str, str] = {}
         previous_end = 0
         for start in starts:
-            if start < previous_end:
+            if start < previous_end:  # The "volume" of "persistent volume" is no mention of its own.
                 continue
             for name, later_words in self._by_first_word[words[start]]:
                 end = start + 1 + len(later_words)
@@ -99,10 +99,10 @@ def _iter_recommended(rows: Iterable[Term]) -> Iterator[str]:
         yield from row.terms
 
 
-def _combine_rows(rows: list[Term]) -> TermRule:
+def _combine_rows(all_rows: list[Term]) -> TermRule:
     """Combine the rows of one term. A project's own rows replace the built-in ones."""
-    own_rows = [row for row in rows if not row.built_in]
-    rows = own_rows or rows
+    own_rows = [row for row in all_rows if not row.built_in]
+    rows = own_rows or all_rows
 
     forbidden: list[tuple[str, Term]] = []
     for row in rows:
@@ -181,8 +181,9 @@ def _find_forbidden(name: str, mentioned: Iterable[str], pair: Pair, index: Term
             continue
         # In «статус умови», the word that must not translate "condition" has its own meaning.
         is_recommended_elsewhere = match[0].lower().startswith(index.recommended)
-        if not (is_recommended_elsewhere and _is_always_translated(name, pair, index)):
-            return match
+        if is_recommended_elsewhere and _is_always_translated(name, pair, index):
+            continue
+        return match
     return None
 
 
@@ -268,7 +269,8 @@ def find_glossary_terms(msgid: str, context: CheckContext) -> list[Term]:
     def is_mentioned(row: Term) -> bool:
         if row.pos != "kind":
             return normalize_term(row) in names
-        return bool(context.kind_names) and any(form in words for form in _inflect_english(row.en))
+        locale_translates_kinds = bool(context.kind_names)
+        return locale_translates_kinds and any(form in words for form in _inflect_english(row.en))
 
     rows_with_advice = (row for row in context.glossary.terms if row.terms or row.forbidden or row.note)
     return [row for row in rows_with_advice if is_mentioned(row)]

@@ -15,31 +15,36 @@ from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits
 _CYRILLIC = "А-Яа-яҐґЄєІіЇїЁёЪъЫыЭэ"
 _APOSTROPHE = re.compile(rf"(?<=[{_CYRILLIC}])['’‘`´ʹ′＇ʻ](?=[{_CYRILLIC}])")
 """Any apostrophe but the letter U+02BC inside a Cyrillic word: `об'єкт`."""
-_STRESS = re.compile(rf"(?<=[{_CYRILLIC}])\u0301")
-_LATIN_ALIKE = dict(zip("aceiopxyABCEHIKMOPTX", "асеіорхуАВСЕНІКМОРТХ", strict=True))
-_CYRILLIC_ALIKE = {cyrillic: latin for latin, cyrillic in _LATIN_ALIKE.items()}
+_STRESS_MARK = re.compile(rf"(?<=[{_CYRILLIC}])\u0301")
+_CYRILLIC_BY_LATIN = dict(zip("aceiopxyABCEHIKMOPTX", "асеіорхуАВСЕНІКМОРТХ", strict=True))
+_LATIN_BY_CYRILLIC = {cyrillic: latin for latin, cyrillic in _CYRILLIC_BY_LATIN.items()}
 _RAW_BACKTICK = re.compile(rf"(?<=[{_CYRILLIC}])`(?=[{_CYRILLIC}])")
+_ANY_LETTER = f"[A-Za-z{_CYRILLIC}ʼ]"
+_CHANGE_OF_SCRIPT = f"[A-Za-z][{_CYRILLIC}]|[{_CYRILLIC}][A-Za-z]"
 # These patterns are anchored at the start of a word to avoid quadratic matching.
-_MIXED = re.compile(
-    rf"(?<![A-Za-z{_CYRILLIC}ʼ])[A-Za-z{_CYRILLIC}ʼ]*(?:[A-Za-z][{_CYRILLIC}]|[{_CYRILLIC}][A-Za-z])[A-Za-z{_CYRILLIC}ʼ]*"
-)
+_MIXED = re.compile(f"(?<!{_ANY_LETTER}){_ANY_LETTER}*(?:{_CHANGE_OF_SCRIPT}){_ANY_LETTER}*")
 """A word in which a Latin and a Cyrillic letter touch: `Podа`."""
 _LONE = re.compile(
-    rf"(?<=[{_CYRILLIC}][ \u00a0,])[aiocyAIOC](?= [{_CYRILLIC}])|(?<=[{_CYRILLIC}], )[aiocyAIOC](?= [{_CYRILLIC}])"
+    rf"(?<=[{_CYRILLIC}][ \u00a0,])[aiocyAIOC](?= [{_CYRILLIC}])"  # after a space or a comma
+    rf"|(?<=[{_CYRILLIC}], )[aiocyAIOC](?= [{_CYRILLIC}])"  # after both
 )
 """A Latin letter in place of a one-letter Ukrainian word: the `i` of `поди i вузли`."""
-_WORD = rf"[{_CYRILLIC}\u0301'’ʼ]"
-_RUSSIAN = re.compile(rf"(?<!{_WORD}){_WORD}*([ыэёъЫЭЁЪ]){_WORD}*")
+_WORD_CHARACTER = rf"[{_CYRILLIC}\u0301'’ʼ]"
+_RUSSIAN = re.compile(rf"(?<!{_WORD_CHARACTER}){_WORD_CHARACTER}*([ыэёъЫЭЁЪ]){_WORD_CHARACTER}*")
 """A word with a letter that Ukrainian lacks: `объект`."""
-_STRESSED = re.compile(rf"(?<!{_WORD}){_WORD}*\u0301{_WORD}*")
+_STRESSED_WORD = re.compile(rf"(?<!{_WORD_CHARACTER}){_WORD_CHARACTER}*\u0301{_WORD_CHARACTER}*")
 _QUOTED = (
     ("«»", re.compile(r"«[^«»]*»")),
     ('""', re.compile(r"\"[^\"]*\"")),
     ("„“", re.compile(r"„[^„“”]*[“”]")),
     ("“”", re.compile(r"“[^„“”]*”")),
 )
-_LETTER = re.compile(rf"[{_CYRILLIC}]")
-_GENDERED = re.compile(r"\A(\{[a-z_]+\}):? (?:\w+ )?(?:є|вважається|стає|стал[аои]|став) (\w+(?:им|ою|ий))\b")
+_CYRILLIC_LETTER = re.compile(rf"[{_CYRILLIC}]")
+_GENDERED = re.compile(
+    r"\A(\{[a-z_]+\}):? (?:\w+ )?"  # a placeholder, and at most one more word
+    r"(?:є|вважається|стає|стал[аои]|став) "  # is, is considered, becomes, became
+    r"(\w+(?:им|ою|ий))\b"  # an adjective with the ending of a gender
+)
 """An adjective that assumes the gender of a placeholder: `{kind} є застарілим` ("is deprecated")."""
 
 
@@ -53,7 +58,7 @@ def check_spelling(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
     for match in _RUSSIAN.finditer(prose):
         yield hit("letter-russian", *match.span(), word=match[0], letter=match[1])
     if "\N{COMBINING ACUTE ACCENT}" in prose:
-        for match in _STRESSED.finditer(prose):
+        for match in _STRESSED_WORD.finditer(prose):
             yield hit("stress-marked", *match.span(), word=match[0])
     yield from _check_quotes(prose)
     if pair.has_placeholders and (gendered := _GENDERED.search(pair.entry.msgstr)):
@@ -70,7 +75,7 @@ def fix_spelling(msgstr: str, msgid: str) -> str:
     apostrophes = _APOSTROPHE.finditer(_mask_prose(MaskedText(msgstr)))
     msgstr = apply_edits(msgstr, [(match, "ʼ") for match in apostrophes])
     msgstr = apply_edits(msgstr, _find_mixed_words(MaskedText(msgstr).prose, msgid))
-    stress_marks = _STRESS.finditer(MaskedText(msgstr).prose)
+    stress_marks = _STRESS_MARK.finditer(MaskedText(msgstr).prose)
     return apply_edits(msgstr, [(match, "") for match in stress_marks])
 
 
@@ -84,16 +89,16 @@ def _mask_prose(text: MaskedText) -> str:
 def _unify_script(word: str) -> str:
     """Return a word in a single script, or unchanged if the intended script is ambiguous."""
     latin = [letter for letter in word if letter.isascii() and letter.isalpha()]
-    cyrillic = [letter for letter in word if _LETTER.match(letter)]
-    may_be_cyrillic = all(letter in _LATIN_ALIKE for letter in latin)
-    may_be_latin = all(letter in _CYRILLIC_ALIKE for letter in cyrillic)
+    cyrillic = [letter for letter in word if _CYRILLIC_LETTER.match(letter)]
+    may_be_cyrillic = all(letter in _CYRILLIC_BY_LATIN for letter in latin)
+    may_be_latin = all(letter in _LATIN_BY_CYRILLIC for letter in cyrillic)
     if may_be_cyrillic and not may_be_latin:
-        return "".join(_LATIN_ALIKE.get(letter, letter) for letter in word)
+        return "".join(_CYRILLIC_BY_LATIN.get(letter, letter) for letter in word)
     # `Podа`: a Ukrainian ending on a Latin name is not a typo.
-    stem = word.rstrip("".join(_CYRILLIC_ALIKE))
+    stem = word.rstrip("".join(_LATIN_BY_CYRILLIC))
     is_inflected_name = stem.isascii() and len(cyrillic) == len(word) - len(stem)
     if may_be_latin and not is_inflected_name:
-        return "".join(_CYRILLIC_ALIKE.get(letter, letter) for letter in word)
+        return "".join(_LATIN_BY_CYRILLIC.get(letter, letter) for letter in word)
     return word
 
 
@@ -102,13 +107,13 @@ def _find_mixed_words(prose: str, source: str) -> Iterator[tuple[re.Match[str], 
     for match in _MIXED.finditer(prose):
         word = match[0]
         corrected = _unify_script(word)
-        looks_latin = all(letter.isascii() or letter in _CYRILLIC_ALIKE for letter in word)
+        looks_latin = all(letter.isascii() or letter in _LATIN_BY_CYRILLIC for letter in word)
         if corrected != word or looks_latin:
             yield match, corrected
     for match in _LONE.finditer(prose):
         # A letter that stands alone in the source too may be copied from it.
         if not re.search(rf"(?<!\w){match[0]}(?!\w)", source):
-            yield match, _LATIN_ALIKE[match[0]]
+            yield match, _CYRILLIC_BY_LATIN[match[0]]
 
 
 def _check_scripts(prose: str, source: str) -> Iterator[Hit]:
@@ -116,7 +121,7 @@ def _check_scripts(prose: str, source: str) -> Iterator[Hit]:
         wrong_letters = [letter for letter, other in zip(match[0], corrected, strict=True) if letter != other]
         if not wrong_letters:
             # There is no safe correction, so name the Cyrillic letters.
-            wrong_letters = [letter for letter in match[0] if _LETTER.match(letter)]
+            wrong_letters = [letter for letter in match[0] if _CYRILLIC_LETTER.match(letter)]
         letters = ", ".join(f"{letter} (U+{ord(letter):04X})" for letter in dict.fromkeys(wrong_letters))
         yield hit("script-mixed", *match.span(), word=match[0], letters=letters)
 
@@ -127,7 +132,7 @@ def _check_quotes(prose: str) -> Iterator[Hit]:
     rest = prose
     for form, pattern in _QUOTED:
         # Nested quotations correctly use „“ inside «», so they are removed with the outer one.
-        if any(_LETTER.search(match[0]) for match in pattern.finditer(rest)):
+        if any(_CYRILLIC_LETTER.search(match[0]) for match in pattern.finditer(rest)):
             forms.append(form)
         rest = pattern.sub(" ", rest)
     if len(forms) > 1:
@@ -136,9 +141,9 @@ def _check_quotes(prose: str) -> Iterator[Hit]:
 
 def _expand_to_word(prose: str, match: re.Match[str]) -> tuple[int, int]:
     start, end = match.span()
-    while start and (_LETTER.match(prose[start - 1]) or prose[start - 1] == "ʼ"):
+    while start and (_CYRILLIC_LETTER.match(prose[start - 1]) or prose[start - 1] == "ʼ"):
         start -= 1
-    while end < len(prose) and (_LETTER.match(prose[end]) or prose[end] == "ʼ"):
+    while end < len(prose) and (_CYRILLIC_LETTER.match(prose[end]) or prose[end] == "ʼ"):
         end += 1
     return start, end
 

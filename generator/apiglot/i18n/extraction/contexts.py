@@ -64,6 +64,7 @@ class Spot(NamedTuple):
 
 def format_place(path: TextPath) -> str:
     """Return the path of a description as in a POT reference, but without the block number."""
+    # Without a block number, a path prints only its owner.
     return str(path.at(1)).rpartition(":")[0]
 
 
@@ -108,7 +109,7 @@ class Contexts:
             self._by_spot.update((Spot(path, wording), entry) for path in entry.paths)
         # A text keeps its context when an address in it changes.
         self._by_masked_spot = {_mask_spot(spot): entry for spot, entry in self._by_spot.items()}
-        self._wordings = {spot.wording for spot in self._by_masked_spot}
+        self._masked_wordings = {spot.wording for spot in self._by_masked_spot}
 
     def __bool__(self) -> bool:
         return bool(self.splits or self._by_spot)
@@ -116,7 +117,7 @@ class Contexts:
     def has_harvested(self, msgids: Iterable[str]) -> bool:
         """Return whether any of some texts has a harvested context at some place."""
         wordings = (mask_addresses(normalize_wording(msgid)) for msgid in msgids)
-        return bool(self._wordings) and not self._wordings.isdisjoint(wordings)
+        return bool(self._masked_wordings) and not self._masked_wordings.isdisjoint(wordings)
 
     def list_harvested(self, paths: Iterable[TextPath], msgids: Sequence[str]) -> tuple[str, ...]:
         """Return the harvested msgctxt of each block of a description, from the first of its paths that has one."""
@@ -145,14 +146,16 @@ class Contexts:
 
     def reassign(self, changes: Mapping[Spot, tuple[str, str]]) -> Contexts:
         """Return a copy with new contexts. `changes` has each spot's msgctxt and msgid; an empty msgctxt clears it."""
-        keys = {spot: (entry.context, entry.text) for spot, entry in self._by_spot.items()} | dict(changes)
-        paths: dict[tuple[str, str], list[str]] = {}
-        for spot, (context, text) in sorted(keys.items()):
+        key_by_spot = {spot: (entry.context, entry.text) for spot, entry in self._by_spot.items()}
+        key_by_spot.update(changes)
+        # The text comes first here, so that the entries are sorted by it.
+        places_by_entry: dict[tuple[str, str], list[str]] = {}
+        for spot, (context, text) in sorted(key_by_spot.items()):
             if context:
-                paths.setdefault((text, context), []).append(spot.place)
+                places_by_entry.setdefault((text, context), []).append(spot.place)
         entries = (
             HarvestedContext(text=text, context=context, paths=tuple(places))
-            for (text, context), places in sorted(paths.items())
+            for (text, context), places in sorted(places_by_entry.items())
         )
         return Contexts(self.splits, entries)
 
@@ -169,8 +172,10 @@ class Contexts:
                 continue
             cleared[spot] = ("", entry.text)
             if successor:
-                moved = format_place(successor) + spot.place.removeprefix(place)
-                assigned[Spot(moved, spot.wording)] = (entry.context, entry.text)
+                repetition = spot.place.removeprefix(place)
+                moved = Spot(format_place(successor) + repetition, spot.wording)
+                assigned[moved] = (entry.context, entry.text)
+        # `assigned` wins where a text moves to a spot that another has left.
         return self.reassign(cleared | assigned) if cleared else self
 
 

@@ -41,8 +41,10 @@ _COMMON_AREA = re.compile(
 _ACRONYMS = frozenset({"aws", "gcp", "http", "ibm", "oci", "sql"})
 _CROSSPLANE_ITSELF = "apiextensions|fn|ops|pkg|protection|secrets"
 _PROVIDER_GROUP = re.compile(
-    rf"(?:(?P<service>[^.]+)\.)??(?!(?:{_CROSSPLANE_ITSELF})\.)(?P<provider>[^.]+)"
-    r"(?:(?P<namespaced>\.m)\.[^.]+\.[^.]+|\.(?:crossplane|upbound)\.io)"
+    r"(?:(?P<service>[^.]+)\.)??"  # `ec2.`; lazy, so that the provider of `aws.m.upbound.io` is not `m`
+    rf"(?!(?:{_CROSSPLANE_ITSELF})\.)(?P<provider>[^.]+)"  # `aws`, but not the `pkg` of `pkg.crossplane.io`
+    r"(?:(?P<namespaced>\.m)\.[^.]+\.[^.]+"  # `.m` and any domain
+    r"|\.(?:crossplane|upbound)\.io)"  # or else one of these two domains
 )
 """The group of a Crossplane provider: `ec2.aws.upbound.io`, and `ec2.aws.m.upbound.io` for its namespaced kinds."""
 
@@ -76,14 +78,17 @@ def translate_group_title(title: str, group: str, folder: str, translate: Callab
     """
     product, derived_title = _name_product(group)
     message = _format_label(folder)
-    # A title that is not the derived one, or that has its own translation, is translated whole.
-    if title.lower() != (derived_title or message).lower() or translate(title) != title:
+    is_given_title = title.lower() != (derived_title or message).lower()
+    # A configured or well-known title is translated whole, and so is one that has its own translation.
+    if is_given_title or translate(title) != title:
         return translate(title)
     translation = translate(message)
     if translation == message:
         return title
-    is_named = product.casefold() in translation.casefold() or product.casefold() == message.casefold()
-    return translation if is_named else f"{translation} ({product})"
+    if not product:
+        return translation
+    names_product = product.casefold() in translation.casefold() or product.casefold() == message.casefold()
+    return translation if names_product else f"{translation} ({product})"
 
 
 def _find_given_title(group: str, config: ConfigFile) -> str:

@@ -108,7 +108,8 @@ def iter_placed_descriptions(api: Api, contexts: Contexts, *, every_use: bool = 
             if every_use or any(contexts.list_harvested([use_path], msgids)):
                 separate_uses.append((use, use_path))
 
-        if not uses or len(separate_uses) < len(uses):
+        has_sharing_use = len(separate_uses) < len(uses)
+        if not uses or has_sharing_use:
             text = add_contexts(described.text, contexts.list_for(path, msgids))
             yield described._replace(text=text)
         for use, use_path in separate_uses:
@@ -118,7 +119,7 @@ def iter_placed_descriptions(api: Api, contexts: Contexts, *, every_use: bool = 
 
 def list_msgids(description: str) -> list[str]:
     """Return the msgid of each block of a description."""
-    return [find_msgid(text) for _, text in _label_blocks(description)]
+    return [find_msgid(text) for _, text in _name_blocks(description)]
 
 
 def find_msgid(text: str) -> str:
@@ -187,9 +188,9 @@ def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
 
 def _iter_blocks(described: Described) -> Iterator[Described]:
     """Yield each block of a description with its own path and label."""
-    labelled = _label_blocks(described.text)
-    for number, (name, text) in enumerate(labelled, 1):
-        label = f"{described.label}, {name}" if len(labelled) > 1 else described.label
+    named_blocks = _name_blocks(described.text)
+    for number, (name, text) in enumerate(named_blocks, 1):
+        label = f"{described.label}, {name}" if len(named_blocks) > 1 else described.label
         if name.startswith("value ") and text[0].islower():
             # The meaning of an enum value continues a sentence that starts with the value: "means that ...".
             label += f"\n{CONTINUES_VALUE}"
@@ -197,15 +198,15 @@ def _iter_blocks(described: Described) -> Iterator[Described]:
 
 
 @lru_cache(maxsize=65536, typed=True)
-def _label_blocks(description: str) -> tuple[tuple[str, str], ...]:
+def _name_blocks(description: str) -> tuple[tuple[str, str], ...]:
     """Return the name and the text of each block. A name is `paragraph 2`, `list item 1` or `value Retain`."""
     counts: dict[str, int] = {}
-    labelled = []
+    named_blocks = []
     for noun, node in iter_translatable(parse_description(description).blocks):
         counts[noun] = counts.get(noun, 0) + 1
         name = noun if noun.startswith("value ") else f"{noun} {counts[noun]}"
-        labelled.append((name, node.text))
-    return tuple(labelled)
+        named_blocks.append((name, node.text))
+    return tuple(named_blocks)
 
 
 def unused_splits(api: Api, splits: Splits) -> tuple[str, ...]:
@@ -264,7 +265,7 @@ PATTERNS = (
     "replace {subresource} of the specified {kind}",
     "watch changes to an object of kind {kind}.",
     "watch changes to an object of kind {kind}. "
-    + _DEPRECATED_WATCH[:-1]
+    + _DEPRECATED_WATCH.removesuffix(".")
     + ", filtered to a single item with the 'fieldSelector' parameter.",
     "watch individual changes to a list of {kind}.",
     "watch individual changes to a list of {kind}. " + _DEPRECATED_WATCH,
@@ -303,14 +304,14 @@ PATTERNS = (
 )
 """Every msgid with a placeholder, in the order in which they are tried."""
 
-_NAMES: Mapping[str, str] = {
+_PLACEHOLDER_REGEXES: Mapping[str, str] = {
     # A kind opens with a capital and has a lower-case letter: "create a PATCH" names no kind.
     "kind": r"(?P<kind>[A-Z][A-Za-z0-9]*?[a-z][A-Za-z0-9]*?)",
     "item": r"(?P<item>[A-Z][A-Za-z0-9]*?[a-z][A-Za-z0-9]*?)",
     "method": r"(?P<method>DELETE|GET|HEAD|OPTIONS|PATCH|POST|PUT)",
     "subresource": r"(?P<subresource>[a-z]+)",
 }
-_EXPLAINED = {
+_PLACEHOLDER_MEANINGS = {
     "kind": "the name of a type, such as Pod",
     "item": "the name of a type, such as Pod",
     "method": "an HTTP method, such as GET",
@@ -319,6 +320,8 @@ _EXPLAINED = {
 _SUFFIXES = ("List", "Spec", "Status", "Condition")
 _ESCAPED_PLACEHOLDER = re.compile(r"\\\{([a-z]+)\\\}")
 """A placeholder such as `{kind}`, after `re.escape`."""
+_ARTICLE_BEFORE_PLACEHOLDER = re.compile(r"(?<![A-Za-z])([aA]) (?=\\\{)")
+"""The article of `a {kind}`, once the braces are escaped."""
 _VARIABLE_PART = re.compile(r"(?:[aA] )?\{[a-z]+\}")
 """A placeholder with its article, which may also be "an": `a {kind}`."""
 _FIXED_PARTS = {msgid: max(_VARIABLE_PART.split(msgid), key=len) for msgid in PATTERNS}
@@ -328,8 +331,8 @@ _FIXED_PARTS = {msgid: max(_VARIABLE_PART.split(msgid), key=len) for msgid in PA
 def _pattern_to_regex(msgid: str) -> str:
     """Return the regular expression of a pattern: `create a {kind}` becomes `create an? (?P<kind>...)`."""
     escaped = re.escape(msgid).replace(r"\ ", " ")
-    with_either_article = re.sub(r"(?<![A-Za-z])([aA]) (?=\\\{)", r"\1n? ", escaped)
-    return _ESCAPED_PLACEHOLDER.sub(lambda match: _NAMES[match[1]], with_either_article)
+    with_either_article = _ARTICLE_BEFORE_PLACEHOLDER.sub(r"\1n? ", escaped)
+    return _ESCAPED_PLACEHOLDER.sub(lambda match: _PLACEHOLDER_REGEXES[match[1]], with_either_article)
 
 
 @cache
@@ -373,7 +376,7 @@ def map_plural_names(names: Iterable[str]) -> dict[str, str]:
 def explain_placeholders(msgid: str) -> str:
     """Return a comment that tells the translator what the placeholders mean."""
     names = dict.fromkeys(re.findall(r"\{([a-z]+)\}", msgid))
-    return ", ".join(f"{{{name}}} is {_EXPLAINED[name]}" for name in names)
+    return ", ".join(f"{{{name}}} is {_PLACEHOLDER_MEANINGS[name]}" for name in names)
 
 
 NamedText = tuple[str, str]
@@ -524,12 +527,12 @@ def combine_messages(
     string, such as `Accepted`, is translated once, as the UI string, which is then listed for that text's locales too.
     """
     texts = {message.key: message for message in api}
-    own_labels = [_join_label(label, texts.get(label.key)) for label in words]
+    project_labels = [_join_label(label, texts.get(label.key)) for label in words]
     built_in_labels = [_join_label(label, texts.get(label.key)) for label in package]
     built_in_keys = {label.key for label in built_in_labels}
-    label_keys = built_in_keys | {label.key for label in own_labels}
+    label_keys = built_in_keys | {label.key for label in project_labels}
 
-    combined = [label for label in own_labels if label.key not in built_in_keys]
+    combined = [label for label in project_labels if label.key not in built_in_keys]
     # `()` means that no locale needs the label, and None that all do.
     combined += [label for label in built_in_labels if label.locales != ()]
     combined += [text for text in texts.values() if text.key not in label_keys]

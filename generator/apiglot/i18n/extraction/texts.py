@@ -70,7 +70,8 @@ class TextPath(Record, frozen=True, kw_only=True, order=True, gc=False):
         return TextPath(owner=self.owner, field=self.field, part=self.part, block=block)
 
     def __str__(self) -> str:
-        if not self.block:
+        is_ui_string = not self.block
+        if is_ui_string:
             return self.owner
         folder, slash, rest = self.owner.partition("/")
         owner = f"{folder}/{_quote_segment(rest)}" if slash and folder in _FOLDERS else _quote_segment(self.owner)
@@ -294,8 +295,8 @@ def _iter_payload_texts(payload: Body | Response, where: TextPath, place: TextPl
         yield Described(payload.description, where, place, label)
     for name, schema in schemas.items():
         yield Described(schema.description, _append_part(where, name), place, f"{label}, {name}")
-        header = name.removeprefix("header.") if name.startswith("header.") else ""
-        is_name = repeats_field_name(schema.title, header) or repeats_operation_id(schema.title, operation_id)
+        repeats_header = name.startswith("header.") and repeats_field_name(schema.title, name.removeprefix("header."))
+        is_name = repeats_header or repeats_operation_id(schema.title, operation_id)
         yield from _iter_schema_texts(schema, _append_part(where, name), place, f"{label}, {name}", is_name=is_name)
     yield from _iter_example_texts(payload.examples, where, place, label)
 
@@ -317,11 +318,12 @@ def _has_generated_title(definition: Definition) -> bool:
     title = str(definition.title)
     if not title:
         return False
-    if not definition.heading:
+    has_own_heading = bool(definition.heading)
+    if not has_own_heading:
         return repeats_type_name(title, definition.name) or repeats_type_name(title, definition.short_name)
     # An inline alternative is named after its title, and not the other way round.
-    last = definition.heading.rpartition(".")[2]
-    return title != last and repeats_field_name(title, last)
+    last_segment = definition.heading.rpartition(".")[2]
+    return title != last_segment and repeats_field_name(title, last_segment)
 
 
 def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> Iterator[Described]:

@@ -37,6 +37,7 @@ def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterat
     if repeated := [name for name in required if columns.count(name) > 1]:
         raise CatalogError(f"the column {repeated[0]!r} appears twice; remove one", where=where, lineno=header_line)
     reader = csv.reader(lines[header_line:], delimiter=delimiter, skipinitialspace=True)
+    # A quoted cell can span lines, so a row is `lines[start:end]`.
     start = header_line
     try:
         for raw_cells in reader:
@@ -75,17 +76,17 @@ def _find_header(lines: list[str], required: Sequence[str], where: str) -> tuple
     declared = _SEP_LINE.match(lines[0]) if lines else None
     declared_delimiter = declared[1].strip('" ') if declared else ""
     delimiters = declared_delimiter + _DELIMITERS
-    missing = list(required)
+    fewest_missing = list(required)
     for lineno, line in enumerate(lines, 1):
         for delimiter in delimiters:
             readable_part = line[: csv.field_size_limit()]  # A longer cell would raise `csv.Error`.
             cells = next(csv.reader([readable_part], delimiter=delimiter, skipinitialspace=True))
             columns = [_normalize_name(cell) for cell in cells]
             missing_here = [name for name in required if name not in columns]
-            missing = min(missing, missing_here, key=len)
-            if not missing:
+            if not missing_here:
                 return lineno, delimiter, columns
-    message = f"the file lacks the column {missing[0]!r}; add a header row with at least {','.join(required)}"
+            fewest_missing = min(fewest_missing, missing_here, key=len)
+    message = f"the file lacks the column {fewest_missing[0]!r}; add a header row with at least {','.join(required)}"
     raise CatalogError(message, where=where)
 
 

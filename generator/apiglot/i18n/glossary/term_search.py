@@ -24,14 +24,17 @@ class TermSearch:
     def __init__(self, term: str, glossary: Glossary, msgids: Iterable[str]) -> None:
         """Decide the term's language: by the glossary, or else by whether one of the `msgids` has it."""
         self._english = _compile_english(term)
-        term = _normalize(term)
-        rows = [row for row in glossary.terms if term in _list_spellings(row)]
-        self._spellings = _compile_spellings(term, rows)
-        self._stems = [compile_stems(row.stems) for row in rows if row.stems and _is_spaced(term)]
+        normalized = _normalize(term)
+        rows = [row for row in glossary.terms if normalized in _list_spellings(row)]
+        self._spellings = _compile_spellings(normalized, rows)
+        self._stems = [compile_stems(row.stems) for row in rows if row.stems and _is_spaced(normalized)]
 
-        is_listed_in_english = any(_normalize(row.en) == term for row in glossary.terms)
-        if is_listed_in_english or rows:
-            self.is_english = is_listed_in_english
+        is_listed_in_english = any(_normalize(row.en) == normalized for row in glossary.terms)
+        is_listed_as_translation = bool(rows)
+        if is_listed_in_english:
+            self.is_english = True
+        elif is_listed_as_translation:
+            self.is_english = False
         else:
             self.is_english = any(map(self._is_in_english, msgids))
 

@@ -22,8 +22,13 @@ COLUMNS = (*REQUIRED_COLUMNS, "pos", "stems", "forbidden", "unless", "note")
 
 WORD_START = r"(?<![^\W\u3040-\u30ff\u3400-\u9fff])"
 """Chinese and Japanese have no spaces, so a word can start after any of their characters."""
-# Nested repetition, backreferences and lookarounds can take exponential time: `(a+)+`, `\1`, `(?=a)`.
-_UNSAFE_PATTERN = re.compile(r"\)\s*[*+{]|[*+}]\s*[*+{]|\\\d|\(\?[^:]")
+_UNSAFE_PATTERN = re.compile(
+    r"\)\s*[*+{]"  # a repeated group: `(a+)+`
+    r"|[*+}]\s*[*+{]"  # two quantifiers in a row: `a{2}+`
+    r"|\\\d"  # a backreference: `\1`
+    r"|\(\?[^:]"  # a lookaround or another special group: `(?=a)`
+)
+"""The constructs with which matching can take exponential time."""
 _MIN_STEM_LENGTH = 3
 _ENDING_LENGTH = 2
 
@@ -156,7 +161,8 @@ def _validate_stems(stems: str, where: str, lineno: int) -> None:
     try:
         # Not `compile_stems`: its character ranges take milliseconds per row, and every command reads the glossaries.
         for word in stems.split():
-            if not word.replace("|", "").isalnum():
+            has_special_characters = not word.replace("|", "").isalnum()
+            if has_special_characters:
                 re.compile(f"(?:{word})")
     except re.error as error:
         message = f"{stems!r} is not a valid regular expression: {error.msg}"

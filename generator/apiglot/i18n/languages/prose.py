@@ -32,7 +32,9 @@ PRODUCTS = frozenset(
 HTTP_REASONS = frozenset(status.phrase for status in HTTPStatus)
 """Reason phrases such as "Unauthorized" may stay in English."""
 
-_QUOTED = re.compile(r"\([^()]*\)|\"[^\"]*\"|[“„][^“”]*[“”]|«[^«»]*»|(?<!\w)'[^']*'|<[^<>]*>|\[[^\[\]]*\]|\{[^{}]*\}")
+_ANY_ENCLOSED_TEXT = re.compile(
+    r"\([^()]*\)|\"[^\"]*\"|[“„][^“”]*[“”]|«[^«»]*»|(?<!\w)'[^']*'|<[^<>]*>|\[[^\[\]]*\]|\{[^{}]*\}"
+)
 """Text in any kind of quotes or brackets."""
 _NAME = re.compile(r"(?<=[\w,:] )[A-Z]\w+(?: (?:(?:and|for|of|the|to) )+[A-Z]\w+)*")
 """A capitalized name inside a sentence: the last three words of `zu den Terms of Service`."""
@@ -40,7 +42,8 @@ _WORD = re.compile(r"(?<![\w./=-])[^\W\d_]+(?![\w/=-]|\.\w)")
 """A word in any script that is no part of a path or an option, such as `a/b` or `--force`."""
 _MIN_WORDS = 3
 _MIN_ENGLISH_SHARE = 0.7
-_MIN_SHARE_ALONE = 0.9
+_MIN_ENGLISH_SHARE_WITHOUT_MARKER = 0.9
+"""A marker is one of `_ONLY_ENGLISH`."""
 _MIN_FUNCTION_SHARE = 0.4
 
 _VERBS = frozenset(
@@ -48,7 +51,8 @@ _VERBS = frozenset(
     "Replace Retrieve Run Search Send Set Show Start Stop Update Upload".split()
 )
 """The title of an operation starts with such a verb, and a name does not."""
-_QUOTED_OR_BRACKETED = re.compile(r"\"[^\"]*\"|(?<!\w)'[^']*'(?!\w)|<[^<>]*>|\{[^{}]*\}|\([^()]*\)")
+_ENCLOSED_LITERAL = re.compile(r"\"[^\"]*\"|(?<!\w)'[^']*'(?!\w)|<[^<>]*>|\{[^{}]*\}|\([^()]*\)")
+"""Text in straight quotes, or in brackets other than the square ones of a link."""
 _PLAIN_WORD = re.compile(r"(?<![\w./=$-])(?:[A-Z]?[a-z]{2,}|[Aa])(?![\w/=-]|\.\w)")
 """An ordinary English word: `Speed`, but not `PodSpec` or `spec.name`."""
 _SHELL_SYNTAX = re.compile(
@@ -68,6 +72,7 @@ _OTHER_SCRIPT = re.compile(r"(?=[^\W\d_])[^\x00-\u036f\u03bc\u1e00-\u1eff\u2100-
 _UNSPACED = re.compile(r"[\u3040-\u30ff\u3400-\u9fff]")
 """A kana or a Chinese character."""
 _UNSPACED_PAIR = re.compile(f"(?=({_UNSPACED.pattern}{{2}}))")
+"""Two such characters. The lookahead lets the matches overlap."""
 _KANA = re.compile(r"[\u3040-\u30ff]")
 _CHARACTERS_PER_WORD = 2
 
@@ -114,15 +119,16 @@ def is_english_prose(prose: str, source: str, vocabulary: frozenset[str] = froze
     known = FUNCTION_WORDS.union(collect_vocabulary([source]))
     function_share = sum(word in FUNCTION_WORDS for word in words) / len(words)
     english_share = sum(word in known or word in vocabulary for word in words) / len(words)
-    if _ONLY_ENGLISH.isdisjoint(words):
+    has_marker = not _ONLY_ENGLISH.isdisjoint(words)
+    if not has_marker:
         # Many languages borrow technical terms, so nearly every word has to be English.
-        return english_share > _MIN_SHARE_ALONE and len(words) > _MIN_WORDS and function_share > 0
+        return english_share > _MIN_ENGLISH_SHARE_WITHOUT_MARKER and len(words) > _MIN_WORDS and function_share > 0
     return english_share >= _MIN_ENGLISH_SHARE or function_share >= _MIN_FUNCTION_SHARE
 
 
 def list_prose_words(prose: str) -> list[str]:
     """Return a text's words in lower case, without quotations, paths, options and capitalized names."""
-    return _WORD.findall(_NAME.sub(" ", _QUOTED.sub(" ", prose)).lower())
+    return _WORD.findall(_NAME.sub(" ", _ANY_ENCLOSED_TEXT.sub(" ", prose)).lower())
 
 
 def collect_vocabulary(texts: Iterable[str]) -> frozenset[str]:
@@ -139,7 +145,7 @@ def list_plain_words(english: str) -> list[str]:
 
 
 def _drop_literals(text: str) -> str:
-    return replace_literals(text, find_literals(text, ("code", "url", "uri"), also=_QUOTED_OR_BRACKETED), " ")
+    return replace_literals(text, find_literals(text, ("code", "url", "uri"), also=_ENCLOSED_LITERAL), " ")
 
 
 def is_prose_of(text: str, written_in: str, locale: str) -> bool:

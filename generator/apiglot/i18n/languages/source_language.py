@@ -99,7 +99,8 @@ def _is_foreign_english(text: str, locale: str) -> bool:
         return True
     if len(text.split()) > 1:
         # A paragraph such as "Valid values:" is translated as the label that it equals.
-        return is_built_in_english(text) or ("", text) in load_built_in_labels(locale).by_key
+        key_without_context = ("", text)
+        return is_built_in_english(text) or key_without_context in load_built_in_labels(locale).by_key
     # One word, such as "Optional.", can belong to several languages.
     return not list_plain_words(text) and is_built_in_english(text)
 

@@ -52,7 +52,7 @@ _PLAIN_WORD = re.compile(r"(?<![\w./-])[A-Z]?[a-z]{2,}(?![\w/-]|\.\w)")
 """An ordinary word: `Order`, but not `SecretsManager` or `example.com`."""
 _NOT_A_TRANSLATION = frozenset({"language-wrong", "commentary-added"})
 """Warnings that leave a reviewer nothing to correct."""
-_DOUBTS = CONTENT_CHECKS | {"term-missing"}
+_DOUBTING_CHECKS = CONTENT_CHECKS | {"term-missing"}
 _MAX_QUOTED = 80
 _MIN_SENTENCE_WORDS = 3
 
@@ -83,7 +83,8 @@ def describe_problems(problems: list[Doubt] | list[Finding]) -> str:
 def parse_answer(text: str, entry: PoEntry) -> Any:
     """Return the translation in a reply, without the code fence or the JSON that models like to wrap it in."""
     blocks = find_fenced_blocks(text)
-    if blocks and blocks[0].text == text:
+    is_fenced = bool(blocks) and blocks[0].text == text
+    if is_fenced:
         text = blocks[0].content.strip()
     value: Any = text
     if _may_be_json(text, entry):
@@ -122,7 +123,7 @@ class AnswerChecker:
         self._limits = limits
         self._memory = memory
         self._vocabulary = collect_vocabulary(mask_source(msgid).prose for _, msgid in context.paths)
-        self._doubts = _DOUBTS - {"english-left"} if context.language == "en" else _DOUBTS
+        self._doubting_checks = _DOUBTING_CHECKS - {"english-left"} if context.language == "en" else _DOUBTING_CHECKS
 
     def check(self, value: Any, entry: PoEntry, chat: Chat) -> MachineDraft:
         """Return the entry with the translation that answers `chat`, which is a string or a list of plural forms.
@@ -132,10 +133,10 @@ class AnswerChecker:
         """
         forms = _list_forms(value, entry)
         for form in forms:
-            self._reject_other_text(form, entry, chat)
+            self._reject_non_translation(form, entry, chat)
 
         answer = replace(entry.as_reviewed(), msgstr=forms[0], plurals=tuple(forms[1:]))
-        doubts = self._judge_if_copy(forms[0], entry)
+        copy_doubts = self._judge_if_copy(forms[0], entry)
 
         # A translator's dismissals were for another text, so they must not excuse this one.
         flags = tuple(flag for flag in answer.flags if not flag.startswith("ignore-"))
@@ -147,8 +148,8 @@ class AnswerChecker:
         if errors:
             raise RejectedError(describe_problems(errors))
 
-        if not doubts:
-            doubts = [Doubt(finding.check, finding.advice) for finding in findings if finding.check in self._doubts]
+        doubtful = [finding for finding in findings if finding.check in self._doubting_checks]
+        doubts = copy_doubts or [Doubt(finding.check, finding.advice) for finding in doubtful]
         return MachineDraft(answer, doubts + self._find_repetition(forms[0], entry))
 
     def _judge_if_copy(self, form: str, entry: PoEntry) -> list[Doubt]:
@@ -161,13 +162,13 @@ class AnswerChecker:
         if self._context.language == language_of(written_in) or not _is_copy(form, entry.msgid):
             return []
         if language_of(written_in) == ENGLISH:
-            return _judge_copy(entry.msgid)
+            return _judge_english_copy(entry.msgid)
         if is_prose_of(entry.msgid, written_in, self._context.locale):
             raise RejectedError(f"the text is still {name_language(written_in)}")
         has_words = len(_PLAIN_WORD.findall(entry.msgid)) > 1
         return [Doubt("english-left", reword_for_source(SAME_AS_ENGLISH, written_in))] if has_words else []
 
-    def _reject_other_text(self, form: str, entry: PoEntry, chat: Chat) -> None:
+    def _reject_non_translation(self, form: str, entry: PoEntry, chat: Chat) -> None:
         """Raise a RejectedError for an echo of the request, a refusal and English prose."""
         quoted = f"(the reply starts with {form[:_MAX_QUOTED]!r})"
         repeats_keys = len(_REQUEST_FIELD.findall(form)) > len(_REQUEST_FIELD.findall(entry.msgid))
@@ -178,8 +179,8 @@ class AnswerChecker:
         if self._context.language == "en" or _is_copy(form, entry.msgid):
             return
         if is_english_prose(MaskedText(form).prose, MaskedText(entry.msgid).prose, self._vocabulary):
-            is_source = language_of(self._context.find_source_locale(entry)) == ENGLISH
-            raise RejectedError(f"the text is {'still' if is_source else 'in'} English {quoted}")
+            has_english_source = language_of(self._context.find_source_locale(entry)) == ENGLISH
+            raise RejectedError(f"the text is {'still' if has_english_source else 'in'} English {quoted}")
 
     def _find_repetition(self, translation: str, entry: PoEntry) -> list[Doubt]:
         """Doubt an answer that repeats one of the examples. Short labels often share a translation."""
@@ -208,7 +209,7 @@ def _is_copy(form: str, msgid: str) -> bool:
     return re.findall(r"\w+", form.lower()) == re.findall(r"\w+", msgid.lower())
 
 
-def _judge_copy(msgid: str) -> list[Doubt]:
+def _judge_english_copy(msgid: str) -> list[Doubt]:
     """Judge an unchanged text: one name is right, a sentence is wrong, and any other phrase is doubtful.
 
     Raises:

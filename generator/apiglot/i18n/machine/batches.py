@@ -62,7 +62,7 @@ class BatchQueue:
     def split(self, batch: Batch) -> None:
         """Queue the parts of a batch that got no usable reply."""
         size = max(len(batch) // _PARTS, 1)
-        # If a batch of this size has worked, the fault is in one of these messages.
+        # Shrink later batches too, unless this size has worked before: the fault is then in one of these messages.
         if len(batch) > self._largest_answered:
             self._size_limit = min(self._size_limit, size)
         parts = [batch[start : start + size] for start in range(0, len(batch), size)]

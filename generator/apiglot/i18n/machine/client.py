@@ -123,7 +123,9 @@ class ChatClient:
             await self._wait_out_pause()
             delay = None
             try:
-                return self._read_reply(await self._post(chat))
+                reply_body = await self._post(chat)
+                self._record_reply(reply_body)
+                return _parse_reply(reply_body, self._endpoint)
             except self._openai.APITimeoutError:
                 problem = f"no reply within {self._endpoint.timeout:g} s; raise --timeout"
                 if not retry_timeouts:
@@ -159,13 +161,15 @@ class ChatClient:
         now = time.monotonic()
         # Requests that were already under way report the same limit. A delay must add a second to count as new.
         remaining = max(self._paused_until - now, 0)
-        if remaining and (delay or 0) < remaining + 1:
+        stated_delay = delay or 0
+        is_paused = remaining > 0
+        if is_paused and stated_delay < remaining + 1:
             return
 
         # Exponential backoff. Beside a stated delay it starts small, and serves only as a lower bound.
         first_backoff = 1 if delay is None else 0.05
         backoff = min(first_backoff * 2 ** len(self._pauses), _MAX_BACKOFF)
-        seconds = max(delay or 0, backoff)
+        seconds = max(stated_delay, backoff)
         if sum(self._pauses) + seconds - remaining > _PATIENCE:
             advice = f"the limit lasts more than {_PATIENCE // 60} minutes, so run the command again later"
             raise EndpointError(f"{problem}; {advice}", where=self._endpoint.base_url) from None
@@ -173,7 +177,8 @@ class ChatClient:
         self._paused_until = now + seconds
         self._on_pause(seconds)
 
-    def _read_reply(self, body: bytes) -> Reply:
+    def _record_reply(self, body: bytes) -> None:
+        """Add a reply to the usage, and reset the backoff for rate limits."""
         self._pauses.clear()
         self._usage.requests += 1
         try:
@@ -182,7 +187,6 @@ class ChatClient:
             tokens = _Tokens()
         self._usage.input_tokens += tokens.prompt_tokens
         self._usage.output_tokens += tokens.completion_tokens
-        return _parse_reply(body, self._endpoint)
 
     async def _post(self, chat: Chat) -> bytes:
         endpoint = self._endpoint
@@ -196,7 +200,8 @@ class ChatClient:
         except self._openai.APIStatusError as error:
             # If the server asks for the newer name of the limit, repeat the request, and use that name from now on.
             wants_newer_name = "max_completion_tokens" in str(error.body) and error.response.is_client_error
-            if not (wants_newer_name and endpoint.max_tokens and limit_field == "max_tokens"):
+            sent_older_name = bool(endpoint.max_tokens) and limit_field == "max_tokens"
+            if not (wants_newer_name and sent_older_name):
                 raise
             self._limit_field = "max_completion_tokens"
             return await self._post(chat)
@@ -231,4 +236,4 @@ def _parse_reply(body: bytes, endpoint: Endpoint) -> Reply:
         return Reply("", f"the reply was cut off at the token limit; {advice}", blames_endpoint=True)
     if choice.finish_reason == "content_filter":
         return Reply("", "the reply was cut off by the server's content filter")
-    return Reply(text, "" if text else "the reply is empty")
+    return Reply(text) if text else Reply("", "the reply is empty")

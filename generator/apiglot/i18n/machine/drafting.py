@@ -36,6 +36,7 @@ from apiglot.i18n.po.entries import (
     EARLIER_SOURCE,
     EARLIER_TRANSLATION,
     REVISED,
+    Catalog,
     PoEntry,
 )
 
@@ -117,18 +118,22 @@ async def request_draft(client: ChatClient, chat: Chat, entry: PoEntry, checker:
     answers = []
     reply = await client.complete(chat)
     try:
-        answers.append(_check_reply(reply, entry, chat, checker))
-        if not answers[0].doubts:
-            return answers[0].entry
-        feedback = f"A check reported: {describe_problems(answers[0].doubts)}\nIf the answer is right, repeat it."
+        first_answer = _check_reply(reply, entry, chat, checker)
+        if not first_answer.doubts:
+            return first_answer.entry
+        answers.append(first_answer)
+        feedback = f"A check reported: {describe_problems(first_answer.doubts)}\nIf the answer is right, repeat it."
     except RejectedError as error:
         feedback = f"That answer was rejected: {error}"
 
+    # A reply without text leaves nothing to correct, so the request is repeated as it was.
+    retry_chat = list(chat)
     if reply.text:
         request = f"{feedback}\nReply with the final translation alone."
-        chat = [*chat, {"role": "assistant", "content": reply.text}, {"role": "user", "content": request}]
+        retry_chat += [{"role": "assistant", "content": reply.text}, {"role": "user", "content": request}]
     try:
-        answers.append(_check_reply(await client.complete(chat), entry, chat, checker))
+        second_reply = await client.complete(retry_chat)
+        answers.append(_check_reply(second_reply, entry, retry_chat, checker))
     except (RejectedError, RequestError):
         if not answers:
             raise
@@ -146,13 +151,18 @@ def _check_reply(reply: Reply, entry: PoEntry, chat: Chat, checker: AnswerChecke
     return checker.check(parse_answer(reply.text, entry), entry, chat)
 
 
+def _counts_as_untranslated(entry: PoEntry, catalog: Catalog) -> bool:
+    """Return whether reading the catalog would clear an entry, as a mere copy of its source text."""
+    [as_read_back] = clear_english_copies(replace(catalog, entries=(entry,))).entries
+    return as_read_back.repeats_source
+
+
 def mark_draft(answer: PoEntry, task: Task, model: str) -> PoEntry:
     """Flag an answer for review, naming the model and quoting the person's translation that it replaces."""
     catalog, original = task
     answer = answer.without_notes(_KEEP_ENGLISH)
     notes = [f"{DRAFT} by {model}."]
-    [as_read_back] = clear_english_copies(replace(catalog, entries=(answer,))).entries
-    if as_read_back.repeats_source:
+    if _counts_as_untranslated(answer, catalog):
         # Without the mark, the text would count as untranslated once it is approved, and be sent again.
         notes += [DOUBTFUL + SAME_AS_ENGLISH, _KEEP_ENGLISH]
     previous = original.previous
@@ -162,7 +172,7 @@ def mark_draft(answer: PoEntry, task: Task, model: str) -> PoEntry:
         # The reviewer knows the text that a person translated, not that of the drafts since.
         previous = sources[0]
         notes += [line for line in original.notes.split("\n") if line.startswith((EARLIER_SOURCE, EARLIER_TRANSLATION))]
-    if previous not in {"", answer.msgid}:
+    if previous and previous != answer.msgid:
         answer = replace(answer, previous=previous)
         notes.append(REVISED)
     lines = [" ".join(note.split()) for note in notes]

@@ -49,7 +49,11 @@ If "plural_forms" is present, the translation is a JSON array with one string fo
 _SOURCE_KEY = 'In the JSON, "english" always holds the source text, in its own language. Never translate that value.\n'
 _PARTICLES = "\nWrite a particle that follows a placeholder inside it, as in {kind|을를}. The pairs are: "
 _STYLE = "\n\nFollow these style notes. Where they disagree, the later one wins.\n"
-_DEEP_PATH = re.compile(r"^\S+/\S+ (\w+)(?:\.\w+)+((?:\.\w+){3})(?=[ ,]|$)")
+_DEEP_PATH = re.compile(
+    r"^\S+/\S+ (\w+)"  # the group, the version and the kind
+    r"(?:\.\w+)+"  # the fields to leave out
+    r"((?:\.\w+){3})(?=[ ,]|$)"  # the last three fields
+)
 """Captures `Lamp` and `.a.b.c` in `light/v1 Lamp.spec.a.b.c (string)`."""
 _EXAMPLE_COUNTS = 3
 _EXAMPLE_WORDS = 120
@@ -164,7 +168,9 @@ class Prompter:
     def _describe_neighbour(self, key: MessageKey, offset: int, batch: Sequence[str]) -> dict[str, str]:
         """Return the previous (-1) or next (1) block of a message's description, unless the batch has it anyway."""
         place, _, number = self._context.path(key).rpartition(":")
-        neighbour = self._blocks[place].get(int(number) + offset) if place in self._blocks else None
+        if place not in self._blocks:
+            return {}
+        neighbour = self._blocks[place].get(int(number) + offset)
         if neighbour is None:
             return {}
         _, msgid = neighbour
@@ -175,7 +181,8 @@ class Prompter:
 
 def describe_context(entry: PoEntry) -> str:
     """Return where a message appears. A deep field path keeps only its kind and its last three fields."""
-    return "; ".join(filter(None, (entry.msgctxt, _DEEP_PATH.sub(r"\1..\2", entry.comment))))
+    comment = _DEEP_PATH.sub(r"\1..\2", entry.comment)  # `Lamp...a.b.c (string)`
+    return "; ".join(filter(None, (entry.msgctxt, comment)))
 
 
 def _describe_term(row: Term) -> dict[str, str]:

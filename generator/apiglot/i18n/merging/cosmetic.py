@@ -12,7 +12,7 @@ from collections import Counter
 from apiglot.i18n.merging.addresses import mask_addresses, pair_addresses, replace_addresses
 from apiglot.text.literals import find_literals
 
-_FINAL = re.compile(r"(?<![\s.,;:!?])[.,;:!?]+\s*\Z")
+_FINAL_PUNCTUATION = re.compile(r"(?<![\s.,;:!?])[.,;:!?]+\s*\Z")
 """Punctuation after a space is a value, as in `The separator is ;`."""
 _WORD = re.compile(r"[A-Za-z0-9_]+")
 _QUOTATION = re.compile(r"\"[^\"]*\"|“[^“”]*”|(?<!\w)'[^']*'(?!\w)")
@@ -28,7 +28,7 @@ def is_cosmetic_change(old: str, new: str, field: str = "") -> bool:
 
 def normalize_wording(text: str) -> str:
     """Return a text without its case, spacing and final punctuation."""
-    return _normalize(text, "")
+    return _normalize(text, field="")
 
 
 def changes_literal(old: str, new: str) -> bool:
@@ -45,7 +45,7 @@ def _starts_with_literal(text: str) -> bool:
 
 
 def _normalize(text: str, field: str) -> str:
-    return " ".join(_FINAL.sub("", _unquote_field(text, field)).casefold().split())
+    return " ".join(_FINAL_PUNCTUATION.sub("", _unquote_field(text, field)).casefold().split())
 
 
 def _unquote_field(text: str, field: str) -> str:
@@ -71,6 +71,7 @@ def carry_translation(msgstr: str, old: str, new: str, field: str = "") -> str |
     addresses = pair_addresses(old, new)
     if addresses is None:
         return None
+    # Update the addresses first, so that the old and the new text have the same words in the same order.
     msgstr = replace_addresses(msgstr, addresses)
     old = replace_addresses(old, addresses)
     respelled = _respell(msgstr, old, new, field)
@@ -102,12 +103,14 @@ def _respell(msgstr: str, old: str, new: str, field: str) -> str | None:
     translation_words = set(_WORD.findall(msgstr))
     old_with_bare_field = _unquote_field(old, field)
     quoted_words = set(_WORD.findall(" ".join(_list_literals(old_with_bare_field))))
+    word_pairs = list(zip(old_words, new_words, strict=True))
     if _respells_only_first_use(old_words, new_words) and not _starts_with_literal(old_with_bare_field):
         # As in "Verbs is a list of Verbs": the first word names the field, whatever the later one means.
-        msgstr = _respell_opening(msgstr, old_words.pop(0), new_words.pop(0))
-    pairs = set(zip(old_words, new_words, strict=True))
-    spelling_counts = Counter(word for word, _ in pairs)
-    changed_pairs = [(word, spelling) for word, spelling in pairs if word != spelling]
+        msgstr = _respell_opening(msgstr, old_words[0], new_words[0])
+        del word_pairs[0]  # The loop below handles the other words.
+    distinct_pairs = set(word_pairs)
+    spelling_counts = Counter(word for word, _ in distinct_pairs)
+    changed_pairs = [(word, spelling) for word, spelling in distinct_pairs if word != spelling]
 
     changes = {}
     for word, spelling in changed_pairs:
@@ -122,6 +125,7 @@ def _respell(msgstr: str, old: str, new: str, field: str) -> str | None:
             changes[word] = spelling
         elif word != _leading_field(old, field):
             # In a language with Latin letters, this may be a word of its own, such as the German "Name".
+            # Only the name of the field itself is safe to leave as it is.
             return None
     return _WORD.sub(lambda match: changes.get(match[0], match[0]), msgstr)
 

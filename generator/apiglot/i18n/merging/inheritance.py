@@ -101,7 +101,8 @@ def _carry(candidate: _Candidate, message: Message) -> Inheritance | None:
     # A draft for the old msgid becomes a draft for the new one. An outdated entry keeps its previous msgid.
     previous = message.msgid if old.previous == old.msgid else old.previous
     carried = carry_record(old, replace(old, msgid=message.msgid, msgstr=msgstr, previous=previous))
-    if old.translated and old.msgctxt.startswith(HARVESTED) and old.msgctxt != message.msgctxt:
+    leaves_harvested_context = old.msgctxt.startswith(HARVESTED) and old.msgctxt != message.msgctxt
+    if old.translated and leaves_harvested_context:
         # It was harvested for some places only, and the new message can have others.
         doubtful = record_text(carried.as_fuzzy(), message.msgid, "person").with_notes(_FOR_OTHER_PLACES)
         return _make_inheritance(old, doubtful, message, is_carried=False)

@@ -36,13 +36,16 @@ _STATES_DEFAULT = re.compile(r"\bdefault(?:s|ed)? (?:to|is|value|of)\b|\bby defa
 """Matches `Defaults to` and `by default`, but not `the default speed`."""
 _LITERAL = r"[`\"'“]*(?P<value>[\w/*-][\w./*:-]*(?<![.:]))[`\"'”]*"
 """A word with or without quotes, such as `"xfs"` or `/tmp`, but not the full stop after it."""
-_DEFAULT_VALUE = (
-    re.compile(rf"\bdefault(?:s|ed)?(?: \w+)??(?: to| is| of| will be|:| =) {_LITERAL}", re.IGNORECASE),
-    re.compile(
-        rf"(?<![^\s(]){_LITERAL},? (?:\(default\)|\(the default\)|by default|(?:which )?is the default)", re.IGNORECASE
-    ),
+_VALUE_AFTER_DEFAULT = re.compile(
+    rf"\bdefault(?:s|ed)?(?: \w+)??(?: to| is| of| will be|:| =) {_LITERAL}", re.IGNORECASE
 )
-"""The value follows the word, as in `Defaults to Quiet`, or precedes it, as in `Quiet (default)`."""
+"""Matches `Defaults to Quiet` and, with one more word, `default mode is Quiet`."""
+_WORD_START = r"(?<![^\s(])"
+"""At the start of the text, or after a space or an opening parenthesis."""
+_VALUE_BEFORE_DEFAULT = re.compile(
+    rf"{_WORD_START}{_LITERAL},? (?:\(default\)|\(the default\)|by default|(?:which )?is the default)", re.IGNORECASE
+)
+"""Matches `Quiet (default)` and `Quiet, which is the default`."""
 _QUOTED_DEFAULT = re.compile(r"\bdefaults? (?:to|is) ([\"'])(?P<value>[^\"']+)\1", re.IGNORECASE)
 """A default that may have spaces: `Defaults to "no limit"`."""
 _CLAUSE_END = re.compile(r"[,;)\uff0c\uff1b\uff09]")
@@ -56,14 +59,14 @@ def check_default(
     if "default" not in english.lower:
         return
     known_values = field_values | schema.defaults
-    words = WORDS.get(context.language)
-    default_words = list(re.finditer(words.default, translation.lower)) if words else []
+    vocabulary = WORDS.get(context.language)
+    default_words = list(re.finditer(vocabulary.default, translation.lower)) if vocabulary else []
 
     for default in _find_stated_defaults(english, known_values, schema):
         yield from _check_default_value(default, known_values, passage, default_words)
     yield from _check_quoted_default(passage, known_values)
 
-    if words and not default_words:
+    if vocabulary and not default_words:
         statement = _STATES_DEFAULT.search(english.prose)
         if statement and _needs_word_for_default(passage, context):
             yield hit("default-missing", translation.start, translation.end, word=statement[0])
@@ -73,7 +76,7 @@ def _find_stated_defaults(english: SentenceRange, known_values: frozenset[str], 
     """Return the literal values that the English calls the default. For "Defaults to 30s", that is 30."""
     literals = []
     numbers = []
-    for pattern in _DEFAULT_VALUE:
+    for pattern in (_VALUE_AFTER_DEFAULT, _VALUE_BEFORE_DEFAULT):
         for match in pattern.finditer(english.raw):
             value = fold_boolean(match["value"])
             if value in known_values or value in NULLS:
@@ -106,7 +109,7 @@ def _find_confusable_numbers(default: str, english: str, translation: str) -> fr
     """Return the numbers that could replace a default without `number-different` noticing."""
     numbers = re.findall(r"-?\b[0-9]+", english)
     if len(default) == 1:
-        # That check reports a new number, but lets 0, 1 and 2 pass.
+        # `number-different` reports a new number, but lets 0, 1 and 2 pass.
         numbers += _SMALL_NUMBER.findall(translation)
     return frozenset(numbers)
 

@@ -30,12 +30,14 @@ from apiglot.i18n.checks.meaning.vocabulary import (
 
 _NOT = re.compile(r"\b(?:not|cannot|never|neither|unless|without|none|no)\b(?!-)|\b[a-z]+n['’]t\b")
 """A plain English negation: `never`, `doesn't`, but not `no-op`."""
-_VALUE = re.compile(
-    r"""["'](?i:none|never|no)["']|(?<=.)\b(?:None|Never)\b(?! of)|^(?:None|Never)(?= ?[:,-]| (?:means|indicates)\b)"""
+_NEGATIVE_VALUE = re.compile(
+    r"""["'](?i:none|never|no)["']"""  # in quotes: `"no"`
+    r"|(?<=.)\b(?:None|Never)\b(?! of)"  # capitalized inside the text: `set to Never`, but not `None of them`
+    r"|^(?:None|Never)(?= ?[:,-]| (?:means|indicates)\b)"  # explained at its start: `Never: ...`, `None means`
 )
 """`None` and `Never` as values of a field, which stay in English."""
 _QUOTED = re.compile(r'"([^"]+)"')
-_NEUTRAL = re.compile(
+_NEUTRAL_IDIOM = re.compile(
     r"\bor not\b|\bnot only\b|\bnot just\b|\bno (?:more|less|later|fewer|earlier|sooner|longer|greater|larger) than\b"
     r"|\bnot (?:later|earlier|sooner) than\b"
     r"|\bno matter\b|\bnot necessarily\b|\bif not\b(?=,)|\bnot (?:be )?up.to.date\b"
@@ -45,7 +47,7 @@ _IMPLIED = re.compile(
     r"(?<![\w.-])(?:(?<!be )unset|un(?:specified|defined|known|available|used|able|supported)|invalid|absent"
     r"|immutable)(?![\w-])"
 )
-"""Words whose translation needs a negative word."""
+"""Words whose translation needs a negative word: `if unset`, but not `may be unset` or `is-invalid`."""
 _IF_NOT_SET = re.compile(r"\b(?:if|when)(?: \w+){0,3} (?:not |un)(?:set|specified|provided|given)\b")
 """Matches `if unset` and `when the field is not specified`."""
 _NEGATED_COMPARISON = re.compile(rf"(?:\bnot|\bcannot|\bnever|n['’]t) (?:be )?(?:{COMPARISONS['en'].pattern.pattern})")
@@ -59,8 +61,13 @@ _NEGATED_VERB = re.compile(
 """Matches `cannot be updated` and `does not turn`, but not `must not be empty`."""
 _NAME = re.compile(r"\b\w*[a-z][A-Z]\w*")
 """A name with an inner capital, such as `nonResourceURLs`, whose prefix negates nothing."""
-_PREFIXED = re.compile(r"\b(?:un(?!der|i[oqtx]|til|less)|non(?!e\b)|in(?=valid|active|co[mn][ps]|suff)|im(?=mut|poss))")
-"""Prefixes that a translation usually keeps: that of `unhealthy`, but not the start of `under` or `unit`."""
+_PREFIXED = re.compile(
+    r"\b(?:un(?!der|i[oqtx]|til|less)"  # `unhealthy`, but not `under`, `unit`, `until` or `unless`
+    r"|non(?!e\b)"  # `nonzero`, but not `none`
+    r"|in(?=valid|active|co[mn][ps]|suff)"  # `inactive`, `incomplete`, `inconsistent`, `insufficient`
+    r"|im(?=mut|poss))"  # `immutable`, `impossible`
+)
+"""Negative prefixes, which a translation usually keeps."""
 _MAY_BECOME_NEGATION = re.compile(
     r"\b(?:not|no|cannot|never|neither|nor|unless|without|none|nothing|only|otherwise|until|before|rather|instead|less"
     r"|least|most|fewer|than|within|limit\w*|exceed\w*|empty|blank|absent|absence|zero|free|fixed|constant|except\w*|exclu\w+"
@@ -104,8 +111,8 @@ def _find_negations(english: SentenceRange, translation: SentenceRange) -> list[
         return []
     # A quoted message, such as "no such key", may stay in English.
     prose = _QUOTED.sub(lambda quoted: " " if quoted[1] in translation.prose else quoted[0], english.prose)
-    without_values = _VALUE.sub(" ", prose).lower()
-    without_idioms = _NEUTRAL.sub(" ", without_values)
+    without_values = _NEGATIVE_VALUE.sub(" ", prose).lower()
+    without_idioms = _NEUTRAL_IDIOM.sub(" ", without_values)
     negations = _NOT.findall(without_idioms)
     # After another negation, "neither" only repeats it.
     return negations[:1] + [word for word in negations[1:] if word != "neither"]
@@ -134,7 +141,7 @@ def _has_lost_negation(negations: int, english: SentenceRange, translation: Sent
         return True
 
     # "Cannot be updated" needs a plain negation or a prohibition; an adjective with a prefix does not negate a verb.
-    without_values = _VALUE.sub(" ", english.prose).lower()
+    without_values = _NEGATIVE_VALUE.sub(" ", english.prose).lower()
     negated_verbs = len(_NEGATED_VERB.findall(without_values))
     prohibitions = len(re.findall(words.prohibition, text))
     return denials + bounds + prohibitions < negated_verbs
@@ -192,4 +199,5 @@ def _find_denial(translation: SentenceRange, words: MeaningWords) -> re.Match[st
         return None
     # Spaces of the same length keep the position of the match right.
     without_idioms = re.sub(words.idioms, lambda match: " " * len(match[0]), translation.lower)
+    # Chinese and Japanese have denials inside ordinary words, so they have a narrower pattern for this purpose.
     return re.search(words.reversal or words.denial, without_idioms)

@@ -51,7 +51,9 @@ _MULTIPLIERS = {
 _MYRIAD = 10**4
 MULTIPLIER = f"[{''.join(_MULTIPLIERS)}]"
 """A pattern for an East Asian multiplier."""
-_HAN_NUMERAL = re.compile(f"(?<![0-9])(?<![0-9] )[{''.join(_HAN_DIGITS)}十][{''.join(_HAN_DIGITS)}十百千万萬亿億]*")
+_HAN_UP_TO_TEN = "".join(_HAN_DIGITS) + "十"
+_NOT_AFTER_DIGIT = "(?<![0-9])(?<![0-9] )"
+_HAN_NUMERAL = re.compile(f"{_NOT_AFTER_DIGIT}[{_HAN_UP_TO_TEN}][{_HAN_UP_TO_TEN}百千万萬亿億]*")
 """Matches `一万五千`, but not the multiplier of `5万`."""
 _NUMERAL_PART = re.compile(rf"[0-9]+(?:\.[0-9]+)?|{MULTIPLIER}")
 

@@ -34,21 +34,29 @@ from apiglot.i18n.checks.pair import MaskedText, Pair, to_ascii_digits
 from apiglot.text.inline import MASK
 
 _DIGIT = re.compile("[0-9]")
+_OUTSIDE_NAME = r"(?<![A-Za-z0-9_])(?<![0-9]\.)"  # not the digits of `IPv4` or `v1.33`
+_INSIDE_DURATION = r"(?<=[0-9][hms])"  # before the 30 of `1h30m`
+_SPACED_DIGITS = r"[0-9]{1,3}(?>(?:[ \u00a0\u202f'][0-9]{3})+)(?![0-9])"  # `1 000 000`, `1'000`
+_PUNCTUATED_DIGITS = r"[0-9]++(?>(?:[.,][0-9]++)*)"  # `15`, `1,000.5`
+_MYRIADS = (
+    rf" ?{MULTIPLIER}+"  # the 万 of `5万`
+    rf"(?: ?[0-9]{{1,4}}{MULTIPLIER}+)*"  # the 2천만 of `1억 2천만`
+    r"(?: ?[0-9],?[0-9]{3}(?![0-9])|[0-9]{1,3})?"  # the 5000 of `1万5000`, or the 50 of `1万50`
+)
+_UNIT = r"%|(?:[KMGTPE]i?B?|ms|us|ns|[smhdkn])(?![A-Za-z])"  # of `5%`, `10Gi` or `30s`
 _NUMBER = re.compile(
-    # Digits in a name (IPv4, v1beta1) are not a number, but the second part of 1h30m is.
-    r"(?:(?<![A-Za-z0-9_])(?<![0-9]\.)|(?<=[0-9][hms]))"
-    # Groups of three, as in 1 000 000, or digits with dots and commas, as in 1,000.5.
-    r"(?P<digits>[0-9]{1,3}(?>(?:[ \u00a0\u202f'][0-9]{3})+)(?![0-9])|[0-9]++(?>(?:[.,][0-9]++)*))"
-    # The rest of 5万, 1万5000 and 1억 2천만.
-    rf"(?P<myriads> ?{MULTIPLIER}+(?: ?[0-9]{{1,4}}{MULTIPLIER}+)*(?: ?[0-9],?[0-9]{{3}}(?![0-9])|[0-9]{{1,3}})?)?"
-    r"(?P<unit>%|(?:[KMGTPE]i?B?|ms|us|ns|[smhdkn])(?![A-Za-z]))?"
+    f"(?:{_OUTSIDE_NAME}|{_INSIDE_DURATION})"
+    f"(?P<digits>{_SPACED_DIGITS}|{_PUNCTUATED_DIGITS})"
+    f"(?P<myriads>{_MYRIADS})?(?P<unit>{_UNIT})?"
 )
 _CERTAIN_MULTIPLIER = re.compile("[万萬亿億억]|[십백천]만")
 """The others may start a word, as in 千字节 (kilobyte), or be a particle, as in 443만 (only 443)."""
 _GROUPED = re.compile(r"[1-9][0-9]{0,2}(?:[^0-9][0-9]{3})+")
 """Digits in groups of three: `1,000,000`, `1 000`."""
-_ARTICLE = re.compile(r"(?<![0-9.,])1(?= ?(?:つ|[^\W\d]{1,8} ?(?:あたり|当たり|ごと|につき|ずつ)|[가-힣]{1,4}당))")
-"""A 1 that is grammar, not a quantity: 1 ページあたり is "per page"."""
+_JAPANESE_PER_NOUN = r"[^\W\d]{1,8} ?(?:あたり|当たり|ごと|につき|ずつ)"
+_KOREAN_PER_NOUN = "[가-힣]{1,4}당"
+_ARTICLE = re.compile(f"(?<![0-9.,])1(?= ?(?:つ|{_JAPANESE_PER_NOUN}|{_KOREAN_PER_NOUN}))")
+"""A 1 that is grammar, not a quantity: 1つ is "a", and 1 ページあたり and 1페이지당 are "per page"."""
 _VERSION = re.compile(r"(?<![A-Za-z0-9_])v\d+(?:\.\d+)*(?:(?:alpha|beta)\d+)?(?![A-Za-z0-9_])")
 """Matches `v1.33` and `v2beta1`."""
 _DECIMAL = re.compile(r"[0-9]+(?:\.[0-9]+)?")
@@ -91,25 +99,23 @@ class _Side(NamedTuple):
 
     text: str
     prose: str
-    words: Counter[str]
-    """The numbers that the prose spells out."""
-    spelled: set[str]
-    """Those, and the numbers that other words imply."""
+    spelled: Counter[str]
+    """The numbers that the text spells out: 3 for "three"."""
+    spelled_or_implied: set[str]
+    """Also the numbers that other words imply: 2 for "twice"."""
 
 
 def check_numbers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a replaced number as an error, and a missing or added number or version as a warning."""
     source = _read_source(pair.source)
     has_digits = _DIGIT.search(pair.source.prose) or _DIGIT.search(pair.translation.prose)
-    if not has_digits and source.words.keys() <= _OFTEN_WORDS:
+    if not has_digits and source.spelled.keys() <= _OFTEN_WORDS:
         return
     translation = _read_side(pair.translation, may_be_english=context.language == "en")
-    # A number that the other text spells out is neither missing nor added.
-    missing = _find_unmatched(source.prose, translation.text)
-    missing = [number for number in missing if number.readings.isdisjoint(translation.spelled - _OFTEN_WORDS)]
-    added = _find_unmatched(translation.prose, source.text)
-    added = [number for number in added if number.readings.isdisjoint(source.spelled)]
-    dropped = [number for number in missing if number.digits not in _OFTEN_WORDS]
+    missing = _find_unmatched(source.prose, translation.text, translation.spelled_or_implied - _OFTEN_WORDS)
+    added = _find_unmatched(translation.prose, source.text, source.spelled_or_implied)
+    certainly_missing = [number for number in missing if number.digits not in _OFTEN_WORDS]
+    can_read_number_words = context.language == "en" or context.language in WORDS
 
     if missing and added:
         what = f"{_join(missing)} became {_join(added)}; use the number that the English has"
@@ -118,9 +124,9 @@ def check_numbers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     elif added and not pair.implies_count:
         what = f"the English has no {_join(added)}; check the number"
         yield hit("number-different", added[0].start, added[0].end, what=what).as_warning()
-    elif dropped:
-        yield hit("number-different", what=f"{_join(dropped)} is missing; add it").as_warning()
-    elif context.language == "en" or context.language in WORDS:
+    elif certainly_missing:
+        yield hit("number-different", what=f"{_join(certainly_missing)} is missing; add it").as_warning()
+    elif can_read_number_words:
         yield from _check_number_words(source, translation)
     yield from _check_versions(source.prose, translation.text)
 
@@ -141,7 +147,7 @@ def _read_source(text: MaskedText) -> _Side:
 def _check_number_words(source: _Side, translation: _Side) -> Iterator[Hit]:
     """Report a number in words that gave way to another. One that is only dropped may have counted a list."""
     in_source, in_translation = _count_numbers(source), _count_numbers(translation)
-    lost = source.words.keys() - _OFTEN_WORDS - in_translation.keys() - translation.spelled
+    lost = source.spelled.keys() - _OFTEN_WORDS - in_translation.keys() - translation.spelled_or_implied
     gained = (in_translation - in_source).keys() - _OFTEN_WORDS
     if lost and gained:
         what = f"{min(lost)}, in words, became {min(gained)}; check the number"
@@ -149,7 +155,7 @@ def _check_number_words(source: _Side, translation: _Side) -> Iterator[Hit]:
 
 
 def _count_numbers(side: _Side) -> Counter[str]:
-    numbers = side.words.copy()
+    numbers = side.spelled.copy()
     for match in _NUMBER.finditer(side.text):
         numbers.update(_read_number(match).readings)
     return numbers
@@ -185,8 +191,10 @@ def _is_converted(translated: _Number, source_numbers: list[_Number], source: st
 def _read_duration(number: _Number, text: str) -> list[float]:
     """Return the possible values of a number in milliseconds; none if it has no unit of time."""
     languages = ("en",) if text.isascii() else ("en", *WORDS)
-    units = (find_unit_after(text, number.end, language) for language in languages)
-    unit = number.unit or next(filter(None, units), "")
+    unit = number.unit
+    for language in languages:
+        if not unit:
+            unit = find_unit_after(text, number.end, language)
     if unit not in _MILLISECONDS:
         return []
     return [value * _MILLISECONDS[unit] for value in number.values]
@@ -222,10 +230,14 @@ def _read_myriads(match: re.Match[str]) -> _Number:
     return _Number(numeral, match["unit"] or "", *match.span(), frozenset({read_numeral(numeral)}), parts)
 
 
-def _find_unmatched(prose: str, other_text: str) -> list[_Number]:
-    """Return the numbers in some prose that appear nowhere in the other text, not even in code or a name."""
+def _find_unmatched(prose: str, other_text: str, in_words: set[str]) -> list[_Number]:
+    """Return the numbers in some prose that appear nowhere in the other text, not even in code or a name.
+
+    `in_words` are the numbers that the other text has without digits.
+    """
     others = _index_by_reading(other_text)
-    return [number for number in _find_numbers(prose) if not _is_among(number, others)]
+    not_in_digits = [number for number in _find_numbers(prose) if not _is_among(number, others)]
+    return [number for number in not_in_digits if number.readings.isdisjoint(in_words)]
 
 
 def _index_by_reading(text: str) -> dict[str, list[_Number]]:

@@ -101,6 +101,7 @@ def check_placement(pair: Pair, passages: Sequence[AlignedSentences], context: C
     """Report a lost or added minus sign, and two numbers that changed places."""
     whole = whole_passage(pair)
     english, translation = whole.source, whole.translation
+    # `raw` has the numbers in code spans, and `prose` has local digits as ASCII ones.
     if not _NUMBER.search(english.raw + english.prose):
         return
     yield from _check_lost_signs(english, translation, context.language)

@@ -32,8 +32,9 @@ _SYMBOL = re.compile(rf"(?<=[0-9])(?:{'|'.join(_SYMBOLS)})(?![a-z])")
 _SHORT_UNITS = {"мс": "millisecond", "с": "second", "хв": "minute", "год": "hour"}
 """The Ukrainian abbreviations."""
 _SHORT_UNIT = re.compile(rf"(?:{'|'.join(_SHORT_UNITS)})\b")
-_ENGLISH_UNIT = re.compile(rf"\b(?<!the )(?!seconds is )({'|'.join(unit.partition('-')[2] for unit in _UNITS)})s?\b")
-"""The unit in `5 seconds`, but not the ordinal in `the second blade`."""
+_ENGLISH_UNIT_NAMES = "|".join(unit.partition("-")[2] for unit in _UNITS)
+_ENGLISH_UNIT = re.compile(rf"\b(?<!the )(?!seconds is )({_ENGLISH_UNIT_NAMES})s?\b")
+"""The unit in `5 seconds`, but not the ordinal in `the second blade` or the field in `seconds is the delay`."""
 _NUMBER_BEFORE = re.compile(r"([0-9]+)\W?\Z")
 _HAN_OR_KANA = re.compile("[\u3040-\u30ff\u3400-\u9fff]")
 _ALSO_IN_OTHER_WORDS = frozenset({"分", "時間", "日", "天", "周", "週", "月", "年", "位"})
@@ -41,9 +42,13 @@ _ALSO_IN_OTHER_WORDS = frozenset({"分", "時間", "日", "天", "周", "週", "
 _HANGUL = re.compile("[가-힣]")
 _MIN_STEM = 5
 
-_SIGN = re.compile(r"(?<![-=<>])(?:[<>]=|[≤≥]|[<>](?= ?-?[0-9])|(?<= )[<>](?= ))")
-"""The sign in `<= 900`, `>0` or `a < b`, but not in `<name>` or `a -> 1`."""
-_SIGNS = {"≤": "<=", "≥": ">="}
+_SIGN = re.compile(
+    r"(?<![-=<>])"  # not the end of an arrow: `a -> 1`
+    r"(?:[<>]=|[≤≥]"  # `<= 900`
+    r"|[<>](?= ?-?[0-9])"  # before a number: `>0`
+    r"|(?<= )[<>](?= ))"  # between spaces: `a < b`, but not `<name>`
+)
+_ASCII_SIGNS = {"≤": "<=", "≥": ">="}
 _NEGATED = {">": "<=", ">=": "<", "<": ">=", "<=": ">"}
 
 
@@ -119,8 +124,10 @@ def _compile_units(language: str) -> re.Pattern[str]:
 def _match_inflected(name: str) -> str:
     """Return a pattern for the name of a unit with any short ending, by the rules of its script."""
     if name in _ALSO_IN_OTHER_WORDS:
-        # After a number (5分), or as the stated unit (分単位, 单位为分).
-        return rf"(?<=[0-9]) ?{name}|(?<![部区自十]){name}(?=[数數）)]|[为為]?[単单單]位)|(?<=[单單]位[为為是]){name}"
+        after_number = f"(?<=[0-9]) ?{name}"  # 5分
+        before_unit_marker = f"(?<![部区自十]){name}(?=[数數）)]|[为為]?[単单單]位)"  # 分単位, 日数, (分); not 部分
+        after_unit_marker = f"(?<=[单單]位[为為是]){name}"  # 单位为分: "the unit is minutes"
+        return f"{after_number}|{before_unit_marker}|{after_unit_marker}"
     if _HAN_OR_KANA.match(name):
         return f" ?{re.escape(name)}"
     if _HANGUL.match(name):
@@ -150,28 +157,37 @@ def _check_comparisons(english: SentenceRange, translation: SentenceRange, langu
     in_english = _find_comparisons(english, COMPARISONS["en"])
     if not in_english:
         return
-    added = _find_comparisons(translation, COMPARISONS.get(language))
-    missing = []
-    for comparison in in_english:
-        same = next((other for other in added if other.agrees_with(comparison)), None)
-        if same:
-            added.remove(same)
-        else:
-            missing.append(comparison)
+    in_translation = _find_comparisons(translation, COMPARISONS.get(language))
+    missing, added = _cancel_agreeing(in_english, in_translation)
 
     # Without a number, "more than one" may well become "at least two".
-    is_exact = bool(re.search(r"\b[0-9]|\bzero\b", english.lower))
+    has_number = bool(re.search(r"\b[0-9]|\bzero\b", english.lower))
     for original in missing:
         for translated in added:
             # The first character of a relation is its direction.
-            if is_exact or original.relation[0] != translated.relation[0]:
+            if has_number or original.relation[0] != translated.relation[0]:
                 span = translation.locate(translated.match)
                 yield hit("comparison-different", *span, wanted=original.match[0], found=translated.match[0])
                 return
 
 
+def _cancel_agreeing(
+    in_english: list[_Comparison], in_translation: list[_Comparison]
+) -> tuple[list[_Comparison], list[_Comparison]]:
+    """Return the comparisons that only the English has, and those that only the translation has."""
+    only_english = []
+    only_translated = list(in_translation)
+    for comparison in in_english:
+        counterpart = next((other for other in only_translated if other.agrees_with(comparison)), None)
+        if counterpart:
+            only_translated.remove(counterpart)
+        else:
+            only_english.append(comparison)
+    return only_english, only_translated
+
+
 def _find_comparisons(excerpt: SentenceRange, words: ComparisonWords | None) -> list[_Comparison]:
-    relations = [(match, _SIGNS.get(match[0], match[0])) for match in _SIGN.finditer(excerpt.lower)]
+    relations = [(match, _ASCII_SIGNS.get(match[0], match[0])) for match in _SIGN.finditer(excerpt.lower)]
     if words is None:
         return [_Comparison(match, relation) for match, relation in relations]
     relations += [(match, words.relation(match)) for match in words.pattern.finditer(excerpt.lower)]

@@ -29,9 +29,12 @@ _LINK = re.compile(rf"\[[^][]*\]\({MASK}+\)|{MASK}+")
 """A masked URL, with its label if it has one."""
 _LETTER = re.compile(r"[^\W\d_]")
 _MISSING_STOP = re.compile(r" (?<=[a-z] )(?<!\bthe )(?<!\band )(?=Defaults? (?:to|is) |More info:)")
-"""The space at which a comment lacks a full stop: `The speed Defaults to 5`."""
-_PAUSE = re.compile(r"[;:；：(（]| [-—–] | (?<=[^.!?] )(?=(?:Defaults?|Note|This|The|If|Must|See|For|When)\b)")
-"""A place where a translator may end a sentence, including a full stop that a Go comment lacks."""
+"""The space at which a comment lacks a full stop: `The speed Defaults to 5`, but not `the Default is`."""
+_PAUSE = re.compile(
+    r"[;:；：(（]| [-—–] "  # a semicolon, colon, parenthesis or dash
+    r"| (?<=[^.!?] )(?=(?:Defaults?|Note|This|The|If|Must|See|For|When)\b)"  # no full stop: `The speed Must be set`
+)
+"""A place where a translator may end a sentence."""
 
 _SHAPES = ((1, 1), (1, 0), (0, 1), (2, 1), (1, 2), (3, 1), (1, 3), (2, 2), (1, 4))
 """The numbers of source and translated sentences that a passage may have."""
@@ -117,13 +120,13 @@ def align_pair(pair: Pair, limits: LengthLimits) -> Alignment:
 def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[AlignedSentences, ...]:
     """Split both texts into passages. `ratio` is the usual length of a translation relative to its source."""
     source = _split_source(pair.source)
-    parts = _split_text(pair.translation.raw)
-    is_trivial = not source or not parts or len(source) == len(parts) == 1
-    if is_trivial or abs(len(parts) - len(source)) > _MAX_SURPLUS:
+    translated_texts = _split_text(pair.translation.raw)
+    is_trivial = not source or not translated_texts or len(source) == len(translated_texts) == 1
+    if is_trivial or abs(len(translated_texts) - len(source)) > _MAX_SURPLUS:
         return (whole_passage(pair),)
-    translated = _measure_sentences(pair.translation, parts)
-    source = (_discount_subject(source[0], pair), *source[1:])
-    groups = _find_cheapest_grouping(source, translated, ratio)
+    translated = _measure_sentences(pair.translation, translated_texts)
+    without_subject = (_discount_subject(source[0], pair), *source[1:])
+    groups = _find_cheapest_grouping(without_subject, translated, ratio)
     if not _is_length_explained(groups, ratio):
         return (whole_passage(pair),)
     return tuple(_make_passage(pair, group) for group in groups)
@@ -161,7 +164,9 @@ def _is_length_explained(groups: Sequence[_Group], ratio: float) -> bool:
         gains.append(gain)
         if not source or not translated:
             unmatched_gains.append(gain)
-    return any(sum(gains) / gain >= _MIN_LENGTH_SHARE for gain in unmatched_gains)
+    # If a sentence of 50 characters is dropped and the whole text is 40 too short, the share is -40 / -50.
+    total_gain = sum(gains)
+    return any(total_gain / gain >= _MIN_LENGTH_SHARE for gain in unmatched_gains)
 
 
 def _length(sentences: Sequence[_Sentence]) -> float:
@@ -215,22 +220,29 @@ def _cut(text: MaskedText, sentences: Sequence[_Sentence]) -> SentenceRange:
 
 
 def _find_cheapest_grouping(source: Sequence[_Sentence], translated: Sequence[_Sentence], ratio: float) -> list[_Group]:
-    """Return the alignment with the lowest total `_price`, by dynamic programming, as for an edit distance."""
+    """Return the alignment with the lowest total `_price`."""
     shared_anchors = _anchors(source) & _anchors(translated)
     # A shortcut: any other alignment of equally many sentences costs at least two regroupings.
     if len(source) == len(translated):
         one_to_one: list[_Group] = [(source[i : i + 1], translated[i : i + 1]) for i in range(len(source))]
         if sum(_price(group, shared_anchors, ratio) for group in one_to_one) <= 2 * _REGROUP_AT_PAUSE_COST:
             return one_to_one
+    return _search_groupings(source, translated, shared_anchors, ratio)
 
+
+def _search_groupings(
+    source: Sequence[_Sentence], translated: Sequence[_Sentence], shared_anchors: frozenset[str], ratio: float
+) -> list[_Group]:
+    """Find the cheapest sequence of `_SHAPES` by dynamic programming, as for an edit distance."""
     surplus = len(translated) - len(source)
     # The position (i, j) is after i source sentences and j translated ones.
     lowest_cost = {(0, 0): 0.0}
     last_group_start: dict[tuple[int, int], tuple[int, int]] = {}
     for i in range(len(source) + 1):
-        first_j = i + min(surplus, 0) - _MAX_DRIFT
-        last_j = i + max(surplus, 0) + _MAX_DRIFT
-        for j in range(max(first_j, 0), min(last_j, len(translated)) + 1):
+        # j stays near i: the band is widened on one side by the sentences that one text has more than the other.
+        band_start = i + min(surplus, 0) - _MAX_DRIFT
+        band_end = i + max(surplus, 0) + _MAX_DRIFT
+        for j in range(max(band_start, 0), min(band_end, len(translated)) + 1):
             if i == j == 0:
                 continue
             options = []
@@ -270,15 +282,22 @@ def _price(group: _Group, shared_anchors: frozenset[str], ratio: float) -> float
     # The log ratio of lengths is taken to be normally distributed, with a larger variance for short texts.
     deviation = math.log((actual + _SMOOTHING) / (expected + _SMOOTHING))
     variance = _BASE_VARIANCE + _SHORT_TEXT_VARIANCE / (expected + _SMOOTHING)
-    cost += min(deviation**2 / (2 * variance), _MAX_LENGTH_COST * max(len(source), len(translated)))
+    length_cost = deviation**2 / (2 * variance)
+    sentence_count = max(len(source), len(translated))
+    cost += min(length_cost, _MAX_LENGTH_COST * sentence_count)
 
     # A pause that only one text has can be where the other one ends a sentence.
     spare_pauses = sum(sentence.pauses for sentence in source) - sum(sentence.pauses for sentence in translated)
-    return cost + _price_breaks(translated, source, spare_pauses) + _price_breaks(source, translated, -spare_pauses)
+    splitting_cost = _price_breaks(translated, source, spare_pauses)
+    joining_cost = _price_breaks(source, translated, -spare_pauses)
+    return cost + splitting_cost + joining_cost
 
 
 def _price_breaks(sentences: Sequence[_Sentence], others: Sequence[_Sentence], spare_pauses: int) -> float:
-    """Return the cost of ending sentences where the other text has only a pause, a comma or nothing."""
+    """Return the cost of ending sentences where the other text has only a pause, a comma or nothing.
+
+    `spare_pauses` is how many more pauses `others` have than `sentences`. It is negative if they have fewer.
+    """
     breaks = len(sentences) - 1
     at_pauses = max(min(breaks, spare_pauses), 0)
     commas = sum(sentence.commas for sentence in others) if sentences[0].is_unspaced else 0

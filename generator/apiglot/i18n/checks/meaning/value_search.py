@@ -18,13 +18,20 @@ NULLS = frozenset({"nil", "null"})
 
 _QUOTED = r"[`\"'“]+[\w./*:-]+[`\"'”]+"
 """A word in quotes or backticks: `"ext4"`."""
-_CAPITALIZED = r"[A-Z][A-Za-z0-9]*(?<![A-Z]ed)(?![\w:-]|\.\w| (?!(?:or|and|if|when|by|for|to|in)\b|[A-Z(]))"
-"""A word that ends its phrase: not "ANDed", and not the "Pod" in "must be Pod labels"."""
+_WORD_CONTINUES = r"[\w:-]|\.\w"
+"""What follows the `Pod` of `Pod-level` or `Pod.spec`."""
+_PHRASE_CONTINUES = r" (?!(?:or|and|if|when|by|for|to|in)\b|[A-Z(])"
+"""The space in `Pod labels`, but not the first one in `Quiet or Boost` or `Quiet (default)`."""
+_CAPITALIZED = rf"[A-Z][A-Za-z0-9]*(?<![A-Z]ed)(?!{_WORD_CONTINUES}|{_PHRASE_CONTINUES})"
+"""A capitalized word that ends its phrase, other than a verb such as `ANDed`."""
 _ITEM = rf"(?:{_QUOTED}|{_CAPITALIZED})"
 _SEPARATOR = r"(?:,? (?:or|and) |, ?| ?[/|] ?)"
 _INTRODUCED = re.compile(
-    r"\b(?i:one of|either|(?:must|can|may|should|will)(?: only| also)? be|set(?: \w+)? to|defaults? (?:to|is)"
-    r"|(?:values?|options?|types|modes|policies|operators|effects)(?: \w+){0,3}? (?:are|is|include)|values?:|value of)"
+    r"\b(?i:one of|either"
+    r"|(?:must|can|may|should|will)(?: only| also)? be"  # `can only be`
+    r"|set(?: \w+)? to|defaults? (?:to|is)"  # `set it to`, `defaults to`
+    r"|(?:values?|options?|types|modes|policies|operators|effects)(?: \w+){0,3}? (?:are|is|include)"  # `modes here are`
+    r"|values?:|value of)"
     rf":? \(?(?P<items>{_ITEM}(?:{_SEPARATOR}{_ITEM})*)"
 )
 """A phrase that announces values, and their list: `Must be Quiet or Boost`, `one of "a", "b"`."""

@@ -93,7 +93,7 @@ def _has_lost_label(value: str, passage: AlignedSentences) -> bool:
 
 
 def _is_boolean_value(value: str, english: SentenceRange) -> bool:
-    """Tell `set to true` from `if the condition is true`, which may be translated."""
+    """Tell `set to true` from `the condition is true` and `evaluates to true`, which may be translated."""
     introduction = r"\b(?:if|when|or|(?<!evaluates )to) "
     return bool(re.search(rf"(?:^|{introduction}|[{QUOTES}]){value}\b", english.raw, re.IGNORECASE))
 

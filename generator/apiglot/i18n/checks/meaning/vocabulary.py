@@ -1,6 +1,9 @@
 """The words that the meaning checks look for in each language.
 
 The lists are lenient on purpose: false alarms teach a team to ignore the report.
+
+Most patterns list the stems of words. A lookaround rules out a longer word that has the stem by chance: `空(?!間)`
+matches 空 (empty), but not 空間 (space).
 """
 
 from __future__ import annotations
@@ -137,25 +140,36 @@ NEGATIVE_COUNTERPARTS = {
 
 _Word = tuple[str, str]
 """An English word and a pattern for its translation."""
+
+
+def _pair_verb_forms(*, add: str, subtract: str) -> list[tuple[_Word, _Word]]:
+    """Pair the English forms of "add" and "subtract", given the patterns for their translations."""
+    return [
+        (("adds", add), ("subtracts", subtract)),
+        (("added", add), ("subtracted", subtract)),
+        (("adding", add), ("subtracting", subtract)),
+    ]
+
+
 OPPOSITES: Mapping[str, tuple[tuple[_Word, _Word], ...]] = {
     "uk": (
         (("minimum", r"мінім\w+|найменш\w+"), ("maximum", r"максим\w+|найбільш\w+")),
         (("smallest", r"мінім\w+|най(?:менш|нижч)\w+"), ("largest", r"максим\w+|най(?:більш|вищ)\w+")),
-        *(((f"add{end}", r"дода[вюєн]\w*"), (f"subtract{end}", r"відн[ія]\w+")) for end in ("s", "ed", "ing")),
+        *_pair_verb_forms(add=r"дода[вюєн]\w*", subtract=r"відн[ія]\w+"),
     ),
     "ko": (
         (("minimum", "최[소솟]"), ("maximum", "최[대댓]")),
-        *(((f"add{end}", "더[하한해]|추가"), (f"subtract{end}", "빼|뺀|차감")) for end in ("s", "ed", "ing")),
+        *_pair_verb_forms(add="더[하한해]|추가", subtract="빼|뺀|차감"),
     ),
     "ja": (
         (("minimum", "最[小低短]|下限|以上|少なくとも"), ("maximum", "最[大高長]|上限|以[下内]|まで")),
         (("smallest", "最[小低短]|下限|最も[小少低短]"), ("largest", "最[大高長]|上限|最も[大多高長]")),
-        *(((f"add{end}", "加|足[しす]"), (f"subtract{end}", "減算|引[いきく]")) for end in ("s", "ed", "ing")),
+        *_pair_verb_forms(add="加|足[しす]", subtract="減算|引[いきく]"),
     ),
     "zh": (
         (("minimum", "最[小少低短]|下限|至少"), ("maximum", "最[大多高长長]|上限|至多")),
         (("smallest", "最[小少低短]|下限"), ("largest", "最[大多高长長]|上限")),
-        *(((f"add{end}", "加"), (f"subtract{end}", "[减減]去|扣除")) for end in ("s", "ed", "ing")),
+        *_pair_verb_forms(add="加", subtract="[减減]去|扣除"),
     ),
 }
 
@@ -190,10 +204,14 @@ class ComparisonWords:
         return _RELATIONS[match.lastgroup or ""]
 
 
-_MORE, _LESS = "(?:greater|more|larger|higher|longer|bigger)", "(?:less|fewer|smaller|lower|shorter)"
-_MORE_UK, _LESS_UK = r"(?:більш|вищ|довш)\w*", r"(?:менш|нижч|коротш)\w*"
-_OR_EQUAL_UK = r",?(?: за| ніж)?(?: \S+){0,2} (?:або|чи) (?:дорівн|рівн)\w+"
-_MORE_ZH, _LESS_ZH, _OR_EQUAL_ZH = "[大多高长長][于於]", "[小少低短][于於]", "(?:或者?)?等[于於]"
+_MORE = "(?:greater|more|larger|higher|longer|bigger)"
+_LESS = "(?:less|fewer|smaller|lower|shorter)"
+_MORE_UK = r"(?:більш|вищ|довш)\w*"
+_LESS_UK = r"(?:менш|нижч|коротш)\w*"
+_OR_EQUAL_UK = r",?(?: за| ніж)?(?: \S+){0,2} (?:або|чи) (?:дорівн|рівн)\w+"  # "than 5 or equal"
+_MORE_ZH = "[大多高长長][于於]"
+_LESS_ZH = "[小少低短][于於]"
+_OR_EQUAL_ZH = "(?:或者?)?等[于於]"
 COMPARISONS: Mapping[str, ComparisonWords] = {
     "en": ComparisonWords(
         at_least=rf"\b(?:at least|not? {_LESS} than|{_MORE}(?: than)? or equal|equal(?: to)? or {_MORE}|or {_MORE}"

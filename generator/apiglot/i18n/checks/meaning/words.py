@@ -39,7 +39,9 @@ def _check_stages(pair: Pair, words: MeaningWords | None) -> Iterator[Hit]:
         in_msgid = name in pair.entry.msgid.lower()
         if in_translation and not in_msgid:
             yield hit("stage-different", what=f"the English does not mention {name}; the translation may be outdated")
-        elif words and in_msgid and not in_translation and re.search(rf"\b{name}\b", pair.source.lower):
+        is_lost = words is not None and in_msgid and not in_translation
+        # Only a whole word in the prose needs a translation, unlike the `beta` of `v1beta1`.
+        if is_lost and re.search(rf"\b{name}\b", pair.source.lower):
             yield hit("stage-different", what=f"the English mentions {name}; add it to the translation")
 
 
@@ -58,7 +60,8 @@ def _check_opposites(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     for opposites in OPPOSITES.get(context.language, ()):
         # Try both directions. Each English word comes with a pattern for its translation.
         for (word, pattern), (other_word, other_pattern) in permutations(opposites):
-            if word not in english or other_word in english or not re.search(rf"\b{word}\b", english):
+            has_whole_word = word in english and re.search(rf"\b{word}\b", english)
+            if not has_whole_word or other_word in english:
                 continue
             opposite = re.search(other_pattern, lower)
             if opposite and not re.search(pattern, lower):
