@@ -20,7 +20,7 @@ ALLOWED = {
     "converts Markdown exactly as Python-Markdown does": (
         "fragments/conversion/blocks.py:_BLOCK_SYNTAX",
         "fragments/conversion/blocks.py:_FENCE",
-        "fragments/conversion/blocks.py:_TABLE_CELL",
+        "fragments/conversion/blocks.py:_CELL_PIECE",
         "fragments/conversion/inline.py:_CODE",
     ),
     "writes or converts the Markdown of an output, line by line": (
@@ -35,11 +35,11 @@ ALLOWED = {
     "looks for a sign of block syntax, not for the end of a block": (
         "commands/publishing/documents/checksums.py:_BOUNDARY",
         "document/alerts.py:_NOT_PROSE",
-        "harvest/matching.py:_restore_breaks",
+        "harvest/matching.py:_BULLET_OR_FENCE",
     ),
     "matches a value or a fixed sentence": (
         "config.py:_BASE_URL",
-        "kubernetes/cel/library.py:_URL",
+        "kubernetes/cel/library.py:_ORIGIN",
         "kubernetes/badges/defaults.py:_LITERAL",
         "model/views/boilerplate.py:_CONVENTIONS",
         "model/storage/yaml_records.py:_EXPECTED",

@@ -175,9 +175,9 @@ class Bundler:
         for key, inner in value.items():
             is_text = kind == TEXTS and not key.startswith("x-")
             inner_kind = PROSE if is_text else classify_key(kind, key)
-            is_private = not inner_kind
             is_copied_already = has_reference and key == REF
-            if is_private or is_copied_already:
+            # A private key has no kind.
+            if not inner_kind or is_copied_already:
                 continue
             member = self._copy_member(inner_kind, inner, file, (*pointer, key))
             lost_all_items = member == [] and inner != []
