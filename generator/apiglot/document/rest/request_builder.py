@@ -251,7 +251,7 @@ def _make_absolute(start: str) -> list[str | Variable]:
 
 
 def _rank_schemes(schemes: SchemeSet) -> tuple[bool, bool]:
-    """Return a sort key. A URL ends up in logs, and a session cookie seldom works without a CSRF token."""
+    """Sort credentials in the URL last, and cookies before them: a session cookie alone can fail a CSRF check."""
     locations = {scheme.location for scheme in schemes}
     return "query" in locations, "cookie" in locations
 

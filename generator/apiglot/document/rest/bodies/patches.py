@@ -20,7 +20,7 @@ _PROSE = re.compile(r"(?:description|notes?|comments?|summary|remarks?|caption|b
 _LABEL = re.compile(r"(?:name|title|label)\Z", re.IGNORECASE)
 """`title`, `display_name`. Other strings, such as `state` or `role`, often have fixed values without an enum."""
 _CREDENTIAL = re.compile(r"user_?name|login|password|secret|token|key\Z", re.IGNORECASE)
-"""`username`, `new_password`. A placeholder in one of these locks someone out."""
+"""`username`, `new_password`. A placeholder in one of these would overwrite a credential."""
 _EMPTY_VALUES: tuple[object, ...] = ({}, [], [{}])
 """These show nothing, and a list replaces all stored items."""
 _JSON_PATCH_FIELDS = frozenset({"op", "path"})
@@ -31,7 +31,7 @@ class PatchComposer(ValueComposer):
 
     def _iter_generated(self, shape: Shape, levels: int) -> Iterator[Composed]:
         for candidate in super()._iter_generated(shape, levels):
-            # Neither looks like a placeholder, but `false` can close an account, and `[]` clears a list.
+            # Neither looks like a placeholder, but `false` can deactivate an account, and `[]` clears a list.
             if not isinstance(candidate.value, bool) and candidate.value != []:
                 yield candidate
 
@@ -54,7 +54,7 @@ class PatchComposer(ValueComposer):
         shapes = self._finder.list_shapes(field.type, field)
         names_something = is_identifier(field.name) or bool(_CREDENTIAL.search(field.name))
         is_scalar = all(isinstance(shape.type, Scalar) for shape in shapes)
-        # Many documents leave out `format: email`.
+        # An email address is not free text, even without `format: email`.
         is_text = all(map(_is_free_text, shapes)) and "email" not in field.name.lower()
         is_prose = bool(_PROSE.search(field.name))
         is_label = bool(_LABEL.search(field.name))
