@@ -236,7 +236,7 @@ def _convert_limits(keywords: Keywords) -> JsonSchema:
     schema["exclusiveMaximum" if keywords.exclusive_maximum else "maximum"] = keywords.maximum
     schema["uniqueItems"] = keywords.unique_items or None
     schema["enum"] = [member.value for member in keywords.enum] or None
-    # The validator cannot divide by zero or infinity.
+    # The validator cannot divide by zero, and it ignores an infinite divisor.
     if not keywords.multiple_of or abs(keywords.multiple_of) == math.inf:
         del schema["multipleOf"]
     return {keyword: value for keyword, value in schema.items() if value is not None}
