@@ -128,7 +128,7 @@ class Succession:
         locations = {document.location for document in self._documents if document.source == new}
         new_spellings = {new, *locations}
         if old not in self._tracked:
-            # In `operator/config/crd`, the first part is the name of someone's checkout, so also compare without it.
+            # In `operator/config/crd`, the first part may name someone's checkout, so also compare without it.
             old_spellings.append(old.split("/", 1)[-1])
             if not any(is_in_repository(self._project, location) for location in locations):
                 new_spellings.add(new.split("/", 1)[-1])

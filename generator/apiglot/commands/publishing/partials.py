@@ -56,7 +56,10 @@ def _read_own_files(project: ProjectState, generated: Container[str]) -> Iterato
 
 
 def _read_including_files(folders: list[Path], name: str) -> Iterator[bytes]:
-    """Yield the content of the files of one name that include others. As in MkDocs, a name cannot leave its folder."""
+    """Yield the content of the files of one name that include others.
+
+    A name cannot leave its folder, as with the default `restrict_base_path` of pymdownx.snippets.
+    """
     for folder in folders:
         file = folder / name
         # The build reports an included file that it cannot read.

@@ -138,7 +138,7 @@ def replay_merge(root: Path, merge: Merge, path: str) -> list[bytes]:
         return []
     versions = [read_committed_file(root / path, commit) for commit in (base, merge.ours, merge.theirs)]
     results = [merge_lines(*versions)]
-    # A whole merge also follows renames, and can align the lines differently. Git has this command since 2.38.
+    # A whole merge also follows renames, and can align the lines differently. `--write-tree` needs git 2.38.
     if output := run_git(root, "merge-tree", "--write-tree", merge.ours, merge.theirs).stdout.split():
         merged_tree = output[0].decode()
         results.append(read_committed_file(root / path, merged_tree))
