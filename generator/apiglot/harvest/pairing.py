@@ -33,6 +33,7 @@ def has_same_blocks(source: str, translation: str, syntax: Syntax, languages: tu
     exported = insert_translations(source, tuple(texts), syntax, languages).text
     if renders_alike(exported, translation):
         return True
+    # The export escapes markup that the source lacks. If it does so in one whole message too, blocks lose nothing.
     return renders_alike(exported, insert_whole(source, translation, syntax, languages).text)
 
 

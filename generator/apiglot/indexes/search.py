@@ -144,6 +144,7 @@ def _index_entry(entry: Entry, document: Document, *, is_field: bool) -> SearchE
         badges=_index_badges(details.badges, document),
         draft_label=_label_drafts(_searchable_blocks(details), document),
         type=f"{target.src_uri}#{target.anchor}" if target else "",
+        # Search needs the shape only where a path can go on: into a type's fields, or to any key of a map.
         shape=_SHAPES[entry.shape] if target or entry.shape == "map" else "",
         targets=_list_targets(entry.type) if entry.type.options else (),
         only_in=entry.only_in,

@@ -95,7 +95,7 @@ def format_origins(
     for name in paths.keys() & updated.keys():
         updated[name] = replace(updated[name], paths=paths[name])
     in_model = {source.name for source in api.sources}
-    # A source of which everything is hand-written is not in the model.
+    # A source of which everything is hand-written may not be in the model.
     sources = {name: origin for name, origin in updated.items() if name in in_model or origin.shadowed}
     number = FORMAT if any(origin.shadowed for origin in sources.values()) else 1
     encoded = msgspec.json.encode(_OriginsFile(about=_ABOUT, format=number, sources=sources), order="sorted")

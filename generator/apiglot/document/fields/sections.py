@@ -233,7 +233,7 @@ class TypeSections:
         if field.since and self._badges.overrides_since(owner, field.name):
             field = replace(field, since="")
         trimmed = replace(field, description=trim_field_description(field, owner))
-        # A default that an author states looks the same in the kind's file as in an overlay.
+        # A short default that an author states looks the same in the kind's file as in an overlay.
         details = build_details(trimmed, badges, default_as_badge=owner.name in self._handwritten_types)
         details = self._label_examples(details, field, owner)
 

@@ -295,7 +295,7 @@ class _FirstFormatMigration:
             return None
         entry = self._index.entries.get(key)
         if entry is None and not change.cut:
-            # The other changes are from msgids of the first release, which the second may have retired.
+            # A msgid without a cut can be from the first release, and the second may have retired it.
             entry = self._index.retired.get(key)
         if entry is None or not entry.msgstr:
             return None

@@ -91,7 +91,7 @@ class BlockBuilder:
             elif box.kind == "heading":
                 parent.blocks += self._mark_heading(box)
             elif parent.kind == "list" and parent.parts and parent.is_html:
-                # Authors often put a nested list after its item instead of inside it.
+                # A nested list after its item instead of inside it, as in `<li>a</li><ul>...</ul>`.
                 parent.parts[-1].blocks += convert_box(box, self._positions)
             else:
                 parent.blocks += self._convert(box)
