@@ -14,6 +14,6 @@
 The text of each block is a msgid, so the split into blocks is part of the catalog format: changing it needs a
 migration in `apiglot.i18n.migrations.msgids`. Inference only reads blocks and can change freely.
 
-A new kind of block needs blocks.py, commonmark/structure.py and each writer. To find code or URLs in a text, call
+A new kind of block needs blocks.py, the parser in commonmark/ and each writer. To find code or URLs in a text, call
 literals.py: tests/text/test_private_readers.py refuses a new regular expression for them in other packages.
 """
