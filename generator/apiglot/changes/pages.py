@@ -242,4 +242,4 @@ class PageDiff(Record, frozen=True, kw_only=True):
     @property
     def open_problems(self) -> tuple[PageProblem, ...]:
         """The problems that are neither acknowledged nor hidden."""
-        return tuple(problem for problem in self.problems if not problem.reason and problem.level != "hidden")
+        return tuple(problem for problem in self.problems if not problem.is_accepted and problem.level != "hidden")

@@ -415,6 +415,11 @@ def format_summary(report: Report) -> str:
     return f"{api}; {pages}" if pages else api
 
 
+def list_hidden_by_policy(report: Report) -> list[Change]:
+    """Return the hidden changes, without those that only follow from another change."""
+    return [change for change in report.changes if change.level == "hidden" and not change.cause]
+
+
 def _format_api_summary(report: Report, if_unchanged: str) -> str:
     """Return the counts by level, followed by the tolerated breaks, the hidden breaks and the items not compared."""
     text = format_counts(count_levels(report.changes)) or if_unchanged
@@ -423,8 +428,7 @@ def _format_api_summary(report: Report, if_unchanged: str) -> str:
     if tolerated:
         text += f" ({format_count(len(tolerated), 'breaking change')} below error level)"
 
-    hidden_by_policy = [change for change in report.changes if change.level == "hidden" and not change.cause]
-    hidden_breaks = sum(change.effect == "breaking" for change in hidden_by_policy)
+    hidden_breaks = sum(change.effect == "breaking" for change in list_hidden_by_policy(report))
     if hidden_breaks:
         if not listed:
             text = "nothing listed"

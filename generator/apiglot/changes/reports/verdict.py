@@ -10,7 +10,14 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import LEVELS, Change, Level
 from apiglot.changes.notices import DiffNotice, NoticeReason
-from apiglot.changes.reports.content import Report, count_levels, group_entries, list_failing_levels, reaches_threshold
+from apiglot.changes.reports.content import (
+    Report,
+    count_levels,
+    group_entries,
+    list_failing_levels,
+    list_hidden_by_policy,
+    reaches_threshold,
+)
 from apiglot.output import format_count
 
 _CAVEATS: dict[NoticeReason, str] = {
@@ -60,8 +67,7 @@ def _list_caveats(notices: Sequence[DiffNotice]) -> list[str]:
 def _count_tolerated_breaks(report: Report, counted: Sequence[Level]) -> str:
     """Return `2 breaking changes below error level` for those that the counted levels leave out, or ""."""
     listed = [entry.change for entry in group_entries(report.changes)]
-    hidden_by_policy = [change for change in report.changes if change.level == "hidden" and not change.cause]
-    changes = listed + hidden_by_policy
+    changes = listed + list_hidden_by_policy(report)
     breaks = [change for change in changes if change.effect == "breaking" and change.level not in counted]
     if not breaks:
         return ""

@@ -27,7 +27,9 @@ def summarize_differences(location: Location, base: str, revision: str, differen
     change = replace(change, contents=_fingerprint_inner_breaks(differences, location))
     # A change of the value's own type is the summary itself, so it is not also a difference inside it.
     is_summary_itself = _is_own_type(worst, location)
-    inside = [other for other in differences if other is not worst] if is_summary_itself else differences
+    inside = differences
+    if is_summary_itself:
+        inside = [other for other in differences if other is not worst]
     if not location.context.is_crd:  # A CRD's types have no names.
         change = replace(change, differences=_flatten(inside, location))
     if is_summary_itself:
