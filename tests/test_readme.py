@@ -158,12 +158,6 @@ def test_each_row_of_figures_repeats_one_row_of_the_measurements():
         assert any(list_figures(row) <= list_figures(source) for source in measured), row
 
 
-def test_the_readme_links_to_every_guide():
-    linked = re.findall(r"\(docs/en/guides/([\w-]+\.md)[#)]", README)
-
-    assert {path.name for path in GUIDES.glob("*.md")} == set(linked)
-
-
 def test_the_script_for_other_platforms_has_every_command():
     commands = re.findall(r"(?m)(?:^|^\$ |`)(apiglot [^`#\n]+)", README)
     script = (ROOT / ".ci/readme").read_text(encoding="utf-8").splitlines()

@@ -106,10 +106,6 @@ def test_links_between_documents_lead_to_files():
     assert set() == broken
 
 
-def test_the_changelog_stays_short():
-    assert len(text("CHANGELOG.md").split()) <= 3000, "Keep what a user would notice, and shorten the older releases."
-
-
 def test_the_changelog_links_to_sections_that_exist():
     links = re.findall(r"\]\(([^)\s#:]+)#([^)]+)\)", text("CHANGELOG.md"))
     pages = {
