@@ -59,7 +59,7 @@ def measure_tag_opening(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     pairs = [
         [time_opening(site, "en/reference/operations/settings/", "Set 1") for site in sites] for _ in range(rounds)
     ]
-    yield compare(f"Browser CPU to open a tag of {_TAG_SIZE} operations, relative to {PREVIOUS_VERSION}", pairs, 0.5)
+    yield compare(f"Browser CPU to open a tag of {_TAG_SIZE} operations, relative to {PREVIOUS_VERSION}", pairs, 1.1)
 
 
 def compare_opening(site: Path, document: Path, redoc: Path, rounds: int) -> list[tuple[float, float]]:

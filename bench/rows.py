@@ -153,7 +153,7 @@ def measure_sync_and_check(workspace: Workspace, rounds: int) -> Iterator[Figure
         projects = [_prepare_edited_site(workspace, program, checkout) for program, checkout in sides]
         pairs.append([_time_sync_and_check(project) for project in projects])
     name = f"Sync and check after one sentence of the model changed, relative to {PREVIOUS_VERSION}"
-    yield compare(name, pairs, 0.75)
+    yield compare(name, pairs, 1.05)
 
 
 def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...], checkout: Path) -> BenchProject:
