@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=.schema/api.json
-format: 9
+format: 10
 title: Kubernetes
 groups:
 - name: flowcontrol.apiserver.k8s.io

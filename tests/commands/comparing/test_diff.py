@@ -170,9 +170,9 @@ def test_missing_git_is_said(repository: Path, apiglot: Apiglot, monkeypatch: py
 
 def test_a_base_of_a_newer_model_format_is_refused(repository: Path, apiglot: Apiglot):
     header = repository / "model" / "api.yaml"
-    header.write_text(header.read_text().replace("format: 9", "format: 99"))
+    header.write_text(header.read_text().replace("format: 10", "format: 99"))
     git(repository, "commit", "-qam", "From the future")
-    header.write_text(header.read_text().replace("format: 99", "format: 9"))
+    header.write_text(header.read_text().replace("format: 99", "format: 10"))
 
     result = apiglot("--project", repository, "diff", "HEAD")
 

@@ -128,7 +128,7 @@ def test_the_authors_order_survives_a_rewrite():
 def test_an_earlier_format_stays_sorted_when_its_number_is_raised():
     header = format_file(split_into_files(load(UNSORTED, api="format: 7"))["api"], "api.yaml")
 
-    assert header.endswith("format: 9\noperation_order: path\n")
+    assert header.endswith("format: 10\noperation_order: path\n")
     assert [] == list_order(load(UNSORTED, api="format: 7")) == list_order(load(UNSORTED, api=header))
 
 

@@ -34,6 +34,8 @@ from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
 FORMAT = 9
+"""Raise this only if a catalog can no longer be read without it. The number ends the header of each PO file, and PO
+editors add their fields there, so a new one conflicts with translators' open branches."""
 _FUZZY_MODEL_TEXT_SINCE = 8
 _MODEL_TEXT_SINCE = _ONLY_USED_LABELS_SINCE = _ROUND_TRIPS_SINCE = 7
 FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))

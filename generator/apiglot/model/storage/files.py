@@ -44,8 +44,8 @@ from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import version_priority
 from apiglot.record import Record
 
-FORMAT = 9
-"""The version of the file format. Formats 2 to 9 add keys and files and rename nothing, so earlier models load
+FORMAT = 10
+"""The version of the file format. Formats 2 to 10 add keys and files and rename nothing, so earlier models load
 unchanged, and the next command that writes the model raises the number. `idioms` gives all formats the same meaning."""
 _FIRST_FORMAT_WITH_ORDER = 8
 
@@ -54,7 +54,7 @@ class ApiFile(Record, frozen=True, kw_only=True):
     """api.yaml: information about the model as a whole."""
 
     format: int
-    """The version of the file format: 9."""
+    """The version of the file format: 10."""
     title: str = ""
     sources: tuple[Source, ...] = ()
     """The documents that the model was imported from."""
