@@ -1,4 +1,4 @@
-"""The commands of the everyday guides print what the guides show. test_tutorial.py has the tutorial."""
+"""The commands of the everyday guides print what the guides show. The tutorials have their own tests."""
 
 from __future__ import annotations
 
