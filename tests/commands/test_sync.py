@@ -16,9 +16,10 @@ from tests.model.short_forms.lamp import LAMP, build_crd
 
 GUIDE = (ROOT / "docs/en/guides/model.md").read_text(encoding="utf-8").partition("## Overlays")[0]
 KUBERNETES, REST = (
-    {block.title: block.text for block in parse_blocks(part) if block.language == "yaml"}
-    for part in GUIDE.split("## Write a REST API")
+    {block.title: block.text for block in parse_blocks(part) if block.title.startswith(("model/", "In model/"))}
+    for part in GUIDE.partition("\n## Parameters")[0].split("## Write a REST API")
 )
+MORE_OPERATIONS = [block.text for block in parse_blocks(GUIDE) if block.title.startswith("Under operations in")]
 pytestmark = pytest.mark.slow
 
 
@@ -60,6 +61,15 @@ def test_the_files_of_the_guide_pass_the_checks_and_the_editors_schemas(start, f
         name = {"light": "resource", "definitions": "definition"}.get(name, name)
         jsonschema.validate(yaml.safe_load(text), json.loads(project.read(f"model/.schema/{name}.json")))
         assert project.read(path) == text
+
+
+def test_the_further_operations_of_the_guide_reach_the_page(start):
+    books = start(REST | {"model/discovery.yaml": REST["model/discovery.yaml"] + "".join(MORE_OPERATIONS)})
+
+    page = books.read("docs/en/reference/operations/books.md")
+    assert books.check() == {}
+    for text in ("A book of poems", "The URL of the loan.", "With the SDK", "`Event` `bookReturned`"):
+        assert text in page
 
 
 def test_an_import_beside_short_files_keeps_them_short(start):
