@@ -4,9 +4,9 @@ Usage: python -m tests.compat.freeze VERSION VENV CHECKOUT
 
 VENV has the release installed, and CHECKOUT is its source tree. The results, releases/VERSION and
 released_templates/VERSION, are never edited. Two releases have the version 0.1.0, so their folders are 0.1.0-first
-and 0.1.0-second. The releases up to 0.8.0 have no tag; their commits are:
+and 0.1.0-second. The releases up to 0.9.0 have no tag; their commits are:
 
-    0.1.0-first   0e8087c     0.3.0  1e8844d2     0.6.0  f880c3cf
+    0.1.0-first   0e8087c     0.3.0  1e8844d2     0.6.0  f880c3cf     0.9.0  15508087
     0.1.0-second  9a36c76     0.4.0  9e212059     0.7.0  dea6eb29
     0.2.0         4d2452df    0.5.0  ab4d462d     0.8.0  1769bcb4
 
@@ -34,6 +34,7 @@ import polib
 from tests.compat.editing import edit_entry, write
 from tests.compat.project_0_7 import make_project_of_0_7
 from tests.compat.project_0_8 import make_project_of_0_8
+from tests.compat.project_0_9 import make_project_of_0_9
 
 HERE = Path(__file__).parent
 SETTINGS = """\
@@ -429,15 +430,19 @@ def freeze_projects_of_0_5(scratch, venv, target):
     return {name: list_urls(scratch / name / "site") for name in ("documents", "japanese")}
 
 
+SMALL_PROJECTS = {
+    (0, 6): make_project_of_0_6,
+    (0, 7): make_project_of_0_7,
+    (0, 8): make_project_of_0_8,
+    (0, 9): make_project_of_0_9,
+}
+
+
 def freeze(name, venv, checkout, project):
     run = start_project(project, venv)
     version = tuple(map(int, run("--version").split()[-1].split(".")))
-    if version >= (0, 8):
-        make_project_of_0_8(project, run)
-    elif version >= (0, 7):
-        make_project_of_0_7(project, run)
-    elif version >= (0, 6):
-        make_project_of_0_6(project, run)
+    if version >= (0, 6):
+        SMALL_PROJECTS[version[:2]](project, run)
     else:
         make_project(project, run)
         if version >= (0, 2):

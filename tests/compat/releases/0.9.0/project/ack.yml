@@ -1,0 +1,2 @@
+acknowledgements:
+- {fingerprint: "840dd2f51ab7", reason: Intended.}
