@@ -22,7 +22,7 @@ from apiglot.document.nodes import Outline, Text
 from apiglot.i18n.extraction.texts import iter_descriptions
 from apiglot.i18n.translations import Localized
 from apiglot.model.api import Api
-from apiglot.model.views.syntax import is_commonmark_page, list_rest_sources
+from apiglot.model.views.syntax import find_commonmark_pages, list_rest_sources
 from apiglot.text.blocks import Block, EnumTable, EnumValue, Fold, ListBlock, Paragraph, Quote, iter_texts, map_texts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.commonmark.inline import QUOTE, LinkResolver, list_images, read_inline
@@ -69,12 +69,11 @@ def _select_rest_texts(api: Api) -> frozenset[str]:
     if not operations:
         return frozenset()
 
-    sources = list_rest_sources(api)
     keys = {key for operation in operations for key in operation.parameters}
     # `iter_descriptions` takes a model, so make one of only the REST parts.
     rest = Api(
         sources=api.sources,
-        common=tuple(page for page in api.common if is_commonmark_page(page, sources)),
+        common=find_commonmark_pages(api, list_rest_sources(api)),
         standalone_operations=operations,
         parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
     )

@@ -756,6 +756,8 @@ class Api(Record, frozen=True, kw_only=True):
     `sources`, with the empty name that its operations have as their `source`."""
     sorts_operations: bool = False
     """Whether hand-written REST operations are sorted by path and method, as they were before format 8."""
+    types_of_kinds: tuple[str, ...] = ()
+    """The hand-written shared types that kinds reach, sorted. `apply_overlays` records them for `find_rest_pages`."""
 
     @property
     def discovery(self) -> tuple[Operation, ...]:

@@ -8,9 +8,15 @@ Container, a reader wants its ports. The outline sorts the sections of a custom 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
+from itertools import pairwise
+from typing import TypeVar
 
-from apiglot.model.api import Definition
+from msgspec.structs import replace
+
+from apiglot.model.api import CommonDefinition, Definition, Resource
 from apiglot.model.types import Array, Ref, Scalar, iter_references
+
+_Page = TypeVar("_Page", bound=Resource | CommonDefinition)
 
 
 def used_types(definition: Definition) -> tuple[str, ...]:
@@ -75,3 +81,19 @@ def claim_reachable(starts: Collection[str], types: Mapping[str, Definition], ta
         taken.update(following)
         reached += following
     return tuple(reached[len(starts) :])
+
+
+def sort_page_fields(page: _Page) -> _Page:
+    """Return a page with the fields of each type sorted by name."""
+    if all(map(_has_sorted_fields, page.definitions)):
+        return page
+    definitions = []
+    for definition in page.definitions:
+        fields = sorted(definition.fields, key=lambda field: field.name)
+        definitions.append(replace(definition, fields=tuple(fields)))
+    # The order of the types on a page follows from the order of the fields.
+    return replace(page, definitions=sort_for_reading(definitions))
+
+
+def _has_sorted_fields(definition: Definition) -> bool:
+    return all(first.name <= second.name for first, second in pairwise(definition.fields))

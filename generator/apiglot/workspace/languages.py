@@ -23,7 +23,8 @@ from apiglot.i18n.extraction.messages import PATTERNS, Message, extract_api_mess
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory
-from apiglot.i18n.migrations.msgids import migrate_catalogs
+from apiglot.i18n.migrations.msgid_commonmark import has_reparsed_types
+from apiglot.i18n.migrations.msgids import migrate_catalogs, migrate_reparsed_types
 from apiglot.i18n.migrations.repository_copies import migrate_repository_copy
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.po.entries import Catalog, MessageKey, is_example
@@ -92,6 +93,8 @@ class ProjectLanguages(ProjectMessages):
         stored = migrate_repository_copy(stored, project.root / self.layout.folder)
         try:
             migrated = migrate_catalogs(stored, lambda: project.visible.api, project.config.splits)
+            if project.may_have_handwritten_types and has_reparsed_types(project.api):
+                migrated = migrate_reparsed_types(migrated, project.visible.api, project.config.splits)
             return replace(migrated, catalogs=tuple(map(self.settle_english_copies, migrated.catalogs)))
         except ModelError:
             # Whatever needs the model reports this error; the catalogs can be checked without it.

@@ -73,6 +73,14 @@ class ModelState:
         """The YAML files of the model folder as text."""
         return decode_yaml_files(self.model_files, self.config.paths.model)
 
+    @property
+    def may_have_handwritten_types(self) -> bool:
+        """Whether the file of a shared type lacks the line `source:`. This does not parse the model."""
+        if self.reads_sources_directly:
+            return False
+        texts = (text for path, text in self.model_texts.items() if path.startswith("definitions/"))
+        return any("\nsource:" not in text for text in texts)
+
     def read_source_files(self) -> tuple[InputFile, ...]:
         """Read the files that the model was imported from. Only a `Project` can; a side of a diff has none.
 

@@ -34,10 +34,12 @@ from apiglot.model.api import (
     Response,
     Source,
 )
+from apiglot.model.order import sort_page_fields
 from apiglot.model.paths import Stems, safe_segment, to_kebab_case
+from apiglot.model.rest import find_rest_pages, is_only_rest_by_hand
 from apiglot.model.types import Array, Map, Object, Ref, Type
 from apiglot.model.views.boilerplate import trim_field_description, trim_operation_description
-from apiglot.model.views.syntax import is_commonmark_page, list_rest_sources
+from apiglot.model.views.syntax import find_commonmark_pages, list_rest_sources
 from apiglot.record import Record
 
 COMMON = "common"
@@ -182,9 +184,8 @@ def collect_rest_owners(api: Api) -> set[str]:
     owners = {f"sources/{name}" for name in sources}
     owners.update(f"operations/{operation.id}" for operation in operations)
     owners.update(f"parameters/{key}" for operation in operations for key in operation.parameters)
-    for page in api.common:
-        if is_commonmark_page(page, sources):
-            owners.update(definition.name for definition in page.definitions)
+    for page in find_commonmark_pages(api, sources):
+        owners.update(definition.name for definition in page.definitions)
     return owners
 
 
@@ -216,7 +217,7 @@ def is_tag_title(path: TextPath) -> bool:
 def iter_api_texts(api: Api) -> Iterator[Described]:
     """Yield every place for a text, whether or not it has one."""
     places = TextPlaces(api)
-    for page in api.pages():
+    for page in _sort_for_catalogs(api):
         place = places.of(page)
         short_group = (page.group or "").partition(".")[0]
         prefix = "/".join(filter(None, (short_group, page.version)))  # `storage/v1`, or `v1` in the core group.
@@ -236,6 +237,16 @@ def iter_api_texts(api: Api) -> Iterator[Described]:
     for source in api.sources:
         place = places.sources if source.name else places.discovery
         yield from _iter_source_texts(source, api.standalone_operations, place)
+
+
+def _sort_for_catalogs(api: Api) -> Iterator[Page]:
+    """Yield the pages with their fields in the order of the catalogs, whose entries must not move on an upgrade.
+
+    Hand-written fields are sorted, although pages keep the author's order. A REST API without kinds is the exception.
+    """
+    unsorted_ids = {id(page) for page in find_rest_pages(api)} if is_only_rest_by_hand(api) else set()
+    for page in api.pages():
+        yield page if page.source or id(page) in unsorted_ids else sort_page_fields(page)
 
 
 def _iter_source_texts(source: Source, operations: tuple[Operation, ...], place: TextPlace) -> Iterator[Described]:

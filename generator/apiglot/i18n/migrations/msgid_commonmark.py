@@ -1,5 +1,7 @@
 """Join and split the translations of REST descriptions, which were read as Go comments before catalog format 6.
 
+Up to 0.9.0, so were those of the hand-written REST types beside a hand-written kind, or beside imported operations.
+
 An old message and its translation are cut at the same tags. A new message is then put together from the pieces that
 it contains, and keeps its own markup between them.
 
@@ -20,6 +22,8 @@ from apiglot.i18n.migrations.carrying import MigratedEntry, combine_entries, lis
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
+from apiglot.model.rest import is_only_rest_by_hand
+from apiglot.model.views.syntax import find_commonmark_pages, list_rest_sources
 from apiglot.text.blocks import has_words
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, TAG
@@ -66,6 +70,22 @@ def find_reparsed_descriptions(api: Api, splits: Splits) -> Iterator[ReparsedDes
             new_keys = list_keys(described.text, described.path, splits)
             if old_keys != new_keys:
                 yield ReparsedDescription(old_keys, new_keys, described.place.domain)
+
+
+def has_reparsed_types(api: Api) -> bool:
+    """Return whether a model may have hand-written REST types whose descriptions 0.9.0 read as Go comments."""
+    if is_only_rest_by_hand(api):
+        return False
+    return any(not page.source for page in find_commonmark_pages(api, list_rest_sources(api)))
+
+
+def select_pending(
+    descriptions: Iterable[ReparsedDescription], entries: Mapping[MessageKey, PoEntry]
+) -> Iterator[ReparsedDescription]:
+    """Yield the descriptions for which a locale still has an entry that only the parser of Go comments produces."""
+    for description in descriptions:
+        if any(key in entries and key not in description.new for key in description.old):
+            yield description
 
 
 def carry_translations(

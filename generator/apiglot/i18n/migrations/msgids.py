@@ -42,6 +42,7 @@ from apiglot.i18n.migrations.msgid_commonmark import (
     carry_translations,
     find_reparsed_descriptions,
     has_commonmark_messages,
+    select_pending,
 )
 from apiglot.i18n.migrations.msgid_quotes import (
     JoinedQuote,
@@ -105,6 +106,15 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
     return replace(catalogs, catalogs=tuple(migrated))
 
 
+def migrate_reparsed_types(catalogs: Catalogs, api: Api, splits: Splits) -> Catalogs:
+    """Do the same for a model that `has_reparsed_types`. No format number records that change."""
+    descriptions = list(find_reparsed_descriptions(api, splits))
+    migrated: list[Catalog] = []
+    for locale in dict.fromkeys(catalog.locale for catalog in catalogs.catalogs):
+        migrated += _migrate_pending(catalogs.of(locale), descriptions, catalogs.pots)
+    return replace(catalogs, catalogs=tuple(migrated))
+
+
 def _collect_msgids(catalogs: Iterable[Catalog]) -> set[str]:
     msgids: set[str] = set()
     for catalog in catalogs:
@@ -163,6 +173,18 @@ def _migrate_commonmark(
     migrated = carry_translations(descriptions, index.entries)
     if any(map(has_commonmark_messages, pots)):
         migrated = _skip_partly_translated(migrated)
+    return index.add_to_files(migrated)
+
+
+def _migrate_pending(
+    files: Sequence[Catalog], descriptions: Iterable[ReparsedDescription], pots: Sequence[Catalog]
+) -> list[Catalog]:
+    index = _EntryIndex(files)
+    migrated: list[MigratedEntry] = []
+    for description in select_pending(descriptions, index.entries):
+        entries = carry_translations([description], index.entries)
+        is_late = not all(any(key in pot.by_key for pot in pots) for key in description.old)
+        migrated += _skip_partly_translated(entries) if is_late else entries
     return index.add_to_files(migrated)
 
 

@@ -30,6 +30,7 @@ from apiglot.model.order import sort_for_reading
 from apiglot.model.overlays import adoption
 from apiglot.model.overlays.patches import align_media_types, apply_patch
 from apiglot.model.paths import Stems
+from apiglot.model.rest import record_types_of_kinds
 from apiglot.model.storage.files import DiscoveryFile, ParametersFile, sort_fields
 from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
 from apiglot.model.storage.yaml_records import ConversionError, convert_data, locate_error
@@ -176,7 +177,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     """
     overlays = follow_renames(api, overlays)
     if not overlays:
-        return _add_own_source(api)
+        return record_types_of_kinds(_add_own_source(api))
 
     contents = split_model(api)
     for overlay in overlays:
@@ -189,7 +190,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     for overlay in overlays:
         if overlay.file.patch:
             _check_parameter_keys(overlay, contents[overlay.page], result)
-    return _add_own_source(sort_fields(result))
+    return record_types_of_kinds(_add_own_source(sort_fields(result)))
 
 
 def _add_own_source(api: Api) -> Api:

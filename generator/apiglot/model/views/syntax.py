@@ -1,4 +1,4 @@
-"""Mark the descriptions that are CommonMark: those of the sources that the import recognized as REST APIs.
+"""Mark the descriptions that are CommonMark: those of REST APIs, imported or hand-written.
 
 `CommonMark` is a subclass of `str`, so the mark travels with the text to the parser of descriptions.
 """
@@ -11,6 +11,7 @@ from typing import Any, TypeVar, get_args, get_type_hints
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition
+from apiglot.model.rest import find_rest_pages
 from apiglot.record import Record
 from apiglot.text.commonmark import CommonMark
 
@@ -18,14 +19,27 @@ _T = TypeVar("_T")
 
 
 def list_rest_sources(api: Api) -> frozenset[str]:
-    """Return the sources that have REST operations and no kinds."""
+    """Return the sources that have REST operations and no kinds, and "" if there are hand-written REST operations."""
     with_operations = {operation.source for operation in api.standalone_operations if operation.is_rest}
-    return frozenset(with_operations - {page.source for page in api.resources})
+    return frozenset(with_operations - {page.source for page in api.resources if page.source})
 
 
-def is_commonmark_page(page: CommonDefinition, rest_sources: frozenset[str]) -> bool:
-    """Return whether a type is described in CommonMark. A REST API can embed those of Kubernetes."""
-    return page.source in rest_sources and not page.definitions[0].name.startswith("io.k8s.")
+def find_commonmark_pages(api: Api, rest_sources: frozenset[str]) -> tuple[CommonDefinition, ...]:
+    """Return the pages of the types that are described in CommonMark.
+
+    A model without REST operations has none: its schemas, imported or not, may well come from Go comments.
+    """
+    if not rest_sources:
+        return ()
+    handwritten_rest_ids = {id(page) for page in find_rest_pages(api) if not page.source}
+
+    def is_commonmark(page: CommonDefinition) -> bool:
+        if not page.source:
+            return id(page) in handwritten_rest_ids
+        # A REST document can embed the types of Kubernetes.
+        return page.source in rest_sources and not page.definitions[0].name.startswith("io.k8s.")
+
+    return tuple(filter(is_commonmark, api.common))
 
 
 def mark_commonmark(api: Api, rest_sources: frozenset[str]) -> Api:
@@ -34,10 +48,11 @@ def mark_commonmark(api: Api, rest_sources: frozenset[str]) -> Api:
     if not rest_sources and not rest_operations:
         return api
     keys = {key for operation in rest_operations for key in operation.parameters}
+    page_ids = {id(page) for page in find_commonmark_pages(api, rest_sources)}
     return replace(
         api,
         sources=_mark(api.sources),
-        common=tuple(_mark(page) if is_commonmark_page(page, rest_sources) else page for page in api.common),
+        common=tuple(_mark(page) if id(page) in page_ids else page for page in api.common),
         standalone_operations=tuple(
             _mark(operation) if operation.is_rest else operation for operation in api.standalone_operations
         ),
