@@ -104,7 +104,7 @@ def test_a_description_that_version_0_9_read_as_a_go_comment_stays_translated(tm
     write_model(tmp_path, SHOP | {PAGE: LAMP}, locales="en,de")
     write(
         tmp_path / "model",
-        {"definitions/box.yaml": BOX.replace("One box,<br>which is flat.", '"One box.\\n\\nIt is flat."')},
+        {"definitions/box.yaml": BOX.replace("One box,<br>which is flat.", '"One box,\\n\\nwhich is flat."')},
     )
     run(tmp_path, "sync")
     catalog = polib.pofile(str(tmp_path / "locales/de/LC_MESSAGES/common.po"), wrapwidth=0)
