@@ -13,6 +13,7 @@ from itertools import chain
 
 from apiglot.document.nodes import KindWord, Link
 from apiglot.i18n.glossary.kind_names import KindNames
+from apiglot.text.plurals import list_singulars
 
 _NAME = re.compile(
     r"\{[^}]{0,1000}\}"  # `{StorageClass}`: a placeholder matches whole, so the words in it are skipped.
@@ -63,11 +64,8 @@ class Mentions:
         return self._local_names.find(text) if self._local_names else ()
 
     def _lookup(self, word: str) -> KindWord | None:
-        """Return the kind that a word such as `ConfigMaps` or `StorageClasses` names, unless it gets no link here."""
-        kind = self._kinds.get(word)
-        if kind is None and word[-1] == "s":
-            singular = word[:-2] if word.endswith("ses") else word[:-1]
-            kind = self._kinds.get(singular)
+        """Return the kind that a word such as `ConfigMap` or `NetworkPolicies` names, unless it gets no link here."""
+        kind = next((self._kinds[name] for name in (word, *list_singulars(word)) if name in self._kinds), None)
         if kind is None or self._src_uri in kind.own or kind.word in self._seen:
             return None
         return kind

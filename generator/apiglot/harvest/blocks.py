@@ -9,6 +9,7 @@ from typing import NamedTuple
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
 from apiglot.text.literals import find_literals
+from apiglot.text.plurals import fold_plural
 from apiglot.text.sentences import split_sentences
 
 PARAGRAPH = "paragraph"
@@ -73,7 +74,7 @@ def join_sentences(texts: Iterable[str]) -> str:
 
 def find_names(text: str) -> set[str]:
     """Return the ASCII words and digits of a text, ignoring case and plural endings."""
-    return {word.lower().rstrip("s") for word in _ASCII_WORD.findall(text)}
+    return {fold_plural(word.lower()) for word in _ASCII_WORD.findall(text)}
 
 
 def find_untranslated_names(text: str, *, is_latin: bool) -> set[str]:

@@ -11,10 +11,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
-from apiglot.i18n.checks.pair import MaskedText, Names, mask_source, singular_candidates
+from apiglot.i18n.checks.pair import MaskedText, Names, mask_source
 from apiglot.i18n.languages.grammar import PAIR_BY_PARTICLE
 from apiglot.text.inline import parse_spans
 from apiglot.text.literals import Kind, find_literals, replace_literals
+from apiglot.text.plurals import list_singulars
 
 # Matches `*not*`, but not the wildcards in `"*" or "*/scale"`.
 _EMPHASIS = re.compile(r"\*([^\s*\"'`/.][^*]*)(?<!\s)\*")
@@ -137,8 +138,7 @@ def insert_placeholders(translation: str, values: Mapping[str, str]) -> str | No
     longest_first = sorted(values.items(), key=lambda item: -len(item[1]))
     for placeholder, value in longest_first:
         # English has a plural where other languages put the name after "objects".
-        singulars = singular_candidates(value) if value.endswith("s") else ()
-        forms = "|".join(map(re.escape, (value, *singulars)))
+        forms = "|".join(map(re.escape, (value, *list_singulars(value))))
         name = re.compile(rf"(?<![A-Za-z0-9{{])(?:{forms})(?![A-Za-z0-9}}])")
         if not name.search(translation):
             return None

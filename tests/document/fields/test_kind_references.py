@@ -6,7 +6,8 @@ import pytest
 from apiglot.config import ConfigFile
 from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.localize import localize
-from apiglot.document.nodes import ResourcePage
+from apiglot.document.mentions import Mentions
+from apiglot.document.nodes import KindWord, Link, ResourcePage
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Field
@@ -100,6 +101,22 @@ LINK = "(storage-class-v1.md)"
 )
 def test_the_first_mention_of_a_kind_in_prose_leads_to_it(expected: str, text: str):
     assert expected == shown(text)
+
+
+@pytest.mark.parametrize(
+    ("kind", "plural"),
+    [
+        ("NetworkPolicy", "NetworkPolicies"),
+        ("TeaRelease", "TeaReleases"),
+        ("TeaBox", "TeaBoxes"),
+        ("TeaCup", "TeaCups"),
+    ],
+)
+def test_the_plural_of_a_kind_leads_to_it(kind: str, plural: str):
+    link = Link(text=kind, src_uri="reference/tea.md")
+    mentions = Mentions({kind: KindWord(word=kind, link=link, own=())}, "reference/kettle.md")
+
+    assert list(mentions.find(f"All {plural}.")) == [(4, 4 + len(plural), link)]
 
 
 def test_a_kind_does_not_lead_to_itself_and_a_project_decides_on_words():

@@ -10,6 +10,7 @@ from apiglot.bundled import bundled_path
 from apiglot.config import ENGLISH
 from apiglot.files.plan import Plan, plan_files
 from apiglot.i18n.glossary.terms import Glossary, Term, parse_glossary
+from apiglot.text.plurals import list_plurals
 from apiglot.workspace.state import ProjectState
 
 EMPTY_GLOSSARY = "en,pos,term,forbidden,note\n"
@@ -83,7 +84,7 @@ def _find_nouns(msgids: Iterable[str]) -> set[str]:
     nouns: set[str] = set()
     for msgid in msgids:
         nouns.update(_NOUN.findall(msgid))
-    plurals = {f"{noun}{ending}" for noun in nouns for ending in ("s", "es")}
+    plurals = {plural for noun in nouns for plural in list_plurals(noun)}
     return nouns - plurals - _NOT_TERMS
 
 

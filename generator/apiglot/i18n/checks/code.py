@@ -14,11 +14,12 @@ from urllib.parse import unquote
 from babel import localedata
 
 from apiglot.i18n.checks.finding import CheckContext, Hit, hit
-from apiglot.i18n.checks.pair import Pair, singular_candidates
+from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.text.inline import Span
 from apiglot.text.literals import is_url
+from apiglot.text.plurals import list_plurals, list_singulars
 from apiglot.text.urls import has_unclear_end
 
 _TOOL_MARKER = re.compile(
@@ -307,9 +308,9 @@ def _is_identified(name: str, pair: Pair, context: CheckContext) -> bool:
 
 def _is_mentioned(name: str, text: str) -> bool:
     """Return whether a text has a name in any case or number, or as separate words: "daemon sets"."""
-    forms = [name, f"{name.removesuffix('y')}ie"]  # With the pattern's ending, "policie" matches "policies".
-    if name.endswith("s"):
-        forms += singular_candidates(name)
+    # The pattern adds the ending, which is optional: French and German write `topology` as "topologie".
+    stems = (plural.removesuffix("s") for plural in list_plurals(name))
+    forms = [*stems, *list_singulars(name)]
     # A space or a hyphen may come between any two letters.
     spellings = "|".join("[ -]?".join(map(re.escape, form)) for form in forms)
     return bool(re.search(rf"(?<![A-Za-z])(?:{spellings})(?:e?s)?(?![A-Za-z])", text, re.IGNORECASE))

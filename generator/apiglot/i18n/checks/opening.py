@@ -12,6 +12,7 @@ import re
 from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
+from apiglot.text.plurals import build_word_pattern
 
 _LABEL = r"(?P<before_label>(?P<name_before_label>\w+) is )??(?:Optional|Required|Deprecated|DEPRECATED)[.:] "
 """Matches `Optional: ` and `teaPot is Optional: `."""
@@ -86,7 +87,7 @@ def _keeps_opening(name: str, pair: Pair, context: CheckContext) -> bool:
     # Compiling a pattern for each name is slow, and most translations lack the name altogether.
     if word.casefold() in pair.entry.msgstr.casefold():
         for flags in (re.NOFLAG, re.IGNORECASE):
-            pattern = re.compile(rf"(?<![A-Za-z]){re.escape(word)}(?:e?s)?(?![A-Za-z])", flags)
+            pattern = re.compile(rf"(?<![A-Za-z]){build_word_pattern(word)}(?![A-Za-z])", flags)
             if len(pattern.findall(pair.entry.msgstr)) >= len(pattern.findall(pair.entry.msgid)):
                 return True
     # A Korean translation may start with the name of the kind in Hangul.

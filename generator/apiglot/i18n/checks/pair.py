@@ -20,6 +20,7 @@ from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.text.inline import MASK, iter_nested_spans
 from apiglot.text.literals import LiteralText, find_literals, mask_literals
+from apiglot.text.plurals import list_singulars
 from apiglot.text.translated.reading import read_source_text, read_translation
 
 _SPAN_HINT = re.compile(r"[`<\]]|://")
@@ -268,20 +269,11 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
 
     def _singular(self, word: str) -> str:
         """Return the identifier that a word is the plural of, or the word itself."""
-        if word.endswith("s") and word not in self.identifiers:
-            for single in singular_candidates(word):
+        if word not in self.identifiers:
+            for single in list_singulars(word):
                 if single in self.identifiers:
                     return single
         return word
-
-
-def singular_candidates(word: str) -> Iterator[str]:
-    """Yield the possible singulars of a word that ends in s."""
-    yield word[:-1]
-    if word.endswith("ies"):
-        yield f"{word[:-3]}y"
-    elif word.endswith("es"):
-        yield word[:-2]
 
 
 def collect_api_names(api: Api, gates: Iterable[str] = ()) -> Names:

@@ -16,6 +16,7 @@ from typing import NamedTuple
 from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import Pair, split_english_words
 from apiglot.i18n.glossary.terms import WORD_START, Glossary, Term, compile_stems
+from apiglot.text.plurals import build_word_pattern, list_plurals, list_singulars
 
 _WORD = re.compile(r"[A-Za-z]+(?:['’-][A-Za-z]+)*")
 _NEVER_MATCHES = "(?!)"
@@ -129,8 +130,7 @@ def normalize_term(row: Term) -> str:
 
 def _inflect_english(word: str) -> tuple[str, ...]:
     """Return a word with its plurals and possessives."""
-    plurals = (f"{word[:-1]}ies", f"{word}s") if word.endswith("y") else (f"{word}s", f"{word}es")
-    return (word, *plurals, f"{word}'s", f"{word}’s")
+    return (word, *list_plurals(word), f"{word}'s", f"{word}’s")
 
 
 def check_terms(pair: Pair, context: CheckContext) -> Iterator[Hit]:
@@ -148,7 +148,7 @@ def check_terms(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         if not forbidden and not is_missing:
             continue
         # A kind may stay Latin: `Node` in the middle of a Ukrainian sentence.
-        if written[:1].isupper() and written.rstrip("s") in pair.entry.msgstr:
+        if written[:1].isupper() and any(form in pair.entry.msgstr for form in (written, *list_singulars(written))):
             continue
 
         if forbidden:
@@ -192,7 +192,7 @@ def _is_always_translated(name: str, pair: Pair, index: TermIndex) -> bool:
     translations = 0
     for stems in index.rules[name].stems:
         translations += len(compile_stems(stems).findall(pair.translation.prose))
-    mentions = pair.source.lower.count(name.removesuffix("y"))  # "polic" also counts "policies".
+    mentions = len(re.findall(build_word_pattern(name), pair.source.lower))
     return translations >= max(mentions, 1)
 
 

@@ -32,6 +32,7 @@ from apiglot.text.blocks import iter_translatable
 from apiglot.text.contexts import add_contexts, read_contexts
 from apiglot.text.description import parse_description
 from apiglot.text.inline import rewrite_urls
+from apiglot.text.plurals import list_plurals
 from apiglot.text.translated.link_titles import LinkTitle, iter_link_titles
 
 OPTIONAL = "Optional: it only repeats a name."
@@ -366,7 +367,7 @@ def map_plural_names(names: Iterable[str]) -> dict[str, str]:
     known = set(names)
     singulars = {}
     for name in sorted(known):
-        for plural in (f"{name}s", f"{name}es", f"{name[:-1]}ies"):
+        for plural in list_plurals(name):
             # `Endpoints` is a name itself, not the plural of `Endpoint`.
             if plural not in known:
                 singulars[plural] = name

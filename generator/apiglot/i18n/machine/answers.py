@@ -36,6 +36,7 @@ from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.refusals import is_refusal
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.text.literals import find_fenced_blocks
+from apiglot.text.plurals import fold_plural
 
 SAME_AS_ENGLISH = "the text is the same as the English, which is right only for a name or command"
 
@@ -110,7 +111,7 @@ def say_the_same(msgid: str, other: str) -> bool:
     """Return whether two source texts have the same content words, so that one translation may serve both."""
 
     def collect_stems(text: str) -> set[str]:
-        return {word.removesuffix("s") for word in re.findall(r"\w+", text.lower()) if word not in FUNCTION_WORDS}
+        return {fold_plural(word) for word in re.findall(r"\w+", text.lower()) if word not in FUNCTION_WORDS}
 
     return collect_stems(msgid) == collect_stems(other)
 

@@ -17,6 +17,7 @@ from msgspec import UNSET
 from apiglot.model.api import Definition, Field, Resource
 from apiglot.model.types import Scalar, iter_references
 from apiglot.text.inference import infer_status
+from apiglot.text.plurals import fold_plural
 
 _WORD = re.compile(r"[A-Z]+s?(?![a-z])|[A-Z]?[a-z]+")
 """Splits camel case, keeping acronyms and their plurals: `externalIPs` gives `external` and `IPs`."""
@@ -130,5 +131,4 @@ def _states_value(field: Field) -> bool:
 
 def _split_words(name: str) -> list[str]:
     """Return the words of a name in lower case, and in the singular: `ports` is `port`, `classes` is `class`."""
-    words = (word.lower().replace("sses", "ss") for word in _WORD.findall(name))
-    return [word if word.endswith("ss") else word.removesuffix("s") for word in words]
+    return [fold_plural(word.lower()) for word in _WORD.findall(name)]
