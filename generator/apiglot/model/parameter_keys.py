@@ -55,6 +55,12 @@ def restore_keys(imported: Api, current: Api, handwritten: Api, alternatives: Ma
     return replace_keys(imported, choose_key)
 
 
+def find_changed_keys(before: Api, after: Api) -> dict[_Use, str]:
+    """Return the old key of each parameter that an import gave another one, by the request and the new key."""
+    stored = _find_stored_parameters(after, before, handwritten=Api())
+    return {(request, key): old.key for (request, key), old in stored.items() if old.key != key}
+
+
 def _find_stored_parameters(imported: Api, current: Api, handwritten: Api) -> dict[_Use, Parameter]:
     """Return the parameter that the model has for the same operation, name and location, for each use with one."""
     old_parameters = _index_by_key(current)

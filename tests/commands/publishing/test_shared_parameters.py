@@ -282,6 +282,41 @@ def test_an_overlay_stays_with_its_operations_when_a_namesake_arrives(start, met
     assert {"t0", "t1"} == {page.stem for page in pages if "_partials/search.md" in page.read_text()}
 
 
+@pytest.mark.parametrize(
+    ("overlay", "is_reported"),
+    [
+        ("texts: {limit: Our text.}", True),
+        ("patch: {parameters: {limit: {deprecated: true}}}", True),
+        ("texts: {sort: Our text.}", False),
+    ],
+)
+def test_sync_names_an_operation_that_loses_the_overlay_of_its_parameter(start, overlay, is_reported):
+    usual = [query("limit", "The limit."), query("sort", "The order.")]
+    shop = track(start, describe_shop(usual, usual, usual), {"model/overlay/parameters.yaml": overlay})
+
+    shop.write("shop.json", describe_shop(usual, usual, [usual[0] | {"schema": {"type": "string", "maxLength": 2}}]))
+
+    line = (
+        "review: model/overlay/parameters.yaml: limit no longer applies to GET /p2, where the source changed the "
+        "parameter; to keep it there, add an entry for limit.t2"
+    )
+    assert re.findall("review: .*", shop.run("sync")) == ([line] if is_reported else [])
+    assert "review:" not in shop.run("sync")
+
+
+def test_the_common_page_starts_with_the_wording_of_most_operations(start):
+    rare, usual = [query("limit", "Of attachments.")], [query("limit", "Of items.")]
+    shop = track(start, describe_shop(rare, rare))
+
+    shop.write("shop.json", describe_shop(rare, rare, usual, usual, usual))
+    shop.run("sync")
+
+    page = shop.read(COMMON)
+    assert re.findall(r"_partials/(.*)\.md", page) == ["limit.t2", "limit"]
+    assert ":   Of items.\n" == shop.read("docs/en/_partials/limit.t2.md")
+    assert re.search(r"#limit[ }]", page)
+
+
 @pytest.mark.parametrize("tags", [("Coupons", "Photos"), ("T0", "T0")], ids=["two tags", "one tag"])
 def test_two_branches_that_each_add_a_namesake_merge(start, tags):
     def describe(*added):

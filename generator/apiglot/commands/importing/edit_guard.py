@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Literal
 
 from apiglot.commands.importing.edit_history import confirm_edits
+from apiglot.commands.importing.lost_overlays import describe_lost_overlays
 from apiglot.errors import ModelError
 from apiglot.model.merging import MergedModel
 from apiglot.model.overlays.baseline import (
@@ -191,11 +192,12 @@ class EditGuard:
         changed = self._overlays.render()
         self.files.update(changed)
         try:
-            apply_overlays(
-                self._merged.api, load_overlays({**self._project.model_texts, **changed}, folder=self._folder)
-            )
+            overlays = load_overlays({**self._project.model_texts, **changed}, folder=self._folder)
+            shown = apply_overlays(self._merged.api, overlays)
         except ModelError as error:
             self.notices.append(f"review: {error}")
+        else:
+            self.notices += describe_lost_overlays(self._project.imported, self._merged.api, shown, overlays)
 
     def _find_superseded_text(self, location: EntryPath) -> str | None:
         """Return an entry's description before the import if its source has changed it, and otherwise None."""

@@ -101,9 +101,14 @@ def build_parameters_page(api: Api, pages: Iterable[Page], build_entry: Callable
         if parameter.location == "query" and parameter.name in names and uses[parameter.key]:
             by_name[parameter.name].append(parameter)
 
-    def rank_wording(parameter: Parameter) -> tuple[bool, int, str]:
-        """Put the main wording first, whose key is the bare name, and then the most used ones."""
-        return parameter.key != parameter.name, -len(uses[parameter.key]), parameter.key
+    # Identical parameters can have several keys, so the operations are counted by wording.
+    use_counts: Counter[Parameter] = Counter()
+    for parameter in api.parameters:
+        use_counts[omit_key(parameter)] += len(uses[parameter.key])
+
+    def rank_wording(parameter: Parameter) -> tuple[int, bool, str]:
+        """Put the most used wording first. Of equally used ones, that whose key is the bare name is the oldest."""
+        return -use_counts[omit_key(parameter)], parameter.key != parameter.name, parameter.key
 
     entries = []
     for name in sorted(by_name, key=lambda name: (name.casefold(), name)):
