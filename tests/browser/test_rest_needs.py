@@ -6,7 +6,7 @@ from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.browser.test_rest_choices import read
 from tests.rest.test_first_samples import STRING, WARNING, describe
-from tests.rest.test_needs import PREFIX, describe_shed
+from tests.rest.test_needs import ENCODE, PREFIX, describe_shed
 
 LINE = "Environment variables to set:"
 
@@ -19,14 +19,14 @@ def test_the_variables_and_the_scheme_follow_the_choices(tabs, tmp_path):
         def read_needs():
             return " ".join(read(panel.locator(".needs")).split())
 
-        assert read_needs() == f"{LINE} APISERVER, ID, AUTHORIZATION Key {PREFIX}"
+        assert read_needs() == f"{LINE} APISERVER, ID, AUTHORIZATION {ENCODE} Key {PREFIX}"
         assert read(first).count(PREFIX) == read(first).count(LINE) == 1
         assert barriers(page) == []
 
         panel.get_by_label("Authentication").select_option("Login")
         panel.get_by_label("Media type").select_option("multipart/form-data")
         panel.get_by_label("Server").fill("shed.example")
-        assert read_needs() == f"{LINE} ID, API_USER, API_PASSWORD, PHOTO Login Use your member number."
+        assert read_needs() == f"{LINE} ID, API_USER, API_PASSWORD, PHOTO {ENCODE} Login Use your member number."
 
         page.context.grant_permissions(["clipboard-read", "clipboard-write"])
         panel.locator(".sample:not([hidden]) .command [data-clipboard-target]").click()
@@ -36,6 +36,7 @@ def test_the_variables_and_the_scheme_follow_the_choices(tabs, tmp_path):
         assert not first.locator(".needs").is_visible()
         page.emulate_media(media="print")
         assert read(page.locator(".needed").last) == f"{LINE} ID, PHOTO"
+        assert read(page.locator(".url-encoding")) == ENCODE
         assert tab.troubles == []
 
 
@@ -49,6 +50,8 @@ def test_a_link_into_a_long_page_shows_the_warning_and_the_example_of_a_variable
 
         expect(page.locator("#put-plans5-code")).to_be_in_viewport()
         expect(panel.get_by_text(WARNING)).to_be_in_viewport()
-        expect(panel.locator(".needs")).to_have_text(f"{LINE} CODE (for example, basic)")
+        expect(panel.locator(".needs > p:visible")).to_have_text([f"{LINE} CODE (for example, basic)", ENCODE])
+        panel.get_by_role("tab", name="Python").click()
+        expect(panel.locator(".needs > p:visible")).to_have_text([f"{LINE} CODE (for example, basic)"])
         expect(page.locator(".request-panel:visible")).to_have_count(10)
         assert tab.troubles == []

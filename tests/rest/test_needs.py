@@ -8,6 +8,7 @@ from tests.rest.test_download import create_project, translate
 from tests.rest.test_sent_bodies import FILE, MULTIPART
 
 PREFIX = 'Put "token" and a space before the key.'
+ENCODE = "For curl, URL-encode the values in the path."
 
 
 def describe_shed():
@@ -38,6 +39,33 @@ def test_each_operation_names_its_variables_and_a_page_describes_each_scheme_onc
 def test_a_command_without_variables_has_no_such_line():
     document = describe_shed() | {"servers": [{"url": "https://shed.example"}], "security": []}
     assert len(render(document, "operations/shed").find_class("needed")) == 1
+
+
+def test_only_a_path_with_a_variable_has_the_reminder_to_encode():
+    page = render(describe_shed(), "operations/shed")
+
+    (reminder,) = page.find_class("url-encoding")
+    assert text_of(reminder) == ENCODE
+    assert "ID" in text_of(reminder.getprevious())
+
+
+@pytest.mark.parametrize(
+    ("name", "variable"),
+    [
+        ("username", "PATH_USERNAME"),
+        ("user", "PATH_USER"),
+        ("userName", "PATH_USER_NAME"),
+        ("api-user", "PATH_API_USER"),
+        ("login", "PATH_LOGIN"),
+        ("userId", "USER_ID"),
+        ("host", "API_HOST"),
+    ],
+)
+def test_a_path_variable_does_not_look_like_the_login(name, variable):
+    paths = {f"/keepers/{{{name}}}": {"delete": {"tags": ["Shed"], "responses": OK}}}
+    page = render(describe_api(paths, servers=[{"url": "https://shed.example"}]), "operations/shed")
+
+    assert f"/keepers/${{{variable}:?}}" in page.text_content()
 
 
 @pytest.mark.slow

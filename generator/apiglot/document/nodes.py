@@ -491,6 +491,8 @@ class Connection(Record, frozen=True, kw_only=True):
     """The language of each of the author's code samples."""
     variable_examples: tuple[tuple[str, str], ...] = ()
     """The names of environment variables, each with the document's example."""
+    encoding_note: Phrase | None = None
+    """The reminder to URL-encode, if the path has variables. curl would send `fix#12` as `fix`."""
 
 
 class SchemeNote(Record, frozen=True, kw_only=True):

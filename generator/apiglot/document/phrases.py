@@ -567,6 +567,8 @@ OPTIONAL_AUTHENTICATION = N_("Authentication is optional")
 VARIABLES_TO_SET = N_("Environment variables to set: {names}")
 # Translators: an item in the list of environment variables; {name} is a variable, such as PLAN, and {value} its value
 VARIABLE_WITH_EXAMPLE = N_("{name} (for example, {value})")
+# Translators: a line below the list of environment variables; to URL-encode is to write `#` as `%23`, for example
+ENCODE_PATH_VALUES = N_("For curl, URL-encode the values in the path.")
 # Translators: a heading; "request" is a noun: an HTTP request
 REQUEST_EXAMPLES = N_("Request examples")
 # Translators: a heading; {code} is an HTTP status, such as 200

@@ -12,12 +12,14 @@ from math import prod
 
 from msgspec.structs import replace
 
+from apiglot.document import phrases
 from apiglot.document.nodes import Connection, CredentialChoice, Entry, OperationSection, Sample, ServerChoice
 from apiglot.document.requests import Request, RequestBody
 from apiglot.document.rest import curl
 from apiglot.document.rest.code_samples import name_language
 from apiglot.document.rest.parameter_styles import clean_header
 from apiglot.document.rest.request_builder import RequestBuilder
+from apiglot.document.rest.variables import iter_variables
 from apiglot.document.type_words import read_short_title
 from apiglot.model.api import Server
 from apiglot.text.blocks import Paragraph
@@ -50,6 +52,7 @@ def build_connection(builder: RequestBuilder, request: Request, section: Operati
         responses=tuple(saved_or_streamed),
         languages=tuple(map(name_language, section.code_samples)),
         variable_examples=tuple(builder.list_variable_examples()),
+        encoding_note=phrases.ENCODE_PATH_VALUES if any(iter_variables(request.path)) else None,
     )
 
 

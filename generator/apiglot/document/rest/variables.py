@@ -17,6 +17,8 @@ _ALREADY_SET = frozenset(
      "PATH", "PWD", "RANDOM", "SECONDS", "SHELL", "TERM", "TZ", "UID", "USER", "USERNAME"}
 )  # fmt: skip
 """Usually set already, so a command would silently send the wrong value."""
+_LOGIN = re.compile(r"(?:API_)?(?:USER(?:_?NAME)?|LOGIN|LOGNAME|PASSWORD)")
+"""Matches `USERNAME` and `API_USER`. In `DELETE /users/$API_USERNAME`, a reader would put their own login."""
 
 
 class VariableNames:
@@ -56,8 +58,10 @@ def iter_variables(part: object) -> Iterator[str]:
 
 
 def _iter_candidates(location: str, name: str) -> Iterator[str]:
-    """Yield `ID`, `QUERY_ID`, `QUERY_ID_2` and so on."""
-    yield _to_identifier(name)
+    """Yield `ID`, `QUERY_ID`, `QUERY_ID_2` and so on. The path parameter `username` starts at `PATH_USERNAME`."""
+    plain = _to_identifier(name)
+    if not (location == "path" and _LOGIN.fullmatch(plain)):
+        yield plain
     qualified = _to_identifier(f"{location} {name}")
     yield qualified
     for number in count(2):

@@ -16,14 +16,19 @@
   class Needs {
     box = element("div", "needs");
     #variables = element("p");
+    #encoding;
     #notes = new Map();
     #onPaper;
     #label;
     #examples;
     #exampleLabel;
 
-    /** `label` is the translated line, with `{names}` in place of the variables. `onPaper` is that line of the page. */
-    constructor(choices, label, onPaper, exampleLabel) {
+    /**
+     * `label` is the translated line, with `{names}` in place of the variables. `onPaper` is that line of the page.
+     * `encodingNote` is the reminder to URL-encode, if the path has variables.
+     */
+    constructor(choices, label, onPaper, exampleLabel, encodingNote = "") {
+      this.#encoding = element("p", "", encodingNote);
       this.#examples = choices.examples;
       this.#exampleLabel = exampleLabel;
       this.#onPaper = onPaper;
@@ -32,12 +37,14 @@
       for (const { key, schemes } of choices.credentials) {
         this.#notes.set(key, element("div", "", ...schemes.flatMap((name) => copyNote(choices.source, name))));
       }
-      this.box.append(this.#variables, ...this.#notes.values());
+      this.box.append(this.#variables, this.#encoding, ...this.#notes.values());
     }
 
     /** Names the variables of the sample on screen, and of all the samples that paper has. */
-    show(names, allNames, credential) {
+    show(names, allNames, credential, language) {
       this.#fill(this.#variables, names);
+      // The other languages encode the values themselves.
+      this.#encoding.hidden = language !== "curl" || !this.#encoding.textContent;
       if (this.#onPaper) this.#fill(this.#onPaper, allNames);
       for (const [key, notes] of this.#notes) notes.hidden = key !== credential.key || !notes.children.length;
       this.box.hidden = [...this.box.children].every((child) => child.hidden);

@@ -88,7 +88,7 @@
 
     /** Ends the panel with what the reader must supply. The text of the page is for its first choices, and for paper. */
     #addNeeds() {
-      const written = listChildren(this.box, ":is(.needed, .scheme-note)");
+      const written = listChildren(this.box, ":is(.needed, .url-encoding, .scheme-note)");
       this.box.append(...written);
       const needs = this.box.connection?.needs;
       if (!needs) return;
