@@ -31,6 +31,7 @@ TESTED_ELSEWHERE = {
     "example-unchecked",
     "flags-lost",
     "markup-withheld",
+    "mkdocs-config-invalid",
     "model-edited",
     "model-invalid",
     "operation-invalid",

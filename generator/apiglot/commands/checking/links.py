@@ -6,7 +6,7 @@ Pages are converted as in a build, but without the project's plugins and extensi
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from functools import cached_property
 from typing import Any
 from urllib.parse import unquote
@@ -16,19 +16,22 @@ from markdown import Markdown
 from markdown.extensions.toc import slugify
 
 from apiglot.commands.checking.cached_results import CachedResults
-from apiglot.commands.checking.mkdocs_config import read_settings
+from apiglot.commands.checking.includes import check_includes
+from apiglot.commands.checking.navigation import check_nav
+from apiglot.commands.checking.site_files import CHECK, LocaleFiles
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
+from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
-from apiglot.files.plan import read_tree
 from apiglot.fragments.conversion.standalone import EXTENSIONS, convert_markdown
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.mkdocs_helpers import PathSpec, get_data
+from apiglot.mkdocs_helpers import get_data
 from apiglot.record import Record
-from apiglot.site.coverage import COVERAGE_PAGE
+from apiglot.workspace.site_settings import read_site_settings
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.pages.snippets import Snippet, expand_snippets, is_partial
+from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
+_FIX = "correct the link"
 
 
 class _PageLinks(Record, frozen=True, kw_only=True):
@@ -39,35 +42,34 @@ class _PageLinks(Record, frozen=True, kw_only=True):
 
 
 def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Finding]:
-    """Report broken relative links. External links are never fetched."""
+    """Report broken relative links, includes and `nav` entries. External links are never fetched."""
     if not project.config.site:
         return
     # Uncommitted pages cannot be rendered from a broken catalog, which is reported elsewhere.
-    if not project.config.commit_pages and project.languages.catalogs.errors:
-        return
+    has_pages = project.config.commit_pages or not project.languages.catalogs.errors
     converted = CachedResults(project.root, "links", _PageLinks)
-    shared_settings = read_settings(project.root / "mkdocs.yml")
+    findings: list[Finding] = []
     for locale in project.config.locale_codes:
-        settings = shared_settings | read_settings(project.root / f"mkdocs.{locale}.yml")
-        files = _read_pages(project, locale, generated)
-        pages = _LocalePages(locale, files, settings, converted)
-        for path, links in pages.links.items():
-            for link in links:
-                if fault := pages.find_fault(path, link):
-                    where = f"{project.config.paths.docs}/{path}"
-                    line = _find_line(files[path], link)
-                    yield create_finding("link-broken", where, f"{link} {fault}; correct the link", line=line)
+        try:
+            settings = read_site_settings(project.root, locale)
+        except ConfigError as error:
+            findings.append(_report_invalid_config(error))
+            continue
+        if has_pages:
+            files = LocaleFiles(project, generated, locale, settings)
+            findings += _LocalePages(files, converted).check()
+            findings += check_includes(project, files)
+            findings += check_nav(project, files)
     converted.save()
+    # The locales share mkdocs.yml.
+    yield from dict.fromkeys(findings)
 
 
-def _read_pages(project: ProjectState, locale: str, generated: GeneratedFiles) -> Mapping[str, bytes]:
-    """Return a locale's files. Uncommitted pages may be missing or stale on disk, so they are rendered."""
-    files = read_tree(project.root / project.config.paths.docs, locale)
-    if project.config.commit_pages:
-        return files
-    plan = generated.plan_pages((locale,))
-    kept = {path: content for path, content in files.items() if path not in plan.removed}
-    return kept | {file.path: file.content for file in (*plan.added, *plan.changed)}
+def _report_invalid_config(error: ConfigError) -> Finding:
+    file, _, line = error.where.rpartition(":")
+    if line.isdecimal():
+        return create_finding("mkdocs-config-invalid", file, error.message, line=int(line))
+    return create_finding("mkdocs-config-invalid", error.where, error.message)
 
 
 def _find_line(page: bytes, link: str) -> int:
@@ -82,29 +84,20 @@ def _find_line(page: bytes, link: str) -> int:
 class _LocalePages:
     """The links and anchors of one locale."""
 
-    def __init__(
-        self, locale: str, files: Mapping[str, bytes], settings: Mapping[str, Any], converted: CachedResults[_PageLinks]
-    ) -> None:
-        self.links: dict[str, tuple[str, ...]] = {}
+    def __init__(self, files: LocaleFiles, converted: CachedResults[_PageLinks]) -> None:
+        self._links: dict[str, tuple[str, ...]] = {}
         self._anchors: dict[str, frozenset[str]] = {}
-        self._locale = locale
         self._files = files
-        self._validation = settings.get("validation")
         self._converted = converted
-        # MkDocs excludes the first two by default.
-        patterns = (".*", "/templates/", settings.get("exclude_docs", ""), settings.get("draft_docs", ""))
-        excluded = PathSpec().run_validation("\n".join(map(str, patterns)))
-        for path in files:
-            _, _, path_in_locale = path.partition("/")
-            if path.endswith(".md") and not is_partial(path) and not excluded.match_file(path_in_locale):
-                self._add_page(path)
+        for path in files.pages:
+            self._add_page(path)
 
     def _add_page(self, path: str) -> None:
-        text, _ = get_data(self._read(path))
+        text, _ = get_data(self._files.read_text(path))
         text = expand_snippets(text, self._include)
-        is_generated = is_generated_page(self._files[path])
+        is_generated = is_generated_page(self._files.contents[path])
         page = self._converted.recall((text, is_generated), lambda: self._convert(text, is_generated=is_generated))
-        self.links[path] = page.targets
+        self._links[path] = page.targets
         if is_generated:
             self._anchors[path] = page.anchors
 
@@ -127,44 +120,38 @@ class _LocalePages:
         markdown.postprocessors.deregister("raw_html")
         return markdown
 
-    def _read(self, path: str) -> str:
-        return self._files.get(path, b"").decode("utf-8-sig", errors="replace").replace("\r\n", "\n")
-
     def _include(self, snippet: Snippet) -> str:
-        return snippet.select(self._read(snippet.path))
+        return snippet.select(self._files.read_text(snippet.path))
 
-    def find_fault(self, path: str, link: str) -> str:
-        """Return why a link is broken, or "" if it is valid or external, or if `validation` tolerates it."""
+    def check(self) -> Iterator[Finding]:
+        """Report the broken links of all pages."""
+        for path, links in self._links.items():
+            for link in links:
+                yield from self._check_link(path, link)
+
+    def _check_link(self, path: str, link: str) -> Iterator[Finding]:
+        """Report a link unless it is valid or external, or `validation` tolerates it."""
         address, _, anchor = link.partition("#")
         target = unquote(address.partition("?")[0])
         has_scheme = ":" in target.partition("/")[0]
         if target.startswith("/") or has_scheme:
-            return ""
+            return
+        files = self._files
         page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
-        is_added_by_build = page == f"{self._locale}/{COVERAGE_PAGE}"
-        if page not in self._files and not is_added_by_build:
+        if not files.has_file(page):
             # MkDocs has a milder rule for a target without an extension.
             _, extension = posixpath.splitext(target)
-            if extension:
-                is_reported = self._warns("not_found", default="warn")
-            else:
-                is_reported = self._warns("unrecognized_links", default="info")
-            return "points to a missing page" if is_reported else ""
+            rule, default = ("not_found", "warn") if extension else ("unrecognized_links", "info")
+            if files.settings.find_level("links", rule, default) == "warn":
+                line = _find_line(files.contents[path], link)
+                yield files.report_missing(files.locate(path), line, f"{link} points to a missing page", _FIX)
+            return
         lacks_anchor = anchor and page in self._anchors and not self._has_anchor(page, anchor)
-        if lacks_anchor and self._warns("anchors", default="warn"):
-            return "points to a missing anchor"
-        return ""
+        if lacks_anchor and files.settings.find_level("links", "anchors", default="warn") == "warn":
+            line = _find_line(files.contents[path], link)
+            yield create_finding(CHECK, files.locate(path), f"{link} points to a missing anchor; {_FIX}", line=line)
 
     def _has_anchor(self, page: str, anchor: str) -> bool:
         """A page also forwards to the anchors of its subpages."""
         subpages = (path for path in self._anchors if path.startswith(f"{page.removesuffix('.md')}/"))
         return anchor in self._anchors[page] or any(anchor in self._anchors[path] for path in subpages)
-
-    def _warns(self, rule: str, default: str) -> bool:
-        """Return whether mkdocs.yml makes a rule a warning. MkDocs takes it in `validation` or `validation.links`."""
-        match self._validation:
-            case {"links": dict(levels)} if rule in levels:
-                return bool(levels[rule] == "warn")
-            case dict(levels):
-                return bool(levels.get(rule, default) == "warn")
-        return default == "warn"

@@ -223,9 +223,16 @@ Pages:
 Links and site settings:
   link-broken:
     severity: error
-    trigger: A relative link points to a missing file, or to a missing anchor of a generated page, and `validation` in
-      mkdocs.yml does not tolerate that. `apiglot build --strict` also checks the anchors of your own pages.
-    fix: Correct the link.
+    trigger: A relative link, an entry of `nav`, or an included partial or snippet points to a missing file, or a link
+      to a missing anchor of a generated page, and `validation` or `check_paths` in mkdocs.yml does not tolerate that.
+      If a plugin or hook may generate the file, this is only a notice. `apiglot build --strict` also checks those files,
+      and the anchors of your own pages.
+    fix: Correct the path, or add the file. A partial is named after the `key` of its parameter.
+  mkdocs-config-invalid:
+    severity: error
+    trigger: mkdocs.yml, a locale's `mkdocs.<locale>.yml` or a file that they inherit from is not valid YAML, or
+      `INHERIT` names a missing file. Only the build checks the values of the settings.
+    fix: Correct the file.
   settings-apart:
     severity: error
     name: locale-config-mismatch

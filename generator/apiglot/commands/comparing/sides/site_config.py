@@ -15,6 +15,7 @@ import yaml
 from apiglot.commands.comparing.sides.trees import Tree
 from apiglot.errors import ConfigError
 from apiglot.text.literals import is_url
+from apiglot.workspace.site_settings import merge_settings
 
 _MAX_PARENTS = 8
 
@@ -44,7 +45,7 @@ def read_site_config(tree: Tree, file: Path, depth: int = 0) -> dict[str, Any]:
     inherited = file.parent / parent
     if depth == _MAX_PARENTS or not tree.contains(inherited.resolve()) or tree.read(inherited) is None:
         raise ConfigError(f"INHERIT names {parent}, which is not in the repository.", where=tree.describe(file))
-    return _merge_settings(read_site_config(tree, inherited, depth + 1), settings)
+    return merge_settings(read_site_config(tree, inherited, depth + 1), settings)
 
 
 def find_options(entries: object, name: str) -> dict[str, Any] | None:
@@ -85,11 +86,3 @@ def _parse_settings(content: bytes, file: Path, where: str) -> dict[str, Any]:
     if not isinstance(settings, dict):
         raise ConfigError("Expected a mapping of settings.", where=where)
     return settings
-
-
-def _merge_settings(parent: dict[str, Any], child: dict[str, Any]) -> dict[str, Any]:
-    merged = dict(parent)
-    for name, value in child.items():
-        is_nested = isinstance(value, dict) and isinstance(parent.get(name), dict)
-        merged[name] = _merge_settings(parent[name], value) if is_nested else value
-    return merged

@@ -1,0 +1,160 @@
+"""Find the partials and snippets that pages include and the build would not find.
+
+pymdownx.snippets itself reads each include, so its search path, its sections and nested includes work as in a build.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+from markdown import Markdown
+
+from apiglot.commands.checking.site_files import LocaleFiles
+from apiglot.files.plan import relative_path
+from apiglot.i18n.checks.finding import Finding
+from apiglot.mkdocs_helpers import get_data
+from apiglot.workspace.site_settings import UNKNOWN, RelativePath
+from apiglot.workspace.state import ProjectState
+from apiglot.writers.pages.snippets import is_partial
+
+_SNIPPETS = "pymdownx.snippets"
+_MARKER = re.compile(r"""[ \t]*(?P<escape>;*)-+8<-+(?:[ \t]+(?P<quoted>".+"|'.+'))?""")
+"""`--8<-- "notes.md"`, or the marker alone, which opens and closes a block with one file on each line."""
+_MISSING = re.compile(r"Snippet (?:at path '(?P<path>.*)'|section '(?P<section>.*)') could not be")
+"""The errors of the extension."""
+
+
+def check_includes(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
+    """Report each missing file at the line of the page that includes it, directly or through other files."""
+    options = _read_options(files)
+    if options is None:
+        return
+    reader = _SnippetReader(project, files, options)
+    for path in files.pages:
+        if b"8<" not in files.contents[path]:
+            continue
+        for line, name in _iter_includes(files.read_text(path)):
+            if fault := reader.find_fault(name, path):
+                yield files.report_missing(files.locate(path), line, *fault)
+
+    for name in _as_list(options.get("auto_append")):
+        if isinstance(name, str) and (fault := reader.find_fault(name, f"{files.locale}/index.md")):
+            where = relative_path(files.settings.files["markdown_extensions"], project.root)
+            yield files.report_missing(where, 0, *fault)
+
+
+def _read_options(files: LocaleFiles) -> dict[str, Any] | None:
+    """Return the options of the extension, or None unless a missing file is known to fail the build."""
+    extensions = files.settings.index_entries("markdown_extensions")
+    # The plugin sets `check_paths` if the extension has no options.
+    options = extensions.get(_SNIPPETS) or {"check_paths": True}
+    if UNKNOWN in extensions or not isinstance(options, dict) or options.get("check_paths") is not True:
+        return None
+    has_known_folders = all(isinstance(base, str) for base in _as_list(options.get("base_path")))
+    has_known_pages = UNKNOWN not in (files.settings.values.get(name) for name in ("exclude_docs", "draft_docs"))
+    return options if has_known_folders and has_known_pages else None
+
+
+def _as_list(value: object) -> list[Any]:
+    return value if isinstance(value, list) else [value] if value else []
+
+
+def _iter_includes(page: str) -> Iterator[tuple[int, str]]:
+    """Yield the line and the target of each include, such as `notes.md:1:3`. Includes work in code too."""
+    body, _ = get_data(page)
+    first_line = page.count("\n") - body.count("\n") + 1
+    is_in_block = False
+    for number, line in enumerate(body.split("\n"), first_line):
+        marker = _MARKER.fullmatch(line)
+        if marker is None:
+            if is_in_block and line.strip():
+                yield number, line.strip()
+        elif marker["escape"]:
+            continue
+        elif not marker["quoted"]:
+            is_in_block = not is_in_block
+        elif not is_in_block:
+            yield number, marker["quoted"][1:-1].strip()
+
+
+class _SnippetReader:
+    """Tries the includes of one locale, each once."""
+
+    def __init__(self, project: ProjectState, files: LocaleFiles, options: dict[str, Any]) -> None:
+        self._root = project.root
+        self._docs = project.root / project.config.paths.docs
+        self._files = files
+        self._options = options
+        self._errors: dict[tuple[str, tuple[str, ...]], str] = {}
+
+    def find_fault(self, name: str, page: str) -> tuple[str, str] | None:
+        """Return the problem and its fix if an include of a page fails."""
+        path, _, selection = name.partition(":")
+        names_section = selection[:1].isalpha()
+        # Most includes are those of generated pages, and need no further reading.
+        if not names_section and b"8<" not in self._files.contents.get(path, b"8<"):
+            return None
+        if self._files.will_be_removed(path):
+            return _describe_missing_file(path, path)
+
+        missing = _MISSING.match(self._try_include(name, self._list_folders(page)))
+        if missing is None:
+            return None
+        if missing["section"]:
+            return f"includes {name}, but the section {missing['section']!r} is missing", "correct its name"
+        is_download = "://" in missing["path"] and self._options.get("url_download")
+        if is_download or self._files.will_be_generated(missing["path"]):
+            return None
+        return _describe_missing_file(missing["path"], name)
+
+    def _list_folders(self, page: str) -> tuple[str, ...]:
+        """Return the search path. The build runs in the project's folder, and looks beside the locales first."""
+        folders = [self._docs]
+        for base in _as_list(self._options.get("base_path")):
+            folders.append(self._expand(base, page) if isinstance(base, RelativePath) else self._root / base)
+        return tuple(map(str, folders))
+
+    def _expand(self, base: RelativePath, page: str) -> Path:
+        """Return the folder of a `!relative` tag. Without a value, that is the page's own."""
+        variable, _, rest = base.partition("/")
+        variables = {"$config_dir": self._root, "$docs_dir": self._docs / self._files.locale}
+        return variables.get(variable, (self._docs / page).parent) / rest
+
+    def _try_include(self, name: str, folders: tuple[str, ...]) -> str:
+        """Return the extension's error for an include, or "". Nothing is downloaded."""
+        from pymdownx.snippets import SnippetMissingError  # type: ignore[import-untyped]  # noqa: PLC0415 - slow to load
+
+        if (name, folders) not in self._errors:
+            options = {**self._search_options, "base_path": list(folders)}
+            parser = Markdown(extensions=[_SNIPPETS], extension_configs={_SNIPPETS: options})
+            error = ""
+            try:
+                parser.preprocessors["snippet"].run(["--8<--", name, "--8<--"])
+            except SnippetMissingError as missing:
+                error = str(missing)
+            except (OSError, ValueError, LookupError):
+                pass  # The file exists. The build tells why it cannot be read, such as for its encoding.
+            self._errors[name, folders] = error
+        return self._errors[name, folders]
+
+    @cached_property
+    def _search_options(self) -> dict[str, object]:
+        encoding = self._options.get("encoding")
+        return {
+            "check_paths": True,
+            "restrict_base_path": self._options.get("restrict_base_path", True) is True,
+            "encoding": encoding if isinstance(encoding, str) else "utf-8",
+        }
+
+
+def _describe_missing_file(path: str, included: str) -> tuple[str, str]:
+    """Return the problem and its fix. `included` is the page's own target, which may only lead to the missing file."""
+    through = "" if included.startswith(path) else f" through {included}"
+    if is_partial(path):
+        fix = "name the `key` of a parameter in the model, or remove the include"
+        return f"includes the partial {path}{through}, which is missing", fix
+    return f"includes {path}{through}, which is missing", "correct the path, or remove the include"

@@ -1,0 +1,49 @@
+"""Find the entries of `nav` in mkdocs.yml that a strict build would not find."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from pathlib import Path, PurePosixPath
+
+from apiglot.commands.checking.site_files import LocaleFiles
+from apiglot.files.plan import relative_path
+from apiglot.i18n.checks.finding import Finding
+from apiglot.workspace.state import ProjectState
+
+_EXTERNAL = re.compile(r"[A-Za-z][A-Za-z0-9+.-]*:|//")
+"""The start of `https://host/` or `//host/`."""
+
+
+def check_nav(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
+    """Report the pages that a locale lacks, unless `validation` tolerates that."""
+    settings = files.settings
+    if settings.find_level("nav", "not_found", default="warn") != "warn":
+        return
+    looks_up_absolute = settings.find_level("nav", "absolute_links", default="info") == "relative_to_docs"
+    for entry in dict.fromkeys(_iter_entries(settings.values.get("nav"), set())):
+        if _EXTERNAL.match(entry) or (entry.startswith("/") and not looks_up_absolute):
+            continue
+        path = str(PurePosixPath(files.locale, entry.lstrip("/")))
+        if not files.has_file(path) and not files.will_be_generated(path):
+            file = settings.files["nav"]
+            problem = f"`nav` lists {entry}, but {files.locate(path)} is missing"
+            fix = "add the page, or correct the entry"
+            yield files.report_missing(relative_path(file, project.root), _find_line(file, entry), problem, fix)
+
+
+def _iter_entries(nav: object, seen: set[int]) -> Iterator[str]:
+    """Yield the paths and URLs at any depth. A YAML alias can repeat a section, so `seen` has those that were read."""
+    if isinstance(nav, str):
+        yield nav
+    elif isinstance(nav, list | dict) and id(nav) not in seen:
+        seen.add(id(nav))
+        for child in nav.values() if isinstance(nav, dict) else nav:
+            yield from _iter_entries(child, seen)
+
+
+def _find_line(file: Path, entry: str) -> int:
+    """Return the first line of `nav` that has an entry, or 0."""
+    text = file.read_text(encoding="utf-8-sig", errors="replace")
+    found = re.search(rf"(?ms)^nav:.*?(?<![\w./-]){re.escape(entry)}(?![\w./-])", text)
+    return text.count("\n", 0, found.end()) + 1 if found else 0

@@ -1,0 +1,147 @@
+"""Read a locale's MkDocs settings as plain data, for the commands that build no site.
+
+MkDocs' own loader runs Python tags and reads the environment, which can be another one in the build. Here, the value
+of `!ENV` or `!!python/name` is `UNKNOWN`. The files combine as in site/locale/config.py.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from apiglot.errors import ConfigError
+from apiglot.files.plan import relative_path
+
+UNKNOWN: Any = object()
+"""A value that only the build knows."""
+_SHARED_FILE = "mkdocs.yml"
+_EXCLUDED_BY_DEFAULT = (".*", "/templates/")
+_UNKNOWN_PARENT = dict.fromkeys(("hooks", "validation", "markdown_extensions"), UNKNOWN)
+"""Stands for the file of `INHERIT: !ENV NAME`."""
+
+
+class RelativePath(str):
+    """The value of `!relative $config_dir/docs`, without the tag."""
+
+    __slots__ = ()
+
+
+class _Loader(yaml.SafeLoader):
+    def construct_tagged(self, node: yaml.Node) -> object:
+        return RelativePath(node.value) if node.tag == "!relative" else UNKNOWN
+
+
+_Loader.add_constructor(None, _Loader.construct_tagged)
+
+
+class SiteSettings:
+    """The settings of one locale.
+
+    Attributes:
+        values: The settings by name.
+        files: The file that each of them was last set in.
+    """
+
+    def __init__(self, values: Mapping[str, Any], files: Mapping[str, Path] | None = None) -> None:
+        self.values = values
+        self.files = files or {}
+
+    def is_published(self, src_uri: str) -> bool:
+        """Return False for a file of the locale's folder that `exclude_docs` or `draft_docs` leaves out of the site."""
+        return not self._excluded.match_file(src_uri)
+
+    @cached_property
+    def _excluded(self) -> Any:
+        from apiglot.mkdocs_helpers import PathSpec  # noqa: PLC0415 - it loads MkDocs
+
+        configured = (self.values.get(name) for name in ("exclude_docs", "draft_docs"))
+        patterns = (*_EXCLUDED_BY_DEFAULT, *(value for value in configured if isinstance(value, str)))
+        return PathSpec().run_validation("\n".join(patterns))
+
+    def find_level(self, subject: str, rule: str, default: str) -> object:
+        """Return the level of a rule of `validation`, such as `warn`. `subject` is `nav` or `links`."""
+        validation = self.values.get("validation")
+        if not isinstance(validation, dict):
+            return UNKNOWN if validation is UNKNOWN else default
+        of_subject = validation.get(subject) or {}
+        if not isinstance(of_subject, dict):
+            return UNKNOWN
+        # MkDocs applies a rule directly below `validation` to both subjects.
+        return of_subject.get(rule) or validation.get(rule) or default
+
+    def index_entries(self, setting: str) -> dict[Any, Any]:
+        """Return the options of each of the `plugins` or `markdown_extensions`, which can be a list or a mapping."""
+        value = self.values.get(setting) or []
+        entries = {}
+        for item in value if isinstance(value, list) else [value]:
+            if isinstance(item, dict):
+                entries.update(item)
+            else:
+                entries[item if isinstance(item, str) else UNKNOWN] = None
+        return entries
+
+
+def read_site_settings(root: Path, locale: str) -> SiteSettings:
+    """Return the settings in mkdocs.yml, in mkdocs.<locale>.yml, and in the files that they inherit from.
+
+    Raises:
+        ConfigError: A file cannot be read or parsed, or an inherited one is missing.
+    """
+    shared, own = root / _SHARED_FILE, root / f"mkdocs.{locale}.yml"
+    layers = _read_with_parents(own, root) if own.is_file() else []
+    own_values = layers[-1][1] if layers else {}
+    # A locale's file that has a parent or sets docs_dir is a complete configuration.
+    is_complete = len(layers) > 1 or "docs_dir" in own_values
+    if not is_complete and shared.is_file():
+        layers = [*_read_with_parents(shared, root), *layers]
+
+    values: dict[str, Any] = {}
+    files: dict[str, Path] = {}
+    for file, layer in layers:
+        values = merge_settings(values, layer)
+        files |= dict.fromkeys(layer, file)
+    return SiteSettings(values, files)
+
+
+def merge_settings(parent: dict[str, Any], child: dict[str, Any]) -> dict[str, Any]:
+    """Merge mappings recursively, as `INHERIT` does."""
+    merged = dict(parent)
+    for name, value in child.items():
+        is_nested = isinstance(value, dict) and isinstance(parent.get(name), dict)
+        merged[name] = merge_settings(parent[name], value) if is_nested else value
+    return merged
+
+
+def _read_with_parents(file: Path, root: Path, heirs: tuple[Path, ...] = ()) -> list[tuple[Path, dict[str, Any]]]:
+    """Return a file with its settings, after those that it inherits from. `heirs` are the files that led to it."""
+    where = relative_path(file, root)
+    values = _parse_file(file, where)
+    if "INHERIT" not in values:
+        return [(file, values)]
+    name = values.pop("INHERIT")
+    if name is UNKNOWN:
+        return [(file, _UNKNOWN_PARENT), (file, values)]
+    parent = file.parent / str(name)
+    if not parent.is_file():
+        raise ConfigError(f"inherits from {name}, which is missing; correct `INHERIT`", where=where)
+    if any(parent.samefile(heir) for heir in (*heirs, file)):
+        raise ConfigError("inherits from itself; correct `INHERIT`", where=where)
+    return [*_read_with_parents(parent, root, (*heirs, file)), (file, values)]
+
+
+def _parse_file(file: Path, where: str) -> dict[str, Any]:
+    try:
+        values = yaml.load(file.read_bytes(), _Loader)  # noqa: S506 - a SafeLoader
+    except yaml.MarkedYAMLError as error:
+        line = f":{error.problem_mark.line + 1}" if error.problem_mark else ""
+        raise ConfigError(f"is not valid YAML: {error.problem}; correct the file", where=where + line) from None
+    except (yaml.YAMLError, OSError, ValueError, RecursionError) as error:
+        reason = " ".join(str(error).split())
+        raise ConfigError(f"cannot be read: {reason}; correct the file", where=where) from None
+    if values is not None and not isinstance(values, dict):
+        raise ConfigError("has no mapping of settings; write each as `name: value`", where=where)
+    return values or {}

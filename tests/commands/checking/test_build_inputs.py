@@ -1,0 +1,141 @@
+"""`check` fails on a missing include or `nav` page and on an unparsable mkdocs.yml, exactly if the build does."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+from apiglot.commands.checking.runner import run_checks
+from apiglot.workspace.state import ProjectState
+
+from tests.commands.conftest import Apiglot
+from tests.small_sources import write
+
+BASE = "site_name: Shop\ntheme: {name: material}\nplugins: [search, apiglot]\n"
+GONE = '--8<-- "gone.md"\n'
+NAV = "nav:\n- index.md\n- More:\n  - Gone: gone.md\n"
+HOOK = """\
+from mkdocs.structure.files import File
+
+def on_files(files, config):
+    files.append(File.generated(config, "gone.md", content="# Generated"))
+"""
+MODEL = {
+    "model/discovery.yaml": """\
+title: Parcels
+operations:
+- {id: listParcels, tag: Parcels, method: GET, path: /parcels, parameters: [limit], responses: [{code: 204}]}
+""",
+    "model/parameters.yaml": "parameters: [{key: limit, name: limit, in: query, type: integer, description: A size.}]",
+}
+
+
+class Case(NamedTuple):
+    """Lines for mkdocs.yml, the text of a page, other files, and the place of the error if there is one."""
+
+    settings: str = ""
+    page: str = ""
+    files: dict[str, str] = {}  # noqa: RUF012 - never changed
+    error: str = ""
+
+
+def snippets(options: str) -> str:
+    return f"markdown_extensions:\n- pymdownx.snippets: {options}\n"
+
+
+CASES = {
+    "snippet": Case(page=f"---\ntitle: A\n---\n\n{GONE}", error="docs/en/a.md:5"),
+    "partial": Case(page="`a`\n--8<-- 'en/_partials/gone.md:1:2'\n", error="docs/en/a.md:2"),
+    "partial that the build writes": Case(page='`limit`\n--8<-- "en/_partials/limit.md"\n'),
+    "block": Case(page="-8<-\nen/index.md\n; off.md\ngone.md\n-8<-\n", error="docs/en/a.md:4"),
+    "nested": Case(page='--8<-- "b.txt"\n', files={"docs/b.txt": GONE}, error="docs/en/a.md:1"),
+    "nested, outside the range": Case(page='--8<-- "b.txt:1:1"\n', files={"docs/b.txt": f"Text.\n{GONE}"}),
+    "section": Case(page='--8<-- "en/index.md:part"\n', error="docs/en/a.md:1"),
+    "escaped": Case(page=f"```\n;{GONE}```\n"),
+    "excluded page": Case("exclude_docs: a.md\n", GONE),
+    "check_paths off": Case(snippets("{check_paths: false}"), GONE),
+    "check_paths not set": Case(snippets("{base_path: [docs]}"), GONE),
+    "check_paths from the environment": Case(snippets("{check_paths: !ENV [NO_SUCH_NAME, false]}"), GONE),
+    "base_path": Case(snippets("{check_paths: true, base_path: parts}"), GONE, {"parts/gone.md": "Here."}),
+    "relative base_path": Case(
+        snippets("{check_paths: true, base_path: [!relative $config_dir/parts]}"), GONE, {"parts/gone.md": "Here."}
+    ),
+    "auto_append": Case(snippets("{check_paths: true, auto_append: [gone.md]}"), error="mkdocs.yml:0"),
+    "nav": Case(NAV, error="mkdocs.yml:7"),
+    "nav of a locale": Case(files={"mkdocs.en.yml": NAV}, error="mkdocs.en.yml:4"),
+    "inherited nav": Case("INHERIT: base.yml\n", files={"base.yml": NAV}, error="base.yml:4"),
+    "valid nav": Case("nav: [./a.md, reference/operations/parcels.md, /blog/, {Us: 'https://example.org'}]\n"),
+    "absolute nav": Case("nav: [/gone.md]\nvalidation: {absolute_links: relative_to_docs}\n", error="mkdocs.yml:4"),
+    "tolerated nav": Case(NAV + "validation: {nav: {not_found: info}}\n"),
+    "inherited tolerance": Case(
+        NAV + "INHERIT: base.yml\nvalidation: {anchors: warn}\n",
+        "[a](gone.md)",
+        {"base.yml": "validation: {not_found: ignore}\n"},
+    ),
+    "tolerance from the environment": Case(NAV + "validation: {not_found: !ENV [NO_SUCH_NAME, info]}\n"),
+    "generated page": Case(NAV + "hooks: [hook.py]\n", "[a](gone.md)", {"hook.py": HOOK}),
+    "python tag": Case("markdown_extensions: [{toc: {slugify: !!python/name:markdown.extensions.toc.slugify ''}}]\n"),
+    "invalid YAML": Case("nav:\n- a: b: c\n", error="mkdocs.yml:5"),
+    "invalid parent": Case("INHERIT: base.yml\n", files={"base.yml": "- a\n"}, error="base.yml:0"),
+    "missing parent": Case("INHERIT: base.yml\n", error="mkdocs.yml:0"),
+    "circular parent": Case("INHERIT: mkdocs.yml\n", error="mkdocs.yml:0"),
+}
+
+
+def prepare(folder: Path, case: Case, settings: str = "") -> None:
+    pages = {"docs/en/index.md": "# Home\n", "docs/en/a.md": case.page or "# A\n"}
+    config = {"apiglot.yml": f"locales: [en]\n{settings}", "mkdocs.yml": BASE + case.settings}
+    write(folder, MODEL | pages | config | case.files)
+
+
+def list_findings(folder: Path, severity: str = "error") -> list[str]:
+    findings = run_checks(ProjectState(folder), ("links",))
+    return [f"{finding.file}:{finding.line}" for finding in findings if finding.severity == severity]
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_check_names_the_place_of_what_would_fail_the_build(tmp_path: Path, name: str):
+    case = CASES[name]
+    prepare(tmp_path, case)
+
+    assert list_findings(tmp_path) == ([case.error] if case.error else [])
+
+
+@pytest.mark.slow
+@pytest.mark.ci_cases(name=["partial", "nav", "generated page", "check_paths not set"])
+@pytest.mark.parametrize("name", CASES)
+def test_the_build_agrees(tmp_path: Path, apiglot: Apiglot, name: str):
+    prepare(tmp_path, CASES[name])
+
+    built = apiglot("--project", tmp_path, "build", "--strict")
+
+    assert (built.exit_code != 0) == bool(CASES[name].error), built.output
+
+
+def test_a_page_that_a_hook_may_generate_gets_a_notice(tmp_path: Path):
+    prepare(tmp_path, CASES["generated page"])
+
+    assert list_findings(tmp_path, "notice") == ["docs/en/a.md:1", "mkdocs.yml:7"]
+
+
+def test_a_project_without_a_site_has_no_mkdocs_settings(tmp_path: Path):
+    prepare(tmp_path, Case("nav:\n- a: b: c\n", GONE), "site: false\n")
+
+    assert list_findings(tmp_path) == []
+
+
+@pytest.mark.parametrize(("settings", "command"), [("", "sync"), ("commit_pages: false\n", "")])
+def test_renaming_an_included_parameter_fails_at_the_page(tmp_path: Path, apiglot: Apiglot, settings, command):
+    prepare(tmp_path, CASES["partial that the build writes"], settings)
+    apiglot("--project", tmp_path, "generate")
+    assert list_findings(tmp_path) == []
+
+    write(tmp_path, {path: text.replace("limit", "page_size") for path, text in MODEL.items()})
+    if command:
+        apiglot("--project", tmp_path, command)
+    checked = apiglot("--project", tmp_path, "check", "--only", "links")
+
+    assert checked.exit_code == 1
+    assert "includes the partial en/_partials/limit.md, which is missing" in checked.output
+    assert list_findings(tmp_path) == ["docs/en/a.md:2"]
