@@ -26,6 +26,7 @@ paths:
       responses: {"200": {description: The lamps.}}
 """
 GREENHOUSE = "reference/garden/greenhouse-v1/index.html"
+GERMAN = "Das ist die deutsche Beschreibung"  # As the title of an operation, a sentence has no full stop.
 
 
 def read_job(command: str) -> list[Block]:
@@ -48,6 +49,15 @@ def translate(project: Path, msgid: str, msgstr: str) -> None:
     empty = f'msgid "{msgid}"\nmsgstr ""'
     (catalog,) = (path for path in project.glob("locales/de/LC_MESSAGES/*.po") if empty in path.read_text("utf-8"))
     catalog.write_text(catalog.read_text("utf-8").replace(empty, f'msgid "{msgid}"\nmsgstr "{msgstr}"'), "utf-8")
+
+
+def publish_in_german(reader: Reader, msgid: str, page: str) -> str:
+    """Take the README's steps after `init`, translating one message, and return a page of the German site."""
+    start, publish = read_job("apiglot stats")
+    reader.follow(start)
+    translate(reader.folder, msgid, f"{GERMAN}.")
+    reader.follow(publish)
+    return (reader.folder / "site/de" / page).read_text(encoding="utf-8")
 
 
 @pytest.fixture
@@ -81,8 +91,11 @@ def test_the_edits_of_the_reference_give_the_doc_diff_that_is_shown(sample: Path
     reader = Reader(project)
     reader.follow(Block("yaml", ".github/acknowledgements.yml", "acknowledgements:\n"))
     reader.commit()
+    (search_term,) = re.findall(r"search for `(.*?)`", README)
 
     for block in read_job("make diff"):
+        if block.title.endswith(".po"):
+            assert (project / block.title).read_text(encoding="utf-8").count(search_term) == 1
         reader.follow(block._replace(text=block.text.replace("$ make", f"$ MAKEFLAGS= {make}")))
 
     assert "오브젝트만 나열한다" in (project / "docs/ko/_partials/labelSelector.md").read_text(encoding="utf-8")
@@ -110,14 +123,20 @@ def test_the_downloaded_document_is_built_in_three_languages(tmp_path: Path):
     ],
 )
 def test_a_translated_description_reaches_the_site(reader: Reader, source: str, msgid: str, page: str):
-    start, publish = read_job("apiglot stats")
+    reader.run(read_inline_command("apiglot init api crds/").replace("crds/", source))
 
-    reader.run(start.text.replace("crds/", source))
-    translate(reader.folder, msgid, "Das ist die deutsche Beschreibung.")
-    reader.follow(publish)
+    assert GERMAN in publish_in_german(reader, msgid, page)
 
-    # As the title of an operation, the sentence has no full stop.
-    assert "Das ist die deutsche Beschreibung" in (reader.folder / "site/de" / page).read_text(encoding="utf-8")
+
+@pytest.mark.slow
+def test_the_model_in_the_picture_gives_a_translated_page(reader: Reader):
+    (path,) = re.findall(r"`api/(model/.*?)`", README)
+    (model,) = (block for block in read_blocks(GUIDES / "model.md") if block[:2] == ("yaml", path))
+
+    reader.run(read_inline_command("apiglot init api --locales"))
+    reader.follow(model._replace(title=f"api/{path}"))
+
+    assert GERMAN in publish_in_german(reader, "The power of the bulb.", "reference/light/lamp-v1/index.html")
 
 
 @pytest.mark.slow

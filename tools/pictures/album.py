@@ -8,7 +8,7 @@ from pathlib import Path
 from playwright.sync_api import Browser
 
 from tools.pictures import sites
-from tools.pictures.camera import cut_around, cut_article, frame, open_page, print_row
+from tools.pictures.camera import cut_around, cut_article, frame, frame_yaml, open_page, print_row
 from tools.pictures.labels import label_field
 
 Pictures = Iterator[tuple[Path, bytes]]
@@ -40,17 +40,25 @@ def select_fields(first: str, last: str) -> str:
     return f'[id="{first}"], [id="{last}"] + dd'
 
 
+def photograph_model(browser: Browser, scratch: Path) -> Pictures:
+    """Yield the picture of the README: a hand-written model, and its page in two languages."""
+    project = scratch / "hand-written"
+    model = sites.write_lamp(project)
+    site = sites.build_project(project)
+
+    with open_page(browser, site, LAMP_URL, COLUMN, height=770) as page:
+        english = page.screenshot()
+    with open_page(browser, site, LAMP_URL.replace("en/", "uk/"), PHONE, height=770) as page:
+        ukrainian = page.screenshot()
+    source = frame_yaml(model.text.partition("\n")[2], caption=model.title)  # The first line is for editors.
+    yield README_PICTURE, print_row(browser, source, frame(english), frame(ukrainian))
+
+
 def photograph_sample(browser: Browser, scratch: Path) -> Pictures:
-    """Yield the picture of the README, and the field tree in each language."""
+    """Yield the field tree in each language."""
     project = scratch / "sample"
     sites.copy_sample(project)
     site = sites.build_project(project)
-
-    with open_page(browser, site, "en/reference/storage/csi-driver-v1/", DESKTOP, height=860) as page:
-        desktop = page.screenshot()
-    with open_page(browser, site, "uk/reference/storage/csi-driver-v1/", PHONE, height=860) as page:
-        phone = page.screenshot()
-    yield README_PICTURE, print_row(browser, frame(desktop), frame(phone))
 
     for locale in LOCALES:
         with open_page(browser, site, f"{locale}/reference/storage/storage-class-v1/#path=reclaimPolicy", WIDE) as page:
@@ -132,6 +140,7 @@ def take_pictures(browser: Browser, scratch: Path) -> dict[Path, bytes]:
     """Build the sites in an empty folder, and return each PNG by the path where it belongs."""
     pictures: dict[Path, bytes] = {}
     for photograph in (
+        photograph_model,
         photograph_sample,
         photograph_tutorial,
         photograph_layouts,

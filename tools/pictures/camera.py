@@ -9,6 +9,9 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from playwright.sync_api import Browser, FloatRect, Page, ViewportSize
+from pygments import highlight
+from pygments.formatters import HtmlFormatter
+from pygments.lexers import YamlLexer
 
 from tests.browser.chromium import Tab, serving
 
@@ -19,6 +22,7 @@ STYLE = """
 main { display: flex; gap: 20px; width: max-content; font: bold 16px monospace }
 figure { display: flex; flex-direction: column; margin: 0; border: 1px solid #9aa3af }
 figcaption { padding: 8px 16px; background: #23334d; color: white }
+pre { margin: 16px; font: 17px monospace; line-height: 1.75 !important }
 img { display: block; align-self: start }
 hr { width: 100%; margin: 0; border: 0; border-top: 1px dashed #9aa3af }
 """
@@ -85,6 +89,12 @@ def frame(*pictures: bytes, caption: str = "") -> str:
     title = f"<figcaption>{caption}</figcaption>" if caption else ""
     images = "<hr>".join(f'<img src="{encode(picture)}">' for picture in pictures)
     return f"<figure>{title}{images}</figure>"
+
+
+def frame_yaml(text: str, caption: str) -> str:
+    """Return the HTML of a frame around highlighted YAML."""
+    code = highlight(text, YamlLexer(), HtmlFormatter(noclasses=True, nobackground=True))
+    return f"<figure><figcaption>{caption}</figcaption>{code}</figure>"
 
 
 def print_row(browser: Browser, *frames: str) -> bytes:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import polib
 
-from tests.guide_runner import Reader, blocks
+from tests.guide_runner import Block, Reader, blocks
 
 ROOT = Path(__file__).parents[2]
 GREENHOUSE = ROOT / "docs/en/guides/greenhouse.yaml"
@@ -21,6 +21,13 @@ HUMIDITY = "Relative humidity in percent. `0` leaves it to chance."
 WINDOWS = "The windows in the roof."
 TRANSLATIONS = {HUMIDITY: "Відносна вологість у відсотках. `0` — без регулювання.", WINDOWS: "Вікна на стелі."}  # noqa: RUF001
 CORRECTIONS = {WINDOWS: "Вікна в даху."}
+LAMP_TRANSLATIONS = {
+    "A lamp lights a room.": "Лампа освітлює кімнату.",
+    "The desired state of the lamp.": "Бажаний стан лампи.",
+    "The power of the bulb.": "Потужність лампочки.",
+    "The colors to cycle through.": "Кольори, що змінюються по колу.",
+    "Light": "Світло",
+}
 
 COMMIT = """
 export GIT_CONFIG_GLOBAL=/dev/null GIT_AUTHOR_DATE=2026-01-01T00:00Z GIT_COMMITTER_DATE=2026-01-01T00:00Z
@@ -77,14 +84,26 @@ def translate_as_in_the_tutorial(project: Path) -> None:
 
 
 def translate(project: Path, translations: dict[str, str]) -> None:
-    """Write Ukrainian translations, keyed by their English, into the tutorial's project."""
-    catalog = polib.pofile(str(project / "locales/uk/LC_MESSAGES/garden.po"))
+    """Write Ukrainian translations, keyed by their English, into a project's catalogs."""
+    catalogs = [polib.pofile(str(path)) for path in project.glob("locales/uk/LC_MESSAGES/*.po")]
+    entries = {entry.msgid: entry for catalog in catalogs for entry in catalog}
     for english, ukrainian in translations.items():
-        entry = catalog.find(english)
-        if entry is None:
-            sys.exit(f"{GREENHOUSE.name} no longer has the description {english!r}; update {Path(__file__).name}")
-        entry.msgstr = ukrainian
-    catalog.save()
+        if english not in entries:
+            sys.exit(f"{project.name} no longer has the message {english!r}; update {Path(__file__).name}")
+        entries[english].msgstr = ukrainian
+        entries[english].fuzzy = False
+    for catalog in catalogs:
+        catalog.save()
+
+
+def write_lamp(project: Path) -> Block:
+    """Create a translated project with the hand-written Lamp of the guide to the model, and return that file."""
+    model = next(block for block in blocks("model") if block.title == "model/light/lamp-v1.yaml")
+    run_apiglot(project.parent, "init", project.name, "--locales", "en,uk", "--title", "Lamp API")
+    Reader(project).follow(model)
+    run_apiglot(project, "sync")
+    translate(project, LAMP_TRANSLATIONS)
+    return model
 
 
 def write_page_diff(project: Path) -> Path:
