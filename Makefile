@@ -81,7 +81,7 @@ test-weblate: setup build/weblate/.ready ## run the translation loop against a r
 
 .PHONY: test-model
 test-model: setup build/model/small.gguf ## run `apiglot translate` against a small real model; needs llama-server
-	@command -v llama-server >/dev/null || { echo "Put llama.cpp's llama-server on your path; see CONTRIBUTING.md" >&2; exit 1; }
+	@command -v llama-server >/dev/null || { echo "Put llama.cpp's llama-server on your path; see tests/README.md" >&2; exit 1; }
 	@APIGLOT_GGUF=build/model/small.gguf $(BIN)/python -m pytest --capture no tests/real_model $(ARGS)
 
 .PHONY: data

@@ -49,7 +49,7 @@ def _parse_arguments() -> argparse.Namespace:
     if unknown := set(options.rows) - ROWS.keys():
         parser.error(f"unknown row {min(unknown)!r}; choose from {', '.join(ROWS)}")
     if not options.data.is_dir():
-        parser.error(f"no folder {options.data}; CONTRIBUTING.md lists the data files")
+        parser.error(f"no folder {options.data}; tests/README.md lists the data files")
     if options.rounds < 1:
         parser.error("--rounds must be 1 or more")
     return options

@@ -294,7 +294,7 @@ def _commit(project: BenchProject) -> None:
 
 def _require(path: Path) -> Path:
     if not path.exists():
-        raise BenchError(f"{path} is missing; CONTRIBUTING.md lists the data files")
+        raise BenchError(f"{path} is missing; tests/README.md lists the data files")
     return path
 
 

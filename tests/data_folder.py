@@ -40,4 +40,4 @@ def require_data(name: str) -> Path:
         return path
     if any(Path(file.name).is_relative_to(name) for file in read_manifest()):
         pytest.skip(f"{NO_DATA}: {name} is not in {DATA}; run `make data`")
-    pytest.skip(f"{NO_DATA}: `make data` cannot download {name}; see CONTRIBUTING.md")
+    pytest.skip(f"{NO_DATA}: `make data` cannot download {name}; see tests/README.md")

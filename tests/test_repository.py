@@ -32,6 +32,8 @@ DOCUMENTS = (
     "CHANGELOG.md",
     "MEASUREMENTS.md",
     "RELEASING.md",
+    "tests/README.md",
+    "tools/README.md",
 )
 MACHINE_PATH = re.compile(r"(?<![\w.$}~/])/(?:work|root|opt)/\w|\.\./shared/(?:data|design|findings)\b")
 NAMES_THE_DATA = {".ci/run"}
@@ -94,12 +96,12 @@ def test_python_m_apiglot_is_the_command():
 
 
 def test_links_between_documents_lead_to_files():
-    documents = [name for name in committed() if name.endswith(".md") and "/" not in name]
+    documents = [name for name in committed() if name in DOCUMENTS or (name.endswith(".md") and "/" not in name)]
     broken = {
         (name, target)
         for name in documents
         for target in re.findall(r"\]\(([^)\s#:]+)(?:#[^)]*)?\)", text(name))
-        if not (ROOT / target).exists()
+        if not (ROOT / name).parent.joinpath(target).exists()
     }
 
     assert set(DOCUMENTS) <= set(documents)
@@ -130,7 +132,7 @@ def test_documents_and_docstrings_name_files_that_exist():
     sources = {path: path.read_text(encoding="utf-8") for path in (ROOT / "generator").rglob("*.py")}
     named = [
         (document, name)
-        for document in ("ARCHITECTURE.md", "CONTRIBUTING.md")
+        for document in ("ARCHITECTURE.md", "CONTRIBUTING.md", "tests/README.md", "tools/README.md")
         for name in re.findall(
             r"`(?!build/)([\w./*-]+(?:\.(?:py|js|yaml|j2|md)|/))`", text(document).partition("## Test data")[0]
         )

@@ -24,7 +24,7 @@ def find_recipe(root, monkeypatch):
 
     def find(program):
         if not shutil.which(program):
-            pytest.skip(f"{program} is not installed; see CONTRIBUTING.md")
+            pytest.skip(f"{program} is not installed; see tests/README.md")
         return re.search(rf"({program} .*?> crds.yaml)", (root / "docs/en/guides/ci.md").read_text("utf-8"))[1]
 
     return find
