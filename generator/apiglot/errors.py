@@ -14,6 +14,8 @@ class ApiglotError(Exception):
         """File, or file:line, relative to the project if the file is inside it."""
         self.pointer = pointer
         """JSON Pointer into the file, without the '#'."""
+        self.others: tuple[ApiglotError, ...] = ()
+        """Further mistakes that the same run found. The command line prints each on a line of its own."""
         super().__init__(message)
 
     def __str__(self) -> str:

@@ -65,9 +65,10 @@ class Commands(click.Group):
             with _exit_on_broken_pipe():
                 return super().invoke(ctx)
         except ApiglotError as error:
-            if run := ctx.find_object(Run):
-                error.where = run.file_names.get(error.where, error.where)
-            click.echo(f"apiglot: {sanitize_line(str(error))}", err=True)
+            for mistake in (error, *error.others):
+                if run := ctx.find_object(Run):
+                    mistake.where = run.file_names.get(mistake.where, mistake.where)
+                click.echo(f"apiglot: {sanitize_line(str(mistake))}", err=True)
             ctx.exit(FAILED)
         except OSError as error:
             # A file was deleted or became unreadable during the run.

@@ -22,6 +22,7 @@ from msgspec import inspect as info
 
 from apiglot.model.api import Keywords, Resource, Response
 from apiglot.model.overlays.overlay import OverlayFile
+from apiglot.model.short_forms import write_only
 from apiglot.model.short_forms.operation_sets import OperationSet
 from apiglot.model.short_forms.rest_api import RestDefaults, RestFile, RestOperation
 from apiglot.model.storage.files import SCHEMAS, DiscoveryFile
@@ -67,11 +68,21 @@ def _format_schema(record: info.Type) -> str:
     assert isinstance(record, info.StructType)
     records: dict[str, Any] = {}
     _convert(record, records)
+    # An overlay has no short forms.
+    if record.cls is not OverlayFile:
+        _add_write_only(records)
     document = {"$schema": "http://json-schema.org/draft-07/schema#", **records.pop(_name_record(record.cls))}
     if records:
         document["$defs"] = dict(sorted(records.items()))
     # With `indent`, the json module would use its slow encoder.
     return msgspec.json.format(json.dumps(document, ensure_ascii=False), indent=2) + "\n"
+
+
+def _add_write_only(records: dict[str, Any]) -> None:
+    """Add the short form `write_only` to each record that has its long form."""
+    for schema in records.values():
+        if "other_rules" in schema["properties"]:
+            schema["properties"][write_only.KEY] = {"type": "boolean", "default": False, "description": write_only.HINT}
 
 
 def _convert(type_: info.Type, records: dict[str, Any]) -> dict[str, Any]:

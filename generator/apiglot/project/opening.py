@@ -129,11 +129,13 @@ class Project(ProjectCommands):
         new = replace(new, neighbors=occupied_folders.find_neighbors(folder, imported.api if imported else None))
         intakes: list[Intake] = []
 
-        def import_sources() -> None:
+        def start_model() -> None:
             if imported:
                 intakes.append(cls(folder)._finish_first_import(imported))  # noqa: SLF001 - our own class
+            else:
+                planning.add_editor_schemas(folder)
 
-        written = planning.create_project(folder, new, import_sources)
+        written = planning.create_project(folder, new, start_model)
         project = cls.load(path)
         if intakes and on_imported:
             on_imported(intakes[0])

@@ -44,6 +44,14 @@ def has_editor_schemas(project: ProjectState) -> bool:
     return any(path.startswith(f"{FOLDER}/") for path in project.model_files)
 
 
+def build_editor_schemas(*, has_operation_sets: bool) -> dict[str, str]:
+    """Return the JSON Schemas for editors, by path in the model folder. Few projects need that of operations.yaml."""
+    schemas = dict(build_model_schemas()) | {SETTINGS_SCHEMA: build_schema(ConfigFile)}
+    if not has_operation_sets:
+        del schemas[f"{FOLDER}/{OPERATION_SETS}.json"]
+    return schemas
+
+
 def plan_model(
     project: ProjectState, api: Api, extra: Mapping[str, str | bytes] | None = None, *, with_schemas: bool = True
 ) -> Plan:
@@ -61,18 +69,15 @@ def plan_model(
     paths = index_files(project.model_texts)
     before = split_into_files(project.imported)
     desired: dict[str, str | bytes] = dict(extra or {})
+    # Only authors write the file of operation sets, so it is never removed.
+    operation_sets_path = paths.pop(OPERATION_SETS, None)
     if with_schemas:
-        desired.update(build_model_schemas())
-        desired[SETTINGS_SCHEMA] = build_schema(ConfigFile)
+        desired.update(build_editor_schemas(has_operation_sets=bool(operation_sets_path)))
     # A JSON file that differs only in layout keeps its bytes.
     for path, stored in project.model_files.items():
         if path.endswith(".json") and path in desired and is_same_json(stored, desired[path]):
             desired[path] = stored
     desired.update(_render_files(project, before, api))
-    # Only authors write the file of operation sets, so it is never removed. Without it, its schema is not needed.
-    operation_sets_path = paths.pop(OPERATION_SETS, None)
-    if not operation_sets_path:
-        desired.pop(f"{FOLDER}/{OPERATION_SETS}.json", None)
     # A file that adds nothing to the model is kept if it has comments.
     managed = {path for stem, path in paths.items() if stem in before or not find_comments(project.model_texts[path])}
     # The YAML files were parsed into the model, and their comments are carried over.

@@ -39,6 +39,7 @@ TESTED_ELSEWHERE = {
     "overlay-outdated",
     "source-differs",
     "source-unchecked",
+    "tag-unused",
     "type-undefined",
 }
 """The tests of each feature plant these faults, such as test_adopt.py, test_gate.py and test_provenance.py."""

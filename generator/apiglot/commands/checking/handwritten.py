@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.commands.checking.contradictions import check_contradictions, check_overlay_conflicts
 from apiglot.commands.checking.examples import check_written_examples
-from apiglot.commands.checking.operations import check_operations
+from apiglot.commands.checking.operations import check_operations, check_tags
 from apiglot.commands.checking.written_files import WrittenFile, list_written_files
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.validation.validator import Validator
@@ -40,6 +40,7 @@ def check_handwritten_files(project: ProjectState) -> Iterator[Finding]:
     if project.reads_sources_directly:
         return
     yield from check_operations(project)
+    yield from check_tags(project)
     files = list_written_files(project)
     definitions = {definition.name: definition for definition in project.imported.definitions()}
     validator = Validator(definitions)

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.model.api import Api, Operation, Resource
+from apiglot.model.api import Api, Operation, Resource, Source
 from apiglot.model.operation_faults import find_operation_faults, find_undefined_schemes
 from apiglot.model.overlays import baseline
+from apiglot.model.short_forms.rest_api import is_handwritten_rest
 from apiglot.model.storage.comments import index_entries
 from apiglot.model.storage.files import index_files, split_into_files
+from apiglot.model.suggestions import suggest_name
 from apiglot.workspace.state import ProjectState
 
 
@@ -37,6 +39,41 @@ def check_operations(project: ProjectState) -> Iterator[Finding]:
         located = dict.fromkeys((_find_line(lines, operation, key), message) for operation, key, message in faults)
         for line, message in located:
             yield create_finding("operation-invalid", f"{project.config.paths.model}/{paths[stem]}", message, line=line)
+
+
+def check_tags(project: ProjectState) -> Iterator[Finding]:
+    """Report a name in `tags` or `tag_groups` of discovery.yaml that matches no operation. It is usually misspelled."""
+    source = project.imported.own_source
+    if source is None:
+        return
+    faults = list(_find_unused_tags(source, project.imported.standalone_operations))
+    path = index_files(project.model_texts)["discovery"]
+    lines = index_entries(project.model_texts[path]) if faults else {}
+    for place, message in faults:
+        line = lines.get(place, lines.get(place[:1], 0)) + 1
+        yield create_finding("tag-unused", f"{project.config.paths.model}/{path}", message, line=line)
+
+
+def _find_unused_tags(source: Source, operations: Iterable[Operation]) -> Iterator[tuple[tuple[str, ...], str]]:
+    """Yield the place in discovery.yaml and a message for each name that matches nothing."""
+    requests: dict[str, set[str]] = {}
+    for operation in filter(is_handwritten_rest, operations):
+        for name in operation.tags:
+            requests.setdefault(name, set()).add(operation.request)
+
+    places = [("tags", tag.name) for tag in source.tags]
+    grouped = [("tag_groups", group.name, "tags", name) for group in source.tag_groups for name in group.tags]
+    for place in (*places, *grouped):
+        if (name := place[-1]) not in requests:
+            advice = suggest_name(name, requests) or "; give it to one, or remove it"
+            yield place, f"no operation has the tag {name!r}{advice}"
+    for tag in source.tags:
+        known = requests.get(tag.name, ())
+        for request in tag.operations:
+            if known and request not in known:
+                advice = suggest_name(request, known) or "; write its method and path, or remove it"
+                place = ("tags", tag.name, "operations", request)
+                yield place, f"the tag {tag.name!r} has no operation {request!r}{advice}"
 
 
 def _list_schemes(api: Api, source_name: str) -> list[str]:

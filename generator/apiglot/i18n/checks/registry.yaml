@@ -62,6 +62,10 @@ Model:
     severity: warning
     trigger: An import changed a source description that an overlay overrides.
     fix: Review the text in the overlay, then remove its entry under `based_on`.
+  tag-unused:
+    severity: warning
+    trigger: An entry of `tags` or `tag_groups` in a hand-written discovery.yaml names a tag or an operation that the API lacks.
+    fix: Correct the name, or remove the entry.
   overlay-unused:
     severity: warning
     trigger: >-

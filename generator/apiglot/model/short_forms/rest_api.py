@@ -9,9 +9,20 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from msgspec.structs import replace
+from msgspec.structs import astuple, replace
 
-from apiglot.model.api import Credential, MediaType, Operation, Parameter, Response, SecurityScheme, Server, Source, Tag
+from apiglot.model.api import (
+    Credential,
+    MediaType,
+    Operation,
+    Parameter,
+    Response,
+    SecurityScheme,
+    Server,
+    Source,
+    Tag,
+    TagGroup,
+)
 from apiglot.model.short_forms.operation_sets import OperationSets, quote_status_codes
 from apiglot.model.short_forms.wordings import merge_wordings, require_parameters
 from apiglot.model.storage.entries import WrittenEntry
@@ -59,17 +70,46 @@ class RestOperation(Operation, frozen=True, kw_only=True):
     """The shared responses and parameters to leave out, by code and by key: `[401, limit]`."""
 
 
+class License(Record, frozen=True, kw_only=True):
+    """The license of an API."""
+
+    name: str
+    identifier: str = ""
+    """Its SPDX expression: `Apache-2.0`."""
+    url: str = ""
+
+
+class Contact(Record, frozen=True, kw_only=True):
+    """Who answers questions about an API."""
+
+    name: str = ""
+    email: str = ""
+    url: str = ""
+
+
 class RestFile(Record, frozen=True, kw_only=True):
     """discovery.yaml: the operations that belong to no kind. The other keys are for a hand-written REST API."""
 
     title: str = ""
     """The title of the API's overview page."""
+    version: str = ""
+    """The version of the API, in quotes if it looks like a number: `'2.1'`."""
     description: str = ""
-    """The introduction on that page."""
+    """The introduction on the overview page."""
+    license: License | str | tuple[str, ...] = ()
+    """Its name, or `{name: MIT, url: ...}`."""
+    contact: Contact | str | tuple[str, ...] = ()
+    """A name, an email address or a URL, or `{name: Support, email: ..., url: ...}`."""
+    terms_of_service: str = ""
+    """Their URL."""
     servers: tuple[Server, ...] = ()
     """The base URLs of the operations that name none."""
     security_schemes: tuple[SecurityScheme, ...] = ()
     """The ways to authenticate, which `security` refers to by name."""
+    tags: tuple[Tag | str, ...] = ()
+    """The order of the pages, and their titles and introductions. Tags that are not listed follow."""
+    tag_groups: tuple[TagGroup, ...] = ()
+    """Headings above several tags in the navigation."""
     all: RestDefaults = RestDefaults()
     operations: tuple[RestOperation, ...]
     """Hand-written ones are in the order of their pages."""
@@ -88,6 +128,8 @@ def expand_rest_file(
     _check_schemes(file, written.security_schemes)
     expander = _OperationExpander(written, file.get("all"), sets, parameters)
     operations = tuple(map(expander.expand, written.operations, file.get("operations").as_items()))
+    tags = _read_tags(file.get("tags"), written.tags)
+    operations = _mark_internal(operations, tags)
     api_entries = file.without("operations").as_mapping()  # Such as `title` and `all`.
     if not api_entries:
         return operations, None
@@ -100,11 +142,45 @@ def expand_rest_file(
         name="",
         format="openapi-v3",
         title=written.title,
+        version=written.version,
         description=written.description,
+        license=_list_texts(written.license),
+        contact=_list_texts(written.contact),
+        terms_of_service=written.terms_of_service,
         servers=written.servers,
         security_schemes=tuple(schemes),
+        tags=tags,
+        tag_groups=written.tag_groups,
     )
     return operations, source
+
+
+def _list_texts(written: License | Contact | str | tuple[str, ...]) -> tuple[str, ...]:
+    """Return a license or a contact as an import stores it: a list of its distinct parts."""
+    if isinstance(written, License | Contact):
+        written = astuple(written)
+    texts = (written,) if isinstance(written, str) else written
+    return tuple(dict.fromkeys(filter(None, texts)))
+
+
+def _read_tags(entry: WrittenEntry, written: Iterable[Tag | str]) -> tuple[Tag, ...]:
+    tags: dict[str, Tag] = {}
+    for stated, item in zip(written, entry.as_items(), strict=True):
+        tag = Tag(name=stated) if isinstance(stated, str) else stated
+        if tag.name in tags:
+            raise item.error(f"{tag.name!r} appears twice; remove one")
+        tags[tag.name] = tag
+    return tuple(tags.values())
+
+
+def _mark_internal(operations: Iterable[Operation], tags: Iterable[Tag]) -> tuple[Operation, ...]:
+    """Mark the hand-written operations whose tags are all internal, as an import does."""
+    internal_tags = {tag.name for tag in tags if tag.internal}
+    marked = []
+    for operation in operations:
+        is_internal = is_handwritten_rest(operation) and internal_tags.issuperset(operation.tags)
+        marked.append(replace(operation, internal=True) if is_internal else operation)
+    return tuple(marked)
 
 
 def is_handwritten_rest(operation: Operation) -> bool:
@@ -113,13 +189,22 @@ def is_handwritten_rest(operation: Operation) -> bool:
 
 
 def add_tags(source: Source | None, operations: Iterable[Operation], *, keeps_order: bool) -> Source:
-    """Return a hand-written API with its tags. Like those of an import, they can record the order of the operations."""
-    requests: dict[str, list[str]] = {}
+    """Return a hand-written API with all its tags: those that it lists, then the others of its operations.
+
+    Like those of an import, the tags can record the order of the operations. An order that a tag states comes first.
+    """
+    source = source or Source(name="", format="openapi-v3")
+    listed = {tag.name: tag for tag in source.tags}
+    requests = {tag.name: list(tag.operations) for tag in source.tags}
     for operation in operations:
-        for tag in operation.tags:
-            requests.setdefault(tag, []).append(operation.request)
-    tags = tuple(Tag(name=name, operations=tuple(listed) if keeps_order else ()) for name, listed in requests.items())
-    return replace(source or Source(name="", format="openapi-v3"), tags=tags)
+        for name in operation.tags:
+            ordered = requests.setdefault(name, [])
+            if keeps_order:
+                ordered.append(operation.request)
+    tags = []
+    for name, ordered in requests.items():
+        tags.append(replace(listed.get(name) or Tag(name=name), operations=tuple(dict.fromkeys(ordered))))
+    return replace(source, tags=tuple(tags))
 
 
 class _OperationExpander:

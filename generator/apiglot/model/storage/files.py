@@ -32,11 +32,13 @@ from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.short_forms.enums import expand_enums
 from apiglot.model.short_forms.expansion import Expander, names_operation_set, read_definitions
-from apiglot.model.short_forms.operation_sets import OperationSets, OperationsFile, load_built_in_sets
-from apiglot.model.short_forms.rest_api import add_tags, is_handwritten_rest
+from apiglot.model.short_forms.operation_sets import OperationSet, OperationSets, OperationsFile, load_built_in_sets
+from apiglot.model.short_forms.rest_api import RestFile, add_tags, is_handwritten_rest
 from apiglot.model.short_forms.type_names import TypeNames
+from apiglot.model.short_forms.write_only import expand_write_only
 from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.type_chains import MAX_CHAIN, find_long_chain
+from apiglot.model.storage.written_keys import find_unknown_keys
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_records import convert_if_valid, locate_error
 from apiglot.model.storage.yaml_writer import dump_record
@@ -310,25 +312,28 @@ class _ModelLoader:
         classes = {stem: self._choose_record(stem) for stem in self._texts if stem not in ("api", OPERATION_SETS)}
         files: dict[str, Any] = {}
         short_files: dict[str, WrittenEntry] = {}
-        names: list[str] = []
-        handwritten_names: list[str] = []
+        imported_stems = set()
         for stem, record_class in classes.items():
             entry = self._parse(stem)
             expand_enums(entry)
             if file := convert_if_valid(entry.value, record_class):
                 files[stem] = file
-                definitions = getattr(file, "definitions", ())
             else:
                 # If the file has a mistake rather than a short form, the second pass reports it.
                 short_files[stem] = entry
-                definitions = () if record_class is DiscoveryFile else read_definitions(entry, record_class)
-            defined_names = [definition.name for definition in definitions]
-            names += defined_names
-            is_imported = bool(entry.get("source").value)
-            if not is_imported:
-                handwritten_names += defined_names
+            if entry.get("source").value:
+                imported_stems.add(stem)
+        sets_file = self._parse(OPERATION_SETS)
+        _read_keys([*((entry, classes[stem]) for stem, entry in short_files.items()), (sets_file, OperationsFile)])
 
-        sets = OperationSets(self._parse(OPERATION_SETS), load_built_in_sets())
+        names: list[str] = []
+        handwritten_names: list[str] = []
+        for stem, record_class in classes.items():
+            defined_names = _list_type_names(files.get(stem) or short_files[stem], record_class)
+            names += defined_names
+            handwritten_names += () if stem in imported_stems else defined_names
+
+        sets = OperationSets(sets_file, load_built_in_sets())
         expander = Expander(TypeNames(names, handwritten_names), sets, has_kinds=Resource in classes.values())
         # The parameters come first, because the operations in the other files refer to them.
         if "parameters" in short_files:
@@ -432,6 +437,29 @@ class _ModelLoader:
             if stem != expected_stem:
                 message = f"the file name does not match its content; rename it to {self._where(expected_stem)}"
                 raise ModelError(message, where=self._where(stem))
+
+
+def _list_type_names(file: Record | WrittenEntry, record_class: type[Record]) -> list[str]:
+    """Return the full names of the types that a file defines, whether or not it has been converted."""
+    if isinstance(file, WrittenEntry) and record_class is not DiscoveryFile:
+        return [definition.name for definition in read_definitions(file, record_class)]
+    return [definition.name for definition in getattr(file, "definitions", ())]
+
+
+def _read_keys(files: Iterable[tuple[WrittenEntry, type[Record]]]) -> None:
+    """Expand `write_only` in the data of some files, and reject all keys that remain unknown in one error."""
+    errors: list[ModelError] = []
+    for file, record_class in files:
+        parts = [(file, RestFile if record_class is DiscoveryFile else record_class)]
+        if record_class is Resource and names_operation_set(file):
+            parts.append((file.get("operations"), OperationSet))
+        for entry, written_class in parts:
+            expand_write_only(entry, written_class)
+            errors += find_unknown_keys(entry, written_class)
+    if errors:
+        first, *others = errors
+        first.others = tuple(others)
+        raise first
 
 
 def sort_model(api: Api) -> Api:

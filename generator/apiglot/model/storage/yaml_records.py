@@ -44,17 +44,30 @@ _JSON_NAMES = {
     "object": "a mapping",
 }
 _QUOTABLE = {"a whole number", "a number", "true or false"}
-_FOREIGN_KEYS = {
-    "additionalProperties": ("go_type", "write a map as its type, as in `type: 'map[string]string'`"),
-    "subresources": ("plural", "write `status_subresource: true`, or `scale_subresource` with its paths"),
-    "apiVersion": ("plural", "write its two parts as `group` and `version`"),
-    "properties": ("pattern_fields", "list them under `fields`, each with a `name`"),
-    "required": ("pattern_fields", "put `required: true` on each of those fields"),
-    "type": ("go_type", "the type of the items goes into that of the list, as in `type: '[]string'`"),
-}
-"""Advice for the keys that authors know from JSON Schema and manifests, but that the model lacks.
+_OWN_TYPE = "an object needs its own type: put the fields in an entry of `definitions`, and give its name as `type`"
+_FOREIGN_KEYS = (
+    ("additionalProperties", "go_type", "write a map as its type, as in `type: 'map[string]string'`"),
+    ("subresources", "plural", "write `status_subresource: true`, or `scale_subresource` with its paths"),
+    ("apiVersion", "plural", "write its two parts as `group` and `version`"),
+    ("properties", "pattern_fields", "list them under `fields`, each with a `name`"),
+    ("properties", "go_type", _OWN_TYPE),
+    ("properties", "facts", _OWN_TYPE),
+    ("fields", "go_type", _OWN_TYPE),
+    ("fields", "facts", _OWN_TYPE),
+    ("required", "pattern_fields", "put `required: true` on each of those fields"),
+    ("type", "go_type", "the type of the items goes into that of the list, as in `type: '[]string'`"),
+    ("format", "go_type", "the format goes into the type, as in `type: string(date-time)`"),
+    ("writeOnly", "go_type", "did you mean write_only?"),
+    ("schema", "type", "write the `type` here, as in `type: '[]string'` or `type: Book`"),
+    ("example", "facts", "write `examples: [{value: ...}]`"),
+    ("operationId", "webhook", "did you mean id?"),
+    ("requestBody", "webhook", "did you mean body?"),
+    ("tags", "webhook", "write the tag of its page as `tag`, and any further ones as `other_tags`"),
+    ("info", "security_schemes", "write `title`, `version` and its other keys at the top of the file"),
+)
+"""Advice for the keys that authors know from JSON Schema, OpenAPI and manifests, but that the model lacks.
 
-The advice fits only one kind of record, so it is paired with a key that only this record has.
+The advice fits only some records, so its second item is a key that only those have. The first row that fits wins.
 """
 
 
@@ -151,8 +164,7 @@ def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, s
 
     if unknown := _UNKNOWN.match(message):
         key = unknown[1]
-        advice = _advise_on_key(key, sorted(_keys_at(type_, steps)))
-        return f"{pointer}/{escape_pointer(key)}", f"unknown key {key!r}{advice}"
+        return f"{pointer}/{escape_pointer(key)}", explain_unknown_key(key, sorted(_keys_at(type_, steps)))
     if missing := _MISSING.match(message):
         return pointer, f"the key {missing[1]!r} is missing; add it"
     if wrong := _NOT_ONE_OF.match(message):
@@ -174,11 +186,15 @@ def _explain_wrong_type(wanted_types: str, found_type: str, allowed_words: list[
     return f"expected {wanted}, found {found}"
 
 
+def explain_unknown_key(key: str, allowed: list[str]) -> str:
+    """Return the message for a key that is not among those of its record, with advice."""
+    return f"unknown key {key!r}{_advise_on_key(key, allowed)}"
+
+
 def _advise_on_key(key: str, allowed: list[str]) -> str:
-    """Return the end of the message for an unknown key."""
-    identifying_key, advice = _FOREIGN_KEYS.get(key, ("", ""))
-    if identifying_key in allowed:
-        return f"; {advice}"
+    for foreign_key, identifying_key, advice in _FOREIGN_KEYS:
+        if key == foreign_key and identifying_key in allowed:
+            return f"; {advice}"
     if spelling := suggest_spelling(key, allowed):
         return spelling
     # In `{description: Red, green or blue.}`, YAML reads the words after the comma as another key.

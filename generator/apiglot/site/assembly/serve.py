@@ -176,7 +176,8 @@ class _Session:
             self._update(changes)
         except ApiglotError as error:
             self._failing_paths |= changes
-            self._log(str(error))
+            for mistake in (error, *error.others):
+                self._log(str(mistake))
             self._preview.notify(error=str(error))
             return
         if fixed := self._find_fixes(changes):
