@@ -157,7 +157,6 @@ def test_a_terminated_preview_cleans_up_and_ends_in_silence(tmp_path: Path):
 @pytest.mark.slow
 def test_a_quiet_preview_prints_only_warnings_and_errors(tmp_path: Path):
     CliRunner().invoke(main, ["init", str(tmp_path), "--locales", "en"])
-    (tmp_path / "model").mkdir()
     (tmp_path / "docs/en/notes.md").write_text("[Gone](gone.md)\n", encoding="utf-8")
     with socket.create_server(("127.0.0.1", 0)) as probe:
         port = str(probe.getsockname()[1])

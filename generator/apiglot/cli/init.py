@@ -92,6 +92,7 @@ def init(
         layout="compact",
         on_created=print_files,
         on_imported=partial(_print_intake, run),
+        editor_schemas=True,
     )
 
 

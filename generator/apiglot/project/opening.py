@@ -87,6 +87,7 @@ class Project(ProjectCommands):
         layout: LayoutName | None = None,
         on_created: Callable[[Sequence[str], Sequence[str]], None] | None = None,
         on_imported: Callable[[Intake], None] | None = None,
+        editor_schemas: bool = False,
     ) -> Self:
         """Create a project and open it, like `apiglot init`. Existing files are never overwritten.
 
@@ -100,6 +101,7 @@ class Project(ProjectCommands):
             layout: The `layout` setting. Default: "compact" with `sources`, otherwise "full".
             on_created: Called with the paths of the new files, and the steps that are left to do by hand.
             on_imported: Called with the results of importing `sources`, as `import_and_update` returns them.
+            editor_schemas: Create the model folder with the JSON Schemas for editors, even without `sources`.
         """
         from apiglot.commands.starting import first_import, occupied_folders, planning
         from apiglot.commands.starting.scaffold import NewProject
@@ -132,7 +134,7 @@ class Project(ProjectCommands):
         def start_model() -> None:
             if imported:
                 intakes.append(cls(folder)._finish_first_import(imported))  # noqa: SLF001 - our own class
-            else:
+            elif editor_schemas:
                 planning.add_editor_schemas(folder)
 
         written = planning.create_project(folder, new, start_model)
