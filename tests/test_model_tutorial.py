@@ -38,3 +38,13 @@ def test_the_tutorial_ends_with_a_translated_site(tmp_path: Path):
     assert page.count("Найбільша кількість книжок у відповіді.") == 2
     assert "Зверніться до бібліотекаря." in page
     assert "pageCount" not in page
+
+
+@pytest.mark.release
+def test_the_ukrainian_page_has_the_same_code():
+    assert blocks(GUIDE) == blocks(GUIDE, "uk")
+
+
+@pytest.mark.exhaustive
+def test_the_korean_page_ends_with_a_korean_site(tmp_path: Path):
+    assert follow_tutorial(tmp_path, "ko").count("반환할 책의 최대 개수이다.") == 2
