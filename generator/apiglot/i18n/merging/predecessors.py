@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import parse_reference
+from apiglot.i18n.merging.renames import PlacedText, pair_renamed
 from apiglot.i18n.po.entries import MessageKey, PoEntry
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
@@ -57,7 +58,7 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
     """Map each message that the old POT files lack to the messages that were at its paths, in model order.
 
     A description that is new in its API version continues the same description in the other versions, the most
-    similar first.
+    similar first. One at a new path can also continue that of a renamed part.
     """
     old, messages = tuple(old), tuple(messages)
     old_keys = {entry.key for entry in old}
@@ -81,7 +82,17 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
                 if new_key not in old_keys:
                     candidates = predecessors.setdefault(new_key, {})
                     candidates.setdefault(old_key, Predecessor(old_key, field, tuple(joined)))
+
+    paired = old_keys | predecessors.keys()
+    unpaired = [(place, key) for place, key in _list_texts_only_in(now, before) if key not in paired]
+    for new_key, old_key in pair_renamed(_list_texts_only_in(before, now), unpaired):
+        predecessors.setdefault(new_key, {})[old_key] = Predecessor(old_key, field="")
     return {key: tuple(candidates.values()) for key, candidates in predecessors.items()}
+
+
+def _list_texts_only_in(blocks: Blocks, other: Blocks) -> list[PlacedText]:
+    """Return the messages at the paths that `other` lacks."""
+    return [(place, key) for place in blocks if place not in other for key in blocks[place].values()]
 
 
 def _list_places(messages: Iterable[Message]) -> list[str]:
