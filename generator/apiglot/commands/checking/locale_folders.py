@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from apiglot.config import FILE_NAME
+from apiglot.config import FILE_NAME, is_locale_code
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.own_catalogs import CatalogFile, select_own_files
 from apiglot.i18n.catalogs.shared import list_shared_files
@@ -30,7 +30,7 @@ def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
         if is_in_folder and folder not in layout.locales:
             if folder not in reported:
                 reported.add(folder)
-                yield create_finding("locale-unread", f"{layout.folder}/{folder}", _advise(folder, layout.locales))
+                yield _report_folder(project, folder)
             continue
         locale = folder if is_in_folder else "<locale>"
         stem, _, suffix = path.rpartition("/")[2].rpartition(".")
@@ -71,6 +71,32 @@ def find_foreign_catalogs(project: ProjectState, files: Mapping[str, bytes]) -> 
 
     apiglot_files = select_own_files(unread, find_keys)
     return {*catalogs.foreign, *(file.where for file in unread if file not in apiglot_files)}
+
+
+def _report_folder(project: ProjectState, folder: str) -> Finding:
+    """Return the finding for a folder that is not that of a listed locale."""
+    layout = project.languages.layout
+    where = f"{layout.folder}/{folder}"
+    if _is_removed_language(project, folder):
+        advice = f"{FILE_NAME} does not list {folder!r}, so these translations are kept but not used"
+        return create_finding("locale-unread", where, advice, severity="notice")
+    return create_finding("locale-unread", where, _advise(folder, layout.locales))
+
+
+def _is_removed_language(project: ProjectState, folder: str) -> bool:
+    """Tell a language that was once in `locales` from a misnamed folder, or from one that a translator has added."""
+    layout = project.languages.layout
+    # `sync` gives each language a glossary. A translation tool adds only PO files.
+    if not is_locale_code(folder) or not (project.root / layout.glossary_path(folder)).is_file():
+        return False
+    for locale in layout.locales:
+        if primary_language(locale) != primary_language(folder):
+            continue
+        # After `pt` became `pt-BR`, the translations are still needed.
+        entries = (entry for catalog in project.languages.catalogs.of(locale) for entry in catalog.entries)
+        if not any(entry.translated for entry in entries):
+            return False
+    return True
 
 
 def _advise(folder: str, locales: tuple[str, ...]) -> str:
