@@ -1,23 +1,33 @@
 """Report the examples of REST documents that their schemas refuse.
 
 For example, `example: ten` on an integer parameter is reported at that parameter's entry in parameters.yaml.
+A hand-written example is also reported if it has a field that its type lacks.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from functools import cache
+from itertools import chain
 from typing import NamedTuple
+
+from msgspec import UNSET
 
 from apiglot.document.rest.bodies.author_examples import list_schema_examples
 from apiglot.document.rest.bodies.samples import BodySamples
+from apiglot.document.rest.bodies.shapes import ShapeFinder
+from apiglot.document.rest.bodies.unknown_fields import UnknownField, find_unknown_fields
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
-from apiglot.model.api import Api, Body, Example, Operation, Response
+from apiglot.kubernetes.schema import NO_KEYWORDS
+from apiglot.model.api import Api, Body, Example, Keywords, Operation, Response
 from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages, has_rest_content
 from apiglot.model.storage.yaml_writer import format_scalar
+from apiglot.model.suggestions import suggest_name
+from apiglot.model.types import Type
 from apiglot.schema.verdicts import Violation
 from apiglot.workspace.state import ProjectState
 
@@ -29,12 +39,24 @@ class _Mismatch(NamedTuple):
 
     subject: str
     example: Example
-    violation: Violation
+    violation: Violation | UnknownField
     source: str
     stem: str
     """The model file, without its extension."""
     entries: tuple[tuple[str, str], ...]
     """The key and value that open each entry on the way to the example in that file."""
+
+
+class _WrittenValue(NamedTuple):
+    """A hand-written body, type, field or parameter. Its place is given as in `_Mismatch`."""
+
+    subject: str
+    type: Type
+    keywords: Keywords
+    examples: Sequence[Example]
+    """Those of a body, in addition to those in `keywords`."""
+    stem: str
+    entries: tuple[tuple[str, str], ...]
 
 
 def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
@@ -47,10 +69,15 @@ def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
     read_file = cache(lambda stem: _read_model_file(project, stem))
 
     findings = []
-    for mismatch in _find_mismatches(api, Stems(project.api)):
+    stems = Stems(project.api)
+    mismatches = list(_find_mismatches(api, stems))
+    # With `additionalProperties: false`, an unknown field has made its example invalid already.
+    invalid = {mismatch.example for mismatch in mismatches}
+    mismatches += (mismatch for mismatch in _find_unknown_fields(api, stems) if mismatch.example not in invalid)
+    for mismatch in mismatches:
         if mismatch.example.value not in from_overlays:
             file, lines = read_file(mismatch.stem)
-            line = _find_line(lines, mismatch.entries) if file else 0
+            line = _find_line(lines, mismatch.entries, is_handwritten=not mismatch.source) if file else 0
             findings.append(create_finding(CHECK, file, _describe(mismatch), line=line))
     yield from dict.fromkeys(findings)
 
@@ -101,6 +128,48 @@ def _find_mismatches(api: Api, stems: Stems) -> Iterator[_Mismatch]:
     yield from _check_types(api, stems, values)
 
 
+def _find_unknown_fields(api: Api, stems: Stems) -> Iterator[_Mismatch]:
+    """Yield the unknown fields in hand-written examples. Imported documents often leave fields out of their schemas."""
+    finder = ShapeFinder({definition.name: definition for definition in api.definitions()})
+    for value in (*_iter_written_payloads(api), *_iter_written_schemas(api, stems)):
+        shapes = finder.list_shapes(value.type, value.keywords)
+        for example in (*value.examples, *list_schema_examples(value.keywords)):
+            if example.value is not UNSET:
+                for unknown in find_unknown_fields(finder, shapes, example.value.value):
+                    yield _Mismatch(value.subject, example, unknown, "", value.stem, value.entries)
+
+
+def _iter_written_payloads(api: Api) -> Iterator[_WrittenValue]:
+    for operation in api.standalone_operations:
+        if not operation.is_rest or operation.source:
+            continue
+        for payload in filter(None, (operation.body, *operation.responses)):
+            subject, entries = _locate_payload(operation, payload)
+            formats = [(media.name, media.type, media.facts) for media in operation.list_content(payload)]
+            for name, type_, facts in formats or [("", payload.type, payload.facts)]:
+                examples = [example for example in payload.examples if example.media_type in (name, "") or not name]
+                if type_:
+                    yield _WrittenValue(subject, type_, facts or NO_KEYWORDS, examples, "discovery", entries)
+
+
+def _iter_written_schemas(api: Api, stems: Stems) -> Iterator[_WrittenValue]:
+    for page in find_rest_pages(api):
+        if page.source:
+            continue
+        for owner in page.definitions:
+            type_entry = ("name", owner.name)
+            yield _WrittenValue(owner.display_name, owner.type, owner, (), stems.of(page), (type_entry,))
+            for field in owner.fields:
+                subject, entries = f"{owner.display_name}.{field.name}", (type_entry, ("name", field.name))
+                yield _WrittenValue(subject, field.type, field, (), stems.of(page), entries)
+    operations = [operation for operation in api.standalone_operations if operation.is_rest and not operation.source]
+    keys = {key for operation in operations for key in operation.parameters}
+    for parameter in api.parameters:
+        if parameter.key in keys:
+            entries = (("key", parameter.key),)
+            yield _WrittenValue(f"parameter {parameter.name}", parameter.type, parameter, (), "parameters", entries)
+
+
 def _check_types(api: Api, stems: Stems, values: ValueExamples) -> Iterator[_Mismatch]:
     for page in find_rest_pages(api):
         for owner in page.definitions:
@@ -114,14 +183,18 @@ def _check_types(api: Api, stems: Stems, values: ValueExamples) -> Iterator[_Mis
                     yield _Mismatch(subject, example, violation, page.source, stems.of(page), field_entries)
 
 
+def _locate_payload(operation: Operation, payload: Body | Response) -> tuple[str, tuple[tuple[str, str], ...]]:
+    """Return the `subject` and the `entries` of a body's mismatches."""
+    if isinstance(payload, Response):
+        return f"{operation.request}, response {payload.code}", (("id", operation.id), ("code", payload.code))
+    return f"{operation.request}, request body", (("id", operation.id),)
+
+
 def _check_payload(
     operation: Operation, payload: Body | Response, samples: BodySamples, values: ValueExamples
 ) -> Iterator[_Mismatch]:
-    subject = f"{operation.request}, request body"
-    entries: tuple[tuple[str, str], ...] = (("id", operation.id),)
+    subject, entries = _locate_payload(operation, payload)
     if isinstance(payload, Response):
-        subject = f"{operation.request}, response {payload.code}"
-        entries = (*entries, ("code", payload.code))
         for header in payload.headers:
             for example, violation in values.find_wrong(header, is_text=True):
                 yield _Mismatch(
@@ -143,6 +216,9 @@ def _check_payload(
 def _describe(mismatch: _Mismatch) -> str:
     violation = mismatch.violation
     example = f"the example {mismatch.example.name!r}" if mismatch.example.name else "the example"
+    if isinstance(violation, UnknownField):
+        advice = suggest_name(violation.name, violation.known) or "; correct the example, or add the field to its type"
+        return f"{mismatch.subject}: {example} has the unknown field {violation.location}{advice}"
     place = f" at {violation.location}" if violation.innermost.path else ""
     problem = f"breaks the rule `{violation.rule}`{place}"
     fix = "correct the example or its schema"
@@ -153,13 +229,15 @@ def _describe(mismatch: _Mismatch) -> str:
     return f"{mismatch.subject}: {example} {problem}; {fix}{source}"
 
 
-def _find_line(lines: list[str], entries: tuple[tuple[str, str], ...]) -> int:
+def _find_line(lines: list[str], entries: tuple[tuple[str, str], ...], *, is_handwritten: bool) -> int:
     """Return the line of the innermost entry that is found, without parsing the file again."""
     position = 0
     for key, value in entries:
         openings = {f"- {key}: {text}" for text in (value, format_scalar(value))}
-        for index in range(position, len(lines)):
-            if lines[index].lstrip() in openings:
-                position = index
-                break
+        # A person can quote any value, and put the key anywhere in its entry: `- {tag: Pets, id: 'listPets'}`.
+        written = re.compile(rf"""(?:^|[\s{{,]){key}: ["']?{re.escape(value)}["']?\s*(?:[,}}#]|$)""")
+        indexes = range(position, len(lines))
+        exact = (index for index in indexes if lines[index].lstrip() in openings)
+        loose = (index for index in indexes if written.search(lines[index]))
+        position = next(chain(loose, exact) if is_handwritten else exact, position)
     return position + 1

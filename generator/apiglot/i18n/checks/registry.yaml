@@ -102,7 +102,8 @@ Model:
   example-mismatch:
     severity: warning
     trigger: An example in a REST document does not match its schema. Pages [label it](examples.md#wrong).
-    fix: Correct the example or its schema in the source, then import it again.
+      In a hand-written API, a field that the example's type does not have is reported too, but not labelled.
+    fix: Correct the example or its schema. If they are imported, correct the source and import it again.
   example-unused:
     severity: warning
     trigger: An example is not shown, because an `examples` entry matches no kind or version in the model, because
@@ -145,7 +146,8 @@ Catalogs:
   locale-unread:
     severity: warning
     trigger: Nothing reads a folder or PO file under `locales/`, such as `pt_BR` when the configured locale is
-      `pt-BR`, or a renamed copy of a catalog that has other translations.
+      `pt-BR`, or a renamed copy of a catalog that has other translations. The folder of a removed language gets only
+      a notice.
     fix: Move the translations to the configured locale's `LC_MESSAGES` folder, or add the locale to apiglot.yml.
   header-wrong:
     severity: error
