@@ -30,6 +30,7 @@ from apiglot.model.overlays.adoption import IN_MODEL, Adoption, apply_adoption, 
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, Overlay, apply_overlays, follow_renames, load_overlays
 from apiglot.model.storage.files import load_model
 from apiglot.model.views.boilerplate import strip_internal_texts
+from apiglot.model.views.corrections import correct_parameters
 from apiglot.model.views.hiding import Visible, apply_hide_rules, include_inherited
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.model.views.servers import list_callable_sources, resolve_servers
@@ -177,7 +178,7 @@ class ModelState:
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
         api = add_recognized_release(api)
         api = apply_adoption(api, self.adoption)
-        api = self.readable(api)
+        api = correct_parameters(self.readable(api))
         api = resolve_servers(api, self.config.get_servers)
         return self.withhold_internal(api).api
 

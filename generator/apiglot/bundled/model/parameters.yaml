@@ -38,7 +38,7 @@ parameters:
   description: |-
     The name of the actor or entity that makes these changes. The value must have at most 128 characters and contain only printable characters, as defined by https://golang.org/pkg/unicode/#IsPrint.
 
-    Apply requests (`application/apply-patch`) require it. For patches of other types (`JsonPatch`, `MergePatch`, `StrategicMergePatch`), it is optional.
+    Apply requests (`application/apply-patch+yaml`) require it. For patches of other types (`JsonPatch`, `MergePatch`, `StrategicMergePatch`), it is optional.
 - key: fieldSelector
   name: fieldSelector
   in: query

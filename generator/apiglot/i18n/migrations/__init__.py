@@ -1,6 +1,7 @@
 """Carry the catalogs of earlier releases over to today's msgids and UI strings. msgids.py is the entry point.
 
-model_written.py and status_notes.py convert single entries as they are read, so that git merges see them converted too.
+media_type.py, model_written.py and status_notes.py convert single entries as they are read, so that git merges see them
+converted too.
 
 Record a reworded UI string in a file in reworded/, as CONTRIBUTING.md describes.
 

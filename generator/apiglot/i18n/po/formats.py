@@ -24,6 +24,9 @@
 9. There are no continuation lines, and no references to them. Status lines have new words, and stay after approval.
    The record of a fuzzy text is a tag on its status line. `model-written.txt` also keeps the approved entries.
    Only known boilerplate is cut from the description of an operation or of metadata.
+
+Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid
+identifies the entry to correct in a file of any format; see migrations/media_type.py.
 """
 
 from __future__ import annotations

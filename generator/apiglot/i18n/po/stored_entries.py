@@ -23,6 +23,7 @@ from apiglot.i18n.merging.provenance import (
     records_other_source,
 )
 from apiglot.i18n.merging.supplied import checksum_text
+from apiglot.i18n.migrations.media_type import migrate_media_type
 from apiglot.i18n.migrations.model_written import migrate_model_written
 from apiglot.i18n.migrations.status_notes import GUARD_MARK, migrate_notes
 from apiglot.i18n.po.entries import (
@@ -55,7 +56,12 @@ def interpret_notes(stored: PoEntry) -> PoEntry:
 
 
 def interpret_entry(stored: PoEntry) -> PoEntry:
-    """Return an entry without its checksum. If its text may be misplaced, it is outdated."""
+    """Return an entry in today's terms, without its checksum. If its text may be misplaced, it is outdated."""
+    # The checksum is that of the stored msgid, so the msgid is corrected last.
+    return migrate_media_type(_interpret_state(stored))
+
+
+def _interpret_state(stored: PoEntry) -> PoEntry:
     checksums = set()
     files = []
     for reference in stored.references:

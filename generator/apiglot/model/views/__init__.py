@@ -7,6 +7,7 @@
     repeats.py       shapes that a kind repeats
     idioms.py        the idioms of REST schemas; named_values.py inlines named scalars
     boilerplate.py   text that readers do not need
+    corrections.py   a false statement that earlier releases copied into projects
     syntax.py        marks the descriptions that are CommonMark
     retargeting.py   points fields at other types, for the modules above
 
