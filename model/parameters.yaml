@@ -88,7 +88,7 @@ parameters:
 
     - `Ignore`: unknown fields are silently dropped. Of duplicate fields, the last one is kept.
     - `Warn`: like `Ignore`, but the response has a `Warning` header for each such field. This is the default.
-    - `Strict`: the request fails with 400 Bad Request, and the error shows all such fields.
+    - `Strict`: the request fails, and the error shows all such fields. In server-side apply, it may show only one.
 
     Example: `?fieldValidation=Strict&dryRun=All`
 
@@ -104,7 +104,7 @@ parameters:
 
     Example: `?fieldManager=my-controller&force=true`
 
-    It cannot change an immutable field. Other types of patch refuse this parameter with the status 422, even if it is `false`.
+    It cannot change an immutable field. Other types of patch refuse this parameter with the status 422 (`may not be specified for non-apply patch`), even if it is `false`.
 
     More info: https://kubernetes.io/docs/reference/using-api/server-side-apply/
 - key: gracePeriodSeconds
@@ -332,4 +332,4 @@ parameters:
 
     Example: `?watch=true&fieldSelector=metadata.name=fast`
 
-    Every watch ends eventually; see `timeoutSeconds`. Reconnect with the `resourceVersion` of the last event.
+    Every watch ends eventually; see `timeoutSeconds`. Reconnect with the `resourceVersion` of the last event. If that gives 410 Gone, as it can after an initial `ADDED` event, list again and watch from the version of the list.

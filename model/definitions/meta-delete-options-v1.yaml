@@ -75,16 +75,20 @@ definitions:
   - name: dryRun
     type: '[]string'
     description: |-
-      If present, modifications are not persisted. An invalid or unrecognized value results in an error response, and the request is not processed further.
+      Tries the request without storing its changes.
 
-      Valid values:
+      The only value is `["All"]`. The server runs admission and validation, and responds as it would to a real request, so you need the same permissions.
 
-      - `All`: all stages of the dry run are processed.
+      Warning: a request with this body ignores the query parameter `dryRun`. Without this field, it really deletes the object.
     list_type: atomic
   - name: gracePeriodSeconds
     type: integer(int64)
     description: |-
-      The number of seconds after which the object should be deleted. The value must be a non-negative integer. The value 0 means that the object is deleted immediately. If no value is specified, the default grace period applies: that of the object if it has one, otherwise that of its type.
+      How many seconds the object gets to shut down before it is deleted.
+
+      The value is a non-negative integer, and `0` forces immediate deletion. Without this field, a pod gets its `spec.terminationGracePeriodSeconds`. Kinds that have nothing to shut down, such as those of storage and flow control, ignore it.
+
+      Even `0` does not skip finalizers: the object stays until its `metadata.finalizers` is empty.
   - name: ignoreStoreReadErrorWithClusterBreakingPotential
     type: boolean
     description: |-
@@ -92,6 +96,8 @@ definitions:
 
       - Its data cannot be transformed, for example because decryption fails.
       - It cannot be decoded into an object.
+
+      It does not remove a readable object that is waiting for a finalizer.
 
       Note: unsafe deletion ignores the constraints of finalizers, does not check preconditions, and removes the object from storage.
 
@@ -109,6 +115,8 @@ definitions:
     description: |-
       Whether dependent objects are orphaned. If `true`, the `orphan` finalizer is added to the list of finalizers of the object. If `false`, it is removed from that list.
 
+      Replace `true` with `propagationPolicy: Orphan`, and `false` with `propagationPolicy: Background`.
+
       Only one of `orphanDependents` and `propagationPolicy` may be set.
 
       Deprecated: since version 1.7, use `propagationPolicy` instead.
@@ -119,12 +127,16 @@ definitions:
   - name: propagationPolicy
     type: string
     description: |-
-      Whether and how garbage collection is performed. The default policy depends on the finalizers that are already set in `metadata.finalizers` and on the default policy for the resource.
-
-      Only one of `orphanDependents` and `propagationPolicy` may be set.
+      Whether the deletion cascades to the dependents, which are the objects that refer to this one in `metadata.ownerReferences`.
 
       Valid values:
 
-      - `Orphan`: the dependents are orphaned.
-      - `Background`: the garbage collector deletes the dependents in the background.
-      - `Foreground`: the deletion cascades; all dependents are deleted in the foreground.
+      - `Orphan`: the dependents are kept, and lose this owner.
+      - `Background`: the object is deleted first, and the garbage collector deletes the dependents afterwards.
+      - `Foreground`: the dependents are deleted first. The object stays, with the finalizer `foregroundDeletion`, until those with `blockOwnerDeletion` are gone.
+
+      Without this field, an `orphan` or `foregroundDeletion` finalizer on the object decides. Otherwise most kinds use `Background`, but a `Job` uses `Orphan` and leaves its pods behind.
+
+      The response does not wait for the deletion, even with `Foreground`. To know when the object is gone, watch for its `DELETED` event.
+
+      Only one of `orphanDependents` and `propagationPolicy` may be set.

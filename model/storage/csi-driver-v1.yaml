@@ -51,7 +51,7 @@ definitions:
     description: |-
       Whether volumes need an attach operation before they are mounted, as they do with a driver that implements the CSI method `ControllerPublishVolume()`. If so, the attach-detach controller of Kubernetes requests the operation, and mounting waits until the VolumeAttachment reports the volume as attached. The CSI external-attacher carries out the operation with the driver and then records the result in the status of the VolumeAttachment.
 
-      With `false`, Kubernetes skips the attach operation and creates no VolumeAttachment. A driver without a CSIDriver object is treated as if the value were `true`, so its pods wait in vain if it has no external-attacher.
+      With `false`, Kubernetes skips the attach operation and creates no VolumeAttachment. A driver without a CSIDriver object is treated as if the value were `true`, so its pods wait in vain if it has no external-attacher. Their events then report `timed out waiting for external-attacher`.
   - name: fsGroupPolicy
     type: string
     default: ReadWriteOnceWithFSType

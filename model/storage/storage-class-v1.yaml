@@ -35,6 +35,8 @@ definitions:
     type: boolean
     description: |-
       Whether volumes of this class can be expanded. If `true`, you resize a volume by raising `spec.resources.requests.storage` in its PVC. The driver must support expansion, and a volume can never shrink. You can turn this on in an existing class.
+
+      Unless this is `true`, a resize is refused with `only dynamically provisioned pvc can be resized`.
   - name: allowedTopologies
     type: '[]io.k8s.api.core.v1.TopologySelectorTerm'
     description: |-
