@@ -116,6 +116,23 @@ class Marks:
         """Return a heading of a description, given the markup of its title."""
         return f"{'#' * text.level} {markup} {attr(text.anchor)}"
 
+    def link(self, lang: str) -> str:
+        """Return the attribute list of a link, whose title can be in another language than the text around it."""
+        return attr(lang=lang)
+
+
+class NoMarks(Marks):
+    """Writes no attribute lists, for editors and other readers of plain CommonMark."""
+
+    def block(self, text: Text, *classes: str, **values: str) -> str:  # noqa: ARG002, D102
+        return ""
+
+    def heading(self, text: Paragraph, markup: str) -> str:  # noqa: D102
+        return f"{'#' * text.level} {markup}"
+
+    def link(self, lang: str) -> str:  # noqa: ARG002, D102
+        return ""
+
 
 class ProseOptions(NamedTuple):
     """Options for writing a description."""
@@ -407,7 +424,7 @@ def _write_link_span(span: Span, context: _Context) -> str:
             href = context.prose.link(*span.page) if context.prose.link else ""
         if not (context.allows_links and href):
             return label
-        language = attr(lang=span.lang) if span.lang else ""
+        language = context.prose.marks.link(span.lang) if span.lang else ""
         return f"[{label}]({safe_uri(href)}){language}"
     # The link's text is its URL.
     shown = _escape_in_context(span.text, context)

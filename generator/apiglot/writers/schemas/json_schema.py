@@ -47,6 +47,7 @@ from apiglot.writers.schemas.keywords import (
 )
 
 DRAFT = "http://json-schema.org/draft-07/schema#"
+_HOVER = markdown.ProseOptions(marks=markdown.NoMarks())
 # Python-Markdown needs this separator before a code block in a list. An editor would display it.
 _BLOCK_SEPARATOR = re.compile(rf"^ *{markdown.APART}\n\n(?= *```)", re.MULTILINE)
 
@@ -338,7 +339,7 @@ def _format_hover(brief: Brief, *, has_enum: bool) -> str:
     heading = SEPARATOR.join(filter(None, (type_label, *brief.marks)))
     # Editors list the values of an enum themselves.
     description = brief.text if has_enum else brief.described
-    body = _BLOCK_SEPARATOR.sub("", markdown.blocks((*description, *brief.more)))
+    body = _BLOCK_SEPARATOR.sub("", markdown.blocks((*description, *brief.more), _HOVER))
     link = markdown.link(f"{brief.name} ↗", brief.address) if "://" in brief.address else ""
     return "\n\n".join(filter(None, (heading, body, link)))
 
@@ -351,7 +352,7 @@ def _enum(keywords: Keywords, meanings: EnumTable | None) -> JsonSchema:
     texts = [by_value.get(format_value(value), "") for value in keywords.enum]
     if any(texts):
         schema["enumDescriptions"] = list(map(as_typed, texts))
-        schema["markdownEnumDescriptions"] = list(map(markdown.inline, texts))
+        schema["markdownEnumDescriptions"] = [markdown.linked(text, _HOVER) for text in texts]
     return schema
 
 

@@ -47,15 +47,16 @@ def format_markdown(reference: Reference, answer: Answer, *, recursive: bool = F
     """Return an answer as Markdown. `recursive` lists nested fields too, without descriptions."""
     brief = answer.brief
     colon = reference.punctuation.colon
+    prose = markdown.ProseOptions(marks=markdown.NoMarks(), punctuation=reference.punctuation)
     described = (block for blocks in answer_sections(reference, answer) for block in blocks)
     parts = [
         markdown.heading(answer_title(answer), 1),
         _format_term(answer.kind.api_version if answer.kind else "", brief),
-        markdown.blocks(described, markdown.ProseOptions(punctuation=reference.punctuation)),
+        markdown.blocks(described, prose),
     ]
     lines = []
     for depth, field in flatten_fields(list_fields(reference, answer, recursive=recursive)):
-        summary = "" if recursive else markdown.inline(first_sentence(field.text).text)
+        summary = "" if recursive else markdown.linked(first_sentence(field.text).text, prose)
         item = "  " * depth + f"- {_format_term(field.name, field)}"
         lines.append(f"{item}{colon}{summary}" if summary else item)
     if lines:
