@@ -11,6 +11,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from msgspec.structs import replace
+
 from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin, load_attributions
 from apiglot.i18n.catalogs.attribution import Attribution
 from apiglot.i18n.extraction.wholes import create_whole_key
@@ -27,8 +29,13 @@ from apiglot.sources.prose.places import (
     localize_path,
 )
 from apiglot.sources.prose.rewriting import apply_edits
+from apiglot.sources.schemas.keywords import read_external_docs
+from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark, copy_syntax
+from apiglot.text.description import parse_description
+from apiglot.text.inline import parse_spans
 from apiglot.text.lines import normalize_text
+from apiglot.text.stand_ins import restore_signs
 from apiglot.text.translated.escaping import escape_markup
 from apiglot.text.translated.heading_links import HeadingCounterparts, list_headings
 from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
@@ -104,11 +111,12 @@ class SourceTranslation:
         # A translation of the whole description wins over those of its paragraphs.
         context, msgid = create_whole_key(prose.source_text, prose.contexts[0] if prose.contexts else "")
         whole = self._translations.lookup(msgid, context)
+        blocks = [self._translations.lookup(text, msgctxt) for msgctxt, text in prose.list_blocks()]
+        if not any(block.origin for block in (whole, *blocks)):
+            whole = self._find_link_title(prose) or whole
         is_translated_whole = bool(whole.origin)
         if is_translated_whole:
             blocks = [whole]
-        else:
-            blocks = [self._translations.lookup(text, msgctxt) for msgctxt, text in prose.list_blocks()]
         # None leaves a block as it is.
         replacements = tuple(block.text if block.text != block.source else None for block in blocks)
         if not any(replacements):
@@ -125,6 +133,21 @@ class SourceTranslation:
             elif replacements[index]:
                 used.append(block)
         return insertion.text
+
+    def _find_link_title(self, prose: PlacedProse) -> Localized | None:
+        """Return the translated description of `externalDocs`, from the pages' message `More info: [text](url)`."""
+        link = prose.place.owner
+        url = link.value.get("url") if link.trail[-1:] == ("externalDocs",) and isinstance(link.value, dict) else None
+        if not isinstance(url, str) or prose.place.key != "description":
+            return None
+        sentence = read_external_docs({"url": url, "description": prose.source_text})
+        for text in iter_texts(parse_description(copy_syntax(prose.source_text, sentence)).blocks):
+            translation = self._translations.lookup(text)
+            # A translator can change the URL, so it does not identify the link.
+            titles = [span.text for span in parse_spans(translation.text) if span.href and not span.is_bare_url]
+            if translation.origin and len(titles) == 1:
+                return replace(translation, text=restore_signs(titles[0]))
+        return None
 
     def _declare_tags(self, document: ProseDocument, tags: list[dict[str, str]]) -> None:
         root = document.root
