@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 LAMP = (Path(__file__).parent / "specs/lamp.yaml").read_text(encoding="utf-8")
+HENHOUSE = (Path(__file__).parent / "specs/henhouse.yaml").read_text(encoding="utf-8")
 FAN = LAMP.replace("Lamp", "Fan").replace("lamp", "fan").replace("light.ex", "air.ex")
 
 

@@ -201,7 +201,7 @@ def test_labels_and_group_titles_do_not_translate_the_descriptions_of_a_crd(run:
 def test_generated_titles_are_not_work_to_do(run: Run, version: str) -> None:
     write("en.json", describe_bikes(version))
     start(run)
-    work = {"Bike rental", "bikes", "Frame number", "Successful Response"}
+    work = {"Bike rental", "bikes", "Frame number", "Successful Response", "List bikes bikes get"}
 
     assert list_msgids("locales/common.pot") == list_tasks("de") == list_tasks("uk") == work
     for msgid in work:

@@ -1,10 +1,13 @@
 """An operation whose summary is long or missing still has words as its title."""
 
+import polib
 import pytest
 from apiglot.project import Project
 
-from tests.rest.pages import OK, describe_api, render, text_of
-from tests.rest.test_download import create_project, translate
+from tests.rest.pages import OK, describe_api, json_body, render, text_of
+from tests.rest.test_download import create_project, read_copy, translate, write_sources
+from tests.security.hostile import done
+from tests.small_sources import HENHOUSE
 
 DETAILS = "If you give a time of day, it is ignored, because every loan ends when the shed closes on that date."
 LONG = f"Lend a tool. {DETAILS}"
@@ -84,3 +87,86 @@ def test_a_derived_title_does_not_repeat_on_a_page(first, second, titles):
 
     assert list(map(text_of, page.xpath("//*[@id='get-loans' or @id='post-loans']"))) == titles
     assert text_of(page).count("Manage loans") >= len(titles)
+
+
+def read_page(project, name, locale="uk"):
+    return (project / f"docs/{locale}/reference/{name}.md").read_text(encoding="utf-8")
+
+
+def describe_loans(**post):
+    shared = {"tags": ["Shop"], "description": "Manage loans.", "responses": OK}
+    return describe_api({"/loans": {"get": shared | {"operationId": "loans_list"}, "post": shared | post}})
+
+
+@pytest.mark.slow
+def test_the_words_of_an_id_are_a_message_if_they_are_shown(tmp_path):
+    document = describe_loans(operationId="loans_create", tags=["Shop", "Shed"])
+    document["paths"]["/tools"] = {"get": {"operationId": "tools_list", "summary": "See the tools", "responses": OK}}
+    create_project(tmp_path, document)
+
+    translate(tmp_path, {"Loans create": "Створити позику", "Manage loans.": "Керує позиками."}).generate()
+
+    assert "## Створити позику {#post-loans " in read_page(tmp_path, "operations/shop")
+    assert "## Loans list {#get-loans " in read_page(tmp_path, "operations/shop")
+    assert "[Створити позику]" in read_page(tmp_path, "operations/shed")
+    entries = polib.pofile(str(tmp_path / "locales/common.pot"))
+    assert [entry.msgid for entry in entries if entry.msgctxt] == ["Loans list", "Loans create"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("operation_id", ["lend", "shop", "authentication"], ids=["new", "tag", "label"])
+def test_a_title_from_an_id_leaves_the_other_entries_as_they_are(tmp_path, operation_id):
+    create_project(tmp_path, describe_loans())
+    before = {path: path.read_text(encoding="utf-8").split("\n\n") for path in tmp_path.glob("locales/uk/*/*.po")}
+
+    write_sources(tmp_path, {"api.yaml": describe_loans(operationId=operation_id)})
+    done("sync", "--project", tmp_path)
+
+    title = f'msgctxt "operation title"\nmsgid "{operation_id.title()}"'
+    after = {path: path.read_text(encoding="utf-8").split("\n\n") for path in before}
+    assert {path: [entry for entry in after[path] if title not in entry] for path in after} == before
+    assert sum(title in entry for entries in after.values() for entry in entries) == 1
+
+
+@pytest.mark.slow
+def test_the_page_of_inline_types_has_the_title_of_its_tag_and_keeps_its_anchor(tmp_path):
+    document = describe(requestBody=json_body({"type": "object", "properties": {"days": {"type": "integer"}}}))
+    create_project(tmp_path, document | {"tags": [{"name": "Shop", "x-displayName": "Tool shop"}]})
+
+    translate(tmp_path, {"Tool shop": "Крамниця"}).generate()
+
+    name = "definitions/shop-inline-types"
+    assert "\n# Вбудовані типи: Крамниця {#shop}\n" in read_page(tmp_path, name)
+    assert "\n# Inline types: Tool shop {#inline-types-shop}\n" in read_page(tmp_path, name, "en")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("title", ["Hen", "Body Weight", "Home Nest", "Page Size", "X-Total", "Response List Hens"])
+def test_a_title_that_repeats_a_name_is_shown_only_as_a_translation(tmp_path, title):
+    create_project(tmp_path, HENHOUSE)
+    with (tmp_path / "locales/uk/LC_MESSAGES/common.po").open("a", encoding="utf-8") as catalog:
+        catalog.write(f'\nmsgid "{title}"\nmsgstr "Переклад"\n')
+
+    done("sync", "--project", tmp_path)
+
+    en, uk = (
+        "".join(page.read_text("utf-8") for page in tmp_path.glob(f"docs/{code}/**/*.md")) for code in ("en", "uk")
+    )
+    assert "Переклад" in uk
+    assert "**What the children call it**" in en
+    assert f"**{title}**" not in en
+    assert "Row No" not in en + uk
+
+
+@pytest.mark.slow
+def test_the_download_takes_the_text_of_a_link_from_the_message_of_the_pages(tmp_path):
+    create_project(tmp_path, HENHOUSE)
+    texts = {
+        "More info: [How hens are kept](https://example.com/hens)": "Див. [Як тримати курей](https://example.com/uk).",
+        "More info: [The handbook of the farm](https://example.com/handbook)": "Див. https://example.com/handbook",
+    }
+
+    copy = read_copy(translate(tmp_path, texts), "uk")
+
+    assert copy["tags"][0]["externalDocs"] == {"description": "Як тримати курей", "url": "https://example.com/hens"}
+    assert copy["externalDocs"]["description"] == "The handbook of the farm."

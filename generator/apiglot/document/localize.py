@@ -25,6 +25,7 @@ from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import (
     BodyFields,
     Comments,
+    DefinitionPage,
     Details,
     Entry,
     Example,
@@ -45,9 +46,9 @@ from apiglot.document.nodes import (
     TypeText,
     Value,
 )
+from apiglot.document.rest.inline_types import keep_title_anchor
 from apiglot.document.rest.links import resolve_link
 from apiglot.document.rest.overflow import link_topics
-from apiglot.document.rest.summaries import find_opening_sentence, format_title, is_only_title
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
 from apiglot.document.wholes import list_anchors
@@ -58,6 +59,7 @@ from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable,
 from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
 from apiglot.text.inline import page_target, plain_text
+from apiglot.text.titles import find_opening_sentence, format_title, is_only_title
 
 _T = TypeVar("_T")
 _Changes = dict[str, Any]
@@ -104,6 +106,8 @@ class Document:
             page = self.localize_node(self._source_pages[src_uri])
             if page.label:
                 page = replace(page, title=self.locale.phrase(page.label))
+            if isinstance(page, DefinitionPage) and page.tag_name:
+                page = keep_title_anchor(page, self.locale.phrase(phrases.INLINE_TYPES.filled(tag=page.tag_name)))
             self._pages[src_uri] = page
         return page
 
@@ -243,7 +247,7 @@ class Document:
             changes = {"text": title, "link": replace(node.link, text=title)}
         elif isinstance(node, (GroupPage, GroupRow)):
             changes = {"title": self._translate_group_title(node)}
-        elif isinstance(node, (TagPage, ReferencePage)):
+        elif isinstance(node, (TagPage, ReferencePage, DefinitionPage)):
             changes = self._translate_page_titles(node, children)
         elif isinstance(node, OperationSection) and children.get("summary"):
             changes = self._title_operation(node, children["summary"])
@@ -258,10 +262,25 @@ class Document:
             changes = {"name": name, "title": phrases.BODY_ALTERNATIVE.filled(name=name)}
         elif isinstance(node, Section) and node.qualifiers:
             changes = self._translate_qualifiers(node)
+        elif isinstance(node, Details) and node.optional_title:
+            changes = self._show_optional_title(node)
         return changes
 
-    def _translate_page_titles(self, page: TagPage | ReferencePage, children: Mapping[str, Any]) -> _Changes:
+    def _show_optional_title(self, details: Details) -> _Changes:
+        """Return the attributes that show a title which only repeats a name, if someone has translated it."""
+        blocks = self._translate_blocks(parse_description(details.optional_title).blocks)
+        is_translated = any(text.origin for _, text in iter_translatable(blocks))
+        return {"title": blocks} if is_translated else {}
+
+    def _translate_page_titles(
+        self, page: TagPage | ReferencePage | DefinitionPage, children: Mapping[str, Any]
+    ) -> _Changes:
         """Return the attributes of a page that depend on the translated titles of tags, groups or operations."""
+        if isinstance(page, DefinitionPage):
+            if not page.tag_title:
+                return {}
+            tag = self.locale.translate_title(self._tag_titles.get(page.tag_title, page.tag_title))
+            return {"label": phrases.INLINE_TYPES.filled(tag=tag)}
         changes = self._translate_tags(page)
         if "groups" in children:
             changes["groups"] = self._sort_groups(children["groups"])
@@ -408,10 +427,14 @@ class Document:
         is_draft = "draft" in states and title != node.title
         return self.locale.label_title(title, is_draft=is_draft)
 
+    @cached_property
+    def _tag_titles(self) -> dict[str, str]:
+        """For a tag's title as nodes have it, the copy that carries its msgctxt; see text/contexts.py."""
+        return {str(title): title for title in self.outline.tag_titles}
+
     def _translate_tags(self, page: TagPage | ReferencePage) -> _Changes:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""
-        # A node has a title as a plain string. The outline has a copy that carries its msgctxt; see text/contexts.py.
-        tag_titles = {str(title): title for title in self.outline.tag_titles}
+        tag_titles = self._tag_titles
         group_titles = {str(title): title for title in self.outline.tag_group_titles}
 
         def translate_tag(title: str) -> str:

@@ -190,6 +190,8 @@ class Details(Record, frozen=True, kw_only=True, cache_hash=True):
 
     title: tuple[Block, ...] = ()
     """The schema's `title`."""
+    optional_title: str = ""
+    """A `title` that only repeats a name. It is not shown, but its translation becomes `title`."""
     blocks: tuple[Block, ...] = ()
     """The description."""
     values: EnumTable | None = None
@@ -516,7 +518,7 @@ class OperationSection(Record, frozen=True, kw_only=True):
     title_lang: str = ""
     """The language of an untranslated title, unless that is English."""
     summary: tuple[Block, ...] = ()
-    """The summary or the first sentence that `title` shows, if the author wrote one."""
+    """The message that `title` shows: the summary, a first sentence or the words of the ID."""
     title_source: str = ""
     """The long summary or the description whose first sentence is the title, as the author wrote it."""
     facts: tuple[Phrase, ...] = ()
@@ -723,7 +725,11 @@ class DefinitionPage(Page, frozen=True, kw_only=True):
     group: str | None = None
     package: str = ""
     former_anchor: str = ""
-    """The anchor that the title had at a previous URL, before it showed a version."""
+    """The anchor that the title had before it showed a version, or the title of its tag."""
+    tag_name: str = ""
+    """On a page of inline types, the tag whose operations have them."""
+    tag_title: str = ""
+    """That tag's untranslated title."""
     version: str = ""
     group_version: str = ""
     """`meta/v1`; empty where no group is known."""

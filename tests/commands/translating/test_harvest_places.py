@@ -80,7 +80,9 @@ def read_site(locale="de"):
         for operation in getattr(page, "operations", ()):
             # A title that is taken from the description repeats its first sentence.
             is_repeated = operation.title_source and operation.blocks
-            described = replace(operation, summary=()) if is_repeated else operation
+            # No document has a title that is made from an ID, so there is nothing to harvest for it.
+            is_from_id = any(block.context == "operation title" for block in operation.summary)
+            described = replace(operation, summary=()) if is_repeated or is_from_id else operation
             shown[operation.path.strip("/")] = [text.text for text in document.iter_texts(described)]
         for section in getattr(page, "sections", ()):
             for field in section.fields:

@@ -20,6 +20,7 @@ from apiglot.document.fields.badges import (
 )
 from apiglot.document.fields.constraints import format_value, list_constraints, list_rules, split_values
 from apiglot.document.nodes import Badge, Details, Phrase
+from apiglot.i18n.extraction.generated_titles import has_generated_title
 from apiglot.kubernetes.badges.deciding import BadgeFact
 from apiglot.model.api import Definition, DocumentedValue, Example, Field, Keywords, Parameter
 from apiglot.model.types import Map
@@ -77,8 +78,10 @@ def build_details(
         item_constraints = ()
     item_label = phrases.VALUES_OF_MAP_LABEL if isinstance(subject.type, Map) else phrases.ITEMS_LABEL
 
+    is_title_optional = has_generated_title(subject)
     return Details(
-        title=parse_description(subject.title).blocks if subject.title else (),
+        title=parse_description(subject.title).blocks if subject.title and not is_title_optional else (),
+        optional_title=subject.title if is_title_optional else "",
         blocks=blocks + described_examples(subject),
         values=values,
         constraints=constraints,

@@ -217,13 +217,15 @@ class BodyFieldFinder:
         label = self._sitemap.speller.name_alternative(type_name)
         # The title gets a line of its own unless the row shows it already. `str` drops a title's message context.
         shown_names = {str(alternative.title), alternative.name, label}
-        has_title = str(self._definitions[type_name].title) not in shown_names
+        summary = Details(blocks=details.blocks)
+        if str(self._definitions[type_name].title) not in shown_names:
+            summary = replace(summary, title=details.title, optional_title=details.optional_title)
         return Entry(
             anchor=claim_anchor(used_anchors, f"{anchor}-{anchor_id(label)}"),
             name=alternative.name,
             title=alternative.title,
             type=abbreviate(self._sitemap.speller.type_text(Ref(type_name), is_rest=True)),
-            details=Details(title=details.title if has_title else (), blocks=details.blocks),
+            details=summary,
         )
 
     def _resolve(self, type_: Type, seen: frozenset[str] = frozenset()) -> _Resolved:

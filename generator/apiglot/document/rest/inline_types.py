@@ -11,7 +11,7 @@ from collections import Counter
 
 from msgspec.structs import replace
 
-from apiglot.document.nodes import Section
+from apiglot.document.nodes import DefinitionPage, Section
 from apiglot.model.api import Api, CommonDefinition
 from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.rest import find_rest_pages
@@ -32,6 +32,8 @@ class SharedPage(Record, frozen=True, kw_only=True):
     stem: str
     """Its path below the reference, without a suffix."""
     tag: str
+    tag_title: str
+    """The untranslated title of the tag's own page."""
 
 
 def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
@@ -39,6 +41,7 @@ def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
     candidates = {page.definitions[0].name: page for page in find_rest_pages(api) if _can_share_page(page)}
     taken = {stems.of(page) for page in api.common} if candidates else set()
     parameters = {parameter.key: parameter for parameter in api.parameters}
+    titles = {(source.name, tag.name): tag.title for source in api.sources for tag in source.tags}
     sizes: Counter[str] = Counter()
     by_stem: dict[str, SharedPage] = {}
     by_type = {}
@@ -55,7 +58,8 @@ def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
             if stem in taken or sizes[stem] >= _MAX_PAGE:
                 continue
             if stem not in by_stem:
-                by_stem[stem] = SharedPage(stem=stem, tag=operation.tag)
+                tag_title = titles.get((operation.source, operation.tag)) or operation.tag
+                by_stem[stem] = SharedPage(stem=stem, tag=operation.tag, tag_title=tag_title)
             by_type[name] = by_stem[stem]
             sizes[stem] += _measure(page)
     return by_type
@@ -76,6 +80,15 @@ def nest_sections(sections: tuple[Section, ...]) -> tuple[Section, ...]:
         first = replace(first, former_anchors=(*first.former_anchors, slug))
     nested = [replace(section, under=section.under or first.anchor) for section in nested]
     return (first, *nested)
+
+
+def keep_title_anchor(page: DefinitionPage, former_title: str) -> DefinitionPage:
+    """Return a shared page whose title keeps the automatic id of `former_title`, which has the name of its tag."""
+    if page.title == former_title:
+        return page
+    from markdown.extensions.toc import slugify  # noqa: PLC0415 - most commands do not convert Markdown
+
+    return replace(page, former_anchor=slugify(former_title, "-"))
 
 
 def _can_share_page(page: CommonDefinition) -> bool:

@@ -20,7 +20,6 @@ from apiglot.document.rest.overview import locate_overviews, scheme_anchor
 from apiglot.document.rest.payloads import PayloadGroups
 from apiglot.document.rest.request_builder import RequestBuilder
 from apiglot.document.rest.summaries import OperationTitles
-from apiglot.document.rest.tags import list_tagged_operations
 from apiglot.document.rest.variables import iter_variables
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.kubernetes.badges.deciding import BadgeResolver
@@ -36,7 +35,7 @@ class RestSections:
         self._sources = {source.name: source for source in api.sources}
         self._overviews = locate_overviews(api)
         self._callbacks = CallbackNotes(api)
-        self._titles = OperationTitles(list_tagged_operations(api).values())
+        self._titles = OperationTitles(api)
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
         definitions = {definition.name: definition for definition in api.definitions()}
         self._samples = BodySamples(definitions)

@@ -25,6 +25,7 @@ from apiglot.document.rest.sample_entries import RequestFactory, SampleEntries, 
 from apiglot.document.structure.operation_titles import response_anchor
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, count_alternatives, join_words
+from apiglot.i18n.extraction.generated_titles import repeats_operation_id
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.api import Body, Definition, Example, Field, Keywords, Operation, Response
 from apiglot.model.media_types import find_syntax
@@ -126,6 +127,8 @@ class PayloadGroups:
         """Return the group of one format: a row for the body, and its fields. Those of an error start collapsed."""
         is_open = isinstance(payload, Body) or is_success(payload, operation)
         details = self._describe_format(format_, is_open=is_open)
+        if format_.keywords and repeats_operation_id(format_.keywords.title, operation.id):
+            details = replace(details, title=(), optional_title=format_.keywords.title)
         side = find_side(operation, payload)
         fields = self._fields.find(format_.type, format_.keywords, side, anchor, is_open=is_open)
         details = replace(details, constraints=_drop_shown_discriminator_values(details.constraints, fields))

@@ -336,12 +336,14 @@ class _OutlineBuilder:
             )
 
         for page, types in shared.items():
-            label = phrases.INLINE_TYPES.filled(tag=page.tag)
+            label = phrases.INLINE_TYPES.filled(tag=page.tag_title)
             yield DefinitionPage(
                 src_uri=f"{ROOT}/{page.stem}.md",
                 template="inline_types.md.j2",
                 title=str(label),
                 label=label,
+                tag_name=page.tag,
+                tag_title=page.tag_title,
                 sections=tuple(types),
             )
 

@@ -1,5 +1,6 @@
 """Recognize the titles that Pydantic and FastAPI make from names. They say nothing that needs a translation.
 
+Such a title is an optional message, and pages show it only in a language that has a translation of it.
 Only the generators' own spellings count. "First name" for `first_name` is an author's, and may be the label of a form.
 """
 
@@ -7,11 +8,28 @@ from __future__ import annotations
 
 import re
 
+from apiglot.model.api import Definition, Field, Parameter
+
 _MODE = re.compile(r"-(?:Input|Output)$")
 """Ends the name of a model that has one schema for requests and another for responses."""
 _NOT_IN_NAME = re.compile(r"[^A-Za-z0-9._-]")
 _PAYLOAD = re.compile(r"(?:Response|Streamitem)(?: (?:\d\w\w|Default))? (?P<operation>.+)")
 """Matches `Response Get Bike` and `Response 404 Get Bike`."""
+
+
+def has_generated_title(subject: Definition | Field | Parameter) -> bool:
+    """Return whether the title of a type, field or parameter only repeats its name."""
+    title = str(subject.title)
+    if not title:
+        return False
+    if not isinstance(subject, Definition):
+        return repeats_field_name(title, subject.name)
+    has_own_heading = bool(subject.heading)
+    if not has_own_heading:
+        return repeats_type_name(title, subject.name) or repeats_type_name(title, subject.short_name)
+    # An inline alternative is named after its title, and not the other way round.
+    last_segment = subject.heading.rpartition(".")[2]
+    return title != last_segment and repeats_field_name(title, last_segment)
 
 
 def repeats_field_name(title: str, name: str) -> bool:

@@ -14,6 +14,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, lru_cache
+from itertools import chain
 from typing import Any
 
 from jinja2 import TemplateError, TemplateSyntaxError
@@ -21,6 +22,7 @@ from msgspec.structs import replace
 
 from apiglot.errors import RenderError, explain_template_syntax
 from apiglot.i18n.extraction.contexts import HARVESTED, Contexts, Splits
+from apiglot.i18n.extraction.operation_titles import iter_id_titles
 from apiglot.i18n.extraction.shared_texts import is_shared_text, label_shared_text, locate_shared_text
 from apiglot.i18n.extraction.texts import UI, Described, TextPath, TextPlace, iter_descriptions, iter_parameter_uses
 from apiglot.i18n.languages.grammar import PLACEHOLDER
@@ -83,9 +85,13 @@ class Message(Record, frozen=True, kw_only=True):
 
 
 def extract_api_messages(api: Api, contexts: Contexts | None = None) -> tuple[Message, ...]:
-    """Return each distinct text of the API in page order: types, then parameters, then operations."""
+    """Return each distinct text of the API in page order: types, then parameters, then operations.
+
+    The titles that are made from the IDs of operations precede them. At the end of a PO file, new entries would
+    conflict with a branch that translates the last one.
+    """
     descriptions = iter_placed_descriptions(api, contexts) if contexts else iter_descriptions(api)
-    return extract_messages(descriptions)
+    return extract_messages(chain(iter_id_titles(api), descriptions))
 
 
 def iter_placed_descriptions(api: Api, contexts: Contexts, *, every_use: bool = False) -> Iterator[Described]:

@@ -19,7 +19,7 @@ from collections.abc import Set as AbstractSet
 from typing import NamedTuple
 from urllib.parse import unquote
 
-from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
+from apiglot.i18n.extraction.generated_titles import has_generated_title, repeats_field_name, repeats_operation_id
 from apiglot.model.api import (
     Api,
     Body,
@@ -315,26 +315,13 @@ def _iter_payload_texts(payload: Body | Response, where: TextPath, place: TextPl
 def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str) -> Iterator[Described]:
     label = f"{prefix} {definition.short_name}".strip()
     yield Described(definition.description, TextPath(owner=definition.name), place, label)
-    is_name = _has_generated_title(definition)
+    is_name = has_generated_title(definition)
     yield from _iter_schema_texts(definition, TextPath(owner=definition.name), place, label, is_name=is_name)
     for field in definition.documented_fields:
         where = TextPath(owner=definition.name, field=field.name)
         field_label = f"{label}.{field.name} ({_type_label(field.type)})"
         yield Described(trim_field_description(field, definition), where, place, field_label)
-        is_field_name = repeats_field_name(field.title, field.name)
-        yield from _iter_schema_texts(field, where, place, field_label, is_name=is_field_name)
-
-
-def _has_generated_title(definition: Definition) -> bool:
-    title = str(definition.title)
-    if not title:
-        return False
-    has_own_heading = bool(definition.heading)
-    if not has_own_heading:
-        return repeats_type_name(title, definition.name) or repeats_type_name(title, definition.short_name)
-    # An inline alternative is named after its title, and not the other way round.
-    last_segment = definition.heading.rpartition(".")[2]
-    return title != last_segment and repeats_field_name(title, last_segment)
+        yield from _iter_schema_texts(field, where, place, field_label, is_name=has_generated_title(field))
 
 
 def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> Iterator[Described]:
@@ -385,7 +372,7 @@ def iter_parameter_texts(parameter: Parameter) -> Iterator[Described]:
     place = _PARAMETERS
     label = f"{parameter.location} parameter {parameter.name} ({_type_label(parameter.type)})"
     yield Described(parameter.description, where, place, label)
-    is_name = repeats_field_name(parameter.title, parameter.name)
+    is_name = has_generated_title(parameter)
     yield from _iter_schema_texts(parameter, where, place, label, is_name=is_name)
 
 
