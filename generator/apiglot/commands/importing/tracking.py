@@ -76,9 +76,14 @@ def iter_unchecked_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
 
 def iter_unchecked_whole_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
     """Yield the unchecked sources that deserve a warning. A selection with `--only` is a deliberate snapshot."""
-    selections = {source.name for source in project.imported.sources if has_unselected_parts(source)}
-    snapshots = selections - list_tracked_sources(project).keys()
+    snapshots = list_snapshots(project)
     return ((name, reason) for name, reason in iter_unchecked_sources(project) if name not in snapshots)
+
+
+def list_snapshots(project: ProjectState) -> set[str]:
+    """Return the untracked sources of which `--only` selected a part."""
+    selections = {source.name for source in project.imported.sources if has_unselected_parts(source)}
+    return selections - list_tracked_sources(project).keys()
 
 
 def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterator[InputFile]:

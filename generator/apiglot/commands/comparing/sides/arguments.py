@@ -36,7 +36,7 @@ from apiglot.commands.comparing.sides.loading import (
 from apiglot.commands.comparing.sides.named_sources import load_named_sources, read_settings
 from apiglot.commands.comparing.sides.source_sides import check_skipped_files, import_path
 from apiglot.commands.comparing.sides.trees import Tree
-from apiglot.commands.comparing.sides.unread_sources import add_unread_sources
+from apiglot.commands.comparing.sides.unread_sources import add_changed_snapshots, add_unread_sources
 from apiglot.config import FILE_NAME, find_project
 from apiglot.errors import ConfigError, ProjectInSubfolderError
 from apiglot.workspace.state import ProjectState
@@ -144,6 +144,7 @@ def _load_in_project(project: ProjectState, request: DiffRequest) -> tuple[Side,
     )
     if is_working_tree:
         after = add_unread_sources(after, before, project)
+    after = add_changed_snapshots(after, before, project)
     return (before, after) if request.api_only else attach_hosts(before, after, project)
 
 

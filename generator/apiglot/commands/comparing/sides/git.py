@@ -164,6 +164,14 @@ class GitRevision:
         """Return whether this is the commit of the working tree."""
         return self._commit == self._resolve("HEAD")
 
+    def list_changed_files(self, other: GitRevision | None) -> list[str]:
+        """Return the files that differ in another commit, or else in the working tree, where new files count too."""
+        commits = (self._commit, other.commit) if other else (self._commit,)
+        listing = self._read("diff", "--name-only", "--no-renames", "--relative", "-z", *commits, "--")
+        if other is None:
+            listing += self._read("ls-files", "--others", "--exclude-standard", "-z")
+        return list(filter(None, os.fsdecode(listing).split("\0")))
+
     def read_date(self) -> int:
         """Return the Unix time of the commit."""
         return self._read_commit_date(self._commit)

@@ -7,6 +7,7 @@ unchanged, and the break would pass without this check.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from pathlib import PurePosixPath
 
 from msgspec.structs import replace
 
@@ -14,14 +15,16 @@ from apiglot.changes.notices import DiffNotice, report_unchecked_api
 from apiglot.commands.checking.model import check_sources
 from apiglot.commands.comparing.sides.loading import Inputs, Side
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
-from apiglot.commands.importing.origins import read_origins
+from apiglot.commands.importing.origins import find_source_at, read_origins
 from apiglot.commands.importing.tracking import (
     iter_unchecked_sources,
     iter_unchecked_whole_sources,
     list_missing_sources,
+    list_snapshots,
     list_tracked_sources,
 )
 from apiglot.errors import ApiglotError
+from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.model.api import Omission
@@ -60,6 +63,35 @@ def add_unread_sources(revision: Side, base: Side, project: ProjectState) -> Sid
     if omission and not is_omission_a_failure:  # A failure is at the top of the report, and needs no warning too.
         revision = replace(revision, note=f"warning: {omission.what}: {omission.explanation}", is_note_a_warning=True)
     return replace(revision, unread=tuple(unread)).add_notices(*notices)
+
+
+def add_changed_snapshots(revision: Side, base: Side, project: ProjectState) -> Side:
+    """Return the revision with the documents that were imported with `--only`, and have changed since the base.
+
+    Such a document is not tracked, so its changes reach the model only if someone imports it again.
+    """
+    old_tree = base.inputs.tree if base.inputs else None
+    if not isinstance(old_tree, CommitTree) or _accepts_unchecked(project):
+        return revision
+    try:
+        snapshots, origins = list_snapshots(project), read_origins(project)
+    except ApiglotError:
+        return revision  # The trial import reports that.
+    if not snapshots:
+        return revision
+
+    new_tree = revision.inputs.tree if revision.inputs else None
+    files = old_tree.revision.list_changed_files(new_tree.revision if isinstance(new_tree, CommitTree) else None)
+    # A source can be a folder. The project has only a checksum of its path.
+    paths = {path for file in map(PurePosixPath, files) for path in (file, *file.parents)}
+    root = project.root.resolve()
+    changed = {find_source_at(relative_path(old_tree.working.top / path, root), origins) for path in paths}
+    explanation = "it changed, and a selection with `--only` is not tracked; import it again, unless you just have"
+    omissions = (
+        Omission(reason=_UNCHECKED, what=f"changes to {name} since its import", explanation=explanation)
+        for name in sorted(changed & snapshots)
+    )
+    return replace(revision, unread=(*revision.unread, *omissions))
 
 
 def _accepts_unchecked(project: ProjectState) -> bool:
