@@ -85,7 +85,11 @@ def with_parameters(*parameters: Parameter) -> Api:
 
 def from_openapi(model: Api) -> Api:
     """The model as if imported from one OpenAPI document."""
-    return msgspec.structs.replace(model, sources=(Source(name="", format="openapi-v2"),))
+    kinds = tuple(msgspec.structs.replace(kind, source="api") for kind in model.resources)
+    types = tuple(msgspec.structs.replace(page, source="api") for page in model.common)
+    return msgspec.structs.replace(
+        model, sources=(Source(name="api", format="openapi-v2"),), resources=kinds, common=types
+    )
 
 
 def rules(base: Api, revision: Api) -> list[str]:

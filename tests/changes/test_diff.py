@@ -50,7 +50,7 @@ def test_a_field_behind_a_feature_gate_counts_one_level_lower(version: str, leve
 
 
 def test_a_change_names_type_field_path_operands_and_page():
-    change = the_change(of_field(), without_field("v1"))
+    change = the_change(from_openapi(of_field()), from_openapi(without_field("v1")))
 
     assert (
         Change(
@@ -148,7 +148,9 @@ def test_a_type_of_another_shape_under_another_name_is_an_error():
             resource(definition(field("root", name))), common=(common(definition(field("a", type_), name=name)),)
         )
 
-    changes = find_changes(model("org.old.Node", "string"), model("org.new.Node", "boolean"))
+    changes = find_changes(
+        from_openapi(model("org.old.Node", "string")), from_openapi(model("org.new.Node", "boolean"))
+    )
 
     assert ["info", "error"] == [each.level for each in changes if each.level != "hidden"]
 

@@ -7,6 +7,7 @@ import pytest
 import yaml
 from apiglot.changes.change import EFFECTS, LEVELS
 from apiglot.changes.diff import find_changes
+from apiglot.model.api import Source
 from apiglot.model.types import Json
 from msgspec.structs import replace
 
@@ -453,6 +454,7 @@ def test_a_parameter_encoding_that_format_1_stored_as_raw_keywords_is_no_change(
     new = operation_api("parameters: [{name: q, in: query, explode: false, schema: {type: array, items: STR}}]")
     old = replace(
         new,
+        sources=tuple(Source(name=each.name, format=each.format) for each in new.sources),
         standalone_operations=tuple(replace(each, source="") for each in new.standalone_operations),
         parameters=tuple(
             replace(each, explode=None, other_rules=(Json({"explode": False}),)) for each in new.parameters

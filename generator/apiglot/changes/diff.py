@@ -13,7 +13,7 @@ from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.replacements import split_replacement
 from apiglot.changes.resources import compare_resources
 from apiglot.changes.rest.operations import compare_operations
-from apiglot.changes.rest.unread_parts import may_lack_sunset_dates
+from apiglot.changes.rest.unread_parts import may_lack_sunset
 from apiglot.changes.schemas.alternatives import align_alternatives
 from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.structure import compare_definitions
@@ -43,9 +43,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
         _compare_introductions,
     )
     differences = [change for step in steps for change in step(models)]
-    if may_lack_sunset_dates(base):
-        # A date that only the revision has may not be new.
-        differences = [change for change in differences if not _adds_sunset_date(change)]
+    differences = [change for change in differences if not _adds_unread_sunset(change, models)]
 
     changes = []
     for change in hide_implied_changes(differences, models):
@@ -55,8 +53,9 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     yield from sorted(changes, key=change_order)
 
 
-def _adds_sunset_date(change: Change) -> bool:
-    return change.rule == "sunset-changed" and not change.base
+def _adds_unread_sunset(change: Change, models: ModelPair) -> bool:
+    """A date that only the revision has may not be new."""
+    return change.rule == "sunset-changed" and not change.base and may_lack_sunset(change, models.base)
 
 
 def _compare_introductions(models: ModelPair) -> Iterator[Change]:

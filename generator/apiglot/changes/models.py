@@ -8,14 +8,17 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from msgspec.structs import replace
+
 from apiglot.changes.change import Change, Direction
 from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.schemas.empty_objects import define_empty_objects
 from apiglot.changes.schemas.nodes import SchemaNode, iter_json_leaves
 from apiglot.changes.verdicts.effects import SurroundingSchemas
+from apiglot.kubernetes.kinds import is_custom_resource
+from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.kubernetes.stages.release import add_recognized_release
-from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.model.api import (
     SECOND_SERVER,
     Api,
@@ -29,13 +32,17 @@ from apiglot.model.api import (
     Resource,
     Response,
     Server,
+    Source,
 )
+from apiglot.model.import_gaps import ImportGaps
 from apiglot.model.order import claim_reachable
+from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import GroupVersionKind, Ref, Type, iter_references, stability
 
 Part = Parameter | Body | Response | Field
 """A part of a request or a response. A `Field` is a response header."""
 
+_NO_SOURCE = Source(name="", format="openapi-v3")
 _STAGES = {"": 0, "beta": 1, "alpha": 2}
 _VERSIONED_PATH = re.compile(r"/(?:api|apis/([^/]+))/(v[^/]+)(?:/|\Z)")
 """Matches the start of `/api/v1/pods` or `/apis/apps/v1/deployments`."""
@@ -91,6 +98,10 @@ class Index:
 
         self.parameters = {parameter.key: parameter for parameter in api.parameters}
         self.sources = {source.name: source for source in api.sources}
+        if api.own_source:  # A model without its overlays still has it apart.
+            self.sources[""] = api.own_source
+        self.gaps = ImportGaps(api)
+        self.rest_types = {definition.name for page in find_rest_pages(api) for definition in page.definitions}
         self.standalone_operations = api.standalone_operations
         self.operations = _index_operations(api)
         """By request: `GET /api/v1/pods`. The location has a direction only if it is not a Kubernetes operation."""
@@ -101,6 +112,23 @@ class Index:
         if name not in self._nodes:
             self._nodes[name] = SchemaNode(Ref(name), None, self.definitions)
         return self._nodes[name]
+
+    def get_source(self, operation: Operation) -> Source:
+        """Return the document or hand-written API that declares an operation's servers and security schemes."""
+        return self.sources.get(operation.source, _NO_SOURCE)
+
+    def borrow_declarations(self, documents: Iterable[Source]) -> None:
+        """Let hand-written operations use the servers and security schemes that only documents declare.
+
+        An operation that was taken over from an import still names those of its document.
+        """
+        own = self.sources.get("", _NO_SOURCE)
+        servers, schemes = own.servers, own.security_schemes
+        for document in documents:
+            # The first declaration of a name counts.
+            servers += document.servers
+            schemes += document.security_schemes
+        self.sources[""] = replace(own, servers=servers, security_schemes=schemes)
 
     def get_root(self, gvk: GroupVersionKind) -> SchemaNode:
         """Return the resolved schema of a kind."""
@@ -279,6 +307,10 @@ class ModelPair:
             for name, owner in owners.items():
                 side.model.pages[name] = side.model.pages[owner]
 
+        for side in self.sides:
+            sources = (*side.model.sources.values(), *side.other.sources.values())
+            side.model.borrow_declarations([source for source in sources if source.name])
+
         self._stages = StageLookup(add_recognized_release(base))
         self._users = _find_users(self.base, self.revision)
         all_kinds = (*self.base.resources, *self.revision.resources)
@@ -290,13 +322,13 @@ class ModelPair:
         """Return the location of a definition: its page in the revision, or in the base if it was removed."""
         indexes = [index for index in (self.base, self.revision) if name in index.pages]
         oldest, newest = indexes[0], indexes[-1]
-        is_crd = any(self._is_crd_page(index.pages[name]) for index in indexes)
+        is_crd = self._is_custom_type(name, [index.pages[name] for index in indexes])
         lacks_enums = any(index.pages[name].source in index.sources_without_enums for index in indexes)
 
         using_kinds = self._users[name]
         # A type that a kind uses has no direction. For others, the base counts, since clients were written against it.
         direction = "" if using_kinds else oldest.directions.get(name, "")
-        is_built_in_kubernetes = not is_crd and not direction
+        is_built_in_kubernetes = not (is_crd or direction or name in oldest.rest_types)
         return _locate_page(
             newest.pages[name],
             type=name,
@@ -309,10 +341,24 @@ class ModelPair:
             stages=self._stages,
         )
 
-    def _is_crd_page(self, page: Page) -> bool:
-        if page.source in self._crd_sources:
+    def _is_custom_type(self, name: str, pages: list[Page]) -> bool:
+        """Return whether a type is part of the schema of a custom resource, given its page on each side."""
+        if any(page.source in self._crd_sources for page in pages):
             return True
-        return isinstance(page, Resource) and is_custom_resource(page)
+        if kinds := [page for page in pages if isinstance(page, Resource)]:
+            return _is_custom_kind(kinds)
+        if is_built_in(name) or any(page.source for page in pages):
+            return False
+        # A hand-written shared type is what the kinds are that use it.
+        for gvk in self._users[name]:
+            if _is_custom_kind([side.model.resources[gvk] for side in self.sides if gvk in side.model.resources]):
+                return True
+        return False
+
+    def find_misplaced_keywords(self, source_names: set[str]) -> set[str]:
+        """Return the keywords that some sources left out only because they stood where they have no meaning."""
+        sources = (*self.base.sources.values(), *self.revision.sources.values())
+        return {keyword for source in sources if source.name in source_names for keyword in source.misplaced_keywords}
 
     def compare_registrations(self, base: Definition, revision: Definition, location: Location) -> Iterator[Change]:
         """Yield a change for each group version that a type is registered in on one side only."""
@@ -323,6 +369,14 @@ class ModelPair:
                 yield location.compare_optional("gvk", gvk, None, variant=variant)
             else:
                 yield location.compare_optional("gvk", None, gvk, variant=variant)
+
+
+def _is_custom_kind(versions: list[Resource]) -> bool:
+    """Judge a kind by both its sides. If the import is of an aggregated API, the hand-written side is one too."""
+    is_stated = any(resource.source or resource.storage is not None for resource in versions)
+    if is_stated:
+        return any(resource.storage is not None for resource in versions)
+    return any(map(is_custom_resource, versions))
 
 
 def _find_users(*indexes: Index) -> Mapping[str, set[GroupVersionKind]]:

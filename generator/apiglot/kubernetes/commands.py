@@ -10,8 +10,7 @@ import shlex
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote
 
-from apiglot.kubernetes.kinds import owns_plural
-from apiglot.kubernetes.validation.metadata import is_custom_resource
+from apiglot.kubernetes.kinds import is_custom_resource, owns_plural
 from apiglot.model.api import Operation, Resource
 from apiglot.model.paths import to_kebab_case
 from apiglot.model.types import GroupVersionKind

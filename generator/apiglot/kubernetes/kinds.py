@@ -1,4 +1,7 @@
-"""Short names, categories and `kubectl get` columns of the built-in kinds, read from kinds.yaml."""
+"""Tell custom resources from built-in kinds.
+
+Short names, categories and `kubectl get` columns of the built-in kinds are read from kinds.yaml.
+"""
 
 from __future__ import annotations
 
@@ -8,9 +11,13 @@ from pathlib import Path
 
 import msgspec
 
+from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Resource
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.record import Record
+
+_REVIEW_GROUPS = ("authentication.k8s.io", "authorization.k8s.io")
+"""Their kinds cannot be listed, so kinds.yaml lacks them."""
 
 
 class KnownKind(Record, frozen=True, kw_only=True):
@@ -20,6 +27,18 @@ class KnownKind(Record, frozen=True, kw_only=True):
     categories: tuple[str, ...] = ()
     columns: tuple[str, ...] = ()
     """The columns that `kubectl get` prints by default."""
+
+
+def is_custom_resource(resource: Resource) -> bool:
+    """Return whether a CRD defines a kind.
+
+    An imported kind is one if it came from a CRD, the only source that states the storage version. A hand-written kind
+    is one unless it is built into Kubernetes. Its group is no guide: `snapshot.storage.k8s.io` has CRDs.
+    """
+    if resource.source or resource.storage is not None:
+        return resource.storage is not None
+    is_known = f"{resource.group}/{resource.kind}".lstrip("/") in _load_kinds() or resource.group in _REVIEW_GROUPS
+    return not (is_known or is_built_in(resource.definitions[0].name))
 
 
 def known_kind(resource: Resource) -> KnownKind:
@@ -32,10 +51,10 @@ def owns_plural(resource: Resource) -> bool:
     kinds = _load_kinds()
     if not resource.group:
         return True
-    is_built_in = f"{resource.group}/{resource.kind}" in kinds
+    is_known = f"{resource.group}/{resource.kind}" in kinds
     # The key of a core kind has no group.
     has_core_namesake = resource.kind in kinds
-    return is_built_in and not has_core_namesake
+    return is_known and not has_core_namesake
 
 
 @cache

@@ -433,7 +433,7 @@ class Operation(Record, frozen=True, kw_only=True):
         if self.api_type:
             return self.api_type == "rest"
         # Imports before model format 5 recorded nothing, and removed the servers and credentials of these paths.
-        return not GROUP_PATH.match(self.path)
+        return bool(self.servers or self.security) or not GROUP_PATH.match(self.path)
 
     def list_content(self, payload: Body | Response) -> tuple[MediaType, ...]:
         """Return the formats of the body or of one response, each with its type and constraints filled in.
@@ -767,9 +767,21 @@ class Api(Record, frozen=True, kw_only=True):
     @property
     def may_have_first_import(self) -> bool:
         """Whether some REST operations may be from an import of format 1, which did not record their source."""
-        is_described = any(not source.name and source.tags for source in self.sources)
-        has_unattributed = any(operation.is_rest and not operation.source for operation in self.standalone_operations)
-        return bool(self.sources) and has_unattributed and not is_described
+        return bool(self.list_first_sources())
+
+    def list_first_sources(self) -> list[str]:
+        """Return the names of the documents from which an import of format 1 may have taken the REST operations.
+
+        Those operations have no source, like hand-written ones. But no operation names their document, of which only
+        the title and version were stored, and nothing describes them as a hand-written API.
+        """
+        operations = self.standalone_operations
+        is_described = self.own_source or any(not source.name and source.tags for source in self.sources)
+        if is_described or not any(operation.is_rest and not operation.source for operation in operations):
+            return []
+        named = {"", *(operation.source for operation in operations)}
+        documents = (source for source in self.sources if source.format != "crd" and source.name not in named)
+        return [source.name for source in documents if not (source.servers or source.tags or source.left_out)]
 
     def pages(self) -> tuple[Page, ...]:
         """The kinds, then the common definitions."""

@@ -29,8 +29,8 @@ from apiglot.i18n.migrations.repository_copies import migrate_repository_copy
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.po.entries import Catalog, MessageKey, is_example
 from apiglot.i18n.translations import PseudoTranslations, Translations
+from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.kubernetes.schema import is_built_in
-from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.model.api import Api
 from apiglot.workspace.messages import ProjectMessages, drop_rest_texts, shipped_catalogs
 from apiglot.workspace.model_state import ModelState

@@ -18,7 +18,6 @@ from apiglot.changes.rest.operation_urls import DEFAULT_SERVER, join_url, list_s
 from apiglot.model.api import Credential, Operation, Source
 
 _MAX_EXPANSIONS = 1_000
-_NO_SOURCE = Source(name="", format="openapi-v3")
 
 
 def compare_access(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
@@ -28,8 +27,8 @@ def compare_access(base: Operation, revision: Operation, location: Location, mod
         return
     yield from _compare_servers(base, revision, location.extend(" servers"), models)
 
-    old = _list_requirements(base, models.base.sources.get(base.source, _NO_SOURCE))
-    new = _list_requirements(revision, models.revision.sources.get(revision.source, _NO_SOURCE))
+    old = _list_requirements(base, models.base.get_source(base))
+    new = _list_requirements(revision, models.revision.get_source(revision))
     is_tighter = not all(_gives_access(credentials, new) for credentials in old)
     is_looser = not all(_gives_access(credentials, old) for credentials in new)
     if is_tighter and is_looser:

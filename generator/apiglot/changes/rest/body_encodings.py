@@ -3,22 +3,19 @@
 `xml` and `encoding` matter only in some media types, so the comparison starts at the bodies, not at the schemas.
 
 For example, `explode: false` on a form's list turns `tag=a&tag=b` into `tag=a,b`. The schema is the same, but old
-clients break. A keyword that one side's import did not read is "unknown", and is not compared. A "misplaced" keyword
-was left out only because it stood where OpenAPI gives it no meaning, so it does not stop the comparison.
+clients break. A keyword that one side's import did not read is "unknown", and is not compared.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import NamedTuple, TypeVar
-
-from msgspec.structs import replace
+from typing import NamedTuple
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair
-from apiglot.changes.rest.media_types import find_successor, match_media_types
-from apiglot.changes.rest.xml_names import XmlComparer, iter_hints
+from apiglot.changes.rest.media_types import fill_content, find_successor, match_media_types
+from apiglot.changes.rest.xml_names import XmlComparer
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.model.api import Body, Encoding, MediaType, Operation, Response, Source
 from apiglot.model.media_types import SERIALIZATION_KEYWORDS, find_syntax, is_form
@@ -28,7 +25,6 @@ _RULE = "serialization-changed"
 _FORM_KEYWORDS = SERIALIZATION_KEYWORDS - {"xml"}
 _EXPLODED = "form, exploded"
 _NO_STYLE = ""
-_Payload = TypeVar("_Payload", Body, Response)
 
 
 class _FormField(NamedTuple):
@@ -42,15 +38,11 @@ class EncodingComparer:
     def __init__(self, models: ModelPair) -> None:
         self._models = models
         self._xml = XmlComparer(models)
-        self._old_unknown = _map_unknown_keywords(models.base)
-        self._new_unknown = _map_unknown_keywords(models.revision)
-        self._misplaced: dict[str, set[str]] = {}
-        for source in (*models.base.sources.values(), *models.revision.sources.values()):
-            self._misplaced.setdefault(source.name, set()).update(source.misplaced_keywords)
 
-    def compare(self, base: Operation, revision: Operation, request: Location, response: Location) -> Iterator[Change]:
+    def compare(
+        self, base: Operation, revision: Operation, request: Location, response: Location, unknown: frozenset[str]
+    ) -> Iterator[Change]:
         """Yield the changes to one operation. The locations carry the two directions."""
-        unknown = self._find_unknown_keywords(base, revision)
         knows_xml = "xml" not in unknown
 
         for old, new, payload_location in _pair_payloads(base, revision, request, response):
@@ -66,18 +58,9 @@ class EncodingComparer:
                 if compares_xml:
                     yield from self._xml.compare(location)
                 elif isinstance(old, Body) and isinstance(new, Body):
-                    old_form = _read_form(old, old_media, self._models.base.sources[base.source], old_schema)
-                    new_form = _read_form(new, new_media, self._models.revision.sources[revision.source], new_schema)
+                    old_form = _read_form(old, old_media, self._models.base.get_source(base), old_schema)
+                    new_form = _read_form(new, new_media, self._models.revision.get_source(revision), new_schema)
                     yield from self._compare_forms(old_form, new_form, location, knows_xml=knows_xml)
-
-    def _find_unknown_keywords(self, base: Operation, revision: Operation) -> frozenset[str]:
-        """Return the keywords that the import of either side may not have read."""
-        # Model format 1 has neither the source of an operation nor a list of omissions, so all keywords are unknown.
-        in_base = self._old_unknown.get(base.source, SERIALIZATION_KEYWORDS)
-        in_revision = self._new_unknown.get(revision.source, SERIALIZATION_KEYWORDS)
-        # A keyword that one import found misplaced also explains the other's omission.
-        misplaced = self._misplaced.get(base.source, set()) | self._misplaced.get(revision.source, set())
-        return (in_base | in_revision) - misplaced
 
     def _compare_forms(
         self, base: dict[str, _FormField], revision: dict[str, _FormField], form: Location, *, knows_xml: bool
@@ -94,49 +77,18 @@ class EncodingComparer:
                 yield from self._xml.compare(location, name)
 
 
-def _map_unknown_keywords(index: Index) -> dict[str, frozenset[str]]:
-    return {name: _list_unknown_keywords(source, index) for name, source in index.sources.items()}
-
-
-def _list_unknown_keywords(source: Source, index: Index) -> frozenset[str]:
-    """Return the keywords that the import may not have read, as those before model format 4 did not.
-
-    Since format 5, an import records which of its omissions were only misplaced. For an import of format 4, a stored
-    encoding or XML name proves that it read all of these keywords.
-    """
-    omitted = {omission.what for omission in source.left_out}
-    unknown = SERIALIZATION_KEYWORDS.intersection(omitted).difference(source.misplaced_keywords)
-    if not unknown:
-        return unknown
-
-    bodies = (operation.body for operation in index.standalone_operations if operation.source == source.name)
-    if any(body and body.encoding for body in bodies):
-        return frozenset()
-    for name, definition in index.definitions.items():
-        if index.pages[name].source == source.name and any(iter_hints(definition)):
-            return frozenset()
-    return unknown
-
-
 def _pair_payloads(
     base: Operation, revision: Operation, request: Location, response: Location
 ) -> Iterator[tuple[Body | Response, Body | Response, Location]]:
     if base.body and revision.body:
-        old_body = _add_content(base.body, base.consumes)
-        new_body = _add_content(revision.body, revision.consumes)
+        old_body = fill_content(base.body, base.consumes)
+        new_body = fill_content(revision.body, revision.consumes)
         yield old_body, new_body, request.extend(" body")
     new_responses = {new.code: new for new in revision.responses}
     for old in base.responses:
         if new := new_responses.get(old.code):
             location = response.extend(f" response {old.code}")
-            yield _add_content(old, base.produces), _add_content(new, revision.produces), location
-
-
-def _add_content(payload: _Payload, media_types: tuple[str, ...]) -> _Payload:
-    """Give a payload of model format 2 the media types of its operation."""
-    if payload.content or not payload.type:
-        return payload
-    return replace(payload, content=tuple(MediaType(name=name) for name in media_types))
+            yield fill_content(old, base.produces), fill_content(new, revision.produces), location
 
 
 def _resolve(payload: Body | Response, media: MediaType, index: Index) -> SchemaNode:

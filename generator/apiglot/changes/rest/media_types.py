@@ -8,7 +8,7 @@ itself, or else `image/*`, or else `*/*`. "Pooled" media types are those of a wh
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple, TypeVar
 
 from msgspec.structs import replace
@@ -46,6 +46,34 @@ def media_type_row(attribute: str) -> Comparison:
         yield from inner.compare_sets("media-type", (), set(new) - set(old))
 
     return (attribute,), compare
+
+
+def spell_out_media_types(operation: Operation, *, is_handwritten: bool) -> Operation:
+    """Return an operation whose `content`, `consumes` and `produces` agree, as those of an import do.
+
+    An author writes one or the other, and where both are written, the page shows `content`.
+    """
+    body = operation.body
+    # An old import kept one schema of a body, which need not be that of each media type.
+    if body and is_handwritten and operation.is_rest:
+        body = fill_content(body, operation.consumes)
+    if body and body.content:
+        operation = replace(operation, body=body, consumes=_list_names([body]))
+    if any(response.content for response in operation.responses):
+        responses = tuple(fill_content(response, operation.produces) for response in operation.responses)
+        operation = replace(operation, responses=responses, produces=_list_names(responses))
+    return operation
+
+
+def fill_content(payload: _Payload, names: Iterable[str]) -> _Payload:
+    """Give a payload that has a type, but no `content`, the media types of its operation."""
+    if payload.content or not payload.type:
+        return payload
+    return replace(payload, content=tuple(MediaType(name=name) for name in sorted(names)))
+
+
+def _list_names(payloads: Iterable[Body | Response]) -> tuple[str, ...]:
+    return tuple(sorted({media.name for payload in payloads for media in payload.content}))
 
 
 def knows_each_response(operation: Operation) -> bool:

@@ -118,8 +118,7 @@ def _split_url(url: str) -> tuple[str, str, str]:
 
 def list_servers(operation: Operation, index: Index) -> set[str]:
     """Return the base URLs of an operation in any document, with each listed value of their variables."""
-    source = index.sources.get(operation.source)
-    declared = source.servers if source else ()
+    declared = index.get_source(operation).servers
     urls: set[str] = set()
     for server in index.further_servers.get(operation.request, ()):
         urls |= _expand_variables(server)

@@ -23,9 +23,10 @@ from apiglot.changes.rest.media_types import (
     knows_each_response,
     media_type_row,
     pair_by_media_type,
+    spell_out_media_types,
 )
 from apiglot.changes.rest.operation_urls import PLACEHOLDER, match_operations
-from apiglot.changes.rest.unread_parts import drop_unread_parts
+from apiglot.changes.rest.unread_parts import UnreadParts
 from apiglot.changes.rules import classify
 from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.nodes import SchemaNode
@@ -35,7 +36,6 @@ from apiglot.changes.tables import Comparison, compare_records, flag_row, value_
 from apiglot.model.api import Body, Field, Keywords, Operation, Parameter, Response
 from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar
 
-_ENCODING_KEYWORDS = {"style", "explode", "collectionFormat"}
 _Input = Parameter | Body | Field
 _ParameterKey = tuple[str, str | int]
 """Where a parameter is sent, and its name or position there: `("query", "limit")`, `("path", 0)`."""
@@ -104,7 +104,13 @@ def _compare_operation(
     base: Operation, revision: Operation, location: Location, models: ModelPair, encodings: EncodingComparer
 ) -> Iterator[Change]:
     """Yield the changes to one operation, with paths relative to it."""
-    base, revision = _remove_import_differences(base, revision, models)
+    if _has_derived_id(base) and _has_derived_id(revision):
+        base = replace(base, id=revision.id)
+    base = spell_out_media_types(base, is_handwritten=models.base.gaps.is_handwritten(base))
+    revision = spell_out_media_types(revision, is_handwritten=models.revision.gaps.is_handwritten(revision))
+    unread = UnreadParts(base, revision, models)
+    base, revision = unread.blank_operations()
+
     # Media types are compared per response where possible. The row for `produces` must then find no difference.
     remaining = base
     if location.is_rest and knows_each_response(base) and knows_each_response(revision):
@@ -121,34 +127,12 @@ def _compare_operation(
         request, response = response, request
 
     yield from compare_access(base, revision, request, models)
-    yield from _compare_parameters(base, revision, request, models)
+    yield from _compare_parameters(base, revision, request, models, unread)
     if base.body != revision.body:
         yield from _compare_bodies(base.body, revision.body, request, models)
     if base.responses != revision.responses:
         yield from _compare_responses(base, revision, response, models)
-    yield from encodings.compare(base, revision, request, response)
-
-
-def _remove_import_differences(base: Operation, revision: Operation, models: ModelPair) -> tuple[Operation, Operation]:
-    """Return both operations without the differences that come from how each was imported, and not from the API."""
-    if _has_derived_id(base) and _has_derived_id(revision):
-        base = replace(base, id=revision.id)
-    revision = drop_unread_parts(base, revision, models)
-    if _mixes_model_formats(base, revision):
-        base, revision = _strip_to_format_1(base), _strip_to_format_1(revision)
-    if _mixes_api_types(base, revision):
-        base, revision = _strip_rest_attributes(base), _strip_rest_attributes(revision)
-    return base, revision
-
-
-def _mixes_api_types(base: Operation, revision: Operation) -> bool:
-    """Return whether one import classified the operation as REST, and the other as Kubernetes.
-
-    Imports before model format 5 took any path such as `/apis/x/v1` for Kubernetes, and dropped its servers.
-    """
-    # An import chooses the `api_type` only of an operation with a tag. Without one, `is_rest` is always false.
-    are_both_classified = bool(base.tag and revision.tag)
-    return are_both_classified and base.is_rest != revision.is_rest
+    yield from encodings.compare(base, revision, request, response, unread.keywords)
 
 
 def _has_derived_id(operation: Operation) -> bool:
@@ -156,20 +140,11 @@ def _has_derived_id(operation: Operation) -> bool:
     return operation.id == f"{operation.method.lower()}{operation.path}"
 
 
-def _mixes_model_formats(base: Operation, revision: Operation) -> bool:
-    """Return whether exactly one side comes from model format 1, which did not record an operation's source."""
-    return bool(base.source) != bool(revision.source)
-
-
 def _compare_parameters(
-    base: Operation, revision: Operation, location: Location, models: ModelPair
+    base: Operation, revision: Operation, location: Location, models: ModelPair, unread: UnreadParts
 ) -> Iterator[Change]:
-    old = _index_parameters(base, models.base)
-    new = _index_parameters(revision, models.revision)
-    if _mixes_model_formats(base, revision) and location.is_rest:
-        old = {key: _strip_serialization(parameter) for key, parameter in old.items()}
-        new = {key: _strip_serialization(parameter) for key, parameter in new.items()}
-
+    old = _index_parameters(base, models.base, unread)
+    new = _index_parameters(revision, models.revision, unread)
     for key, parameter in (old | new).items():
         if old.get(key) == new.get(key):
             continue
@@ -180,42 +155,18 @@ def _compare_parameters(
             yield _compare_presence("parameter", old.get(key), new.get(key), parameter_location, models)
 
 
-def _strip_to_format_1(operation: Operation) -> Operation:
-    """Remove the attributes that model format 1 did not store, because there they are unknown rather than absent."""
-    body = replace(operation.body, facts=None, examples=()) if operation.body else None
-    responses = tuple(replace(response, facts=None, headers=(), examples=()) for response in operation.responses)
-    return replace(operation, servers=(), security=(), body=body, responses=responses)
-
-
-def _strip_rest_attributes(operation: Operation) -> Operation:
-    """Remove the attributes that an import does not store for a Kubernetes operation, where they are unknown."""
-    body = replace(operation.body, content=()) if operation.body else None
-    responses = tuple(replace(response, content=()) for response in operation.responses)
-    return replace(operation, servers=(), server_defaults=(), security=(), body=body, responses=responses)
-
-
-def _strip_serialization(parameter: Parameter) -> Parameter:
-    """Remove the encoding of a parameter, which model format 1 stored as raw keywords and without its defaults."""
-    kept_rules = []
-    for rule in parameter.other_rules:
-        is_encoding = isinstance(rule.value, dict) and _ENCODING_KEYWORDS & rule.value.keys()
-        if not is_encoding:
-            kept_rules.append(rule)
-    return replace(parameter, style="", explode=None, other_rules=tuple(kept_rules))
-
-
 def _join_texts(operation: Operation) -> Operation:
     """Move the summary into the description, so that the two are compared as one text."""
     texts = dict.fromkeys(filter(None, (operation.summary, operation.description)))
     return replace(operation, summary="", description="\n\n".join(texts))
 
 
-def _index_parameters(operation: Operation, index: Index) -> dict[_ParameterKey, Parameter]:
+def _index_parameters(operation: Operation, index: Index, unread: UnreadParts) -> dict[_ParameterKey, Parameter]:
     """Key parameters as the server identifies them: path parameters by position, headers regardless of case."""
     placeholders = PLACEHOLDER.findall(operation.path)
     parameters: dict[_ParameterKey, Parameter] = {}
     for key in operation.parameters:
-        parameter = index.parameters[key]
+        parameter = unread.blank_parameter(index.parameters[key])
         if parameter.location == "path" and parameter.name in placeholders:
             parameters["path", placeholders.index(parameter.name)] = parameter
         elif parameter.location == "header":

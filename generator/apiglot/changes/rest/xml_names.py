@@ -19,7 +19,8 @@ from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.schemas.discriminators import list_subtypes
 from apiglot.changes.schemas.nodes import SchemaNode
-from apiglot.model.api import Definition, Keywords, Xml
+from apiglot.model.api import Keywords, Xml
+from apiglot.model.import_gaps import iter_xml_hints
 from apiglot.model.resolution import merge_xml
 from apiglot.model.types import Array, Map, OneOf, Type
 
@@ -125,21 +126,11 @@ class XmlComparer:
             yield from self._iter_unvisited_children(usage.with_schemas(*subtypes), report_at)
 
 
-def iter_hints(definition: Definition) -> Iterator[Xml]:
-    """Yield each `xml` that a definition states for itself, its fields and their items."""
-    pending: list[Keywords | None] = [definition, *definition.fields]
-    while pending:
-        if keywords := pending.pop():
-            pending.append(keywords.items)
-            if keywords.xml:
-                yield keywords.xml
-
-
 def _map_prefixes(index: Index) -> dict[str, str]:
     """Return the namespace of each prefix that is declared somewhere."""
     namespaces = {}
     for definition in index.definitions.values():
-        for hints in iter_hints(definition):
+        for hints in iter_xml_hints(definition):
             if hints.prefix and hints.namespace:
                 namespaces[hints.prefix] = hints.namespace
     return namespaces

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change
 from apiglot.changes.models import Index
 from apiglot.changes.rest.operation_urls import match_operations
-from apiglot.changes.rest.unread_parts import may_lack_sunset_dates
+from apiglot.changes.rest.unread_parts import may_lack_sunset
 from apiglot.changes.shared_changes import select_operations
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.views.idioms import resolve_idioms
@@ -22,11 +22,14 @@ from apiglot.model.views.idioms import resolve_idioms
 def mark_due_removals(changes: Sequence[Change], base: Api, now: datetime) -> list[Change]:
     """Return the changes, with `is_due` set on removals of deprecated parts whose sunset date, if any, is reached.
 
-    Nothing is marked if the base was imported by a release that skipped sunset dates.
+    A part is not marked if it was imported by a release that skipped sunset dates.
     """
-    if may_lack_sunset_dates(base):
+    due = [change for change in changes if _is_due(change, now)]
+    if not due:
         return list(changes)
-    return [replace(change, is_due=True) if _is_due(change, now) else change for change in changes]
+    index = Index(base)
+    due_ids = {id(change) for change in due if not may_lack_sunset(change, index)}
+    return [replace(change, is_due=True) if id(change) in due_ids else change for change in changes]
 
 
 def _is_due(change: Change, now: datetime) -> bool:

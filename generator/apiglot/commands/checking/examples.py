@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from difflib import get_close_matches
+from typing import Any
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -38,6 +39,8 @@ from apiglot.workspace.state import ProjectState
 _MAX_MESSAGE_LENGTH = 200
 _HIDDEN = "hide"
 """The keyword of a problem that an example has only without its hidden fields."""
+_CUSTOM_ONLY = "custom-resource"
+"""The keyword of a problem that an example has only because its hand-written kind is a custom resource."""
 
 
 class _ExampleValidator:
@@ -55,11 +58,20 @@ class _ExampleValidator:
     def find_problems(self, text: str, resource: Resource) -> tuple[Problem, ...]:
         """Return the errors and unchecked rules of a manifest. The path of each is in the manifest as written."""
         try:
-            result = self._written.validate(resource, parse_manifest(text))
+            manifest = parse_manifest(text)
         except SourceError as error:
             return (Problem(keyword="syntax", message=error.message),)
+        result = self._written.validate(resource, manifest)
         errors = result.strict_errors or tuple(self._iter_hiding_problems(text, resource))
+        if result.strict_errors and self._passed_before(resource, manifest):
+            errors = tuple(replace(error, keyword=_CUSTOM_ONLY) for error in errors)
         return (*errors, *result.unchecked)
+
+    def _passed_before(self, resource: Resource, manifest: Any) -> bool:
+        """Return whether 0.9.0 accepted a manifest. It took each kind without `storage` for a built-in one."""
+        if resource.storage is not None:
+            return False
+        return not self._written.validate(resource, manifest, as_built_in=True).strict_errors
 
     def _iter_hiding_problems(self, text: str, resource: Resource) -> Iterator[Problem]:
         """Yield the errors that a valid manifest has without its hidden fields, each at the field that it needs."""
@@ -246,4 +258,6 @@ def _report_problem(problem: Problem, subject: str, file: str, line: int, check:
         message = f"{message[:half]} … {message[-half:]}"
     field_path = ".".join(map(str, problem.path))
     advice = ": ".join(part for part in (subject, field_path, message) if part)
-    return create_finding("example-unchecked" if problem.unchecked else check, file, advice, line=line)
+    finding = create_finding("example-unchecked" if problem.unchecked else check, file, advice, line=line)
+    # An error would fail projects that pass with 0.9.0.
+    return replace(finding, severity="warning") if problem.keyword == _CUSTOM_ONLY else finding

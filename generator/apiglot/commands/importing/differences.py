@@ -23,8 +23,9 @@ from apiglot.changes.wording import format_placeholders
 from apiglot.config import Ignore
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
+from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
-from apiglot.model.api import Api, CommonDefinition, Page, Parameter, Resource
+from apiglot.model.api import Api, CommonDefinition, Page, Parameter, Resource, Source
 from apiglot.model.handwritten import match_types, rename_types
 from apiglot.model.merging import MergedModel
 from apiglot.model.paths import Stems
@@ -137,15 +138,16 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
         operation for operation in handwritten.standalone_operations if operation.request in compared_requests
     )
 
-    # An author need not say which version is stored.
+    # An author need not say which version is stored. Both sides of a CRD still have to count as a custom resource.
     without_storage = {page.gvk for page in handwritten.resources if page.storage is None}
+    custom_kinds = {page.gvk for page in imported.resources if is_custom_resource(page)}
     # A CRD states no operations; the import derives them.
     crds = {source.name for source in imported.sources if source.format == "crd"}
     without_operations = {page.gvk for page in imported.resources if page.source in crds}
 
     def drop_unstated_parts(page: Resource) -> Resource:
         if page.gvk in without_storage:
-            page = replace(page, storage=None)
+            page = replace(page, storage=False if page.gvk in custom_kinds else None)
         return replace(page, operations=()) if page.gvk in without_operations else page
 
     def has_shared_type(page: Page) -> bool:
@@ -160,7 +162,18 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
 
     written = replace(select_pages(handwritten), standalone_operations=written_operations, parameters=model.parameters)
     source = replace(select_pages(imported), standalone_operations=operations, parameters=imported.parameters)
+    # Servers and security schemes are declared there.
+    rest_sources = {operation.source for operation in imported.standalone_operations if operation.is_rest}
+    documents = tuple(document for document in imported.sources if document.name in rest_sources)
+    written = replace(written, sources=documents, own_source=_find_own_source(model))
+    source = replace(source, sources=documents)
     return _add_rest_users(written, imported), _add_rest_users(source, imported)
+
+
+def _find_own_source(model: Api) -> Source:
+    """Return the hand-written API. An early model describes it in api.yaml, or not at all."""
+    in_header = next((source for source in model.sources if not source.name), None)
+    return model.own_source or in_header or Source(name="", format="openapi-v3")
 
 
 def _add_rest_users(side: Api, imported: Api) -> Api:

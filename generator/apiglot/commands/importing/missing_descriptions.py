@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.kubernetes.schema import RESOURCE_FIELDS
-from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.model.api import Api, Definition, Resource
 from apiglot.output import StatusLine, create_warning, format_list
 

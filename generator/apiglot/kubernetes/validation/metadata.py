@@ -27,12 +27,7 @@ OBJECT_META = Definition(
 """The structure of metadata, for models made from CRDs, which refer to it without defining it."""
 
 
-def is_custom_resource(resource: Resource) -> bool:
-    """Return whether a kind was imported from a CRD, the only source that states the storage version."""
-    return resource.storage is not None
-
-
-def check_metadata(resource: Resource, manifest: dict[str, Any]) -> Iterator[Problem]:
+def check_metadata(resource: Resource, manifest: dict[str, Any], *, is_custom: bool) -> Iterator[Problem]:
     """Yield the problems of a manifest's apiVersion, kind, name, namespace, labels and annotations."""
     for key, expected in (("apiVersion", resource.gvk.api_version), ("kind", resource.kind)):
         if manifest.get(key) != expected:
@@ -40,7 +35,7 @@ def check_metadata(resource: Resource, manifest: dict[str, Any]) -> Iterator[Pro
     metadata = _mapping(manifest.get("metadata"))
     name, namespace = metadata.get("name"), metadata.get("namespace")
     # Each built-in kind has its own rules for names.
-    if is_custom_resource(resource):
+    if is_custom:
         if not name and not metadata.get("generateName"):
             yield _problem("name or generateName is required")
         elif name and not matches_format("k8s-long-name", str(name)):

@@ -12,11 +12,12 @@ from typing import Any
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.kubernetes.schema import Path, Schema
 from apiglot.kubernetes.validation import rules
 from apiglot.kubernetes.validation.constraints import check_constraints, check_type, same_value
 from apiglot.kubernetes.validation.defaulting import Normalizer
-from apiglot.kubernetes.validation.metadata import OBJECT_META, check_metadata, is_custom_resource
+from apiglot.kubernetes.validation.metadata import OBJECT_META, check_metadata
 from apiglot.kubernetes.validation.problem import Problem
 from apiglot.model.api import Definition, Keywords, Resource
 from apiglot.model.suggestions import suggest_name
@@ -64,17 +65,18 @@ class Validator:
         self._definitions = {OBJECT_META.name: OBJECT_META, **definitions}
         self._roots: dict[str, Schema] = {}
 
-    def validate(self, resource: Resource, manifest: Any, old: Any = None) -> Result:
+    def validate(self, resource: Resource, manifest: Any, old: Any = None, *, as_built_in: bool = False) -> Result:
         """Validate a request that creates an object, or that replaces the stored object `old`.
 
         An update also runs transition rules, and tolerates invalid values that it leaves unchanged (ratcheting).
-        With a status subresource, the request cannot set `status`.
+        With a status subresource, the request cannot set `status`. `as_built_in` skips the rules that only
+        custom resources have.
         """
         name = resource.definitions[0].name
         if name not in self._roots:
             self._roots[name] = Schema(Ref(name), _ROOT, self._definitions)
         schema = self._roots[name]
-        custom = is_custom_resource(resource)
+        custom = is_custom_resource(resource) and not as_built_in
         normalizer = Normalizer(custom_resource=custom)
         value = normalizer.normalize(schema, manifest)
         previous = UNSET if old is None else Normalizer(custom_resource=custom).normalize(schema, old)
@@ -84,7 +86,11 @@ class Validator:
             value.pop("status", None)
             if isinstance(previous, dict) and "status" in previous:
                 value["status"] = previous["status"]
-        return _result(value, [*check_metadata(resource, value), *_check(schema, value, previous, ())], normalizer)
+        return _result(
+            value,
+            [*check_metadata(resource, value, is_custom=custom), *_check(schema, value, previous, ())],
+            normalizer,
+        )
 
     def validate_value(self, type_: Type, keywords: Keywords, value: Any, old: Any = UNSET) -> Result:
         """Validate the value of one field or type. `old` is its previous value in an update."""

@@ -25,6 +25,7 @@ from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import ConfigFile, Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Keywords, Omission
+from apiglot.model.import_gaps import ImportGaps
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.views.withholding import has_internal_parts, iter_parts
 from apiglot.schema.cel_support import watch_demand
@@ -35,11 +36,6 @@ from apiglot.workspace.state import ProjectState
 _ACK_LIST = re.compile(rb"""acknowledgements["']?\s*:""")
 """The key `acknowledgements:` in YAML or JSON."""
 _UNKNOWN_KEY_REASONS = ("vendor-extension", "operation-keyword", "annotation")
-_OLD_IMPORT = Omission(
-    reason="old-import",
-    what="servers, security, parameter encodings, response headers, body constraints",
-    explanation="not stored by the Apiglot release that imported this model; run `apiglot sync` with its sources",
-)
 
 
 def compare_sides(
@@ -140,8 +136,8 @@ def _read_sample_texts(root: Path, config: ConfigFile) -> list[str]:
 
 def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -> tuple[NotCompared, ...]:
     """Return what the imports left out, except extensions such as `x-logo` that both sides have."""
-    old = _collect_omissions(base)
-    new = _collect_omissions(revision).union(unread)
+    old = _collect_omissions(base, revision)
+    new = _collect_omissions(revision, base).union(unread)
     entries = []
     for omission in sorted(old | new, key=attrgetter("reason", "what", "explanation")):
         side: Literal["base", "revision", "both"]
@@ -160,9 +156,9 @@ def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -
     return tuple(entries)
 
 
-def _collect_omissions(api: Api) -> set[Omission]:
+def _collect_omissions(api: Api, other: Api) -> set[Omission]:
     """Return what the import left out. Raw JSON Schema is compared, unless it refers to another type."""
-    omissions = {_OLD_IMPORT} if api.may_have_first_import else set()
+    omissions = set(ImportGaps(api).list_unrecorded(other))
     for source in api.sources:
         # What `--only` left out is no part of the documented API.
         omissions.update(omission for omission in source.left_out if omission.reason != NOT_SELECTED)

@@ -1,0 +1,104 @@
+"""Decide what the import of each part of a model could not know. There, a missing attribute proves nothing.
+
+An import of model format 3 lists `xml` among the keywords that it left out, so its types may have XML names that the
+model lacks. A hand-written part has no gaps: its author says all there is.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from apiglot.model.api import Api, Definition, Keywords, Omission, Operation, Source, Xml
+from apiglot.model.media_types import SERIALIZATION_KEYWORDS
+
+# The gaps are the `what` of a source's omissions, and these.
+REQUEST_DETAILS = "servers, security, parameter encodings, response headers, body constraints"
+"""What model format 1 did not store."""
+REST_ATTRIBUTES = "servers, security and the formats of each body"
+"""What an import drops from an operation that it takes for one of Kubernetes."""
+STREAM_ITEMS = "itemSchema"
+SUNSET = "x-sunset"
+
+_OF_FIRST_IMPORT = frozenset({REQUEST_DETAILS, SUNSET, *SERIALIZATION_KEYWORDS})
+_NO_GAPS: frozenset[str] = frozenset()
+
+
+class ImportGaps:
+    """The gaps of the sources and operations of one model."""
+
+    def __init__(self, api: Api) -> None:
+        first_sources = api.list_first_sources()
+        self._has_first_import = bool(first_sources)
+        self._by_source = {source.name: _list_gaps(source, api) for source in api.sources if source.name}
+        self._by_source |= dict.fromkeys(first_sources, _OF_FIRST_IMPORT)
+        self._of_requests = {operation.request: self._find_gaps(operation) for operation in api.standalone_operations}
+
+    def of_source(self, name: str) -> frozenset[str]:
+        """Return the gaps of the types of a source."""
+        return self._by_source.get(name, _NO_GAPS)
+
+    def of_operation(self, operation: Operation) -> frozenset[str]:
+        """Return the gaps of an operation. That of a kind has no XML or forms, whichever way it came."""
+        return self._of_requests.get(operation.request, SERIALIZATION_KEYWORDS)
+
+    def is_handwritten(self, operation: Operation) -> bool:
+        """Return whether an author wrote an operation without a kind."""
+        return not operation.source and not self.of_operation(operation)
+
+    def list_unrecorded(self, other: Api) -> Iterator[Omission]:
+        """Yield the gaps that limit a comparison with another model, and that no source lists in `left_out`."""
+        if self._has_first_import:
+            explanation = (
+                "not stored by the Apiglot release that imported this model; run `apiglot sync` with its sources"
+            )
+            yield Omission(reason="old-import", what=REQUEST_DETAILS, explanation=explanation)
+        rest_requests = (operation.request for operation in other.standalone_operations if operation.is_rest)
+        if any(REST_ATTRIBUTES in self._of_requests.get(request, ()) for request in rest_requests):
+            explanation = "not stored for the operations that this import took for those of Kubernetes"
+            yield Omission(reason="old-import", what=REST_ATTRIBUTES, explanation=explanation)
+
+    def _find_gaps(self, operation: Operation) -> frozenset[str]:
+        if operation.source:
+            gaps = self.of_source(operation.source)
+        elif self._has_first_import and not _has_request_details(operation):
+            gaps = _OF_FIRST_IMPORT
+        else:
+            return _NO_GAPS
+        # Imports before model format 5 took any path such as `/apis/x/v1` for Kubernetes, and a setting still can.
+        is_taken_for_kubernetes = operation.tag and not operation.is_rest
+        return gaps | {REST_ATTRIBUTES} if is_taken_for_kubernetes else gaps
+
+
+def _has_request_details(operation: Operation) -> bool:
+    """An author has written these, since model format 1 had no place for them."""
+    return bool(operation.servers or operation.security)
+
+
+def _list_gaps(source: Source, api: Api) -> frozenset[str]:
+    """Return what a source's import left out, without the serialization keywords that it read where they matter.
+
+    Since format 5, an import records which of its omissions were only misplaced. For an import of format 4, a stored
+    encoding or XML name proves that it read all of these keywords.
+    """
+    gaps = frozenset(omission.what for omission in source.left_out).difference(source.misplaced_keywords)
+    if gaps & SERIALIZATION_KEYWORDS and _stores_serialization(source, api):
+        return gaps - SERIALIZATION_KEYWORDS
+    return gaps
+
+
+def _stores_serialization(source: Source, api: Api) -> bool:
+    bodies = (operation.body for operation in api.standalone_operations if operation.source == source.name)
+    if any(body and body.encoding for body in bodies):
+        return True
+    definitions = (definition for page in api.pages() if page.source == source.name for definition in page.definitions)
+    return any(any(iter_xml_hints(definition)) for definition in definitions)
+
+
+def iter_xml_hints(definition: Definition) -> Iterator[Xml]:
+    """Yield each `xml` that a definition states for itself, its fields and their items."""
+    pending: list[Keywords | None] = [definition, *definition.fields]
+    while pending:
+        if keywords := pending.pop():
+            pending.append(keywords.items)
+            if keywords.xml:
+                yield keywords.xml
