@@ -151,6 +151,22 @@ def test_a_hugo_section_keeps_its_front_matter_as_the_warning_advises(export, ol
     assert "#Kiln.spec.door" in read_door_link(index)
 
 
+@pytest.mark.parametrize(
+    ("value", "is_kept"),
+    [
+        *((value, True) for value in ("True", "TRUE", "yes", "On", "y", "  true  # Ours.", "!!bool true", "\n  true")),
+        *((value, False) for value in ("false", "no", "yesterday", "# true", "")),
+    ],
+)
+def test_front_matter_is_kept_for_any_spelling_of_true(export, tmp_path, value, is_kept):
+    own = f"---\ntitle: Mine\nweight: 77\ngenerated_by: apiglot\nkeep_front_matter: {value}\n---\n"
+    write(tmp_path, {"docs/api/_index.md": own})
+
+    export(form="hugo")
+
+    assert is_kept == (tmp_path / "docs/api/_index.md").read_text().startswith(own)
+
+
 def read_door_link(page):
     return next(line for line in page.read_text().splitlines() if 'id="kilnspecdoor"' in line)
 

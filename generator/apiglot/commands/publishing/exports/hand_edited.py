@@ -15,6 +15,10 @@ from apiglot.harvest.record import digest_page, is_reference_page
 KEEP_FRONT_MATTER = "keep_front_matter: true"
 _INDEX = "_index.md"
 _FRONT_MATTER = re.compile(r"\A---\n.*?\n--- *(?:\n|\Z)", re.DOTALL)
+# `keep_front_matter: True`, in each spelling of YAML 1.1. The front matter is not parsed: its faults are the host's.
+_KEEP_ENTRY = re.compile(
+    r"""^["']?keep_front_matter["']?[ \t]*:\s+(?:!!bool\s+)?(?i:true|yes|on|y)(?:[ \t]+#.*|[ \t]*)$""", re.MULTILINE
+)
 
 
 def find_hand_edited(folder: Path, paths: Collection[str]) -> dict[str, bytes]:
@@ -27,7 +31,7 @@ def keep_front_matter(folder: Path, pages: Mapping[str, str]) -> dict[str, str]:
     result = dict(pages)
     for path, content in read_files(folder, pages).items():
         front_matter = _FRONT_MATTER.match(content.decode(errors="replace").replace("\r\n", "\n"))
-        if front_matter and f"\n{KEEP_FRONT_MATTER}" in front_matter[0]:
+        if front_matter and _KEEP_ENTRY.search(front_matter[0]):
             body = _FRONT_MATTER.sub("", pages[path])
             result[path] = f"{front_matter[0].rstrip()}\n{body}"
     return result
