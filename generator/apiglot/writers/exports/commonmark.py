@@ -459,8 +459,14 @@ class CommonMarkPage(PageMarkdown):
         return f"{targets}\n\n{hashes} {title}".lstrip()
 
     def row_link(self, row: KindRow | GroupRow) -> str:
-        """Format the link of an index row."""
-        return self.link(Link(text=row.title, src_uri=row.src_uri))
+        """Format the link of an index row. The inline types of a REST tag are sections of one page."""
+        return self.link(Link(text=row.title, src_uri=row.src_uri, anchor=getattr(row, "section", "")))
+
+    def page_entry(self, src_uri: str) -> str:
+        """Format the entry of another page in an index: a link with its title, and the sentence that introduces it."""
+        page = self._document.page(src_uri)
+        link = self.link(Link(text=page.title, src_uri=src_uri))
+        return f"{link}{self.punctuation.colon}{self.phrase(page.intro)}" if page.intro else link
 
     def target(self, link: Link) -> tuple[str, str] | None:
         """Return the relative file and the anchor of a link, or None if its target is not in the export."""

@@ -10,7 +10,7 @@ from jinja2 import Environment
 from apiglot.config import By, FormatName
 from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.localize import Document
-from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage
+from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage, TagPage
 from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
@@ -24,13 +24,21 @@ from apiglot.writers.templates import render_template
 
 INDEX_PAGES = (ReferencePage, GroupPage, DefinitionsPage)
 Locations = Mapping[str, ExportLocation]
-"""The location of each exported page, by its `src_uri`."""
+"""The location of each exported page, by its `src_uri`. The pages of one file are in reading order."""
 _CREDITS = "formats/credits.md.j2"
 
 
-def _locate_markdown_pages(outline: Outline, by: By, _: Mapping[str, str]) -> Locations:
+def _locate_markdown_pages(outline: Outline, by: By, navigation: Mapping[str, str]) -> Locations:
+    positions = {src_uri: position for position, src_uri in enumerate(navigation, 1)}
+
+    def rank(page: Page) -> int:
+        # In the file of a group, kinds and types stay sorted by path. Other files link to the slugs of their headings,
+        # and a repeated slug is numbered by its position.
+        follows_site = by == "all" or isinstance(page, TagPage)
+        return positions.get(page.src_uri, 0) if follows_site else 0
+
     pages = (page for page in outline.pages if by == "kind" or not isinstance(page, INDEX_PAGES))
-    return {page.src_uri: _locate_markdown_page(page, by) for page in pages}
+    return {page.src_uri: _locate_markdown_page(page, by) for page in sorted(pages, key=rank)}
 
 
 def _locate_markdown_page(page: Page, by: By) -> ExportLocation:
@@ -94,9 +102,8 @@ def export_files(  # noqa: PLR0913 - the last two are optional
     if locations is None:
         locations = format_.locate(omit_parameters_page(document.outline), by, {})
     files: dict[str, list[Page]] = {}
-    for page in document.pages:
-        if page.src_uri in locations:
-            files.setdefault(locations[page.src_uri].file, []).append(page)
+    for src_uri, location in locations.items():
+        files.setdefault(location.file, []).append(document.page(src_uri))
     shared = ExportContext(document.outline)
     weights = _number_files(files)
 

@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable
 from functools import cached_property
 
+from apiglot.document.anchors import escape_id
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import describe_page
 from apiglot.model.storage.yaml_writer import quote
 from apiglot.writers.exports.commonmark import CommonMarkPage, escape_text
 from apiglot.writers.exports.hugo_layout import HugoLocation
 from apiglot.writers.exports.wrapping import WRAPPING
+from apiglot.writers.pages.common_helpers import format_attributes
+
+_SHORT_ID = re.compile(r"[\w.-]*")
+"""An id that Hugo reads in `{#Kiln.spec}`. With another character, such as `~` or `$`, it prints the braces."""
 
 
 class HugoPage(CommonMarkPage):
@@ -59,6 +65,15 @@ class HugoPage(CommonMarkPage):
         targets = "".join(f'<div id="{name}"></div>\n\n' for name in former)
         return f"{targets}{'#' * level} {title} {self.attr(current)}"
 
+    @staticmethod
+    def attr(anchor: str = "", *classes: str, **values: str) -> str:
+        """Format the attribute list of a heading."""
+        name = escape_id(anchor)
+        if _SHORT_ID.fullmatch(name):
+            return format_attributes(anchor, *classes, **values)
+        others = format_attributes("", *classes, **values).strip("{ }")
+        return f'{{id="{name}" {others}'.rstrip() + "}"
+
     def metadata(self, page: Page, title: str, weight: int) -> str:
         """Format the front matter."""
         place = self._place
@@ -98,8 +113,8 @@ class HugoPage(CommonMarkPage):
 
     @staticmethod
     def slug(phrase: Phrase) -> str:
-        """Return an id for a UI string that is the same in every locale."""
-        return phrase.msgid.lower().replace(" ", "-")
+        """Return an id for a UI string that is the same in every locale: `body-of-responses-400-404`."""
+        return "-".join(re.findall(r"\w+", str(phrase).lower()))
 
     def link(self, link: Link) -> str:
         """Format a name, linked through the `ref` shortcode."""

@@ -98,11 +98,15 @@ def name_version(page: Page) -> str:
 def assign_weights(locations: Mapping[str, HugoLocation], order: Iterable[str]) -> dict[str, HugoLocation]:
     """Number the children of each section in the given order of `src_uri`."""
     children: Counter[str] = Counter()
+    sections = {page_url(each.file) for each in locations.values() if posixpath.basename(each.file) == INDEX_FILE}
     weighted = {}
     for src_uri in order:
         location = locations[src_uri]
         # The root index has no siblings. The pages directly below it are counted under "".
         section = "/" if location.file == INDEX_FILE else posixpath.dirname(page_url(location.file))
+        # `operations/` has no index, so Hugo lists its pages in the section above, beside `definitions/`.
+        if section not in sections:
+            section = posixpath.dirname(section)
         children[section] += 1
         weighted[src_uri] = replace(location, weight=_WEIGHT_STEP * children[section])
     return weighted
