@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from contextlib import chdir
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Literal
 
@@ -109,6 +109,7 @@ OUTPUTS = (
     _export("markdown", "markdown", "out/markdown/{locale}"),
     _export("markdown-by-group", "markdown", "out/groups/{locale}", by="group"),
     _export("markdown-single-file", "markdown", "out/single/{locale}", by="all"),
+    replace(_export("markdown-named-file", "markdown", "out/api.{locale}.md", by="all"), writer="single-file"),
     _export("hugo", "hugo", "out/hugo/{locale}"),
     _export("source-folder", "source", "out/source/{locale}"),
     _export("source-file", "source", "out/api.{locale}.yaml"),

@@ -196,8 +196,9 @@ class Output(Record, frozen=True, kw_only=True):
     """`markdown` is CommonMark for any site generator; `hugo` follows the layout of kubernetes.io; `source` is your
     OpenAPI documents and CRDs with their prose translated."""
     folder: str
-    """The output directory, relative to the project. `{locale}` is replaced by the language code. For a `source` that
-    is one file, it can be a file name, such as `api.{locale}.yaml`."""
+    """The output directory, relative to the project. `{locale}` is replaced by the language code. It can be a file
+    name for `markdown` with `by: all`, such as `docs/api.md`, and for a `source` that is one file, such as
+    `api.{locale}.yaml`."""
     by: By = "kind"
     """Write one file per kind, one per group, or a single file."""
     locales: tuple[str, ...] = ()
@@ -205,7 +206,9 @@ class Output(Record, frozen=True, kw_only=True):
 
     @property
     def is_file(self) -> bool:
-        """Whether `folder` is the name of a translated source."""
+        """Whether `folder` is the name of a file: a single Markdown file, or a translated source."""
+        if self.format == "markdown":
+            return self.by == "all" and self.folder.lower().endswith(".md")
         return self.format == "source" and self.folder.lower().endswith((".json", ".yaml", ".yml"))
 
 

@@ -48,7 +48,7 @@ class _Generate(click.Command):
     "--output",
     "folder",
     metavar="DIR",
-    help="The export folder, or the file name of one translated source. {locale} is replaced by the locale.",
+    help="The export folder, or the name of a single file or of one translated source. {locale} stands for the locale.",
 )
 @click.option(
     "--by",
@@ -94,7 +94,7 @@ def generate(
       apiglot generate --locale uk
       apiglot generate crds/ --format markdown --output docs/api
       apiglot generate crds/ --format hugo --output content/api --settings api.yml --check
-      apiglot generate --format markdown --output ../docs/api.{locale} --single-file
+      apiglot generate --format markdown --output ../docs/api.{locale}.md --single-file
       apiglot generate --format source --output api.{locale}.yaml
     """
     from apiglot.commands.publishing.layout_hint import recommend_layout
@@ -132,11 +132,20 @@ def generate(
     if not plans:
         missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
+    _print_folder_hints(run, names.values(), outputs)
     _print_model_warnings(project)
     print_generation_notices(run, project, Path() if sources else project.root, outputs, with_site=not output)
     print_layout_hints(run, project, recommend_layout(project), layout)
     for path, plan in plans.items():
         run.info(summarize_plan(plan, names[path]))
+
+
+def _print_folder_hints(run: Run, folders: Iterable[str], outputs: tuple[Output, ...]) -> None:
+    """Say why an output such as `api.md` did not become a file: an earlier release has made a folder of that name."""
+    if any(output.is_file for output in outputs):
+        for folder in folders:
+            if folder.lower().endswith(".md"):
+                run.info(f"hint: {folder} is a folder; to get a single file of that name, remove the folder")
 
 
 def _is_export(folder: str, project: Project, output: Output | None) -> bool:
@@ -267,7 +276,9 @@ def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> int:
     if not run.quiet:
         for action, path in list_replaced(plan):
             click.echo(sanitize_line(f"{action} the hand-edited {name}/{path}"))
-    if remaining := find_reference_pages(folder):
+    # A single file shares its folder with the user's other pages, and can be at the top of a whole repository.
+    has_only_single_files = read_record(folder, "single-file") and not read_record(folder, "export")
+    if not has_only_single_files and (remaining := find_reference_pages(folder)):
         advice = "delete those of removed kinds; harvest the others and use --replace-harvested"
         warning = f"{name} still has hand-edited reference pages ({format_list(remaining, _PAGES_NAMED)}); {advice}"
         count += _print_warnings([warning])

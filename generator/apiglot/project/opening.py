@@ -273,8 +273,10 @@ class MemoryProject(Project):
 
     def generate(self, *, output: Output | None = None, **options: Any) -> dict[str, Plan]:
         """Write the Markdown pages. `output` is relative to the working directory."""
+        from apiglot.commands.importing.in_memory import resolve_output
+
         if output:
-            output = replace(output, folder=str(Path(output.folder).absolute()))
+            output = replace(output, folder=resolve_output(output))
         return super().generate(output=output, **options)
 
     def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:

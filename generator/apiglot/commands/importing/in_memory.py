@@ -11,7 +11,7 @@ from msgspec.structs import asdict
 
 from apiglot.commands.importing.summary import describe_import
 from apiglot.commands.importing.tracking import read_tracked_sources
-from apiglot.config import parse_config
+from apiglot.config import Output, parse_config
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
@@ -41,6 +41,11 @@ def _absolute(path: str | Path) -> str:
     return str(Path(path).absolute())
 
 
+def resolve_output(output: Output) -> str:
+    """Return the absolute path of an export. `api.md/` keeps its slash, without which it could name a file."""
+    return _absolute(output.folder) + ("/" if output.folder.lower().endswith(".md/") else "")
+
+
 def resolve_settings(settings: Mapping[str, object]) -> str:
     """Validate the settings, and return them as YAML with absolute paths."""
     if "paths" in settings:
@@ -56,7 +61,7 @@ def resolve_settings(settings: Mapping[str, object]) -> str:
         "console": config.console and _absolute(config.console),
         "examples": [_absolute(path) for path in config.examples],
         "outputs": [
-            {**asdict(output), "folder": _absolute(output.folder), "locales": list(output.locales)}
+            {**asdict(output), "folder": resolve_output(output), "locales": list(output.locales)}
             for output in config.outputs
         ],
     }

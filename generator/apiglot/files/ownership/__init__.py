@@ -7,8 +7,16 @@ For a new kind of file, add its signature to signatures.py. If the format has no
 `plan_output`, which lists it in the record of its folder.
 """
 
-from apiglot.files.ownership.outputs import plan_output
+from apiglot.files.ownership.outputs import plan_output, plan_single_file
 from apiglot.files.ownership.records import Writer, format_record, read_record, record_name
 from apiglot.files.ownership.signatures import is_generated_page
 
-__all__ = ["Writer", "format_record", "is_generated_page", "plan_output", "read_record", "record_name"]
+__all__ = [
+    "Writer",
+    "format_record",
+    "is_generated_page",
+    "plan_output",
+    "plan_single_file",
+    "read_record",
+    "record_name",
+]

@@ -17,7 +17,10 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.files.ownership.records import Records, Writer, format_record, read_record, record_name
+from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.files.plan import File, Plan, list_paths, plan_files, read_files, refuse_to_overwrite
+
+_OF_ANOTHER_OUTPUT = "belongs to another output of Apiglot; choose another folder"
 
 
 def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's files
@@ -66,9 +69,7 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     existing = read_files(root, stale | (desired.keys() - case_renames))
     # The folders of two outputs can be nested, and neither may take the other's files.
     of_other_outputs = _find_in_any_record(root, existing.keys() - recorded)
-    refuse_to_overwrite(
-        of_other_outputs & desired.keys(), "belongs to another output of Apiglot; choose another folder"
-    )
+    refuse_to_overwrite(of_other_outputs & desired.keys(), _OF_ANOTHER_OUTPUT)
 
     def is_owned(path: str, content: bytes) -> bool:
         if path in of_other_outputs or path in given_up:
@@ -92,6 +93,38 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     plan = replace(plan, strays=tuple(sorted(strays)))
     record_is_current = recorded == desired.keys() and not plan.removed
     return plan if record_is_current else _plan_record(plan, prefix, writer, desired.keys())
+
+
+def plan_single_file(
+    folder: Path, name: str, content: str, *, siblings: Collection[str] = (), taken_in: Collection[str] = ()
+) -> Plan:
+    """Plan a page whose name the user chose. Nothing is removed, because other commands can write to its folder too.
+
+    The record keeps an export to the same folder from taking the page for one of its own.
+
+    Args:
+        folder: The folder that holds the page and the record.
+        name: The name of the page.
+        content: Its content.
+        siblings: The other such pages that this command writes to the folder. Each plan records them all.
+        taken_in: The hand-edited files that `harvest` has read, which may be replaced.
+
+    Raises:
+        OutputError: The page would overwrite a file of the user or of another writer.
+    """
+    recorded = read_record(folder, "single-file") or frozenset()
+    existing = read_files(folder, {name, *recorded})
+    if name in existing:
+        writers = {listing.writer for listing in Records().find_listings(folder.resolve() / name)}
+        # A forwarding page only stands in for the old page, whose place the export now takes.
+        if writers - {"forwarding"} and name not in recorded:
+            refuse_to_overwrite([name], _OF_ANOTHER_OUTPUT)
+    plan = plan_files({name: content}, existing, taken_in=taken_in)
+    if plan.changed and name not in taken_in and not is_generated_page(existing[name]):
+        refuse_to_overwrite([name])
+    plan = replace(plan, outputs=tuple(path for path, _ in plan.read))
+    listed = {name, *siblings, *(path for path, page in existing.items() if is_generated_page(page))}
+    return plan if listed == recorded else _plan_record(plan, "", "single-file", listed)
 
 
 def _plan_record(plan: Plan, prefix: str, writer: Writer, desired: Collection[str]) -> Plan:

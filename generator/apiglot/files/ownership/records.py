@@ -16,7 +16,7 @@ from typing import Literal, NamedTuple, get_args
 from apiglot.errors import OutputError
 from apiglot.files.plan import is_inner_path, read_files
 
-Writer = Literal["site", "pages", "export", "schemas", "stubs", "progress", "forwarding", "source"]
+Writer = Literal["site", "pages", "export", "single-file", "schemas", "stubs", "progress", "forwarding", "source"]
 FORMAT = 1
 _HEADER = f"# Apiglot replaces and removes only the files in this list. Do not edit it. Format {FORMAT}\n"
 _FORMAT = re.compile(r"^# Apiglot .* Format (\d{1,9})$", re.MULTILINE)

@@ -107,6 +107,10 @@ class ExportLocation(Record, frozen=True, kw_only=True):
         """Whether the layout puts several pages into one file."""
         return bool(self.prefix)
 
+    def find_anchor(self, anchor: str) -> str:
+        """Return the id that an anchor of the page has in its file. Without an anchor, return that of the page."""
+        return f"{self.prefix}{anchor}" if anchor else _page_anchor(self)
+
 
 class CommonMarkPage(PageMarkdown):
     """Formats the nodes of one exported page."""
@@ -475,8 +479,7 @@ class CommonMarkPage(PageMarkdown):
             return None
         folder = posixpath.dirname(self._location.file) or "."
         file = "" if location.file == self._location.file else posixpath.relpath(location.file, folder)
-        anchor = f"{location.prefix}{link.anchor}" if link.anchor else _page_anchor(location)
-        return file, anchor
+        return file, location.find_anchor(link.anchor)
 
     def link(self, link: Link) -> str:
         """Format a name, linked if it has a target."""

@@ -25,6 +25,8 @@ from apiglot.writers.templates import render_template
 INDEX_PAGES = (ReferencePage, GroupPage, DefinitionsPage)
 Locations = Mapping[str, ExportLocation]
 """The location of each exported page, by its `src_uri`. The pages of one file are in reading order."""
+SINGLE_FILE = "reference.md"
+"""The file of an export that is not split, unless the user names it."""
 _CREDITS = "formats/credits.md.j2"
 
 
@@ -48,7 +50,7 @@ def _locate_markdown_page(page: Page, by: By) -> ExportLocation:
         return ExportLocation(file=file)
     stem = file.removesuffix(".md").removesuffix("/index")
     if by == "all":
-        return ExportLocation(file="reference.md", prefix=_format_prefix(stem))
+        return ExportLocation(file=SINGLE_FILE, prefix=_format_prefix(stem))
     group, _, name_in_group = stem.partition("/")
     return ExportLocation(file=f"{group}.md", prefix=_format_prefix(name_in_group or group))
 

@@ -7,6 +7,9 @@ leads to its type.
 from __future__ import annotations
 
 import posixpath
+import re
+from collections import defaultdict
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from jinja2 import Environment
@@ -25,6 +28,8 @@ from apiglot.writers.templates import render_template
 
 _OLD_PAGE = "old-page"
 """The key of the forwarding page among the locations. Its real `src_uri` could collide with an exported page's."""
+_ANCHOR = re.compile(r'<a id="(?P<id>[^"]+)"></a>')
+_TITLE = re.compile(r"^# .*", re.MULTILINE)
 
 
 class _OldAnchor(NamedTuple):
@@ -37,12 +42,53 @@ class _OldAnchor(NamedTuple):
     """The anchor that the script has to add to that link."""
 
 
-def move_locations(locations: Locations, folder: str) -> Locations:
-    """Prefix the files of an export with `folder`, so that they are relative to the docs folder."""
+def move_locations(locations: Locations, folder: str, name: str = "") -> Locations:
+    """Prefix the files of an export with `folder`, so that they are relative to the docs folder.
+
+    `name` replaces the usual name of a single file.
+    """
     return {
-        src_uri: replace(location, file=posixpath.normpath(posixpath.join(folder, location.file)))
+        src_uri: replace(location, file=posixpath.normpath(posixpath.join(folder, name or location.file)))
         for src_uri, location in locations.items()
     }
+
+
+def place_old_anchors(content: str, page: ForwardingPage, locations: Locations) -> tuple[str, ForwardingPage]:
+    """Put each old anchor beside its target in a single file, where it needs no script. GitHub runs none.
+
+    This works on the rendered file, so that it applies to overridden templates too.
+
+    Returns:
+        The file, and the page with the anchors that still need forwarding, such as those of types on another site.
+    """
+    positions: dict[str, int] = {}
+    for element in _ANCHOR.finditer(content):
+        positions.setdefault(element["id"], element.start())
+    title = _TITLE.search(content)
+    # The anchors of packages, and of types that the reference lacks, lead to the top.
+    at_top = list(page.missing)
+    insertions: defaultdict[int, str] = defaultdict(str)
+    forwarded = []
+    for link in page.links:
+        location = locations.get(link.src_uri)
+        target = location.find_anchor(link.anchor) if location else ""
+        if target in positions:
+            if link.text not in positions:
+                insertions[positions[target]] += _format_anchors([link.text])
+        elif title and not (link.url or link.anchor):
+            at_top.append(link.text)
+        else:
+            forwarded.append(link)
+    if title and at_top:
+        insertions[title.end()] += f"\n\n{_format_anchors(name for name in at_top if name not in positions)}"
+
+    for position in sorted(insertions, reverse=True):
+        content = content[:position] + insertions[position] + content[position:]
+    return content, replace(page, links=tuple(forwarded), missing=() if title else page.missing)
+
+
+def _format_anchors(names: Iterable[str]) -> str:
+    return "".join(f'<a id="{name}"></a>' for name in names)
 
 
 def render_export_forwarding(  # noqa: PLR0913 - the last three are optional

@@ -13,10 +13,12 @@ import os
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import cached_property
+from itertools import chain
 from pathlib import Path
 
 from jinja2 import Environment
 
+from apiglot.commands.publishing.exports.destinations import find_destination
 from apiglot.commands.publishing.exports.hand_edited import KEEP_FRONT_MATTER, find_hand_edited, keep_front_matter
 from apiglot.commands.publishing.exports.layouts import lay_out_export
 from apiglot.config import Output
@@ -27,7 +29,7 @@ from apiglot.files.plan import Plan, locate_errors_in, read_files, relative_path
 from apiglot.workspace.docs_folders import find_docs_folder, is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.exports.forwarding import move_locations, render_export_forwarding
+from apiglot.writers.exports.forwarding import move_locations, place_old_anchors, render_export_forwarding
 from apiglot.writers.exports.hugo_layout import INDEX_FILE
 from apiglot.writers.pages.forwarding import is_forwarding_page
 from apiglot.writers.templates import create_environment
@@ -39,15 +41,21 @@ _OTHER_SUFFIXES = (".rst", ".mdx", ".markdown")
 class _Export:
     """One export in one language, as the target of the adopted pages in its docs folder."""
 
-    def __init__(self, project: ProjectState, output: Output, locale: str, folder: Path) -> None:
+    def __init__(self, project: ProjectState, output: Output, locale: str, root: Path) -> None:
+        destination = find_destination(root, output, locale)
+        folder = root / destination.folder
         self._project = project
         self._format = output.format
         self.is_absolute = Path(output.folder).is_absolute()
+        self._is_one_file = output.format == "markdown" and output.by == "all"
         self.locale = locale
         self.folder = folder.resolve()
         self.docs = find_docs_folder(folder, project)
         layout = lay_out_export(project, output)
-        self._locations = move_locations(layout.locations, self.folder.relative_to(self.docs).as_posix())
+        folder_in_docs = self.folder.relative_to(self.docs).as_posix()
+        self._locations = move_locations(layout.locations, folder_in_docs, destination.name)
+        self.named_file = (self.folder / destination.name).relative_to(self.docs).as_posix() if destination.name else ""
+        """The only file, relative to the docs folder, if the user has named it."""
         self._files_by_url = {_derive_url(location.file): location.file for location in self._locations.values()}
         pages = build_forwarding_pages(project.adoption, project.visible, layout.outline, project.config)
         # If an exported page has the old URL, only the old anchors need forwarding.
@@ -71,6 +79,12 @@ class _Export:
         if carrier and find_hand_edited(self.docs, [carrier]):
             return f"your page {carrier} has the same URL; {_advise_replacing(carrier, has_carrier=True)}"
         return ""
+
+    def add_anchors(self, page: ForwardingPage, content: str) -> str:
+        """Return the content of a page's carrier with the old anchors."""
+        if self._is_one_file:
+            content, page = place_old_anchors(content, page, self._locations)
+        return f"{content}\n{self.render(page)}" if page.has_anchors else content
 
     def render(self, page: ForwardingPage) -> str:
         """Return a forwarding page, or the anchors to append to its carrier."""
@@ -105,15 +119,15 @@ def _advise_replacing(file: str, *, has_carrier: bool) -> str:
 
 
 def add_old_anchors(project: ProjectState, output: Output, locale: str, files: dict[str, str]) -> None:
-    """Append the anchors of each adopted page to the export's file that has its URL, if any. This changes `files`."""
+    """Add the anchors of each adopted page to the export's file that has its URL, if any. This changes `files`."""
     if not project.adoption.pages:
         return
-    export = _Export(project, output, locale, project.root / output.folder.replace("{locale}", locale))
+    export = _Export(project, output, locale, project.root)
     for page in export.pages:
         carrier = export.find_carrier(page)
         if carrier and not export.find_obstacle(page):
             path = (export.docs / carrier).relative_to(export.folder).as_posix()
-            files[path] += f"\n{export.render(page)}"
+            files[path] = export.add_anchors(page, files[path])
 
 
 def plan_old_links(
@@ -135,7 +149,11 @@ def plan_old_links(
         name = str(docs) if exports[0].is_absolute else os.path.relpath(docs, project.root.resolve())
         with locate_errors_in(name):
             files = keep_front_matter(docs, files)
-            plan = plan_output(docs, "", "forwarding", files, recognize=lambda: (), has_marker=is_forwarding_page)
+            # A named file can take the place of a forwarding page, which must then not be removed.
+            named_files = [export.named_file for export in exports]
+            plan = plan_output(
+                docs, "", "forwarding", files, recognize=lambda: (), has_marker=is_forwarding_page, given_up=named_files
+            )
         yield name, plan
 
 
@@ -160,10 +178,9 @@ def _group_exports(
             has_own_folder = "{locale}" in output.folder
             if locale not in locales and not has_own_folder:
                 continue
-            folder = root / output.folder.replace("{locale}", locale)
-            docs = find_docs_folder(folder, project)
+            docs = find_docs_folder(root / find_destination(root, output, locale).folder, project)
             if project.adoption.pages or read_record(docs, "forwarding"):
-                exports[docs].append(_Export(project, output, locale, folder))
+                exports[docs].append(_Export(project, output, locale, root))
     return exports
 
 
@@ -172,7 +189,9 @@ def _pair_pages_with_exports(exports: list[_Export]) -> Iterator[tuple[Forwardin
     for export in exports:
         for page in export.pages:
             url = export.docs / _derive_url(page.src_uri)
-            if _choose_export(page, url, exports) is export and not _is_index_of_other_export(url, export):
+            if _choose_export(page, url, exports) is not export:
+                continue
+            if not _is_index_of_other_export(url, export) and not _is_other_named_file(page, export):
                 yield page, export
 
 
@@ -188,6 +207,15 @@ def _is_index_of_other_export(url: Path, export: _Export) -> bool:
     return has_index and not url.is_relative_to(export.folder)
 
 
+def _is_other_named_file(page: ForwardingPage, export: _Export) -> bool:
+    """Return whether an old page is now the single file of another command, as when each API group has its own."""
+    file = export.docs / page.src_uri
+    if page.src_uri == export.named_file or file.name not in (read_record(file.parent, "single-file") or ()):
+        return False
+    content = read_files(file.parent, [file.name]).get(file.name, b"")
+    return is_generated_page(content) and not is_forwarding_page(content)
+
+
 def _read_nearer_forwarding(page: ForwardingPage, export: _Export) -> str:
     """Return a forwarding page as it is if it leads to a nearer export, or else "".
 
@@ -198,7 +226,7 @@ def _read_nearer_forwarding(page: ForwardingPage, export: _Export) -> str:
     # For the page `docs/de/api.md` and an export in `docs/kinds`, any export below `docs/de` is nearer.
     shared_depth = _measure_nearness(file, export.folder)
     nearer_folder = Path(*file.parts[: shared_depth + 1])
-    for record in nearer_folder.rglob(record_name("export")):
+    for record in chain(*(nearer_folder.rglob(record_name(writer)) for writer in ("export", "single-file"))):
         link = Path(os.path.relpath(record.parent, file.parent)).as_posix()
         is_in_that_export = link == "."
         # The page links to that export in Markdown, as in `(kinds/...)`, or in a quoted string.

@@ -5,8 +5,10 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Collection, Iterator, Mapping
 from functools import cache, partial
+from itertools import product
 from pathlib import Path
 
+from apiglot.commands.publishing.exports.destinations import find_destination
 from apiglot.commands.publishing.exports.hand_edited import find_hand_edited, keep_front_matter, plan_removals
 from apiglot.commands.publishing.exports.layouts import ExportLayout, lay_out_export
 from apiglot.commands.publishing.exports.old_links import add_old_anchors, plan_old_links
@@ -16,14 +18,14 @@ from apiglot.commands.publishing.unlisted_pages import (
 from apiglot.config import Output
 from apiglot.document.localize import Document, localize
 from apiglot.errors import ConfigError
-from apiglot.files.ownership import is_generated_page, plan_output
+from apiglot.files.ownership import is_generated_page, plan_output, plan_single_file
 from apiglot.files.plan import Plan, locate_errors_in, merge_plans, read_tree, refuse_to_overwrite
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.workspace.docs_folders import is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.exports.export import export_files
+from apiglot.writers.exports.export import SINGLE_FILE, export_files
 from apiglot.writers.exports.sphinx import adapt_to_sphinx
 from apiglot.writers.templates import create_environment
 
@@ -81,23 +83,35 @@ def _plan_each_export(
 ) -> Iterator[tuple[str, str, Plan]]:
     """Yield the locale, the folder and the file changes of each export."""
     lay_out = cache(partial(lay_out_export, project))
-    for locale in locales:
-        for output in outputs:
-            if locale not in project.config.select_locales(output.locales):
+    destinations = {}
+    for locale, output in product(locales, outputs):
+        if locale in project.config.select_locales(output.locales):
+            destinations[locale, output] = find_destination(project.root, output, locale)
+
+    for (locale, output), (folder, name) in destinations.items():
+        root = project.root / folder
+        files = render_export(project, build_document(project, locale), output, lay_out(output))
+        if name:
+            if not files:  # The API is empty.
                 continue
-            folder = output.folder.replace("{locale}", locale)
-            files = render_export(project, build_document(project, locale), output, lay_out(output))
-            if output.format == "markdown" and is_in_sphinx_site(project.root / folder, project):
-                files = {path: adapt_to_sphinx(page) for path, page in files.items()}
-            add_old_anchors(project, output, locale, files)
-            for handwritten_index in find_hand_edited(project.root / folder, lay_out(output).list_indexes()):
-                del files[handwritten_index]
-            harvested = read_harvested(project.root, project.config.paths.locales, locale)
-            root = project.root / folder
-            with locate_errors_in(folder):
-                files = keep_front_matter(root, files)
-                plan = _plan_export(project, output, root, files, harvested, replace_harvested=replace_harvested)
-            yield locale, folder, plan
+            files = {name: files[SINGLE_FILE]}
+        if output.format == "markdown" and is_in_sphinx_site(root, project):
+            files = {path: adapt_to_sphinx(page) for path, page in files.items()}
+        add_old_anchors(project, output, locale, files)
+        for handwritten_index in find_hand_edited(root, lay_out(output).list_indexes()):
+            del files[handwritten_index]
+        harvested = read_harvested(project.root, project.config.paths.locales, locale)
+        with locate_errors_in(folder):
+            files = keep_front_matter(root, files)
+            replaceable = _find_replaceable(root, files, harvested, replace_harvested=replace_harvested)
+            if name:
+                siblings = [other.name for other in destinations.values() if other.name and other.folder == folder]
+                plan = plan_single_file(root, name, files[name], siblings=siblings, taken_in=replaceable)
+            else:
+                plan = _plan_folder(project, output, root, files, replaceable)
+                if harvested and replace_harvested:
+                    plan = merge_plans(plan, plan_removals(root, harvested, files))
+        yield locale, folder, plan
 
 
 def render_export(project: ProjectState, document: Document, output: Output, layout: ExportLayout) -> dict[str, str]:
@@ -111,20 +125,13 @@ def render_export(project: ProjectState, document: Document, output: Output, lay
     )
 
 
-def _plan_export(  # noqa: PLR0913 - an export, its files, and the pages that they may replace
-    project: ProjectState,
-    output: Output,
-    root: Path,
-    files: Mapping[str, str],
-    harvested: Collection[str],
-    *,
-    replace_harvested: bool,
+def _plan_folder(
+    project: ProjectState, output: Output, root: Path, files: Mapping[str, str], replaceable: Collection[str]
 ) -> Plan:
-    """Plan one folder. A hand-edited page is replaced only on request, and only if `harvested` has its digest."""
+    """Plan an export that has a folder of its own. `replaceable` has the hand-edited pages that may give way."""
     recognize = partial(_find_exported_pages, root)
     unlisted = partial(find_unlisted_exports, project, output, root, recognize)
-    plan_folder = partial(
-        plan_output,
+    return plan_output(
         root,
         "",
         "export",
@@ -132,20 +139,29 @@ def _plan_export(  # noqa: PLR0913 - an export, its files, and the pages that th
         recognize=recognize,
         find_unlisted=unlisted,
         has_marker=is_generated_page,
+        taken_in=replaceable,
     )
+
+
+def _find_replaceable(
+    root: Path, files: Collection[str], harvested: Collection[str], *, replace_harvested: bool
+) -> Collection[str]:
+    """Return the hand-edited pages that `files` replace: only on request, and only if `harvested` has their digests.
+
+    Raises:
+        OutputError: In a locale with harvested pages, another hand-edited page is in the way.
+    """
     if not harvested:
-        return plan_folder()
+        return ()
     in_the_way = find_hand_edited(root, files)
-    replaceable = {path: content for path, content in in_the_way.items() if digest_page(content) in harvested}
+    replaceable = {path for path, content in in_the_way.items() if digest_page(content) in harvested}
     refuse_to_overwrite(
-        in_the_way.keys() - replaceable.keys(),
+        in_the_way.keys() - replaceable,
         "is hand-edited and was not harvested as it is now; run `apiglot harvest` on it, or move or delete it",
     )
     if not replace_harvested:
         refuse_to_overwrite(replaceable, "is hand-edited; to replace it, run `apiglot generate --replace-harvested`")
-        return plan_folder()
-    changes = plan_folder(taken_in=replaceable)
-    return merge_plans(changes, plan_removals(root, harvested, files))
+    return replaceable
 
 
 def find_misplaced_exports(root: Path, outputs: tuple[Output, ...]) -> Iterator[str]:
