@@ -39,7 +39,7 @@ _ANCHORS_NAMED = 5
 def adopt(
     run: Run, page: Path, sources: tuple[str, ...], path: str, config_file: Path | None, layout: LayoutName | None
 ) -> None:
-    """Keep the links, type names and enum texts of an old API page.
+    """Keep the links, type names and texts of an old API page.
 
     PAGE is the output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc. Its types are matched with the
     project's model, with the CRDs of a site that embeds the reference, or with SOURCE. The result is one YAML file for
@@ -95,6 +95,7 @@ def _print_result(run: Run, page: Path, result: Adopted) -> None:
     else:
         advice = f"to keep the page, remove {result.path} from {relative_path(result.file)}"
         click.echo(sanitize_line(f"warning: {page} names no kind, so it is forwarded to the index; {advice}"), err=True)
+        _print_anchors(run, result)
     for file in result.blocking:
         run.info(f"next: move or delete {relative_path(file)}, which the forwarding page replaces")
     run.info(f"next: build or export the reference, and {result.path} will forward the old anchors")
@@ -111,11 +112,12 @@ def _print_matches(run: Run, result: Adopted) -> None:
     if result.lost_descriptions:
         lost = f"{result.lost_descriptions} of {format_count(result.field_descriptions, 'field description')}"
         click.echo(f"{lost} of the old page would be lost, because the CRDs lack them")
-    # Moving a comment to a field cannot help if the CRDs have no descriptions.
-    is_all_lost = result.lost_descriptions == result.field_descriptions > 0
-    if result.lost_comments and not is_all_lost:
+    if result.kept_comments:
+        types = format_count(len(result.kept_comments), "type")
+        run.info(f"kept the comments on {types}, which the CRDs lack; the copies will not follow later edits in Go")
+    if result.lost_comments:
         types = f"{format_count(len(result.lost_comments), 'type')}: {', '.join(result.lost_comments)}"
-        run.info(f"the CRDs lack the comments on {types}; to keep one, move it to the field that has the type")
+        run.info(f"the reference has no place for the comments on {types}")
 
 
 def _print_unmatched(unmatched: tuple[Unmatched, ...]) -> None:

@@ -24,6 +24,7 @@ _SHORTCODE_TEXT = re.compile(r'(?:text=|^\s*)"([^"]*)"')
 _TAG_START = re.compile(r"</?(?P<name>[A-Za-z][\w:.-]*)")
 # Word processors write `<o:p>`. The names that are left out count as placeholders, as in `<address>:<port>`.
 _HTML_TAGS = (defs.tags | {"main", "svg", "o:p"}) - {"label", "object", "map", "source", "address", "time"}
+_SOURCE = "data-markdown"
 _PARSER = html.HTMLParser(encoding="utf-8")
 _BLOCKS = frozenset(
     {"p", "div", "section", "blockquote", "table", "tr", "dl", "dt", "dd", "h1", "h2", "h3", "h4", "h5"}
@@ -49,11 +50,14 @@ def is_html(text: str) -> bool:
     return bool(re.match(r"\s*(?:<\?xml|<!doctype|<html)", text, re.IGNORECASE))
 
 
-def parse_page(text: str) -> HtmlElement:
-    """Parse a page. A Hugo shortcode is replaced by its URL or text argument."""
+def parse_page(text: str, *, keep_source: bool = False) -> HtmlElement:
+    """Parse a page. A Hugo shortcode is replaced by its URL or text argument.
+
+    With `keep_source`, `read_source` returns the Markdown of each top-level block.
+    """
     text = _SHORTCODE.sub(_read_shortcode_text, text)
     if not is_html(text):
-        text = _TAG_START.sub(_escape_placeholder, _convert_markdown(text))
+        text = _TAG_START.sub(_escape_placeholder, _convert_markdown(text, keep_source=keep_source))
     return html.document_fromstring(f"<div>{text}</div>".encode(), parser=_PARSER)
 
 
@@ -62,8 +66,20 @@ def _read_shortcode_text(shortcode: re.Match[str]) -> str:
     return argument[1] if argument else ""
 
 
-def _convert_markdown(text: str) -> str:
+def read_source(element: HtmlElement) -> str:
+    """Return the Markdown of a block with the blank lines below it, or "" if the page has the block as HTML."""
+    # The attributes of a fence go to its `<code>`.
+    return "".join(element.xpath(f"@{_SOURCE} | self::pre/code/@{_SOURCE}"))
+
+
+def _convert_markdown(text: str, *, keep_source: bool) -> str:
     blocks = _MARKDOWN.parse(text)
+    if keep_source:
+        lines = text.split("\n")
+        starts = [(block.map[0], block) for block in blocks if block.level == 0 and block.map]
+        ends = [start for start, _ in starts[1:]] + [len(lines)]
+        for (start, block), end in zip(starts, ends, strict=False):
+            block.attrSet(_SOURCE, "\n".join(lines[start:end]) + "\n")
     for block in blocks:
         for token in block.children or ():
             if token.markup == "__":  # Part of a name such as __dot__, not bold text.

@@ -310,7 +310,7 @@ class ProjectCommands(ProjectState):
         return plans
 
     def adopt(self, page: str | Path, *, path: str = "") -> Adopted:
-        """Take the anchors, Go type names and enum descriptions of an old API page, like `apiglot adopt`.
+        """Take the anchors, Go type names, comments and enum descriptions of an old API page, like `apiglot adopt`.
 
         Args:
             page: The output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc. Any other page is forwarded
@@ -320,7 +320,8 @@ class ProjectCommands(ProjectState):
         Returns:
             The `file` that was written, the number of `matched` types, and the `unmatched` ones. Of its `anchors`,
             the `approximate_anchors` lead only to a parent, the `external_anchors` to a Kubernetes type on another
-            site, and the `lost_anchors` nowhere. `lost_comments` names the Go types whose comment the model lacks.
+            site, and the `lost_anchors` nowhere. Of the Go types whose comment the model lacks, the pages show the
+            `kept_comments`, and have no place for the `lost_comments`.
         """
         from apiglot.commands.importing.adopting import plan_adoption
 

@@ -26,6 +26,7 @@ from apiglot.i18n.extraction.contexts import Contexts, parse_harvested_contexts
 from apiglot.i18n.extraction.messages import Message, NamedText, extract_ui_messages
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.api import Api, Definition
+from apiglot.model.overlays.adopted_comments import Subject, add_comments, list_descriptions
 from apiglot.model.overlays.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, Overlay, apply_overlays, follow_renames, load_overlays
 from apiglot.model.storage.files import load_model
@@ -177,10 +178,18 @@ class ModelState:
         """Apply the adopted pages and the `texts`, `servers` and `show_internal` settings to a model."""
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
         api = add_recognized_release(api)
+        if self.adoption.has_comments:
+            api = add_comments(api, self.adoption, self._reworded)
         api = apply_adoption(api, self.adoption)
         api = correct_parameters(self.readable(api))
         api = resolve_servers(api, self.config.get_servers)
         return self.withhold_internal(api).api
+
+    @cached_property
+    def _reworded(self) -> frozenset[Subject]:
+        """The types and fields whose description an overlay sets."""
+        changed = list_descriptions(self.api).items() - list_descriptions(self.imported).items()
+        return frozenset(subject for subject, _ in changed)
 
     def withhold_internal(self, api: Api) -> Withheld:
         """Remove from a model what is marked `x-internal`, unless the settings publish it."""

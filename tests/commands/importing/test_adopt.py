@@ -226,7 +226,7 @@ def test_bad_input_is_one_line_and_writes_nothing(lamps, apiglot, text, argument
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("format: 1", "format: 2", "upgrade Apiglot"),
+        ("format: 2", "format: 3", "upgrade Apiglot"),
         ("    paths:", "    path:", "unknown key 'path'; did you mean paths?"),
         ("wick: null", "wick: Lamp.spec", "'Lamp.spec' is not a path"),
         ("wick: null", "'\"><script>': null", "an anchor can have only"),

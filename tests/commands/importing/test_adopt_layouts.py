@@ -139,7 +139,7 @@ def test_an_anchor_whose_type_no_page_shows_is_not_counted_as_placed(firing_page
     assert not result.external_anchors
 
 
-def test_comments_on_types_that_the_crd_lacks_are_reported(adopt):
+def test_comments_on_types_that_the_crd_lacks_are_read_from_html(adopt):
     page = GENREF
     for name, comment in {"KilnSpec": "<p>Fire it\n<em>slowly</em>.</p>", "Shelf": "<p>A\nsetting.</p>"}.items():
         heading = f"-{name}}}\n\n"
@@ -147,6 +147,7 @@ def test_comments_on_types_that_the_crd_lacks_are_reported(adopt):
             heading, f"{heading}**Appears in:**\n\n- [Kiln](#pottery-example-org-v1-Kiln)\n\n{comment}\n\n"
         )
 
-    output, _, _ = adopt(page)
+    output, _, types = adopt(page)
 
-    assert "the CRDs lack the comments on 1 type: KilnSpec; " in output
+    assert "kept the comments on 2 types, " in output
+    assert ["Fire it *slowly*.", "A setting."] == [each["description"] for each in types.values() if "description" in each]

@@ -11,5 +11,5 @@ An import reads the sources, merges them into the model and protects manual edit
     moved_texts.py updates the paths of harvested message contexts
     summary.py     describes the result; language_hint.py notices a source that is not in English
     missing_descriptions.py warns of CRDs without descriptions
-    old_pages.py   matches the pages of another generator to the model, for `adopt`
+    old_pages.py   matches the pages of another generator to the model, for `adopt`; type_comments.py picks its comments
 """

@@ -16,11 +16,13 @@ from urllib.parse import unquote
 import msgspec
 
 from apiglot.commands.importing.old_pages import Forward, Unmatched, match_old_page
+from apiglot.commands.importing.type_comments import find_lost_comments
 from apiglot.document.structure.forwarding import build_forwarding_pages
 from apiglot.errors import ConfigError, ModelError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import Plan, plan_files, read_files
-from apiglot.model.overlays.adoption import ANCHOR, FORMAT, Adoption, is_page_path, parse_adoption
+from apiglot.model.overlays.adopted_comments import add_comments
+from apiglot.model.overlays.adoption import ANCHOR, FORMAT, AdoptedType, Adoption, is_page_path, parse_adoption
 from apiglot.model.storage.comments import copy_comments
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.storage.yaml_writer import dump_data
@@ -30,7 +32,7 @@ from apiglot.workspace.state import ProjectState
 
 _HEADER = """\
 # Written by `apiglot adopt`, and yours to edit.
-#   types: the Go type of each field, and the descriptions of its values.
+#   types: the Go type of each field, its comment where the CRDs lack that, and the descriptions of its values.
 #   pages: the new place of each old anchor. It is a path, `index`, or null for none.
 """
 
@@ -61,7 +63,9 @@ class Adopted(Record, frozen=True, kw_only=True):
     external_anchors: tuple[str, ...] = ()
     """The anchors that lead to their type on another site, because it is inside a linked Kubernetes type."""
     lost_comments: tuple[str, ...] = ()
-    """The names of the Go types whose comment the model lacks, wholly or in part."""
+    """The names of the Go types whose comment the model lacks, wholly or in part, and no page shows."""
+    kept_comments: tuple[str, ...] = ()
+    """The names of the Go types whose comment the pages now take from `file`, wholly or in part."""
     field_descriptions: int = 0
     """The number of fields that the page describes and the model has."""
     lost_descriptions: int = 0
@@ -93,6 +97,10 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
         unneeded = old.redundant_anchors - _find_linked_anchors(page, path, project)
         targets = {anchor: target for anchor, target in targets.items() if anchor not in unneeded}
     value_descriptions = [text for adopted in old.types.values() for text in adopted.values.values()]
+    # A stored comment is not shown if its type is hidden, or is replaced by a link.
+    shown = project.visible_of(add_comments(project.api, new)).api
+    lost_comments = find_lost_comments(old.comments, project.api, shown)
+    kept_comments = [name for name, adopted in old.types.items() if adopted.description and name not in lost_comments]
     return Adopted(
         plan=_plan_file(project, msgspec.structs.replace(new, pages={path: targets})),
         file=project.adoption_file,
@@ -106,10 +114,15 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
         approximate_anchors=tuple(anchors["approximate"]),
         lost_anchors=tuple(anchors["lost"]),
         external_anchors=tuple(anchors["external"]),
-        lost_comments=old.lost_comments,
+        lost_comments=_shorten_names(lost_comments),
+        kept_comments=_shorten_names(kept_comments),
         field_descriptions=len(old.described_fields),
         lost_descriptions=sum(not field.description for field in old.described_fields),
     )
+
+
+def _shorten_names(full_names: list[str]) -> tuple[str, ...]:
+    return tuple(name.rpartition(".")[2] for name in full_names)
 
 
 def _find_linked_anchors(page: Path, path: str, project: ProjectState) -> set[str]:
@@ -166,15 +179,23 @@ def _find_blocking_files(project: ProjectState, path: str) -> Iterator[Path]:
 
 
 def _plan_file(project: ProjectState, new: Adoption) -> Plan:
-    """Add the types and anchors that the file lacks, and keep its comments."""
+    """Add the types, descriptions and anchors that the file lacks, and keep its YAML comments."""
     folder, name = project.adoption_file.parent, project.adoption_file.name
     existing = read_files(folder, [name])
     old_text = decode_unicode(existing.get(name, b""), where=project.adoption_name, error=ModelError)
     old = parse_adoption(old_text, project.adoption_name)
     pages = {path: new.pages.get(path, {}) | old.pages.get(path, {}) for path in (*old.pages, *new.pages)}
-    merged = Adoption(format=FORMAT, types=dict(sorted((new.types | old.types).items())), pages=pages)
-    if merged == old:
+    types = new.types | {name: _add_comment(entry, new.types.get(name)) for name, entry in old.types.items()}
+    merged = Adoption(format=FORMAT, types=dict(sorted(types.items())), pages=pages)
+    if (merged.types, merged.pages) == (old.types, old.pages):
         return Plan(unchanged=1)
     text = dump_data(msgspec.to_builtins(merged))
     desired = {name: copy_comments(old_text, text) if old_text else _HEADER + text}
     return plan_files(desired, existing, taken_in=existing)
+
+
+def _add_comment(entry: AdoptedType, new: AdoptedType | None) -> AdoptedType:
+    """Give an existing entry the comment on its type, unless it has one. Format 1 had none."""
+    if new is None or new.description is None or entry.description is not None:
+        return entry
+    return msgspec.structs.replace(entry, description=new.description, part_paths=entry.part_paths or new.part_paths)

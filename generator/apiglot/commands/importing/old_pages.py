@@ -17,6 +17,9 @@ from itertools import chain, pairwise
 from pathlib import Path
 from string import punctuation
 
+import msgspec
+
+from apiglot.commands.importing.type_comments import keep_comment, read_comment
 from apiglot.errors import SourceError
 from apiglot.harvest.generators.go_matching import GoTypeMatch, match_go_types
 from apiglot.harvest.generators.go_types import GoPage, GoType, read_go_page
@@ -37,7 +40,6 @@ _NOT_A_PAGE = "names no kind, and is not Markdown, reStructuredText or HTML; pas
 _WORD = re.compile(r"[A-Za-z0-9]+")
 _NUMBER_OR_VERSION = re.compile(r"\d+|v\d\w*")  # `2` or `v1beta1`
 _API_VERSION = re.compile(r"[a-z0-9.-]+/v\d\w*")  # `pottery.example.com/v1`
-_NOT_PROSE = re.compile(r"<[^<>\s]*>|\]\([^()\s]*\)|[\W\d_]")  # `<br>`, a link's `](target)`, or a non-letter
 
 
 class Unmatched(Record, frozen=True, kw_only=True):
@@ -70,8 +72,8 @@ class MatchedPage(Record, frozen=True, kw_only=True):
     superseded: int
     """The number of the page's other types, which the model has only in another version."""
     unmatched: tuple[Unmatched, ...]
-    lost_comments: tuple[str, ...] = ()
-    """The names of the matched Go types whose comment the model lacks, wholly or in part."""
+    comments: dict[str, str] = msgspec.field(default_factory=dict)
+    """The whole comment on each matched Go type, by its full name."""
     redundant_anchors: frozenset[str] = frozenset()
     """The anchors that need no entry, because an unknown anchor leads to the same place."""
     described_fields: tuple[Field, ...] = ()
@@ -237,12 +239,12 @@ def _match_go_page(old: GoPage, api: Api) -> MatchedPage:
         if places := matches.get(go_type.full_name):
             described += _find_fields(places[0].path, go_type.described, resolver)
     return MatchedPage(
-        types=dict(_iter_adopted_types(old, matches)),
+        types=dict(_iter_adopted_types(old, matches, resolver)),
         forwards=tuple(_iter_forwards(old, matches)),
         matched=len(matches) - superseded,
         superseded=superseded,
         unmatched=tuple(_explain_unmatched(go_type) for go_type in old.types if go_type.full_name not in matches),
-        lost_comments=_find_lost_comments([go_type for go_type in old.types if go_type.full_name in matches], api),
+        comments={go_type.full_name: read_comment(go_type) for go_type in old.types if go_type.full_name in matches},
         described_fields=tuple(described),
     )
 
@@ -256,38 +258,24 @@ def _find_fields(path: FieldPath, names: tuple[str, ...], resolver: FieldPathRes
             yield place.field
 
 
-def _find_lost_comments(types: list[GoType], api: Api) -> tuple[str, ...]:
-    """Return the names of the types that have a paragraph which is in no description of the model."""
-    descriptions: set[str] = set()
-    for definition in api.definitions():
-        descriptions.add(definition.description)
-        descriptions.update(field.description for field in definition.fields)
-    model_text = " ".join(map(_strip_formatting, descriptions))
-    lost = []
-    for go_type in types:
-        if any(_strip_formatting(paragraph) not in model_text for paragraph in go_type.comment):
-            lost.append(go_type.name)
-    return tuple(dict.fromkeys(lost))
-
-
-def _strip_formatting(text: str) -> str:
-    """Keep only the letters, since Markdown changes the punctuation, links, list numbers and `<words>` of a comment."""
-    return _NOT_PROSE.sub("", text)
-
-
-def _iter_adopted_types(old: GoPage, matches: _Matches) -> Iterator[tuple[str, AdoptedType]]:
-    """Yield the fields that have each Go type, and the descriptions of the type's enum values."""
+def _iter_adopted_types(
+    old: GoPage, matches: _Matches, resolver: FieldPathResolver
+) -> Iterator[tuple[str, AdoptedType]]:
+    """Yield the fields that have each Go type, with its comment and the descriptions of its enum values."""
     for go_type in old.types:
-        in_fields = [match for match in matches.get(go_type.full_name, ()) if match.path.fields]
+        places = matches.get(go_type.full_name, [])
+        in_fields = [match for match in places if match.path.fields]
         paths = sorted(str(match.path) for match in in_fields if match.role == "own")
-        # The type of a map's keys has nothing to add but the descriptions of its values.
+        # The type of a map's keys has no name to add, so it is recorded only for its texts.
         values = {}
         key_paths = []
         if any(description for _, description in go_type.values):
             values = dict(go_type.values)
             key_paths = sorted(str(match.path) for match in in_fields if match.role == "key")
-        if paths or key_paths:
-            yield go_type.full_name, AdoptedType(paths=tuple(paths), key_paths=tuple(key_paths), values=values)
+        adopted = AdoptedType(paths=tuple(paths), key_paths=tuple(key_paths), values=values)
+        adopted = keep_comment(adopted, read_comment(go_type), places, resolver)
+        if adopted.paths or adopted.key_paths or adopted.part_paths:
+            yield go_type.full_name, adopted
 
 
 def _iter_forwards(old: GoPage, matches: _Matches) -> Iterator[Forward]:

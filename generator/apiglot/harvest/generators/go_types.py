@@ -11,9 +11,11 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator
+from itertools import takewhile
 from urllib.parse import unquote
 
 from lxml.html import HtmlElement
+from msgspec.structs import replace
 
 from apiglot.harvest.generators.headings import (
     HEADINGS,
@@ -24,11 +26,16 @@ from apiglot.harvest.generators.headings import (
     parse_old_page,
     read_heading,
 )
-from apiglot.harvest.html_text import extract_text, iter_nodes
+from apiglot.harvest.html_text import extract_text, iter_nodes, read_source
 from apiglot.record import Record
 
-# The heading of a type: `LampSpec`, `Mode (string alias)`.
-_TYPE = re.compile(r"(?P<name>[A-Za-z_]\w*)(?: ?\((?P<underlying>.*) alias\))?")
+# The heading of a type: `LampSpec`, `Mode (string alias)`, or `api.v1.LampSpec` from a custom template.
+_TYPE = re.compile(r"(?P<prefix>[a-z][\w./-]*\.(?=[A-Z]))?(?P<name>[A-Za-z_]\w*)(?: ?\((?P<underlying>.*) alias\))?")
+# The heading of a package. One without kinds has its Go name in place of a version: `lights.example.org/config`.
+_ANY_PACKAGE = re.compile(rf"{PACKAGE.pattern}|[a-z0-9-]+(?:\.[a-z0-9-]+)+/[a-z]\w*")
+_COLUMNS = frozenset({"Field", "Name", "Value"})
+"""The first column of a generator's tables."""
+_LINK_IN_PAGE = re.compile(r"\[([^\[\]]*)\]\(#[^()\s]*\)")  # `[Timer](#timer)`
 # An underlying type that is a slice or a map: `[]Timer`, `map[string]Timer`, `Timer array`.
 _COLLECTION = re.compile(r"\A(?:\[\]|map\[|object\b)| array\Z")
 _UNDERLYING = "Underlying type:"
@@ -57,6 +64,8 @@ class GoType(Record, frozen=True, kw_only=True):
     package: str
     """Its API group and version: `lights.example.org/v1`."""
     name: str
+    prefix: str = ""
+    """The `api.v1.` before the name in its heading, if only that tells it from another type of the package."""
     anchors: tuple[str, ...]
     fields: tuple[tuple[str, tuple[Mention, ...]], ...] = ()
     """The name of each field, and the types that it links to."""
@@ -66,15 +75,15 @@ class GoType(Record, frozen=True, kw_only=True):
     is_collection: bool = False
     """Whether it is a name for a slice or a map."""
     appears_in: tuple[Mention, ...] = ()
-    comment: tuple[str, ...] = ()
-    """The paragraphs of the comment on the type."""
+    comment: str = ""
+    """The comment on the type, in the syntax of a description."""
     described: tuple[str, ...] = ()
     """The names of the fields that have a description."""
 
     @property
     def full_name(self) -> str:
         """`lights.example.org/v1.LampSpec`."""
-        return f"{self.package}.{self.name}"
+        return f"{self.package}.{self.prefix}{self.name}"
 
 
 class GoPage(Record, frozen=True, kw_only=True):
@@ -92,18 +101,23 @@ def read_go_page(text: str) -> GoPage:
     type_level = _find_type_level(headings)
     stated_packages = [*_PACKAGE_IN_FRONT_MATTER.findall(text)[:1], *list_api_versions(root).values()]
     types: list[GoType] = []
+    full_names: set[str] = set()
     other_headings: list[tuple[tuple[str, ...], str]] = []
     package = current_type = ""
     for element, title, anchors in headings:
-        if PACKAGE.fullmatch(title):
+        if _ANY_PACKAGE.fullmatch(title):
             package, current_type = title, ""
         signature = _TYPE.fullmatch(title) if element.tag == type_level else None
         type_package = package
         if signature and not package:
             type_package = _find_genref_package(signature["name"], anchors[0], stated_packages)
         if signature and type_package:
-            types.append(_read_type(type_package, signature, anchors, element))
-            current_type = types[-1].full_name
+            go_type = _read_type(type_package, signature, anchors, element)
+            if go_type.full_name in full_names:
+                go_type = replace(go_type, prefix=signature["prefix"] or "")
+            types.append(go_type)
+            current_type = go_type.full_name
+            full_names.add(current_type)
         else:
             other_headings.append((anchors, current_type))
     return GoPage(types=tuple(types), other_headings=tuple(other_headings))
@@ -138,12 +152,12 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
     underlying_mentions = _mention_by_name(underlying, f"{package}.")
     appears_in: list[Mention] = []
     rows: list[list[HtmlElement]] = []
-    comment: list[str] = []
-    for element in heading.itersiblings("*"):
-        if _starts_section(element, heading):
-            break
+    comment = ""
+    elements = list(takewhile(lambda element: not _starts_section(element, heading), heading.itersiblings("*")))
+    for position, element in enumerate(elements, 1):
         text = " ".join(element.text_content().split())
-        if tables := element.xpath("descendant-or-self::table"):
+        tables = element.xpath("descendant-or-self::table")
+        if tables and not _is_table_of_comment(element, elements[position:]):
             # The table of a kind repeats the fields of its spec in a nested table.
             rows += (row.findall("td") for row in tables[0].xpath("tr | tbody/tr"))
         elif text.startswith(_UNDERLYING):
@@ -155,8 +169,8 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
             underlying_mentions = _mention_by_name(underlying, package_prefix)
         else:
             appears_in += _iter_mentions(element)
-            if text and not _is_generated(element):
-                comment.append(text)
+            if not _is_generated(element):
+                comment += _read_comment(element)
 
     rows = [row for row in rows if len(row) > 1]
     field_rows = [(name, description) for name, description, *_ in rows if _is_field(name)]
@@ -170,9 +184,29 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
         underlying=underlying_mentions,
         is_collection=bool(_COLLECTION.search(underlying)),
         appears_in=tuple(appears_in),
-        comment=tuple(comment),
+        comment=re.sub(r"\n{3,}", "\n\n", comment).strip(),
         described=tuple(_read_name(name) for name, description in field_rows if _has_prose(description)),
     )
+
+
+def _read_comment(block: HtmlElement) -> str:
+    """Return a block of a comment, with the line breaks that follow it.
+
+    crd-ref-docs copies a comment as it is. Its indented examples and numbered steps are intact only in that source.
+    """
+    source = read_source(block).expandtabs(4)
+    if not source:
+        hashes = f"{'#' * (HEADINGS.index(block.tag) + 1)} " if block.tag in HEADINGS else ""
+        return f"{hashes}{extract_text([block])}\n\n"
+    is_navigation = _LINK_IN_PAGE.fullmatch(source.strip())  # `[Back to top](#api)`
+    lines = _LINK_IN_PAGE.sub(r"\1", source).split("\n")
+    return "" if is_navigation else "\n".join(line.rstrip() for line in lines)
+
+
+def _is_table_of_comment(element: HtmlElement, below: list[HtmlElement]) -> bool:
+    """Return whether a Markdown table has the author's own columns, and is above the generator's labels or table."""
+    is_own = bool(read_source(element)) and element.xpath("normalize-space(.//th)") not in _COLUMNS
+    return is_own and any(other.tag == "table" or _is_generated(other) for other in below)
 
 
 def _has_prose(cell: HtmlElement) -> bool:
@@ -197,7 +231,7 @@ def _starts_section(element: HtmlElement, type_heading: HtmlElement) -> bool:
     if element.tag not in HEADINGS:
         return False
     title, _ = read_heading(element, Counter())
-    return bool(PACKAGE.fullmatch(title) or (element.tag == type_heading.tag and _TYPE.fullmatch(title)))
+    return bool(_ANY_PACKAGE.fullmatch(title) or (element.tag == type_heading.tag and _TYPE.fullmatch(title)))
 
 
 def _is_field(cell: HtmlElement) -> bool:

@@ -29,7 +29,7 @@ def parse_old_page(text: str) -> HtmlElement:
     # gen-crd-api-reference-docs writes an HTML fragment, usually into a .md file.
     if _HTML_HEADING.search(text) and not is_html(text):
         text = f"<html>{text}"
-    root = parse_page(text)
+    root = parse_page(text, keep_source=True)
     # Themes put a link such as "¶" into each heading, which is not part of its title.
     for permalink in root.xpath("//a[contains(@class, 'headerlink') or contains(@class, 'hash-link')]"):
         permalink.drop_tree()

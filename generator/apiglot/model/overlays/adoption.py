@@ -1,4 +1,4 @@
-"""The file that `apiglot adopt` writes: Go type names, descriptions of enum values, and the anchors of old pages.
+"""The file that `apiglot adopt` writes: the names, comments and enum values of Go types, and old pages' anchors.
 
 It has thousands of entries that nobody wrote. Unlike an entry of an overlay, one that no longer matches is therefore
 skipped, and `apiglot check` reports it.
@@ -31,7 +31,8 @@ from apiglot.model.storage.yaml_records import ConversionError, convert_data, lo
 from apiglot.model.types import Array, Json, Map, Scalar, Type
 from apiglot.record import Record
 
-FORMAT = 1
+FORMAT = 2
+"""Format 2 adds `description` and `part_paths` to a type."""
 IN_MODEL = "overlay/adopted.yaml"
 """The file's path in the model folder of a project."""
 STANDALONE = "apiglot-adopted.yaml"
@@ -50,10 +51,14 @@ _Page = TypeVar("_Page", Resource, CommonDefinition)
 class AdoptedType(Record, frozen=True, kw_only=True):
     """One Go type."""
 
+    description: str | None = None
+    """The part of its comment that the CRDs lack. An empty one keeps `apiglot adopt` from adding it again."""
     paths: tuple[str, ...] = ()
     """The fields that have this type, or whose items have it: `lights.example.org/v1/Lamp.spec.tls`."""
     key_paths: tuple[str, ...] = ()
     """The maps whose keys have this type."""
+    part_paths: tuple[str, ...] = ()
+    """The fields whose type embeds this one, or for which it names a list or a map. They get only its description."""
     values: dict[str, str] = msgspec.field(default_factory=dict)
     """The description of each value."""
 
@@ -62,12 +67,17 @@ class Adoption(Record, frozen=True, kw_only=True):
     """What `apiglot adopt` took from the pages of another generator."""
 
     format: int
-    """The version of this file's format: 1."""
+    """The version of this file's format: 1 or 2."""
     types: dict[str, AdoptedType] = msgspec.field(default_factory=dict)
     """The Go types, by package and name: `lights.example.org/v1.TLSConfig`. Pages show the part after the last dot."""
     pages: dict[str, dict[str, str | None]] = msgspec.field(default_factory=dict)
     """For each old page, such as `api/spec.md`, the new place of each anchor: a kind or field path, `index`, or null if
     the reference has no counterpart."""
+
+    @property
+    def has_comments(self) -> bool:
+        """Whether any type has a description."""
+        return any(adopted.description for adopted in self.types.values())
 
 
 NO_ADOPTION = Adoption(format=FORMAT)
@@ -127,8 +137,8 @@ def _validate(adoption: Adoption) -> None:
 def iter_paths(adoption: Adoption) -> Iterator[tuple[str, str]]:
     """Yield the JSON Pointer and the text of every field path in the file."""
     for name, adopted in adoption.types.items():
-        for key, paths in (("paths", adopted.paths), ("key_paths", adopted.key_paths)):
-            for index, path in enumerate(paths):
+        for key in ("paths", "key_paths", "part_paths"):
+            for index, path in enumerate(getattr(adopted, key)):
                 yield f"/types/{escape_pointer(name)}/{key}/{index}", path
     for page, anchors in adoption.pages.items():
         for anchor, target in anchors.items():
