@@ -6,10 +6,12 @@ import json
 import re
 import shutil
 from pathlib import Path
+from typing import Any
 
 import pytest
+import yaml
 
-from tests.guide_runner import ROOT, Block, Reader, blocks
+from tests.guide_runner import ROOT, Block, Reader, blocks, parse_blocks
 
 # An untranslated label would change the counts in the outputs.
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("all_labels")]
@@ -26,6 +28,14 @@ def list_steps(guide: str, locale: str = "en", files: tuple[str, ...] = ()) -> l
 def translate(reader: Reader, locale: str, old: str, new: str) -> None:
     edit = f' msgid "How many robots water the beds."\n-msgstr "{old}"\n+msgstr "{new}"\n'
     reader.follow(Block("diff", f"locales/{locale}/LC_MESSAGES/garden.po", edit))
+
+
+def pop_sources(path: Path) -> Any:
+    """Delete the key `sources` from a YAML file, and return its value."""
+    content = yaml.safe_load(path.read_text("utf-8"))
+    sources = content.pop("sources")
+    path.write_text(yaml.safe_dump(content), "utf-8")
+    return sources
 
 
 @pytest.fixture(scope="module")
@@ -68,6 +78,30 @@ def test_a_model_is_written_from_scratch(tmp_path: Path):
         reader.follow(step)
 
     assert (reader.folder / "site/en/reference/light/lamp-v1/index.html").is_file()
+
+
+def test_an_imported_rest_api_is_taken_over_with_its_texts_and_translations(tmp_path: Path):
+    section = (ROOT / "docs/en/guides/model.md").read_text("utf-8").partition("{#take-over}")[2]
+    remove_marks, compare = parse_blocks(section)
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(blocks("rest")[0])
+    reader.run("apiglot init . lamps.yaml --locales en,de")
+    translation = ' msgid "List the lamps"\n-msgstr ""\n+msgstr "Lampen auflisten"\n'
+    reader.follow(Block("diff", "locales/de/LC_MESSAGES/common.po", translation))
+    reader.run("apiglot sync")
+    reader.commit()
+
+    pop_sources(tmp_path / "apiglot.yml")
+    reader.follow(remove_marks)
+    (source,) = pop_sources(tmp_path / "model/api.yaml")
+    api_keys = {key: value for key, value in source.items() if key not in ("name", "format")}
+    discovery = tmp_path / "model/discovery.yaml"
+    discovery.write_text(yaml.safe_dump(api_keys) + discovery.read_text("utf-8"), "utf-8")
+    reader.follow(compare)
+
+    reader.follow(Block("text", "", "...\n...: no API changes...\n"))
+    assert "source:" not in discovery.read_text("utf-8")
+    assert "Lampen auflisten" in (tmp_path / "docs/de/reference/operations/lamps.md").read_text("utf-8")
 
 
 def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(tmp_path: Path):
