@@ -238,6 +238,12 @@ def test_a_lower_limit_on_a_list_that_is_too_long_to_build(expression, expected)
     assert expected == worst_effect(compare_crds(old, new))
 
 
+@pytest.mark.cel
+@pytest.mark.parametrize(("rule", "effect"), [("!(self in [])", "compatible"), ("self in []", "breaking")])
+def test_a_rule_with_an_empty_list(rule, effect):
+    assert effect == worst_effect(compare_crds({"type": "string", "maxLength": 60}, string_with_rule(rule)))
+
+
 def test_a_total_that_the_old_limits_guaranteed_is_not_breaking():
     assert "may-break" == worst_effect(compare_pair("rule-implied"))
 

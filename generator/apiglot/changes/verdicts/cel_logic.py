@@ -296,6 +296,8 @@ class _Scope(NamedTuple):
 
     def covers_enum(self, alternatives: tuple[Expression, ...]) -> bool:
         """Return whether `x == a || x == b || ...` lists every value of x."""
+        if not alternatives:  # `x in []`
+            return False
         path = alternatives[-1].text
         listed = [option.value for option in alternatives if option.operator == "==" and option.text == path]
         values = self._list_old_values(path)
