@@ -8,7 +8,8 @@ Three models take part: the last release, the base and the revision. For a field
     optional  optional   absent      not unreleased
 
 An "addition" is a part that the base has and the release lacks. A "harm" is an incompatible change from the release to
-the revision. A change is unreleased if it lies inside an addition and causes no harm.
+the revision. A change is unreleased if it lies inside an addition and causes no harm. So is a new rule on the
+parent, such as `!has(self.color) || has(self.shade)`, if it names an addition and provably accepts the whole release.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ from apiglot.changes.change import Change, is_at_or_below
 from apiglot.changes.diff import find_changes
 from apiglot.changes.models import Index, get_keywords, iter_response_parts, iter_used_names
 from apiglot.changes.replacements import join_replacements
+from apiglot.changes.rules import TEXT_RULES
 from apiglot.kubernetes.cel.syntax import unescape_field
 from apiglot.model.api import Api, Definition, Operation
 from apiglot.model.types import iter_references, parse_type
@@ -30,6 +32,8 @@ _RAW_REFERENCE = re.compile(r"#/[^\"]*/([^\"/]+)")
 """Captures `Pet` in `"#/components/schemas/Pet"`."""
 _LITERAL_SEGMENT = re.compile(r"/[^/{}]+(?=/|\Z)")
 """Matches `/pets`, but not `/{id}`."""
+_NEW_RULES = ("validation-added", "validation-changed", "one-of-added", "schema-rule-added")
+"""The changes that put a rule on an object, which may be about some of its fields only."""
 _NO_OPERATION = ""
 """Stands for the operation of a change that has none, such as one to a field of a kind."""
 _UNKNOWN_NAME = ""
@@ -99,6 +103,8 @@ class ReleaseComparison:
                 continue
             spelling = self._find_addition(change)
             if spelling is None:
+                if constrained := self._find_constrained_additions(change):
+                    unreleased[change] = constrained
                 continue
             harms = (harm for harm in self._harms if self._may_cause(change, harm))
             if all(_is_unrelated_rule(harm, spelling) for harm in harms):
@@ -128,6 +134,35 @@ class ReleaseComparison:
             return Spelling(self._name_ways_to_type(change), kind)
         return None
 
+    def _find_constrained_additions(self, change: Change) -> Spelling | None:
+        """Return the search terms of the additions that a rule names, if it refuses nothing that the release allows."""
+        if change.rule not in _NEW_RULES or change.operations:
+            return None
+        rule = _get_rule_text(change)
+        # The same rule, as the comparison of the release with the revision judges it.
+        verdicts = [
+            other.effect
+            for other in self._until_revision
+            if other.rule in _NEW_RULES and other.path == change.path and _get_rule_text(other) == rule
+        ]
+        if set(verdicts) != {"compatible"}:
+            return None
+
+        names: set[str] = set()
+        has_addition = False
+        types = _find_reachable([change.type], self._base)
+        for other in self._since_release:
+            if other.type not in types or other.rule in (*TEXT_RULES, "definition-added"):
+                continue
+            if other.rule == "enum-value-added" and (not other.field or _mentions(rule, other.field)):
+                has_addition = True
+                names.add(_name_value(other.revision))
+            elif other.field and _mentions(rule, other.field):
+                has_addition |= other.rule == "field-added"
+                # The rule may take back another edit, such as a higher limit, which no search of a tag can find.
+                names.add(other.field if other.rule == "field-added" else _UNKNOWN_NAME)
+        return Spelling(frozenset(names), change.gvk.kind if change.gvk else "") if has_addition else None
+
     def _name_addition(self, change: Change, operation: str) -> str | None:
         """Return the name of the new operation, field or value that a change is in, for one of its operations.
 
@@ -144,9 +179,7 @@ class ReleaseComparison:
         for addition in self._new_enum_values:
             is_same_value = path == _get_relative_path(addition) and change.base == addition.revision
             if is_same_value and _is_in_operation(addition, operation):
-                # Numbers, booleans and null have several spellings.
-                is_string = change.base.startswith('"')
-                return change.base.strip('"') if is_string else _UNKNOWN_NAME
+                return _name_value(change.base)
         return None
 
     def _name_ways_to_type(self, change: Change) -> frozenset[str]:
@@ -182,10 +215,13 @@ class ReleaseComparison:
         return entrances
 
     @cached_property
+    def _until_revision(self) -> Sequence[Change]:
+        return join_replacements(find_changes(self._release_api, self._revision_api, search=False))
+
+    @cached_property
     def _harms(self) -> Sequence[Change]:
         """The differences between the release and the revision that may break clients."""
-        changes = join_replacements(find_changes(self._release_api, self._revision_api, search=False))
-        return [change for change in changes if change.effect != "compatible"]
+        return [change for change in self._until_revision if change.effect != "compatible"]
 
     def _may_cause(self, change: Change, harm: Change) -> bool:
         """Return whether a change may be the reason for a difference that breaks the release."""
@@ -221,10 +257,23 @@ def _is_unrelated_rule(harm: Change, addition: Spelling) -> bool:
     """Return whether a harm is a validation rule that does not name an addition, and so does not depend on it."""
     if not harm.rule.startswith(("validation-", "one-of-", "schema-rule-")):
         return False
-    rule = unescape_field(harm.revision_expression) or harm.revision
+    rule = _get_rule_text(harm)
     if _UNKNOWN_NAME in addition.names or _RAW_REFERENCE.search(rule):  # Either could hide the name.
         return False
-    return not any(re.search(rf"(?<!\w){re.escape(name)}(?!\w)", rule) for name in addition.names)
+    return not any(_mentions(rule, name) for name in addition.names)
+
+
+def _get_rule_text(change: Change) -> str:
+    return unescape_field(change.revision_expression) or change.revision
+
+
+def _mentions(rule: str, name: str) -> bool:
+    return bool(re.search(rf"(?<!\w){re.escape(name)}(?!\w)", rule))
+
+
+def _name_value(value: str) -> str:
+    """Return the search term for a value in JSON. Numbers, booleans and null have several spellings."""
+    return value.strip('"') if value.startswith('"') else _UNKNOWN_NAME
 
 
 def _get_relative_path(change: Change) -> str:

@@ -314,3 +314,60 @@ def test_default_in_an_unreleased_storage_version_reaches_the_released_one(empty
     save("heat: {type: string, default: low}")
 
     assert ("Oven.spec.heat", "error", "") in judge()
+
+
+RELEASED_FIELDS = ("heat", "mode: {type: string, enum: [fan]}")
+NEW_FIELDS = ("heat", "mode: {type: string, enum: [fan, steam]}", "water: {type: integer}")
+
+
+def add_rule(top, rule, fields=NEW_FIELDS):
+    start_branch(top)
+    write(top, "crds/oven.yaml", format_crd(*fields) + f"              {rule}\n")
+    return [level for _, level, _ in judge()]
+
+
+@pytest.mark.cel
+@pytest.mark.parametrize(
+    ("rule", "level"),
+    [
+        (
+            """x-kubernetes-validations: [rule: "!has(self.water) || (has(self.mode) && self.mode == 'steam')"]""",
+            "info",
+        ),
+        ("""x-kubernetes-validations: [rule: "!has(self.mode) || self.mode != 'steam' || has(self.heat)"]""", "info"),
+        ("not: {required: [water, heat]}", "info"),
+        ("x-kubernetes-validations: [rule: 'has(self.water) || has(self.heat)']", "error"),
+        ("""x-kubernetes-validations: [rule: "!has(self.mode) || self.mode == 'steam'"]""", "error"),
+    ],
+)
+def test_rule_about_unreleased_fields_passes_unless_it_refuses_a_released_manifest(empty, rule, level):
+    save_oven(empty, *RELEASED_FIELDS, tag="v1.0.0")
+    save_oven(empty, *NEW_FIELDS)
+
+    assert [level] == add_rule(empty, rule)
+
+
+@pytest.mark.cel
+def test_rule_about_an_unreleased_field_with_a_default_fails(empty):
+    fields = ("heat", "water: {type: integer, default: 1}")
+    save_oven(empty, "heat", tag="v1.0.0")
+    save_oven(empty, *fields)
+
+    assert ["error"] == add_rule(
+        empty, "x-kubernetes-validations: [rule: '!has(self.water) || has(self.heat)']", fields
+    )
+
+
+@pytest.mark.cel
+def test_rule_about_a_field_that_was_backported_fails(empty):
+    save_oven(empty, *RELEASED_FIELDS, tag="v1.0.0")
+    save_oven(empty, *RELEASED_FIELDS, "light", tag="v1.1.0")
+    git(empty, "switch", "-qc", "release-1.0", "v1.0.0")
+    save_oven(empty, *RELEASED_FIELDS, "water: {type: integer}", tag="v1.0.1")
+    git(empty, "switch", "-q", "main")
+    fields = (*NEW_FIELDS, "light")
+    save_oven(empty, *fields)
+
+    assert ["error"] == add_rule(
+        empty, "x-kubernetes-validations: [rule: '!has(self.water) || has(self.heat)']", fields
+    )
