@@ -6,7 +6,7 @@ import hashlib
 
 import msgspec
 import pytest
-from apiglot.changes.change import Change
+from apiglot.changes.change import Change, Wording
 from apiglot.changes.diff import find_changes
 from apiglot.model.api import Api, Keywords, RequiredSet, Source, Validation
 from apiglot.model.types import GroupVersionKind, Json
@@ -65,6 +65,7 @@ def test_a_change_names_type_field_path_operands_and_page():
             used_by=1,
             gvk=GroupVersionKind(group="example.com", version="v1", kind="Widget"),
             page="com.example.v1.Widget",
+            wording=Wording(label="Widget.size", type="Widget", base="string", page="Widget"),
         )
         == change
     )

@@ -6,6 +6,7 @@
     schemas/          types, fields and constraints; conditions.py joins the changes to `if`, `then` and `else`
     rest/             operations
     rules.py          loads the rules; change.py, pages.py and notices.py have the records of the results
+    naming.py         gives places the names that pages show, and wording.py spells types
     verdicts/         corrects a rule's verdict for its context, and applies the project's settings
     counterexamples/  looks for proof of a breaking change
     unreleased.py     finds the changes to fields, versions and operations that are not yet released

@@ -40,6 +40,24 @@ class Counterexample(Record, frozen=True, kw_only=True):
     """`status` if the manifest has to be sent to that subresource."""
 
 
+class Wording(Record, frozen=True, kw_only=True):
+    """How reports show a change. It affects no verdict, no fingerprint and no JSON. An empty text means the usual."""
+
+    sentence: str = ""
+    """In place of the rule's sentence, with the same placeholders."""
+    label: str = ""
+    type: str = ""
+    """The name of the definition or, for a change to security, the credential."""
+    base: str = ""
+    revision: str = ""
+    page: str = ""
+    """The title of the page of a common type."""
+    reason: str = ""
+    """For a changed union, the difference inside it that breaks clients."""
+    follows_alternative: bool = False
+    """For a discriminator's value, whether it was added or removed together with the alternative that it selects."""
+
+
 class Change(Record, frozen=True, kw_only=True):
     """One difference between two models."""
 
@@ -116,6 +134,7 @@ class Change(Record, frozen=True, kw_only=True):
     """For the parts of a replaced type, all of them as one change. Its acknowledgement accepts each part."""
     inner_field: tuple[str, str] | None = None
     """Inside a replaced type, the revision's definition and the field. `type` and `field` name its user."""
+    wording: Wording = Wording()
 
     @property
     def fingerprint(self) -> str:

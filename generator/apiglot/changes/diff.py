@@ -10,6 +10,7 @@ from apiglot.changes.conversion import compare_conversions
 from apiglot.changes.counterexamples.search import attach_counterexamples
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair
+from apiglot.changes.naming import Namer
 from apiglot.changes.replacements import split_replacement
 from apiglot.changes.resources import compare_resources
 from apiglot.changes.rest.operations import compare_operations
@@ -45,9 +46,10 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     differences = [change for step in steps for change in step(models)]
     differences = [change for change in differences if not _adds_unread_sunset(change, models)]
 
+    namer = Namer(models)
     changes = []
     for change in hide_implied_changes(differences, models):
-        changes += split_replacement(change)
+        changes += split_replacement(namer.name(change))
     if search:
         changes = attach_counterexamples(changes, models, examples)
     yield from sorted(changes, key=change_order)

@@ -11,7 +11,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, Direction, Effect, Level
-from apiglot.changes.wording import format_placeholders
+from apiglot.changes.wording import complete_wording, format_placeholders
 from apiglot.record import Record
 
 Levels = tuple[Level, ...]
@@ -107,10 +107,15 @@ def classify(change: Change, adjustment: str) -> Change:
     return replace(change, adjustment=adjustment, level=verdict.get_level(change.stage), effect=verdict.effect)
 
 
+def get_sentence(change: Change) -> str:
+    """Return the sentence of a change in reports, with its placeholders unfilled."""
+    return complete_wording(change).wording.sentence or get_rule(change.rule).text(change.variant)
+
+
 def format_change(change: Change) -> str:
     """Return the sentence of a change as plain text."""
     values = {name: value or "nothing" for name, value in format_placeholders(change).items()}
-    return get_rule(change.rule).text(change.variant).format_map(values)
+    return get_sentence(change).format_map(values)
 
 
 _INTRODUCTION = """\

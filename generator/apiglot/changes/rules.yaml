@@ -575,6 +575,11 @@ rules:
     sentence: '{label} now selects its type by the field {revision}'
     trigger: A choice between types has a new discriminator, so requests must name their type in that field.
     fix: Keep accepting requests without the field.
+    variants:
+    - id: split
+      levels: [error, warning, info]
+      affects: requests
+      trigger: an object was split into subtypes, and not all of its old requests name one of them
   - id: discriminator-removed
     levels: [info]
     affects: strict-readers
@@ -635,6 +640,15 @@ rules:
     sentence: The operation id of {label} changed from {base} to {revision}
     trigger: The `operationId` changed, which renames a method in generated clients.
     fix: Restore the id, or announce the new name.
+    variants:
+    - id: first-stated
+      levels: [info]
+      sentence: '{label} now has the operation id {revision}'
+      trigger: the operation had no `operationId`
+    - id: withdrawn
+      levels: [warning, info]
+      sentence: '{label} no longer has the operation id {base}'
+      trigger: the operation has no `operationId` any more
   - id: operation-action-changed
     levels: [info]
     sentence: The action of {label} changed from {base} to {revision}

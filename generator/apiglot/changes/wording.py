@@ -1,17 +1,25 @@
-"""Spell the names and types of a change for people. JSON and fingerprints keep the model's own spelling.
+"""Spell the sentence and the types of a change for people. JSON and fingerprints keep the model's own spelling.
 
-For example, `operations.pay.body.option2` is shown as `pay.body (alternative 2)`.
+For example, the change from `oneOf(Card, Cash)` to `oneOf(Card, Cash, operations.pay.body.option3)` is shown as
+"can now also be `object (iban)`". naming.py supplies the names of places.
 """
 
 from __future__ import annotations
 
 import re
 from collections import Counter
+from collections.abc import Iterable, Mapping
+
+from msgspec.structs import replace
 
 from apiglot.changes.change import Change
+from apiglot.model.api import Definition
 from apiglot.model.types import Array, Map, OneOf, Ref, Type, parse_type
+from apiglot.output import format_list
 
-_TYPE_RULES = frozenset(
+Definitions = Mapping[str, Definition]
+
+TYPE_RULES = frozenset(
     {
         "type-changed",
         "field-added",
@@ -26,8 +34,10 @@ _TYPE_RULES = frozenset(
 _OPERATIONS = "operations."
 _ALTERNATIVE = re.compile(r"\.option(\d+)(?=\.|\[|\s|\Z)")
 """Matches `.option2` in `Payment.option2.iban`: the importer's name for an alternative without a title."""
+_QUALIFIER = re.compile(r" \([^()]*\)\Z")
+"""Matches ` (card)` in `Payment (card)`, the label of an inline alternative."""
 _INLINE = "inline schema"
-_MAX_REPEATED_ALTERNATIVES = 1
+_MAX_LISTED_VALUES = 3
 
 
 def format_name(name: str, field: str = "") -> str:
@@ -38,63 +48,115 @@ def format_name(name: str, field: str = "") -> str:
     return _ALTERNATIVE.sub(r" (alternative \1)", name.removeprefix(_OPERATIONS))
 
 
+def format_label(change: Change) -> str:
+    """Return the short name of a change's place."""
+    if change.wording.label:
+        return change.wording.label
+    if change.operations and change.rule.startswith("bound-"):
+        return change.label.rpartition(" ")[0] or change.label  # The operands name the keyword: `query limit maximum`.
+    return change.label if change.gvk else format_name(change.label, change.field)
+
+
+def complete_wording(change: Change) -> Change:
+    """Return a change whose types are spelled, even if the definitions that they refer to are not at hand."""
+    is_spelled = change.wording.base or change.wording.revision
+    return change if is_spelled else reword_types(change, {}, {})
+
+
 def format_placeholders(change: Change) -> dict[str, str]:
-    """Return the values for the placeholders of a rule's sentence."""
-    base, revision = change.base, change.revision
-    if change.rule in _TYPE_RULES:
-        base, revision = _format_types(change)
-    is_in_kind = bool(change.gvk)
-    if is_in_kind:
-        return {"label": change.label, "type": change.type, "base": base, "revision": revision}
-    label, name = format_name(change.label, change.field), format_name(change.type)
-    return {"label": label, "type": name, "base": base, "revision": revision}
+    """Return the values for the placeholders of a change's sentence."""
+    wording = complete_wording(change).wording
+    return {
+        "label": format_label(change),
+        "type": wording.type or (change.type if change.gvk else format_name(change.type)),
+        "base": wording.base or change.base,
+        "revision": wording.revision or change.revision,
+    }
 
 
-def _format_types(change: Change) -> tuple[str, str]:
-    """Format both operands. The alternatives that two long unions share become a count."""
+def reword_types(change: Change, old_definitions: Definitions, new_definitions: Definitions) -> Change:
+    """Spell the operands of a change that are types. Of two unions, only the alternatives that differ are named."""
+    if change.rule not in TYPE_RULES:
+        return change
     try:
-        old = _list_options(change.base)
-        new = _list_options(change.revision)
+        old, new = (parse_type(text) if text else None for text in (change.base, change.revision))
     except ValueError:
-        return change.base, change.revision
-    shared = set(old) & set(new)
-    if len(shared) <= _MAX_REPEATED_ALTERNATIVES:
-        shared = set()
-    return _format_options(old, shared, change), _format_options(new, shared, change)
+        return change
+    sentence, lost, gained = _find_difference(old, new)
+    base = _join(format_type(option, old_definitions, change) for option in lost)
+    revision = _join(format_type(option, new_definitions, change) for option in gained)
+    if base == revision:  # Only a name or a package changed.
+        base, revision = (_join(format_name(_unquote(option)) for option in side) for side in (lost, gained))
+    return replace(change, wording=replace(change.wording, sentence=sentence, base=base, revision=revision))
 
 
-def _format_options(options: tuple[Type, ...], shared: set[Type], change: Change) -> str:
-    names = [_format_type(option, change) for option in options if option not in shared]
-    if shared:
-        names.append(f"{len(shared)} unchanged alternatives")
-    return _join(names)
+def _find_difference(old: Type | None, new: Type | None) -> tuple[str, list[Type], list[Type]]:
+    """Return a sentence about some alternatives of two types and those alternatives, or "" and all alternatives."""
+    subject, old_element, new_element = "{label}", old, new
+    match old, new:
+        case (Array(old_element), Array(new_element)) | (Map(old_element), Map(new_element)):
+            subject = "An element of {label}"
+    before, after = _list_options(old_element), _list_options(new_element)
+    lost = [option for option in before if option not in after]
+    gained = [option for option in after if option not in before]
+    if len(lost) == len(before) or not (lost or gained):
+        return "", _list_options(old), _list_options(new)
+    if lost and gained:
+        return subject + " can now be {revision} instead of {base}", lost, gained
+    return subject + (" can now also be {revision}" if gained else " can no longer be {base}"), lost, gained
 
 
-def _list_options(expression: str) -> tuple[Type, ...]:
-    if not expression:
-        return ()
-    type_ = parse_type(expression)
-    return type_.options if isinstance(type_, OneOf) else (type_,)
+def _list_options(type_: Type | None) -> list[Type]:
+    if isinstance(type_, OneOf):
+        return list(type_.options)
+    return [type_] if type_ else []
 
 
-def _format_type(type_: Type, change: Change) -> str:
+def _unquote(type_: Type) -> str:
+    return re.sub(r'ref\("(.*?)"\)', r"\1", str(type_))  # `[]ref("Usage")`
+
+
+def format_type(type_: Type, definitions: Definitions, place: Change | None = None) -> str:
+    """Spell a type. A named one has the name of its page, and an inline one is described: `[]string`, `"all"`.
+
+    `place` helps to recognize an inline type that `definitions` lacks.
+    """
     match type_:
+        case Ref(name) if name in definitions:
+            return _format_definition(definitions[name], definitions)
         case Ref(name):
-            is_inline = name.startswith((_OPERATIONS, f"{change.type}.")) or _ALTERNATIVE.search(name)
-            if not is_inline:
-                return name
-            return "object" if change.gvk else _INLINE
+            return _format_unknown_definition(name, place)
         case Array(inner):
-            return f"[]{_format_type(inner, change)}"
+            return f"[]{format_type(inner, definitions, place)}"
         case Map(inner):
-            return f"map[string]{_format_type(inner, change)}"
+            return f"map[string]{format_type(inner, definitions, place)}"
         case OneOf(options):
-            names = [_format_type(option, change) for option in options]
-            return f"({_join(names)})"
+            return f"({_join(format_type(option, definitions, place) for option in options)})"
     return str(type_)
 
 
-def _join(alternatives: list[str]) -> str:
+def _format_unknown_definition(name: str, place: Change | None) -> str:
+    owners = (_OPERATIONS, f"{place.type}.") if place else (_OPERATIONS,)
+    if not (name.startswith(owners) or _ALTERNATIVE.search(name)):
+        return name
+    return "object" if place and place.gvk else _INLINE
+
+
+def _format_definition(definition: Definition, definitions: Definitions) -> str:
+    is_inline = "." in definition.heading or definition.name.startswith(_OPERATIONS)
+    if not is_inline:
+        return definition.short_name
+    if definition.enum:
+        return format_list([value.text for value in definition.enum], _MAX_LISTED_VALUES)
+    if definition.fields:
+        qualifier = _QUALIFIER.search(definition.label)
+        return "object" + (qualifier[0] if qualifier else "")
+    # A list can be its own item, so the rest is spelled without this definition.
+    others = {name: other for name, other in definitions.items() if other is not definition}
+    return _join(format_type(option, others) for option in _list_options(definition.type))
+
+
+def _join(alternatives: Iterable[str]) -> str:
     """Return a text such as `Card or 2 inline schemas`."""
     names = []
     for name, count in Counter(alternatives).items():

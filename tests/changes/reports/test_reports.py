@@ -299,11 +299,6 @@ def test_one_paste_acknowledges_every_member_of_a_group(render, fail_on):
     [
         ('oneOf(ref("Usage"), operations.get.usage.option2)', '[]ref("Usage")', "Usage or inline schema to []Usage"),
         ("oneOf(A.b.option1, A.b.option2)", "string", "2 inline schemas to string"),
-        (
-            'oneOf(ref("A"), ref("B"), ref("C"))',
-            'oneOf(ref("A"), ref("B"), ref("D"))',
-            "C or 2 unchanged alternatives to D or 2 unchanged alternatives",
-        ),
     ],
 )
 def test_a_report_has_no_internal_names(base, revision, expected):

@@ -1,6 +1,7 @@
 """A differential test: `diff` and jsonschema judge the same random changes to request and response schemas.
 
-APIGLOT_DIFF_CHANGES sets the number of changes, and APIGLOT_DIFF_SEED the seed. `-s` prints the counts.
+One test changes a keyword, and the other splits an object into subtypes. APIGLOT_DIFF_CHANGES sets the number of
+changes, and APIGLOT_DIFF_SEED the seed. `-s` prints the counts.
 """
 
 import json
@@ -132,3 +133,104 @@ def test_verdicts_agree_with_jsonschema(direction, count):
     print(direction, sorted(counts.items()))  # noqa: T201
     assert not faults, "\n".join(faults)
     assert counts["harmless", "compatible"] > counts["harmless", "may-break"]
+
+
+PET_FIELDS = schema("kind: {type: string, enum: [cat, dog, fish]}, age: INT, name: STR")
+PET_EDITS = """
+    kind: {type: string, enum: [cat, bird]} | kind: STR | age: {type: integer, maximum: 5} | age: {type: number}
+    | name: INT | name: {type: [string, 'null']} | tail: STR"""
+PET_VALUES = {"kind": ["cat", "dog", "fish", "bird", 1], "age": [1, 9, 1.5, "a"], "name": ["a", 1, None]}
+PET_VALUES |= {"cut": ["0", "1", "2"]}
+PETS = [
+    {name: value for name, value in zip(PET_VALUES, values, strict=True) if value is not ...}
+    for values in product(*([..., *each] for each in PET_VALUES.values()))
+]
+
+
+def draw_subtype(random, old, number, kinds):
+    """Return a copy of an object for some kinds, perhaps with a tag of its own, and perhaps with one more edit."""
+    fields, required = dict(old["properties"]), set(old["required"])
+    if kinds:
+        fields["kind"] = {"type": "string", "enum": kinds}
+    elif number or random.random() < 0.3:
+        fields["cut"] = {"type": "string", "enum": [str(number)]}
+        required |= {"cut"} if random.random() < 0.9 else set()
+    edit, name = random.random(), random.choice(list(PET_FIELDS))
+    if edit < 0.15:
+        fields |= schema(random.choice(PET_EDITS.split("|")).strip())
+    elif edit < 0.25:
+        required ^= {name}
+    elif edit < 0.3:
+        del fields[name]
+        required.discard(name)
+    return {"type": "object", "properties": fields, "required": sorted(required)}
+
+
+def select_fields(value, names):
+    fields = {name: field for name, field in value["properties"].items() if name in names}
+    return {"type": "object", "properties": fields, "required": [name for name in value["required"] if name in names]}
+
+
+def draw_split(random):
+    """Return the types before and after a split of `Pet`, and whether a subtype lacks one of its fields."""
+    required = [name for name in PET_FIELDS if random.random() < 0.7]
+    old = {"type": "object", "properties": PET_FIELDS, "required": required}
+    divisions = [[[], []], [[], [], []], [["cat"], ["dog", "fish"]], [["cat"], ["dog"], ["fish"]], [["cat"], ["dog"]]]
+    subtypes = [draw_subtype(random, old, *each) for each in enumerate(random.choice(divisions))]
+    drops_field = any(PET_FIELDS.keys() - each["properties"].keys() for each in subtypes)
+
+    # The fields that no subtype changed are copied, inherited, or stated beside the alternatives.
+    common = {
+        name
+        for name in PET_FIELDS
+        if all(select_fields(each, {name}) == select_fields(old, {name}) for each in subtypes)
+    }
+    style, types, union = random.choice(["copied", "inherited", "beside"]), {}, {}
+    if common and style != "copied":
+        subtypes = [select_fields(each, each["properties"].keys() - common) for each in subtypes]
+        if style == "beside":
+            union = select_fields(old, common)
+        else:
+            types["Base"] = select_fields(old, common)
+            subtypes = [{"allOf": [refer("Base"), each]} for each in subtypes]
+    if random.random() < 0.7:
+        types |= {f"Sub{number}": each for number, each in enumerate(subtypes)}
+        subtypes = [refer(f"Sub{number}") for number in range(len(subtypes))]
+    return {"Pet": old}, types | {"Pet": union | {random.choice(["oneOf", "oneOf", "anyOf"]): subtypes}}, drops_field
+
+
+def refer(name):
+    return {"$ref": f"#/components/schemas/{name}"}
+
+
+def build_pet_api(types, direction):
+    message = {"description": "OK", "content": {"application/json": {"schema": refer("Pet")}}}
+    operation = {} if direction == "response" else {"requestBody": message}
+    operation |= {} if direction == "request" else {"responses": {"200": message}}
+    return api(document({"openapi": "3.1.0", "paths": {"/x": {"post": operation}}, "components": {"schemas": types}}))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [FEW, COUNT])
+@pytest.mark.ci_cases(count=[FEW])
+def test_verdicts_on_a_split_into_subtypes_agree_with_jsonschema(count):
+    random, counts, faults = Random(SEED), Counter(), []
+    for _ in range(count):
+        old, new, drops_field = draw_split(random)
+        before, after = (Draft202012Validator(refer("Pet") | {"components": {"schemas": each}}) for each in (old, new))
+        valid = [pet for pet in PETS if before.is_valid(pet)]
+        harms = {
+            "request": any("cut" not in pet and not after.is_valid(pet) for pet in valid),
+            "response": any(pet not in valid and after.is_valid(pet) for pet in PETS),
+        }
+        harms["both"] = any(harms.values())
+        for direction, is_harmful in harms.items():
+            effect = worst_effect(find_changes(build_pet_api(old, direction), build_pet_api(new, direction)))
+            counts["harmful" if is_harmful else "harmless", effect] += 1
+            # A validator accepts a field that it does not know, but the server no longer reads it.
+            if (effect == "breaking") != (is_harmful or drops_field):
+                faults.append(f"{effect} {direction}: {json.dumps(old)} to {json.dumps(new)}".replace('"', ""))
+
+    print(sorted(counts.items()))  # noqa: T201
+    assert not faults, "\n".join(faults)
+    assert counts["harmless", "compatible"] > count // 2

@@ -15,11 +15,12 @@ from msgspec.structs import replace
 from apiglot.changes.change import LEVELS, Change, Level, severity_order
 from apiglot.changes.notices import DiffNotice
 from apiglot.changes.pages import PageDiff
+from apiglot.changes.reports.grouping import find_aspects, group_equal_changes
 from apiglot.changes.reports.page_summary import format_page_summary
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.shared_changes import get_part
 from apiglot.changes.verdicts.acknowledgements import Ack, Acknowledged
-from apiglot.changes.wording import format_name
+from apiglot.changes.wording import format_label, format_name
 from apiglot.config import Diff
 from apiglot.model.api import Api
 from apiglot.model.types import version_priority
@@ -33,7 +34,6 @@ Locator = Callable[[Change], tuple[str, int] | None]
 """File and line (from 1) of a change, relative to the project; None when it has none.
 
 The line is 0 if only the file is known."""
-ENUM_GROWTH = "enum-value-added"
 MAX_LISTED_LOCATIONS = 3
 _MAX_LISTED_OMISSIONS = 8
 _GROUPS, _KINDS, _COMMON_TYPES, _OPERATIONS = range(4)
@@ -180,6 +180,8 @@ class ReportEntry(Record, frozen=True, kw_only=True):
     """The same difference elsewhere."""
     members: tuple[Change, ...] = ()
     """For an embedded type, all its changes. `change` is then the most severe one, at the highest level."""
+    aspects: tuple[Change, ...] = ()
+    """Other rules' views of the same difference, such as the discriminator's value for a new alternative."""
 
     @property
     def is_embedded_type(self) -> bool:
@@ -189,7 +191,7 @@ class ReportEntry(Record, frozen=True, kw_only=True):
     @property
     def changes(self) -> tuple[Change, ...]:
         """All changes that the entry stands for."""
-        return self.members or (self.change, *self.also)
+        return self.members or (self.change, *self.also, *self.aspects)
 
 
 class ReportSection(Record, frozen=True, kw_only=True):
@@ -232,12 +234,19 @@ def list_failing_levels(fail_on: FailOn) -> tuple[Level, ...]:
 
 
 def format_location(change: Change) -> str:
-    """Return a change's full path, as people would write it."""
+    """Return a change's place, for a line without a heading."""
     if len(change.operations) > 1:
         operations = format_list(change.operations, MAX_LISTED_LOCATIONS)
         part = get_part(change)
         return f"{part} in {operations}" if part else operations
-    return change.path if change.gvk else format_name(change.path, change.field)
+    if not change.wording.label:
+        return change.path if change.gvk else format_name(change.path, change.field)
+    place = format_label(change)
+    if change.rule.startswith("bound-"):
+        place += f" {change.path.rpartition(' ')[2]}"  # The keyword, which tells two limits of one value apart.
+    if not change.gvk:
+        return place
+    return str(change.gvk) if place == change.gvk.kind else f"{place} in {change.gvk}"
 
 
 def list_acknowledged(report: Report) -> list[tuple[str, str, str]]:
@@ -273,6 +282,15 @@ def group_entries(changes: Iterable[Change]) -> tuple[ReportEntry, ...]:
         else:
             authored.append(change)
     return (*_group_equal_changes(authored), *map(_group_embedded_changes, embedded.values()))
+
+
+def _group_equal_changes(changes: list[Change]) -> tuple[ReportEntry, ...]:
+    aspects = find_aspects(changes)
+    entries = []
+    for first, *others in group_equal_changes([change for change in changes if change not in aspects]):
+        own = tuple(aspect for aspect, main in aspects.items() if main in (first, *others))
+        entries.append(ReportEntry(change=first, also=tuple(others), aspects=own))
+    return tuple(entries)
 
 
 def _group_embedded_changes(members: list[Change]) -> ReportEntry:
@@ -314,57 +332,6 @@ def identify_entry(entry: ReportEntry) -> tuple[str, str]:
     return entry.change.rule, entry.change.fingerprint
 
 
-def _group_equal_changes(visible: list[Change]) -> tuple[ReportEntry, ...]:
-    new_values: defaultdict[object, set[str]] = defaultdict(set)
-    for change in visible:
-        if change.rule == ENUM_GROWTH:
-            new_values[identify_place(change)].add(change.revision)
-    # All new values of an enum count as one value.
-    growth = {place: "\n".join(sorted(values)) for place, values in new_values.items()}
-    groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
-    for number, change in enumerate(visible):
-        if change.rule == ENUM_GROWTH:
-            # In a REST API, enums with the same new values are grouped whatever their fields are called.
-            is_rest = bool(change.direction)
-            name = "" if is_rest else change.field
-            added_values = growth[identify_place(change)]
-            groups[change.rule, change.level, change.adjustment, name, added_values].append(change)
-        else:
-            groups[_group_key(change, number)].append(change)
-    return tuple(ReportEntry(change=first, also=tuple(others)) for first, *others in groups.values())
-
-
-def identify_place(change: Change) -> object:
-    """Return a key that is equal for all changes to one value, such as the new values of one enum."""
-    return change.path, change.gvk, change.operations
-
-
-def _group_key(change: Change, number: int) -> tuple[str, ...]:
-    """Return the key that the changes of one entry share. The unique `number` keeps a change by itself."""
-    has_operands = change.base or change.revision
-    is_about_versions = change.rule.startswith(("gvk-", "version-"))
-    can_be_grouped = change.type and has_operands and not is_about_versions
-    if not can_be_grouped:
-        return (str(number),)
-    # Equal descriptions are grouped everywhere, equal constraints only for fields of the same name.
-    name = "" if change.rule == "description-changed" else change.field
-    # Inside a replaced type, the inner field counts, and not the field that has the type.
-    field_key = change.inner_field or (name,)
-    announcement = (change.deprecated, change.deprecated_since, change.sunset, change.unstable)
-    return (
-        change.rule,
-        change.level,
-        change.adjustment,
-        change.variant,
-        change.detail,
-        change.unreleased,
-        *map(str, announcement),
-        *field_key,
-        change.base,
-        change.revision,
-    )
-
-
 def group_sections(changes: Iterable[Change]) -> tuple[ReportSection, ...]:
     """Return the entries by page, most severe first. Within a level: groups, kinds, common types, then operations."""
     by_section: defaultdict[tuple[object, ...], list[ReportEntry]] = defaultdict(list)
@@ -390,11 +357,11 @@ def _section_key(change: Change) -> tuple[object, ...]:
 
 
 def format_heading(change: Change) -> str:
-    """Return a change's section heading: its kind, a common type's full name, or `Operations`."""
+    """Return a change's section heading: its kind, the title of a common type's page, or `Operations`."""
     if change.gvk:
         return str(change.gvk)
     if change.page:
-        return format_name(change.page)
+        return change.wording.page or format_name(change.page)
     return "Operations" if change.operations else change.path
 
 

@@ -65,6 +65,7 @@ def _convert_change(change: Change, where: Locator) -> dict[str, Any]:
     del fields["owners"], fields["contents"]  # They only go into fingerprints
     del fields["differences"], fields["replacement"], fields["inner_field"]  # Each part is listed, with its line
     del fields["is_due"]  # `lowered_from` shows its effect
+    del fields["wording"]  # It is for the reports that people read
     if example := change.counterexample:
         previous = example.previous.value if example.previous else None
         manifests = {"manifest": example.manifest.value, "previous": previous}

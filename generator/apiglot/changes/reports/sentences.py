@@ -8,24 +8,21 @@ from __future__ import annotations
 
 import re
 import string
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from apiglot.changes.change import Change
-from apiglot.changes.reports.content import (
-    ENUM_GROWTH,
-    MAX_LISTED_LOCATIONS,
-    ReportEntry,
-    format_location,
-    identify_place,
-)
+from apiglot.changes.change import Change, is_at_or_below
+from apiglot.changes.reports.content import MAX_LISTED_LOCATIONS, ReportEntry, format_location
+from apiglot.changes.reports.grouping import ENUM_GROWTH, identify_place, identify_place_in_kind
 from apiglot.changes.reports.words import count_common_ends
-from apiglot.changes.rules import ADJUSTMENTS, get_rule
+from apiglot.changes.rules import ADJUSTMENTS, get_sentence
 from apiglot.changes.shared_changes import get_part
-from apiglot.changes.wording import format_placeholders
-from apiglot.output import format_count, format_list
+from apiglot.changes.wording import format_label, format_placeholders
+from apiglot.output import format_count, format_list, truncate_middle
 
 _MAX_LISTED_VALUES = 6
+_CONTEXT_WORDS = 5
 _EFFECT_LABELS = {"breaking": "Breaking: ", "may-break": "May break: ", "compatible": ""}
 _SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
 """A sentence boundary: the space in `Done. Next`, or line breaks."""
@@ -49,7 +46,7 @@ def describe_entry(entry: ReportEntry, max_operations: int | None = None) -> Ite
 
 def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator[SentencePart]:
     change = entry.change
-    sentence = get_rule(change.rule).text(change.variant)
+    sentence = get_sentence(change)
     values = format_placeholders(change)
     # The sentence ends with the operations that its label does not name.
     unnamed = change.operations
@@ -63,14 +60,18 @@ def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator
             unnamed = change.operations[1:]
             lead = "; the same in "
     if change.rule == ENUM_GROWTH:
-        added = dict.fromkeys(addition.revision for addition in entry.changes)
+        added = dict.fromkeys(addition.revision for addition in (change, *entry.also))
         values["revision"] = format_list(added, _MAX_LISTED_VALUES)
     yield SentencePart(_EFFECT_LABELS[change.effect])
     yield from _fill_placeholders(sentence, values)
     yield from _describe_circumstances(change)
+    selectors = (aspect.base or aspect.revision for aspect in entry.aspects if aspect.wording.follows_alternative)
+    yield from _list_names("; selected by ", list(dict.fromkeys(selectors)), _MAX_LISTED_VALUES)
     is_harmless = change.effect == "compatible" and change.level != "error"
-    yield from _list_names(lead, unnamed, MAX_LISTED_LOCATIONS if is_harmless else max_operations)
-    yield from _describe_other_locations(entry)
+    limit = MAX_LISTED_LOCATIONS if is_harmless else max_operations
+    yield from _list_names(lead, unnamed, limit)
+    # Like an operation, each kind has users of its own.
+    yield from _describe_other_locations(entry, limit if change.gvk else MAX_LISTED_LOCATIONS)
 
 
 def _fill_placeholders(sentence: str, values: dict[str, str]) -> Iterator[SentencePart]:
@@ -83,9 +84,9 @@ def _fill_placeholders(sentence: str, values: dict[str, str]) -> Iterator[Senten
 
 
 def _describe_circumstances(change: Change) -> Iterator[SentencePart]:
-    if change.detail:
+    if detail := change.detail or change.wording.reason:
         yield SentencePart(": ")
-        yield SentencePart(change.detail, code=True)
+        yield SentencePart(detail, code=True)
     if change.adjustment:
         yield SentencePart(f"; {ADJUSTMENTS[change.adjustment].trigger}")
     for word, version in (("to", change.graduated_to), ("from", change.graduated_from)):
@@ -120,18 +121,39 @@ def _describe_embedded_type(entry: ReportEntry) -> Iterator[SentencePart]:
     yield SentencePart(", as after an update of the Kubernetes libraries")
 
 
-def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
-    """Name the first few other places with the same change."""
-    others = list(entry.also)
-    if entry.change.rule == ENUM_GROWTH:
-        # Each new value is a change, but each enum is named once.
-        places = {identify_place(change): change for change in others}
-        others = [change for place, change in places.items() if place != identify_place(entry.change)]
-    names = []
-    for change in others:
-        is_near = change.page == entry.change.page and len(change.operations) <= 1
-        names.append(format_placeholders(change)["label"] if is_near else format_location(change))
-    yield from _list_names("; the same in ", names, MAX_LISTED_LOCATIONS)
+def _describe_other_locations(entry: ReportEntry, limit: int | None) -> Iterator[SentencePart]:
+    """Name the other versions of the entry's kind, and then the first other places with the same change."""
+    # Each new value of an enum is a change, but each enum is named once.
+    places: defaultdict[object, dict[object, Change]] = defaultdict(dict)
+    for change in (entry.change, *entry.also):
+        places[identify_place_in_kind(change)].setdefault(identify_place(change), change)
+    (_, *versions), *others = (list(changes.values()) for changes in places.values())
+
+    for number, change in enumerate(versions):
+        yield SentencePart(", " if number else "; also in ")
+        yield SentencePart(change.gvk.version if change.gvk else "", code=True)
+        yield SentencePart(" (" if change.level == entry.change.level else f" ({change.level}, ")
+        yield from (SentencePart(change.fingerprint, code=True), SentencePart(")"))
+    yield from _list_names("; the same in ", [_name_place(changes, entry.change) for changes in others], limit)
+
+
+def _name_place(versions: list[Change], first: Change) -> str:
+    """Name a place as seen from the first of an entry: `Oven.spec.door (v1, v1beta1)`, `Pod: PodSpec.os (v1)`."""
+    change = versions[0]
+    if len(change.operations) > 1:
+        return format_location(change)
+    if not change.gvk or change.operations:
+        is_near = change.page == first.page or change.wording.label
+        return format_label(change) if is_near else format_location(change)
+    label = format_label(change)
+    if [version.gvk for version in versions] == [first.gvk]:
+        return label
+    is_same_kind = first.gvk and first.gvk.kind == change.gvk.kind
+    if not is_same_kind and not is_at_or_below(label, change.gvk.kind):
+        label = f"{change.gvk.kind}: {label}"
+    is_other_group = change.gvk.group and not (first.gvk and first.gvk.group == change.gvk.group)
+    group = f"{change.gvk.group}/" if is_other_group else ""
+    return f"{label} ({group}{', '.join(version.gvk.version for version in versions if version.gvk)})"
 
 
 def _list_names(lead: str, names: Sequence[str], limit: int | None) -> Iterator[SentencePart]:
@@ -141,6 +163,18 @@ def _list_names(lead: str, names: Sequence[str], limit: int | None) -> Iterator[
         yield SentencePart(name, code=True)
     if rest := len(names) - len(listed):
         yield SentencePart(f" and {rest} more")
+
+
+def excerpt_changed_text(change: Change) -> tuple[str, str]:
+    """Return the changed sentences of a text. Long ones lose the words at both ends that are far from the edit."""
+    base, revision = extract_changed_sentences(change)
+    if truncate_middle(base) == base and truncate_middle(revision) == revision:
+        return base, revision
+    old, new = base.split(), revision.split()
+    start, end = (max(count - _CONTEXT_WORDS, 0) for count in count_common_ends(old, new))
+    before, after = ["…"] if start else [], ["…"] if end else []
+    base, revision = (" ".join([*before, *words[start : len(words) - end], *after]) for words in (old, new))
+    return base, revision
 
 
 def extract_changed_sentences(change: Change) -> tuple[str, str]:

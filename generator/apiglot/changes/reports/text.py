@@ -27,7 +27,7 @@ from apiglot.changes.reports.content import (
 from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.lines import Line, Styled
 from apiglot.changes.reports.pages import list_page_sections
-from apiglot.changes.reports.sentences import describe_entry, extract_changed_sentences
+from apiglot.changes.reports.sentences import describe_entry, excerpt_changed_text
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.output import sanitize_value, truncate_middle
@@ -102,7 +102,7 @@ def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
         for member in list_risky_members(entry):
             yield (Styled("          - "), *_render_sentence(member), Styled(f"  [{member.change.rule}]", "faint"))
         return
-    removed, added = extract_changed_sentences(change)
+    removed, added = excerpt_changed_text(change)
     if removed:
         yield (Styled(f"          - {truncate_middle(sanitize_value(removed))}", "removed"),)
     if added:

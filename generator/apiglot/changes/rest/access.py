@@ -15,6 +15,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
 from apiglot.changes.rest.operation_urls import DEFAULT_SERVER, join_url, list_servers, may_be_same_url, strip_origin
+from apiglot.changes.rest.security_wording import SCOPE, describe_difference, format_requirements
 from apiglot.model.api import Credential, Operation, Source
 
 _MAX_EXPANSIONS = 1_000
@@ -39,16 +40,12 @@ def compare_access(base: Operation, revision: Operation, location: Location, mod
         rule = "security-loosened"
     else:
         return
-    yield location.extend(" security").create_change(rule, _format_requirements(old), _format_requirements(new))
+    change = location.extend(" security").create_change(rule, format_requirements(old), format_requirements(new))
+    yield replace(change, wording=describe_difference(old, new))
 
 
 def _gives_access(credentials: frozenset[str], requirements: set[frozenset[str]]) -> bool:
     return any(credentials.issuperset(needed) for needed in requirements)
-
-
-def _format_requirements(requirements: set[frozenset[str]]) -> str:
-    alternatives = [" + ".join(sorted(needed)) or "anonymous" for needed in requirements]
-    return " or ".join(sorted(alternatives))
 
 
 def _compare_servers(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
@@ -91,7 +88,7 @@ def _list_requirements(operation: Operation, source: Source) -> set[frozenset[st
     for credentials in operation.security or ((),):
         scopes: list[str] = []
         for credential in credentials:
-            scopes += (f"scope {scope}" for scope in credential.scopes)
+            scopes += (SCOPE + scope for scope in credential.scopes)
         # A credential can have several forms, such as OAuth flows. A client chooses one form of each.
         forms = [_describe_credential(credential, source) for credential in credentials]
         for chosen_forms in islice(product(*forms), _MAX_EXPANSIONS):

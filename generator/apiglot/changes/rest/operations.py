@@ -25,6 +25,7 @@ from apiglot.changes.rest.media_types import (
     pair_by_media_type,
     spell_out_media_types,
 )
+from apiglot.changes.rest.operation_ids import compare_ids, has_derived_id
 from apiglot.changes.rest.operation_urls import PLACEHOLDER, match_operations
 from apiglot.changes.rest.unread_parts import UnreadParts
 from apiglot.changes.rules import classify
@@ -104,7 +105,7 @@ def _compare_operation(
     base: Operation, revision: Operation, location: Location, models: ModelPair, encodings: EncodingComparer
 ) -> Iterator[Change]:
     """Yield the changes to one operation, with paths relative to it."""
-    if _has_derived_id(base) and _has_derived_id(revision):
+    if has_derived_id(base) and has_derived_id(revision):
         base = replace(base, id=revision.id)
     base = spell_out_media_types(base, is_handwritten=models.base.gaps.is_handwritten(base))
     revision = spell_out_media_types(revision, is_handwritten=models.revision.gaps.is_handwritten(revision))
@@ -133,11 +134,6 @@ def _compare_operation(
     if base.responses != revision.responses:
         yield from _compare_responses(base, revision, response, models)
     yield from encodings.compare(base, revision, request, response, unread.keywords)
-
-
-def _has_derived_id(operation: Operation) -> bool:
-    """Return whether the importer made up the id from the method and the path."""
-    return operation.id == f"{operation.method.lower()}{operation.path}"
 
 
 def _compare_parameters(
@@ -331,7 +327,7 @@ PARAMETER: tuple[Comparison, ...] = (
 """The attributes that a parameter adds to `Keywords`."""
 
 OPERATION: tuple[Comparison, ...] = (
-    value_row("id", "operation-id-changed"),
+    (("id",), compare_ids),
     value_row("action", "operation-action-changed"),
     value_row("kind", "operation-kind-changed"),
     (("description",), compare_descriptions),

@@ -8,10 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from apiglot.changes.change import Change
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change, Wording
 from apiglot.changes.location import Location
 from apiglot.changes.rules import classify
 from apiglot.changes.schemas.nodes import SchemaNode
+from apiglot.changes.schemas.unions import is_split
 from apiglot.model.api import Discriminator
 from apiglot.model.types import Json, OneOf, Ref
 from apiglot.model.views.idioms import read_discriminator
@@ -26,7 +29,8 @@ def compare_discriminators(location: Location) -> Iterator[Change]:
         side_with_field = old if old_field else new
         is_redundant = is_added_or_removed and _members_identify_themselves(side_with_field)
         adjustment = "implied" if is_redundant else ""
-        yield location.compare_optional("discriminator", old_field, new_field, adjustment=adjustment)
+        variant = "split" if old_field is None and is_split(old, new) and not _always_selects(old, new) else ""
+        yield location.compare_optional("discriminator", old_field, new_field, variant=variant, adjustment=adjustment)
         return
 
     old_targets, new_targets = map_values(old), map_values(new)
@@ -34,12 +38,29 @@ def compare_discriminators(location: Location) -> Iterator[Change]:
     removed = [value for value in old_targets if value not in new_targets and not _selects_subtype(value, new)]
     added = [value for value in new_targets if value not in old_targets and not _selects_subtype(value, old)]
     for value in removed:
-        yield location.compare_optional("discriminator-value", Json(value), None)
+        change = location.compare_optional("discriminator-value", Json(value), None)
+        yield _link_to_alternative(change, old_targets[value], old, other=new)
     for value in added:
         change = location.compare_optional("discriminator-value", None, Json(value))
+        change = _link_to_alternative(change, new_targets[value], new, other=old)
         # A value that replaces a removed one of the same type reaches old clients. Any other new value only may.
         is_renamed = any(old_targets[old_value] == new_targets[value] for old_value in removed)
         yield classify(change, "breaks-readers") if is_renamed and change.effect == "may-break" else change
+
+
+def _link_to_alternative(change: Change, target: str, union: SchemaNode, other: SchemaNode) -> Change:
+    """Mark the change of a value that comes or goes with its alternative, so that a report shows the two as one."""
+    has_target, other_has_target = (
+        any(target in member.names for member in _list_members(node)) for node in (union, other)
+    )
+    return replace(change, wording=Wording(follows_alternative=True)) if has_target and not other_has_target else change
+
+
+def _always_selects(whole: SchemaNode, union: SchemaNode) -> bool:
+    """Return whether each object that was valid before a split has a value by which the union selects a subtype."""
+    field = _find_field(union) or ""
+    values = _list_enum_values(whole, field)
+    return bool(values) and whole.fields[field].required and map_values(union).keys() >= set(values)
 
 
 def map_values(node: SchemaNode) -> dict[str, str]:

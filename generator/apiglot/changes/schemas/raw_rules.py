@@ -37,6 +37,7 @@ _SIBLINGS = (
 """Keywords whose meaning depends on each other."""
 _STEPS = 2_000
 _ENOUGH_WITNESSES = 8
+_SAMPLES_PER_OPTION = 40
 _CONSTRAINTS = ("bound-", "enum-added", "pattern-added", "schema-rule-", "one-of-", "field-became-", "type-changed")
 _GUARANTEES = frozenset({"type", "required", "dependentRequired", "dependencies"})
 """The keywords that a reader relies on. Other limits only surprise a client that validates responses."""
@@ -143,6 +144,18 @@ def _iter_valid_values(source: SchemaNode, target: SchemaNode, rules: Iterable[J
             if Json(value) not in seen and is_valid(accepting, value):
                 yield value
             seen.add(Json(value))
+
+
+def find_ambiguous_value(source: SchemaNode, options: list[SchemaNode]) -> Json | None:
+    """Return an object that `source` accepts and that fits several of the options, or None if no sample does."""
+    with suppress(RecursionError, UndecidedError):
+        for option in options:
+            for value in islice(_iter_valid_values(source, option, ()), _SAMPLES_PER_OPTION):
+                # Clients of the old schema send only the fields that it has.
+                is_old_request = isinstance(value, dict) and value.keys() <= source.fields.keys()
+                if is_old_request and sum(is_valid(_convert(other).json, value) for other in options) > 1:
+                    return Json(value)
+    return None
 
 
 def doubt_unproven_breaks(changes: Iterable[Change], location: Location) -> list[Change]:

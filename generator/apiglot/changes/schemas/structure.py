@@ -9,20 +9,25 @@ reverse is `narrowed`.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from itertools import chain
 from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.changes.change import Change
+from apiglot.changes.change import Change, Wording, severity_order
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
-from apiglot.changes.rules import TEXT_RULES
+from apiglot.changes.replacements import split_replacement
+from apiglot.changes.rules import TEXT_RULES, format_change
 from apiglot.changes.schemas.constraints import KEYWORD_COMPARISONS
 from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
+from apiglot.changes.schemas.matching import AlternativeMatch, becomes_choice
 from apiglot.changes.schemas.nodes import INTEGER_LIMITS, SchemaNode
 from apiglot.changes.schemas.raw_rules import doubt_unproven_breaks
 from apiglot.changes.schemas.summaries import summarize_differences
+from apiglot.changes.schemas.unions import is_split, list_field_owners
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
+from apiglot.changes.wording import format_type, reword_types
 from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.schema.formats import matches_format
@@ -82,7 +87,9 @@ def _with_own_texts(keywords: Keywords, definition: Definition) -> Keywords:
 class SchemaComparer:
     """Compares the schemas of a location. It remembers the pairs of types it has entered, which ends recursion."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, explains: bool = True) -> None:
+        self._explains = explains
+        """Whether a changed union gets a reason. Finding it takes another comparer, which must not do so in turn."""
         self._changes_by_pair: dict[object, list[Change]] = {}
         self._depth = 0
         """The number of named types that the comparison is inside."""
@@ -97,6 +104,8 @@ class SchemaComparer:
             location = _locate_field(owner, name)
             if base and revision:
                 yield from self.compare_values(base, revision, location, FIELD)
+            elif owners := list_field_owners(owner.context.new if base else owner.context.old, name):
+                yield from self._compare_shared_field(name, owner, owners)
             elif base:
                 change = location.compare_optional("field", base.type, None)
                 sunset = location.context.old.keywords.sunset
@@ -104,6 +113,20 @@ class SchemaComparer:
             elif revision:
                 variant = "required" if revision.required else ""
                 yield location.compare_optional("field", None, revision.type, variant=variant)
+
+    def _compare_shared_field(self, name: str, owner: Location, alternatives: list[SchemaNode]) -> list[Change]:
+        """Compare a field that one side declares once with its copies in all alternatives of the other side."""
+        old, new = owner.context.old, owner.context.new
+        changes = []
+        for alternative in alternatives:
+            before, after = (old, alternative) if name in old.fields else (alternative, new)
+            location = _locate_field(owner.with_schemas(before, after), name)
+            changes.append(self.compare_values(before.fields[name], after.fields[name], location, FIELD))
+        if is_split(old, new) or is_split(new, old):
+            # The change of the type judges each alternative as a whole. Only a text that all of them changed is left.
+            texts = [change for change in changes[0] if change.rule in TEXT_RULES]
+            return [text for text in texts if all(text in others for others in changes)]
+        return list({change.fingerprint: change for change in chain(*changes)}.values())
 
     def compare_values(
         self, base: Any, revision: Any, location: Location, rows: tuple[Comparison, ...]
@@ -143,7 +166,8 @@ class SchemaComparer:
         is_outermost_type = self._depth == 0
         if summary.differences and is_outermost_type:
             # The remembered differences have the path of the first field with this type, so compare it afresh.
-            at_this_path = [change for change in SchemaComparer().compare_structure(location) if change not in reported]
+            comparer = SchemaComparer(explains=self._explains)
+            at_this_path = [change for change in comparer.compare_structure(location) if change not in reported]
             fresh_summary = summarize_differences(location, base="", revision="", differences=at_this_path)
             summary = replace(summary, differences=fresh_summary.differences)
         return [*reported, *in_discriminators, summary]
@@ -185,7 +209,7 @@ class SchemaComparer:
             *self._compare_types(location),
             *compare_records(old.inline_keywords(), new.inline_keywords(), location, KEYWORD_COMPARISONS),
         ]
-        if location.direction == "request" and _becomes_choice(location):
+        if location.direction == "request" and becomes_choice(location):
             differences = [change for change in differences if change.rule not in _LOST_LIMITS]
         return doubt_unproven_breaks(filter(_is_structural, differences), location)
 
@@ -234,23 +258,30 @@ class SchemaComparer:
         return all(change.effect == "compatible" for change in self.compare_structure(location))
 
     def _compare_alternatives(self, location: Location) -> list[Change]:
-        """Compare two choices of types. An old option is kept if some new option accepts its values."""
-        old_options = _list_alternatives(location.context.old)
-        new_options = _list_alternatives(location.context.new)
-        # The limits of a single value may have moved into its alternative.
-        old_with_limits = [location.context.old] if _becomes_choice(location) else []
-        matched_old, matched_new = set(), set()
-        for old_index, old in enumerate(old_options):
-            for new_index, new in enumerate(new_options):
-                comparisons = (location.with_schemas(schema, new) for schema in (old, *old_with_limits))
-                if old.declared_type == new.declared_type or any(map(self._is_compatible, comparisons)):
-                    matched_old.add(old_index)
-                    matched_new.add(new_index)
-        return _describe_relation(
-            location,
-            keeps_old_values=len(matched_old) == len(old_options),
-            adds_no_values=not old_options or len(matched_new) == len(new_options),
-        )
+        """Compare two choices of types, and say why an alternative that resembles an old one does not replace it."""
+        match = AlternativeMatch(location, self.compare_structure)
+        keeps_old_values = not match.lost and match.ambiguous is None
+        changes = _describe_relation(location, keeps_old_values=keeps_old_values, adds_no_values=not match.unknown)
+        if not (changes and self._explains) or changes[0].effect == "compatible":
+            return changes
+        return [replace(changes[0], wording=Wording(reason=_explain_mismatch(match)))]
+
+
+def _explain_mismatch(match: AlternativeMatch) -> str:
+    """Return the most severe difference between the closest alternatives: `Sliced.grams was removed`."""
+    if match.ambiguous is not None:
+        return f"{match.ambiguous} fits several alternatives, and oneOf allows only one"
+    pair = match.find_closest_pair()
+    if pair is None:
+        return ""
+    old, new, location = pair
+    definitions = old.whole.definitions, new.whole.definitions
+    label = format_type(new.written.declared_type, new.written.definitions)
+    # Remembered differences have the label of the first place with these types, so compare them afresh.
+    location = replace(location.with_schemas(old.whole, new.whole), label=label, field="")
+    differences = SchemaComparer(explains=False).compare_structure(location)
+    parts = [part for difference in differences for part in split_replacement(difference)]
+    return format_change(reword_types(min(parts, key=severity_order), *definitions)) if parts else ""
 
 
 def _locate_field(owner: Location, name: str) -> Location:
@@ -278,20 +309,6 @@ def _get_written_type(record: Keywords | None, node: SchemaNode) -> Type:
 
 def _is_structural(change: Change) -> bool:
     return change.level not in ("note", "hidden") and change.variant != "same-shape"
-
-
-def _becomes_choice(location: Location) -> bool:
-    old, new = location.context.old, location.context.new
-    return isinstance(new.type, OneOf) and not isinstance(old.type, OneOf | IntOrString)
-
-
-def _list_alternatives(node: SchemaNode) -> list[SchemaNode]:
-    match node.type:
-        case OneOf(options):
-            return [SchemaNode(option, None, node.definitions) for option in options]
-        case IntOrString():
-            return [SchemaNode(Scalar(name), None, node.definitions) for name in ("integer", "string")]
-    return [SchemaNode(node.declared_type, None, node.definitions)]
 
 
 def _includes(outer: SchemaNode, inner: SchemaNode, *, is_crd: bool) -> bool:

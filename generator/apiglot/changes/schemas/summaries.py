@@ -33,7 +33,7 @@ def summarize_differences(location: Location, base: str, revision: str, differen
     if not location.context.is_crd:  # A CRD's types have no names.
         change = replace(change, differences=_flatten(inside, location))
     if is_summary_itself:
-        return classify(replace(change, variant=worst.variant), worst.adjustment)
+        return classify(replace(change, variant=worst.variant, wording=worst.wording), worst.adjustment)
 
     variant = "compatible" if worst.effect == "compatible" else ""
     change = replace(change, variant=variant, detail=worst.detail or _describe_from_field(worst, location))

@@ -105,7 +105,7 @@ def _convert_changes(changes: tuple[Change, ...]) -> Iterator[ReleaseChange]:
     """Yield the changes that readers should see, in report order."""
     for section in group_sections(changes):
         for entry in section.entries:
-            for change in (entry.change, *entry.also):
+            for change in (entry.change, *entry.also, *entry.aspects):
                 if change.level != "hidden" and change.adjustment != "under-overlay":
                     yield _convert_change(change)
 

@@ -1,0 +1,62 @@
+"""Say how two security requirements differ, without what they have in common.
+
+From "key, or OAuth with the scope read" to "key, or OAuth with the scopes read and orders", the sentence is
+"Authentication with `oauth2` now also needs `scope orders`".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from apiglot.changes.change import Wording
+
+Requirement = frozenset[str]
+"""One way to get access: descriptions of credentials, and scopes such as `scope read`."""
+SCOPE = "scope "
+
+
+def format_requirements(requirements: Iterable[Requirement]) -> str:
+    """Return `a + b or c`. Fingerprints depend on this text."""
+    alternatives = [" + ".join(sorted(needed)) or "anonymous" for needed in requirements]
+    return " or ".join(sorted(alternatives))
+
+
+def describe_difference(old: set[Requirement], new: set[Requirement]) -> Wording:
+    """Return the wording of a change between two sets of alternatives."""
+    lost, gained = old - new, new - old
+    # The URLs of a flow matter only if they tell two credentials apart.
+    parts = frozenset().union(*old, *new)
+    if len(_drop_urls(parts)) == len(parts):
+        lost, gained = set(map(_drop_urls, lost)), set(map(_drop_urls, gained))
+
+    if not (lost and gained):
+        base, revision = format_requirements(lost), format_requirements(gained)
+        ending = "no longer accepts {base}" if lost else "now also accepts {revision}"
+        return Wording(sentence=f"Authentication {ending}", base=base, revision=revision)
+    return _describe_edit(lost, gained) or Wording(base=format_requirements(lost), revision=format_requirements(gained))
+
+
+def _describe_edit(lost: set[Requirement], gained: set[Requirement]) -> Wording | None:
+    """Describe alternatives that all lost and gained the same parts, as the flows of one OAuth scheme do."""
+    removed = frozenset.union(*lost) - frozenset.union(*gained)
+    added = frozenset.union(*gained) - frozenset.union(*lost)
+    kept = {needed - removed for needed in lost}
+    is_same_edit = {needed | removed for needed in kept} == lost and {needed | added for needed in kept} == gained
+    credentials = {frozenset(part for part in needed if not part.startswith(SCOPE)) for needed in kept}
+    if not is_same_edit or not all(credentials):
+        return None
+    if removed and added:
+        ending = "now needs {revision} instead of {base}"
+    else:
+        ending = "now also needs {revision}" if added else "no longer needs {base}"
+    return Wording(
+        sentence="Authentication with {type} " + ending,
+        type=format_requirements(credentials),
+        base=" + ".join(sorted(removed)),
+        revision=" + ".join(sorted(added)),
+    )
+
+
+def _drop_urls(requirement: Requirement) -> Requirement:
+    """Keep only the type and the flow of an OAuth credential. A scope can be a URL too, and stays."""
+    return frozenset(" ".join(part.split()[:2]) if part.startswith("oauth2 ") else part for part in requirement)

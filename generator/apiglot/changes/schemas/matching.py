@@ -1,0 +1,134 @@
+"""Match the alternatives of two unions. A type that is no union counts as its own only alternative.
+
+An old alternative is kept if a new one accepts its values, and a new one is known if an old one describes its values.
+From `oneOf(string, boolean)` to `oneOf(string, number)`, `boolean` is lost and `number` is unknown.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable
+from itertools import product
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.location import Location
+from apiglot.changes.schemas.nodes import SchemaNode
+from apiglot.changes.schemas.raw_rules import find_ambiguous_value
+from apiglot.changes.schemas.unions import add_union_fields, is_split, iter_cases, list_alternatives, list_enum
+from apiglot.model.types import IntOrString, Json, OneOf
+
+Compare = Callable[[Location], list[Change]]
+"""Returns the differences between the two schemas of a location."""
+
+
+class Alternative(NamedTuple):
+    """One alternative of a union."""
+
+    written: SchemaNode
+    whole: SchemaNode
+    """With the fields beside the `oneOf`, if the other side is a single object."""
+
+
+def becomes_choice(location: Location) -> bool:
+    """Return whether a single type becomes a union."""
+    old, new = location.context.old, location.context.new
+    return isinstance(new.type, OneOf) and not isinstance(old.type, OneOf | IntOrString)
+
+
+class AlternativeMatch:
+    """The alternatives of a location that have no counterpart.
+
+    Attributes:
+        lost: The old alternatives whose values are not all accepted any more.
+        unknown: The new alternatives with values that no old one had.
+        ambiguous: An old request that now fits several alternatives of a `oneOf`, and is refused for that.
+    """
+
+    def __init__(self, location: Location, compare: Compare) -> None:
+        self._location = location
+        self._compare = compare
+        old, new = location.context.old, location.context.new
+        self._old, self._new = _expand(old, other=new), _expand(new, other=old)
+        self._split: list[Alternative] = list(self._old) if is_split(old, new) else []
+        """The old alternatives whose values several new ones share."""
+        # A subtype with one more required field is safe to read, while its sibling keeps the old requests valid.
+        self._sent = self._received = location
+        if location.direction == "both":
+            self._sent = replace(location, direction="request")
+            self._received = replace(location, direction="response")
+
+        self.lost = [option for option in self._old if not self._is_kept(option)]
+        self.unknown = [option for option in self._new if self._old and not self._is_known(option)]
+        self.ambiguous = None if self.lost else self._find_ambiguous_request()
+
+    def find_closest_pair(self) -> tuple[Alternative, Alternative, Location] | None:
+        """Return the most similar old and new alternative of which one breaks clients, and the direction that does."""
+        shared = {option.written.declared_type for option in self._old}
+        shared &= {option.written.declared_type for option in self._new}
+        candidates = []
+        if self._location.direction != "response":
+            candidates += [(old, new, self._sent) for old, new in product(self.lost, self._new)]
+        if self._location.direction != "request":
+            candidates += [(old, new, self._received) for old, new in product(self._old, self.unknown)]
+
+        distances = []
+        for old, new, location in candidates:
+            is_unchanged = not shared.isdisjoint((old.written.declared_type, new.written.declared_type))
+            if not is_unchanged and _are_alike(old.whole, new.whole):
+                differences = self._compare(location.with_schemas(old.whole, new.whole))
+                distances.append((sum(change.effect != "compatible" for change in differences), (old, new, location)))
+        return min(distances, key=lambda pair: pair[0])[1] if distances else None
+
+    def _is_kept(self, old: Alternative) -> bool:
+        if any(old.whole.declared_type == new.whole.declared_type for new in self._new):
+            return True
+        if any(self._fits(old, new, self._sent) for new in self._new):
+            return True
+        # The values of an enum may be divided among the subtypes.
+        accepted: defaultdict[str, set[Json]] = defaultdict(set)
+        for new in self._new:
+            for name, values, case in iter_cases(old.whole, new.whole):
+                if self._is_compatible(self._sent.with_schemas(case, new.whole)):
+                    accepted[name] |= values
+        is_divided = any(values == list_enum(old.whole, name) for name, values in accepted.items())
+        if is_divided and old not in self._split:
+            self._split.append(old)
+        return is_divided
+
+    def _is_known(self, new: Alternative) -> bool:
+        if any(old.whole.declared_type == new.whole.declared_type for old in self._old):
+            return True
+        return any(self._fits(old, new, self._received) for old in self._old)
+
+    def _fits(self, old: Alternative, new: Alternative, location: Location) -> bool:
+        # The limits of a single value may have moved into its alternative.
+        schemas = [old.whole, location.context.old] if becomes_choice(location) else [old.whole]
+        return any(self._is_compatible(location.with_schemas(schema, new.whole)) for schema in schemas)
+
+    def _is_compatible(self, location: Location) -> bool:
+        return all(change.effect == "compatible" for change in self._compare(location))
+
+    def _find_ambiguous_request(self) -> Json | None:
+        union = self._location.context.new
+        is_any_of = any(layer.any_of for layer in union.layers)
+        # A discriminator selects one alternative, however many fit.
+        if self._sent.direction != "request" or is_any_of or union.keywords.discriminator:
+            return None
+        options = [option.whole for option in self._new]
+        values = (find_ambiguous_value(old.whole, options) for old in self._split)
+        return next((value for value in values if value is not None), None)
+
+
+def _expand(node: SchemaNode, other: SchemaNode) -> list[Alternative]:
+    options = list_alternatives(node)
+    if is_split(other, node):
+        return [Alternative(option, add_union_fields(option, node)) for option in options]
+    return [Alternative(option, option) for option in options]
+
+
+def _are_alike(old: SchemaNode, new: SchemaNode) -> bool:
+    """Return whether two schemas are both lists, both strings and so on, so that their differences say something."""
+    return type(old.type) is type(new.type) and old.scalar == new.scalar

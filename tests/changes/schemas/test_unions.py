@@ -1,0 +1,89 @@
+"""An object that is split into subtypes, and the reverse."""
+
+import pytest
+from apiglot.changes.diff import find_changes
+
+from tests.changes.test_verdicts import parse_table, schema, worst_effect
+from tests.sources.build import api, document
+
+TYPES = """
+    Base: {properties: {name: STR, grams: INT}, required: [name]},
+    Plain: {allOf: [@Base]},
+    Whole: {allOf: [@Base, {required: [cut], properties: {cut: {enum: [whole]}}}]},
+    Sliced: {allOf: [@Base, {required: [cut], properties: {cut: {enum: [sliced]}}}]},
+    Either: {oneOf: [@Whole, @Sliced]},
+    Crumb: {required: [name, cut], properties: {name: STR, cut: {enum: [crumb]}}},
+    Vague: {required: [name, cut], properties: {name: STR, grams: STR, cut: {enum: [vague]}}},
+    Rye: {required: [flour], properties: {flour: {type: string, enum: [rye]}}},
+    Wheat: {required: [flour], properties: {flour: {type: string, enum: [wheat]}}}
+"""
+SHORTHANDS = {
+    "LOAF": "properties: {name: STR, grams: INT}, required: [name]",
+    "FLOUR": "required: [flour], properties: {flour: {type: string, enum: [rye, wheat]}}",
+    "BY": "discriminator: {propertyName:",
+}
+SPLITS = """
+LOAF | oneOf: [@Whole, @Sliced] | breaking | compatible
+LOAF | oneOf: [@Plain, @Sliced] | compatible | compatible
+LOAF | anyOf: [@Plain, @Vague] | compatible | breaking
+LOAF | oneOf: [@Plain, STR] | compatible | breaking
+LOAF | oneOf: [INT, STR] | breaking | breaking
+LOAF | anyOf: [@Plain, @Either] | compatible | compatible
+LOAF | anyOf: [@Plain, @Crumb] | breaking | breaking
+LOAF | anyOf: [@Plain, @Sliced], BY cut} | breaking | compatible
+LOAF | oneOf: [@Whole, @Sliced], BY cut} | breaking | compatible
+LOAF | oneOf: [@Plain, @Base] | breaking | compatible
+LOAF | anyOf: [@Plain, @Base] | compatible | compatible
+LOAF | LOAF, oneOf: [properties: {a: STR}, {properties: {b: STR}, required: [b]}] | compatible | compatible
+FLOUR | oneOf: [@Rye, @Wheat] | compatible | compatible
+FLOUR | oneOf: [@Rye, @Wheat], BY flour, mapping: {rye: Rye, wheat: Wheat}} | compatible | compatible
+FLOUR | oneOf: [@Rye, @Whole] | breaking | breaking
+anyOf: [@Plain, @Base] | LOAF | compatible | compatible
+oneOf: [@Whole, @Sliced] | LOAF | breaking | breaking
+properties: {grams: INT}, oneOf: [@Whole, @Sliced] | oneOf: [@Whole, @Sliced] | compatible | compatible
+properties: {grams: INT}, oneOf: [@Whole, @Vague] | oneOf: [@Whole, @Vague] | breaking | breaking
+"""
+
+
+def build(loaf, direction):
+    source = f"{TYPES}, Loaf: {{{loaf}}}"
+    for shorthand, text in SHORTHANDS.items():
+        source = source.replace(shorthand, text)
+    for name in ("Base", "Plain", "Whole", "Sliced", "Either", "Crumb", "Vague", "Rye", "Wheat", "Loaf"):
+        source = source.replace(f"@{name}", f"{{$ref: '#/components/schemas/{name}'}}")
+    message = {"description": "OK", "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Loaf"}}}}
+    operation = {} if direction == "response" else {"requestBody": message}
+    operation |= {} if direction == "request" else {"responses": {"200": message}}
+    paths = {"/loaves": {"post": operation}}
+    return api(document({"openapi": "3.1.0", "paths": paths, "components": {"schemas": schema(source)}}))
+
+
+def compare(old, new, direction):
+    return list(find_changes(build(old, direction), build(new, direction)))
+
+
+@pytest.mark.parametrize(("old", "new", "in_request", "in_response"), parse_table(SPLITS))
+def test_a_split_in_each_direction(old, new, in_request, in_response):
+    in_both = "breaking" if "breaking" in (in_request, in_response) else "compatible"
+
+    effects = [worst_effect(compare(old, new, direction)) for direction in ("request", "response", "both")]
+
+    assert [in_request, in_response, in_both] == effects
+
+
+def test_only_the_field_that_a_subtype_lacks_is_removed():
+    changes = compare("LOAF", "oneOf: [@Whole, @Crumb]", "response")
+
+    assert ["Loaf.grams"] == [change.path for change in changes if change.rule == "field-removed"]
+
+
+def test_a_description_that_all_subtypes_changed_is_reported():
+    changes = compare(
+        "properties: {name: {type: string, description: Its name.}}", "oneOf: [@Whole, @Sliced]", "response"
+    )
+
+    assert ["Loaf.name"] == [change.path for change in changes if change.rule == "description-changed"]
+
+
+def test_a_union_that_is_its_own_alternative_is_compared_to_the_end():
+    assert "compatible" == worst_effect(compare("LOAF", "anyOf: [@Plain, @Loaf]", "both"))
