@@ -1,8 +1,14 @@
 """The comment and the job summary stay within GitHub's limits, and added pages share the room."""
 
+import re
+from itertools import pairwise
+
+import pytest
+from apiglot.changes.change import Change
 from apiglot.changes.pages import AddedPage, AddedPassage, PageChange, PageDiff, TextRun
 from apiglot.changes.reports.content import Report
 from apiglot.changes.reports.markdown import COMMENT_LIMIT, render_github, render_markdown
+from msgspec.structs import replace
 
 
 def report_added_pages(**paragraphs):
@@ -34,3 +40,42 @@ def test_the_text_of_an_added_page_is_no_markup():
     block = comment.partition("<code>Lamp</code></summary>\n\n")[2].partition("\n\n")[0].splitlines()
     assert [line[:4] for line in block] == ["    "] * 3
     assert not block[2].lstrip().startswith("::")
+
+
+def list_changes(rule, level, count):
+    names = [f"{rule}{number}" for number in range(count)]
+    return [Change(rule=rule, level=level, type=name, page=name, path=name, label=name) for name in names]
+
+
+IN_ORDER = {"operation-added": "info", "field-added": "info", "description-changed": "note", "definition-added": "info"}
+
+
+@pytest.mark.parametrize("limit", range(2_000, 14_000, 1_500))
+def test_room_goes_to_operations_fields_texts_types_and_pages_in_turn(limit):
+    changes = [change for rule in sorted(IN_ORDER) for change in list_changes(rule, IN_ORDER[rule], 20)]
+    report = replace(report_added_pages(Lamp=["It gives light."] * 20), changes=tuple(changes))
+
+    comment = render_markdown(report, limit=limit)
+
+    shown = [*(comment.count(f"(`{rule}` ") for rule in IN_ORDER), comment.count("It gives light.")]
+    assert len(comment) <= limit
+    assert all(earlier == 20 or not later for earlier, later in pairwise(shown))
+    assert (shown[3] < 20) == bool(re.search(rf"Left out.* {20 - shown[3]} new types?, 1 added page\.", comment))
+
+
+def test_acknowledgements_that_do_not_fit_leave_their_room_to_new_operations():
+    errors = [replace(change, type="a", base="string") for change in list_changes("field-removed", "error", 200)]
+    report = Report(base="a", revision="b", changes=(*errors, *list_changes("operation-added", "info", 9)))
+
+    comment = render_markdown(report, limit=5_000)
+
+    assert 9 == comment.count("(`operation-added` ")
+    assert "Left out to fit the size limit: 1 block of acknowledgements." in comment
+
+
+def test_many_short_pages_are_all_shown_if_they_fit():
+    comment = render_markdown(
+        report_added_pages(**{f"Lamp{n}": ["It gives light."] for n in range(99)}, Z=["a"] * 99_000)
+    )
+
+    assert 99 == comment.count("It gives light.")

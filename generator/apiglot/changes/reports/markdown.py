@@ -2,8 +2,8 @@
 
 API text appears only in code spans, code blocks or escaped HTML, so it cannot inject markup, mentions or links.
 
-GitHub limits the size of a comment. The report is therefore built as collapsible `_Part`s, which `_fit` fills greedily
-in order of importance: errors first, notes last. A last line counts the items that did not fit.
+GitHub limits the size of a comment, so the report is built as collapsible parts. They get room in the order in which a
+reviewer needs them: errors and warnings, operations and fields, changed texts, and last new types and pages.
 """
 
 from __future__ import annotations
@@ -11,10 +11,7 @@ from __future__ import annotations
 import re
 import textwrap
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
-from itertools import accumulate
-from typing import NamedTuple
+from collections.abc import Iterator, Sequence
 
 from apiglot.changes.change import LEVELS, Change, Level
 from apiglot.changes.notices import NOTICE_TITLES
@@ -46,7 +43,8 @@ from apiglot.changes.reports.content import (
     split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
-from apiglot.changes.reports.new_pages import NewPage, list_new_pages, share_room
+from apiglot.changes.reports.fitting import Item, Measure, Part, Room
+from apiglot.changes.reports.new_pages import NewPage, list_new_pages
 from apiglot.changes.reports.page_annotations import list_page_annotations
 from apiglot.changes.reports.pages import (
     PageList,
@@ -54,7 +52,7 @@ from apiglot.changes.reports.pages import (
     list_page_problems,
     render_pages_table,
 )
-from apiglot.changes.reports.sentences import describe_entry, extract_changed_sentences
+from apiglot.changes.reports.sentences import describe_entry, excerpt_changed_text
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.output import (
@@ -84,70 +82,10 @@ _LISTED_MEMBERS = 10
 _LISTED_OPERATIONS = 20
 _NAMED_MESSAGES = 10
 _PAGE_WIDTH = 100
-_SHORTEST_EXCERPT = 2000
-"""The least room that is worth giving to one of many added pages."""
 _RESERVE = 400
 """The room kept free for the line that says what was left out."""
-_FRAME_SIZE = len("<details open><summary></summary></details>") + 8
-"""The size of the element around a part, with its line breaks."""
-_Measure = Callable[[str], int]
-"""Returns the size of a text in the unit of a limit."""
-
-
-class _Item(NamedTuple):
-    """A list item or block of the report."""
-
-    text: str
-    heading: str = ""
-    """Printed above the first of the items that share it."""
-    counterexample: str = ""
-
-
-@dataclass
-class _Part:
-    """A part of the report, and how much of it fits."""
-
-    title: str
-    noun: str
-    """What an item is called when some are left out."""
-    items: list[_Item]
-    is_open: bool = False
-    shown_items: int = 0
-    shown_counterexamples: int = 0
-
-    def measure_items(self, measure: _Measure) -> Iterator[int]:
-        """Yield the size that each item adds."""
-        for position, item in enumerate(self.items):
-            size = measure(self._format_heading(position) + item.text) + len("\n")
-            if position == 0:
-                size += measure(self.title) + _FRAME_SIZE
-            yield size
-
-    def measure_counterexamples(self, measure: _Measure) -> Iterator[int]:
-        """Yield the size that each counterexample adds."""
-        return (measure(item.counterexample) for item in self.items if item.counterexample)
-
-    def render(self) -> Iterator[str]:
-        """Yield the lines of what fits."""
-        if not self.shown_items:
-            return
-        yield from (f"<details{' open' if self.is_open else ''}><summary>{self.title}</summary>", "")
-        counterexamples_left = self.shown_counterexamples
-        for position, item in enumerate(self.items[: self.shown_items]):
-            text = self._format_heading(position) + item.text
-            if item.counterexample and counterexamples_left:
-                text += item.counterexample
-                counterexamples_left -= 1
-            yield text
-        yield from ("", "</details>")
-
-    def _format_heading(self, position: int) -> str:
-        heading = self.items[position].heading
-        is_repeated = position > 0 and heading == self.items[position - 1].heading
-        if not heading or is_repeated:
-            return ""
-        blank_line = "\n" if position > 0 else ""
-        return f"{blank_line}**{code_span(heading)}**\n\n"
+_OWN_PARTS = {"operation-added": "new operation", "definition-removed": "removed type", "definition-added": "new type"}
+"""The infos that are more important than the others, or less: a type matters only through what uses it."""
 
 
 def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: int = COMMENT_LIMIT) -> str:
@@ -162,7 +100,7 @@ def _count_bytes(text: str) -> int:
     return len(text.encode(errors="replace"))
 
 
-def _render_within(report: Report, where: Locator, limit: int, measure: _Measure) -> str:
+def _render_within(report: Report, where: Locator, limit: int, measure: Measure) -> str:
     """Build all parts, decide how many items of each fit in `limit`, and render those."""
     head = list(_render_head(report))
     tables = [*_render_table(report), *render_pages_table(report.pages), *_render_translation_table(report)]
@@ -170,7 +108,8 @@ def _render_within(report: Report, where: Locator, limit: int, measure: _Measure
     errors = _list_level(urgent, "error", where)
     breaks = _list_tolerated_breaks(urgent, where)
     warnings = _list_level(others, "warning", where)
-    infos = _list_level(others, "info", where)
+    new_operations, removed_types, new_types = (_list_rule(others, rule, where) for rule in _OWN_PARTS)
+    infos = _list_other_infos(others, where)
     notes = _list_level(others, "note", where)
     acknowledgement_offer = _offer_acknowledgements(report)
     api_omissions = _list_not_compared(report)
@@ -183,76 +122,43 @@ def _render_within(report: Report, where: Locator, limit: int, measure: _Measure
     impacts = None if pages.translations else report.translations
     messages = _list_messages(impacts or ())
 
-    room = limit - _RESERVE - measure("\n".join([*head, *tables, *footer]))
-    # These two lists give the priority for space. The order on the page is that of `lines`.
-    major = [errors, problems, breaks, api_omissions, page_omissions, warnings, acknowledgement_offer]
-    minor = [*details, accepted, messages, infos, notes]
     new_pages = [_convert_new_page(page) for page in list_new_pages(pages)]
-    # The text of new pages may take a third of the room from the minor parts, and whatever those leave.
-    new_pages_size = sum(sum(part.measure_items(measure)) for part in new_pages)
-    reserved = min(new_pages_size, max(room, 0) // 3)
-    left_out, room_left = _fit(major, minor, room, reserved, measure)
-    left_out += _fit_new_pages(new_pages, room_left, measure)
+
+    room = Room(limit - _RESERVE - measure("\n".join([*head, *tables, *footer])), measure)
+    room.fill(errors, problems, breaks, api_omissions, page_omissions, warnings)
+    room.fill_or_skip(acknowledgement_offer)
+    # `details` and `messages` have a few items at most, so they come before the notes, which can fill any room.
+    for part in (new_operations, infos, *details, messages, notes, accepted, removed_types, new_types):
+        room.fill(part)
+    room.share(new_pages)
 
     lines = [*head, *_render_parts(errors, breaks, problems, acknowledgement_offer), "", *tables]
-    lines += _render_parts(warnings, api_omissions, page_omissions, infos, notes, *details, messages, accepted)
-    lines += _render_parts(*new_pages)
+    lines += _render_parts(warnings, api_omissions, page_omissions, new_operations, infos)
+    lines += _render_parts(notes, *details, messages, accepted, removed_types, new_types, *new_pages)
     lines += ["", *footer]
-    if left_out:
+    if left_out := room.count_missing():
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
     if not report.has_news:
         lines += ["", NO_NEWS]
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).rstrip("\n") + "\n"
 
 
-def _render_parts(*parts: _Part) -> list[str]:
+def _render_parts(*parts: Part) -> list[str]:
     return [line for part in parts for line in part.render()]
 
 
-def _convert_lists(lists: list[PageList]) -> list[_Part]:
+def _convert_lists(lists: list[PageList]) -> list[Part]:
     return [
-        _Part(page_list.title, page_list.noun, list(map(_Item, page_list.lines)), page_list.is_open)
+        Part(page_list.title, page_list.noun, list(map(Item, page_list.lines)), page_list.is_open)
         for page_list in lists
     ]
 
 
-def _fit(major: list[_Part], minor: list[_Part], room: int, reserved: int, measure: _Measure) -> tuple[list[str], int]:
-    """Give room to the major parts, their counterexamples and the minor parts in turn.
-
-    This sets `shown_items` and `shown_counterexamples` of each part, without which a part renders nothing.
-    Once something does not fit, nothing after it is shown. The minor parts leave `reserved` free.
-
-    Returns:
-        What is left out, and the remaining room.
-    """
-    missing: Counter[str] = Counter()
-
-    def take(sizes: Iterator[int], noun: str, floor: int) -> int:
-        """Return how many of the items fit without bringing the room below `floor`. Count the others as missing."""
-        nonlocal room
-        taken = 0
-        for size in sizes:
-            is_full = bool(missing)
-            if is_full or room - size < floor:
-                missing[noun] += 1
-            else:
-                room -= size
-                taken += 1
-        return taken
-
-    for parts, floor in ((major, 0), (minor, reserved)):
-        for part in parts:
-            part.shown_items = take(part.measure_items(measure), part.noun, floor)
-        for part in parts:
-            part.shown_counterexamples = take(part.measure_counterexamples(measure), "counterexample", floor)
-    return [format_count(number, noun) for noun, number in missing.items()], room
-
-
-def _convert_new_page(new_page: NewPage) -> _Part:
+def _convert_new_page(new_page: NewPage) -> Part:
     """Return the text of an added page. Each line is indented, so all are one code block that no text can close."""
     title = f"Added page: {html_code(truncate_middle(new_page.page.title))}"
-    items = [_Item(f"    {row}") for line in new_page.lines for row in _wrap_line(line)]
-    return _Part(title, "line", items)
+    items = [Item(f"    {row}") for line in new_page.lines for row in _wrap_line(line)]
+    return Part(title, "line", items)
 
 
 def _wrap_line(line: str) -> list[str]:
@@ -261,21 +167,6 @@ def _wrap_line(line: str) -> list[str]:
     # Sanitized after wrapping, since a row that starts with `::` would be a workflow command.
     rows = textwrap.wrap(line, _PAGE_WIDTH - len(indent), break_long_words=False, break_on_hyphens=False)
     return [indent + sanitize_value(row) for row in rows]
-
-
-def _fit_new_pages(parts: list[_Part], room: int, measure: _Measure) -> list[str]:
-    """Set `shown_items` of each added page to fill a fair share of the room. Return what is left out."""
-    sizes = [list(part.measure_items(measure)) for part in parts]
-    totals = [sum(item_sizes) for item_sizes in sizes]
-    if sum(totals) > room:
-        # Later pages get no share, so that the first ones get enough to read.
-        max_pages = max(room // _SHORTEST_EXCERPT, 1)
-        totals = totals[:max_pages]
-    for part, item_sizes, share in zip(parts, sizes, share_room(totals, room), strict=False):
-        fitting = [used for used in accumulate(item_sizes) if used <= share]
-        part.shown_items = len(fitting)
-    missing = sum(len(part.items) - part.shown_items for part in parts)
-    return [f"{format_count(missing, 'line')} of added pages"] if missing else []
 
 
 def _render_head(report: Report) -> Iterator[str]:
@@ -305,21 +196,39 @@ def _render_table(report: Report) -> Iterator[str]:
     yield ""
 
 
-def _list_level(changes: Sequence[Change], level: Level, where: Locator) -> _Part:
+def _list_level(changes: Sequence[Change], level: Level, where: Locator) -> Part:
     items = _list_entries([change for change in select_level(changes, level) if not has_no_effect(change)], where)
     is_open = level == "error" or len(items) <= _OPEN_UP_TO
-    return _Part(format_count(len(items), level), level, items, is_open)
+    return Part(format_count(len(items), level), level, items, is_open)
 
 
-def _list_tolerated_breaks(urgent: Sequence[Change], where: Locator) -> _Part:
+def _list_rule(changes: Sequence[Change], rule: str, where: Locator) -> Part:
+    """List the infos of one rule. Each names its subject, so only a kind needs a heading."""
+    items = []
+    for section in group_sections(change for change in select_level(changes, "info") if change.rule == rule):
+        items += (_render_entry(entry, section.heading if entry.change.gvk else "", where) for entry in section.entries)
+    items.sort(key=lambda item: bool(item.heading))  # An item without a heading must not seem to be under another's.
+    noun = _OWN_PARTS[rule]
+    return Part(format_count(len(items), noun), noun, items, len(items) <= _OPEN_UP_TO)
+
+
+def _list_other_infos(changes: Sequence[Change], where: Locator) -> Part:
+    infos = select_level(changes, "info")
+    others = [change for change in infos if change.rule not in _OWN_PARTS]
+    items = _list_entries(others, where)
+    noun = "info" if len(others) == len(infos) else "other info"
+    return Part(format_count(len(items), noun), noun, items, len(items) <= _OPEN_UP_TO)
+
+
+def _list_tolerated_breaks(urgent: Sequence[Change], where: Locator) -> Part:
     below_error = [change for level in LEVELS[1:] for change in select_level(urgent, level)]
     items = _list_entries(below_error, where)
     title = f"{format_count(len(items), 'breaking change')} below error level"
-    return _Part(title, "breaking change", items, is_open=True)
+    return Part(title, "breaking change", items, is_open=True)
 
 
-def _list_entries(changes: Sequence[Change], where: Locator) -> list[_Item]:
-    items: list[_Item] = []
+def _list_entries(changes: Sequence[Change], where: Locator) -> list[Item]:
+    items: list[Item] = []
     for section in group_sections(changes):
         items += (_render_entry(entry, section.heading, where) for entry in section.entries)
     return items
@@ -340,19 +249,19 @@ def _render_members(entry: ReportEntry) -> Iterator[str]:
         yield f"  - and {len(rest)} more, which the text and HTML reports list"
 
 
-def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> _Item:
+def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> Item:
     change = entry.change
     place = where(change)
     at = f", {code_span(format_place(place))}" if place else ""
     rule, fingerprint = identify_entry(entry)
     line = f"- {_render_sentence(entry)} (`{rule}` `{fingerprint}`{at})"
     if entry.is_embedded_type:
-        return _Item("\n".join([line, *_render_members(entry)]), heading)
-    text = "\n".join([line, *_render_difference(*extract_changed_sentences(change))])
+        return Item("\n".join([line, *_render_members(entry)]), heading)
+    text = "\n".join([line, *_render_difference(*excerpt_changed_text(change))])
     if not change.counterexample:
-        return _Item(text, heading)
+        return Item(text, heading)
     manifest = (f"  {row}" for row in format_counterexample(change.counterexample))
-    return _Item(text, heading, counterexample="\n".join(["", "", "  ```yaml", *manifest, "  ```"]))
+    return Item(text, heading, counterexample="\n".join(["", "", "  ```yaml", *manifest, "  ```"]))
 
 
 def _count_notes_without_effect(report: Report) -> Iterator[str]:
@@ -361,17 +270,17 @@ def _count_notes_without_effect(report: Report) -> Iterator[str]:
         yield ""
 
 
-def _offer_acknowledgements(report: Report) -> _Part:
+def _offer_acknowledgements(report: Report) -> Part:
     lines = format_acknowledgements(report)
     advice = f"To accept them, {advise_on_acknowledgements(report)}. Give your own reasons."
-    items = [_Item("\n".join([advice, "", "```yaml", *lines, "```"]))] if lines else []
-    return _Part("If these changes are intended", "block of acknowledgements", items)
+    items = [Item("\n".join([advice, "", "```yaml", *lines, "```"]))] if lines else []
+    return Part("If these changes are intended", "block of acknowledgements", items)
 
 
-def _list_not_compared(report: Report) -> _Part:
-    items = [_Item(f"- {code_span(names)}: {code_span(reason)}") for names, reason in group_not_compared(report)]
+def _list_not_compared(report: Report) -> Part:
+    items = [Item(f"- {code_span(names)}: {code_span(reason)}") for names, reason in group_not_compared(report)]
     is_open = len(items) <= _OPEN_UP_TO and _may_hide_changes(report)
-    return _Part(f"Not compared: {len(report.not_compared)}", "omission", items, is_open)
+    return Part(f"Not compared: {len(report.not_compared)}", "omission", items, is_open)
 
 
 def _may_hide_changes(report: Report) -> bool:
@@ -400,15 +309,15 @@ def _render_translation_table(report: Report) -> Iterator[str]:
         yield ""
 
 
-def _list_messages(impacts: tuple[TranslationImpact, ...]) -> _Part:
+def _list_messages(impacts: tuple[TranslationImpact, ...]) -> Part:
     """List the messages that became fuzzy, by locale."""
     fuzzy = []
     for impact in impacts:
         fuzzy += [(impact, message) for message in impact.messages if message.state == "fuzzy"]
-    items = [_Item("\n".join(_render_message(impact, message))) for impact, message in fuzzy[:_NAMED_MESSAGES]]
+    items = [Item("\n".join(_render_message(impact, message))) for impact, message in fuzzy[:_NAMED_MESSAGES]]
     if len(fuzzy) > _NAMED_MESSAGES:
-        items.append(_Item(f"- and {len(fuzzy) - _NAMED_MESSAGES} more"))
-    return _Part("Messages that became fuzzy", "fuzzy message", items, len(fuzzy) <= _OPEN_UP_TO)
+        items.append(Item(f"- and {len(fuzzy) - _NAMED_MESSAGES} more"))
+    return Part("Messages that became fuzzy", "fuzzy message", items, len(fuzzy) <= _OPEN_UP_TO)
 
 
 def _render_message(impact: TranslationImpact, message: MessageImpact) -> Iterator[str]:
@@ -417,11 +326,11 @@ def _render_message(impact: TranslationImpact, message: MessageImpact) -> Iterat
     yield from _render_difference(message.previous, message.msgid)
 
 
-def _list_acknowledgements(report: Report) -> _Part:
+def _list_acknowledgements(report: Report) -> Part:
     lines = [f"- `{rule}` {code_span(place)}: {code_span(reason)}" for rule, place, reason in list_acknowledged(report)]
     lines += (f"- **unused** {code_span(ack.subject)}: {code_span(ack.reason)}" for ack in report.needless)
     title = f"Acknowledged: {len(report.acknowledged)}; unused: {len(report.needless)}"
-    return _Part(title, "acknowledgement", list(map(_Item, lines)))
+    return Part(title, "acknowledgement", list(map(Item, lines)))
 
 
 class GithubReport(Record, frozen=True, kw_only=True):

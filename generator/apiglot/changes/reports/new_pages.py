@@ -17,7 +17,10 @@ class NewPage(NamedTuple):
 
 
 def list_new_pages(diff: PageDiff) -> list[NewPage]:
-    """Return each added page in its first language, without the lists of the places that use a type."""
+    """Return each added page in its first language, without the lists of the places that use a type.
+
+    The pages of shared types come last, after those of the kinds and operations that use them.
+    """
     pages = index_pages(diff)
     new_pages: dict[str, NewPage] = {}
     for added in diff.added:
@@ -27,7 +30,7 @@ def list_new_pages(diff: PageDiff) -> list[NewPage]:
                 if not passage.is_back_reference:
                     lines += [line for line in join_runs(passage.runs).splitlines() if line.strip()]
             new_pages[added.src_uri] = NewPage(pages[added.locale, added.src_uri], lines)
-    return list(new_pages.values())
+    return sorted(new_pages.values(), key=lambda new_page: "/definitions/" in f"/{new_page.page.src_uri}")
 
 
 def share_room(sizes: list[int], room: int) -> list[int]:
