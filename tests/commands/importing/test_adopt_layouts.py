@@ -150,4 +150,6 @@ def test_comments_on_types_that_the_crd_lacks_are_read_from_html(adopt):
     output, _, types = adopt(page)
 
     assert "kept the comments on 2 types, " in output
-    assert ["Fire it *slowly*.", "A setting."] == [each["description"] for each in types.values() if "description" in each]
+    assert ["Fire it *slowly*.", "A setting."] == [
+        each["description"] for each in types.values() if "description" in each
+    ]

@@ -232,7 +232,7 @@ def _match_sections(sections: tuple[PathSection, ...], api: Api) -> MatchedPage:
 def _match_go_page(old: GoPage, api: Api) -> MatchedPage:
     """Match a page with a section for each Go type."""
     matches = match_go_types(old.types, api)
-    superseded = sum(places[0].role == "successor" for places in matches.values())
+    current = {name for name, places in matches.items() if places[0].role != "successor"}
     resolver = FieldPathResolver(api)
     described: list[Field] = []
     for go_type in old.types:
@@ -241,10 +241,10 @@ def _match_go_page(old: GoPage, api: Api) -> MatchedPage:
     return MatchedPage(
         types=dict(_iter_adopted_types(old, matches, resolver)),
         forwards=tuple(_iter_forwards(old, matches)),
-        matched=len(matches) - superseded,
-        superseded=superseded,
+        matched=len(current),
+        superseded=len(matches) - len(current),
         unmatched=tuple(_explain_unmatched(go_type) for go_type in old.types if go_type.full_name not in matches),
-        comments={go_type.full_name: read_comment(go_type) for go_type in old.types if go_type.full_name in matches},
+        comments={go_type.full_name: read_comment(go_type) for go_type in old.types if go_type.full_name in current},
         described_fields=tuple(described),
     )
 

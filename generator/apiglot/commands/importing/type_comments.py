@@ -13,7 +13,7 @@ from apiglot.model.api import Api
 from apiglot.model.field_paths import FieldPathResolver
 from apiglot.model.overlays.adopted_comments import (
     find_missing_paragraphs,
-    list_descriptions,
+    read_letters,
     split_paragraphs,
     strip_formatting,
 )
@@ -49,8 +49,11 @@ def keep_comment(
 
 def find_lost_comments(comments: Mapping[str, str], *models: Api) -> list[str]:
     """Return the keys of the comments that have a paragraph which is in no description of the models."""
-    descriptions = {text for api in models for text in list_descriptions(api).values()}
-    known = " ".join(map(strip_formatting, descriptions))
+    texts: set[str] = set()
+    for api in models:
+        for definition in api.definitions():
+            texts.update(map(read_letters, (definition, *definition.fields)))
+    known = " ".join(texts)
     lost = []
     for name, comment in comments.items():
         if any(strip_formatting(paragraph) not in known for paragraph in split_paragraphs(comment)):

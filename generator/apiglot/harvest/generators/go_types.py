@@ -153,10 +153,13 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
     appears_in: list[Mention] = []
     rows: list[list[HtmlElement]] = []
     comment = ""
+    is_below_comment = False
     elements = list(takewhile(lambda element: not _starts_section(element, heading), heading.itersiblings("*")))
     for position, element in enumerate(elements, 1):
         text = " ".join(element.text_content().split())
         tables = element.xpath("descendant-or-self::table")
+        # The page's footer follows the table of its last type, or the `<hr/>` that ends a package.
+        is_below_comment |= bool(rows) or (element.tag == "hr" and not read_source(element))
         if tables and not _is_table_of_comment(element, elements[position:]):
             # The table of a kind repeats the fields of its spec in a nested table.
             rows += (row.findall("td") for row in tables[0].xpath("tr | tbody/tr"))
@@ -169,7 +172,7 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
             underlying_mentions = _mention_by_name(underlying, package_prefix)
         else:
             appears_in += _iter_mentions(element)
-            if not _is_generated(element):
+            if not (is_below_comment or _is_generated(element)):
                 comment += _read_comment(element)
 
     rows = [row for row in rows if len(row) > 1]

@@ -13,7 +13,7 @@ from typing import NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Api, Definition, Field
+from apiglot.model.api import Api, Definition, Field, Keywords
 from apiglot.model.field_paths import FieldPathResolver, PathTarget, parse_field_path
 from apiglot.model.overlays.adoption import AdoptedType, Adoption
 from apiglot.model.views.retargeting import rewrite_definitions
@@ -85,6 +85,12 @@ def strip_formatting(text: str) -> str:
     return _NOT_PROSE.sub("", text)
 
 
+def read_letters(keywords: Keywords) -> str:
+    """Return the letters of a description, and of those of the items if it describes a list or a map."""
+    letters = strip_formatting(keywords.description)
+    return f"{letters} {read_letters(keywords.items)}" if keywords.items else letters
+
+
 def list_descriptions(api: Api) -> dict[Subject, str]:
     """Return the description of every type and field."""
     descriptions = {}
@@ -107,14 +113,13 @@ def _iter_places(adopted: AdoptedType, resolver: FieldPathResolver) -> Iterator[
 
 def _read_place(place: PathTarget) -> str:
     """Return the letters of the descriptions of a field, its items and its type."""
-    described = (place.field, place.field and place.field.items, place.target)
-    return " ".join(strip_formatting(part.description) for part in described if part)
+    return " ".join(read_letters(part) for part in (place.field, place.target) if part)
 
 
 def _append(described: _Described, paragraphs: Iterable[str]) -> _Described:
     """Add the paragraphs that a description lacks, above the notes for developers that it may end with."""
     public, rule, notes = described.description.partition(_NOTES_RULE)
-    added = [text for text in dict.fromkeys(paragraphs) if strip_formatting(text) not in strip_formatting(public)]
+    added = [text for text in dict.fromkeys(paragraphs) if strip_formatting(text) not in read_letters(described)]
     if not added:
         return described
     return replace(described, description="\n\n".join(filter(None, (public.rstrip(), *added))) + rule + notes)
