@@ -22,6 +22,7 @@ PAGE_SIZE = SearchEntry(
     text="Splits a list.",
     rest="A stale token gives 410 Gone.",
 )
+TIDE_TABLE = SearchEntry(kind="parameter", name="tideTable", anchor="list-query-tideTable", text="Adds a forecast.")
 ALPHA = (SearchBadge(name="alpha", warning=True),)
 DEPRECATED = (SearchBadge(name="deprecated", warning=True),)
 GLOSSARY = """\
@@ -81,7 +82,7 @@ PAGES = [
             text="A place for mooring.",
             rest=f"It is made of wood. {ADVICE} It has bollards.",
         ),
-        SearchEntry(kind="operation", name="List", anchor="list", text="GET /piers", children=(PAGE_SIZE,)),
+        SearchEntry(kind="operation", name="List", anchor="list", text="GET /piers", children=(PAGE_SIZE, TIDE_TABLE)),
     ),
     SearchPage(name="Common", url=COMMON, entries=(replace(PAGE_SIZE, kind="heading", anchor="pageSize"),)),
     SearchPage(name="Options", url="reference/definitions/options/", entries=(section("Options", pageSize={}),)),
@@ -230,3 +231,16 @@ def test_result_quotes_the_sentence_with_the_words_that_its_title_lacks(search, 
 def test_common_page_of_a_parameter_comes_before_its_copies(search, query):
     assert search(query).url == f"{COMMON}#pageSize"
     assert search(f"pier {query}").url == f"{PIER}#list-query-pageSize"
+
+
+@pytest.mark.parametrize("query", ["pageSize", "splits", "page size syntax", "stale token forbidden", "410 Gone"])
+def test_copy_of_a_common_parameter_is_not_offered_unless_the_query_names_its_kind(search, query):
+    urls = [row.url for row in search(query).rows]
+
+    assert f"{COMMON}#pageSize" in urls
+    assert not any(url.startswith(PIER) for url in urls)
+
+
+@pytest.mark.parametrize("query", ["tideTable", "forecast of the day"])
+def test_parameter_that_the_common_page_lacks_is_found_in_its_kind(search, query):
+    assert search(query).url == f"{PIER}#list-query-tideTable"

@@ -7,6 +7,7 @@
 const [PAGE, TYPE, OPERATION, HEADING, FIELD, PARAMETER] = [0, 1, 2, 3, 4, 5];
 const LAST = /^reference\/(definitions|discovery)\//;
 const REFERENCE = "reference/";
+const PARAMETERS_PAGE = "reference/query-parameters";
 const NEAR = 0.7;
 const WIDELY = 2;
 const SHAPES = ["", "[]", "{}"];
@@ -54,6 +55,10 @@ class SearchIndex {
     // The operations of a large tag are listed under it, but have their own pages.
     for (const [number, url] of Object.entries(subpages)) this.entries[number].url = url;
     this.#connect();
+    this.commonParameters = this.pages.find(({ url }) => url.startsWith(PARAMETERS_PAGE))?.sections ?? [];
+    // A kind's copy of a common parameter is a result only if the query names that kind.
+    const common = new Set(this.commonParameters.map(({ name, text }) => `${name} ${text}`));
+    for (const entry of this.entries) entry.isCopy = entry.kind === PARAMETER && !entry.page.rest && common.has(`${entry.name} ${entry.text}`);
   }
 
   // Takes the texts that did not come with the index.

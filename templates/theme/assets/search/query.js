@@ -211,13 +211,13 @@ class Query {
     };
     const shared = new Map();
     for (const entry of this.index.entries) {
-      const score = this.#score(entry, this.terms, this.names, missing);
+      const score = !entry.isCopy && this.#score(entry, this.terms, this.names, missing);
       if (!score) continue;
       // `mount secret` is about a field that refers to a Secret.
       const refers = entry.kind === FIELD && kindNames.has(this.index.keyOf(entry));
       if (entry.kind !== PARAMETER) take(entry.page, entry, score + (refers ? WORTH.reference : 0));
       else {
-        // What many operations take is one answer.
+        // What many operations take is one answer, also if the common page lacks it.
         const same = `${entry.name} ${entry.text}`;
         const other = shared.get(same);
         if (!other || score > other.score || (score === other.score && entry.page.near > other.entry.page.near)) shared.set(same, { entry, score });

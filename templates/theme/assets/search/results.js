@@ -13,14 +13,12 @@ const QUOTE_TAG = '<span class="quote">';
 const LONG_QUERY = 3;
 // Words that follow each other in more descriptions than these are a common expression, which singles none of them out.
 const MOST_QUOTING = 3;
-const COMMON_PARAMETERS = "reference/query-parameters";
 const PIECE = `(?:['’‘ʼ\`´]|(?![${HAN_KANA}])[\\p{L}\\p{N}$_])+`;
 
 class Results {
   constructor(index, query) {
     this.index = index;
     this.query = new Query(index, query);
-    this.commonParameters = index.pages.find(({ url }) => url.startsWith(COMMON_PARAMETERS))?.sections ?? [];
     const answer = index.hasRestOperations && !index.whole ? { groups: [], certain: false } : this.query.answer();
     const { groups: found, certain, known, sentence } = index.operations?.leadWithOperations(this.query, answer) ?? answer;
     // quotes.js comes with the texts, unless a project has a copy of worker.js from 0.8.0.
@@ -35,12 +33,7 @@ class Results {
     // In Chinese and Japanese, only the words of the query are marked, and not the clauses that have them.
     const unspaced = this.terms.filter(({ word }) => UNSPACED.test(word)).map(({ word }) => word);
     this.piece = new RegExp(`(${[...unspaced, PIECE].join("|")})`, "gu");
-    let groups = found;
-    if (!isAddress) {
-      groups = leadWith(this.#findCommonParameter(groups) ?? this.#findQuoted(groups), groups);
-      groups = leadWith(this.#findOriginal(groups), groups);
-    }
-    groups = mergeVersions(groups);
+    const groups = mergeVersions(isAddress ? found : leadWith(this.#findCommonParameter(found) ?? this.#findQuoted(found), found));
     this.items = groups.map((group, at) => {
       const most = MOST_PLACES[at < FIRST_PAGES ? 0 : at < LATER_PAGES ? 1 : 2];
       // Enter opens the highest score in the whole list, so the scores must follow the order of the groups.
@@ -52,25 +45,13 @@ class Results {
   // The entry on the page of common parameters that the query names, as a list; null if something else is likelier.
   #findCommonParameter([first]) {
     const { index, query } = this;
-    const entry = this.commonParameters.find((each) => index.keyOf(each) === keyOf(query.text));
+    const entry = index.commonParameters?.find((each) => index.keyOf(each) === keyOf(query.text));
     if (!entry || !first || first.page.rest) return null;
     // `LabelSelector` is a type, and `command` is above all a field that people write in manifests.
     const isSpelled = index.textOf(entry) === query.text;
     const isOfKind = first.page.kind && [PAGE, TYPE, FIELD].includes(bestOf(first).kind);
     if (isOfKind) return null;
     return isSpelled || [PARAMETER, FIELD].includes(bestOf(first).kind) ? [entry] : null;
-  }
-
-  // The common parameter that the first result is a copy of, as a list; empty if the query needs that kind or operation.
-  #findOriginal([first]) {
-    const copy = first && bestOf(first);
-    if (copy?.kind !== PARAMETER || first.page.rest) return [];
-    const texts = [...copy.names, copy.text, copy.rest].map((number) => this.index.strings[number]?.text);
-    const matched = this.#matching(texts.join(" "));
-    const isAnswered = this.query.words.every(({ word }) => OPTIONAL.has(word) || matched.includes(word));
-    const namesKind = first.page.entry.names.some((number) => this.#matching(this.index.strings[number].text).length);
-    if (!isAnswered || namesKind) return [];
-    return this.commonParameters.filter(({ text, rest }) => text === copy.text && rest === copy.rest);
   }
 
   // The entries that have the query word for word, such as an error message, in the order of the other results.

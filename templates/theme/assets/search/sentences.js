@@ -127,7 +127,8 @@ globalThis.SentenceSearch = (() => {
     search(text) {
       const terms = this.finder.find(text, (word) => this.#inferEnglish(word));
       const kinds = this.#findNamedKinds(terms);
-      const hits = Scorer.keepBest(this.#score(text, terms, kinds), MOST_RESULTS);
+      const offered = this.#score(text, terms, kinds).filter(({ entry }) => !entry.isCopy || kinds.includes(entry.page));
+      const hits = Scorer.keepBest(offered, MOST_RESULTS);
       return { groups: this.#groupByPage(hits, kinds), terms };
     }
 
