@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.document import phrases
@@ -25,12 +26,15 @@ from apiglot.document.structure.sitemap import SiteMap
 from apiglot.kubernetes.badges.deciding import BadgeFact, BadgeResolver
 from apiglot.kubernetes.crossplane import RequiredParameter, find_parameter_types
 from apiglot.kubernetes.examples.requirements import FieldRequirements, find_requirements, is_required
+from apiglot.kubernetes.kinds import is_custom_resource
+from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.order import group_by_branch, is_list
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import Array, Json, Map, Object, OneOf, Ref, Scalar, Type, iter_references
 from apiglot.model.views.boilerplate import trim_field_description
+from apiglot.model.views.pruning import build_type_graph, find_reachable
 from apiglot.model.views.repeats import Subset, title_shared_shape
 from apiglot.text.description import parse_description
 
@@ -57,6 +61,8 @@ class TypeSections:
         self._rest_types: set[str] = set()
         for page in find_rest_pages(api):
             self._rest_types.update(definition.name for definition in page.definitions)
+        custom_kinds = [resource.definitions[0].name for resource in api.resources if is_custom_resource(resource)]
+        self._custom_types = find_reachable(custom_kinds, build_type_graph(api)) if custom_kinds else set()
         self._handwritten_types: set[str] = set()
         for resource in api.resources:
             is_handwritten = not resource.source
@@ -291,18 +297,28 @@ class TypeSections:
             type_text = self._describe_type(field.type, owner)
 
         is_needed = is_required(field, owner) or self._find_required_parameter(field, owner)
+        is_marked = is_needed and not self._is_filled_in(field, owner)
         return Entry(
             anchor=anchor,
             name=field.name,
             target=_find_target(field.type),
             shape=_SHAPES.get(type(field.type), ""),
             type=type_text,
-            required=phrases.REQUIRED_FIELD if is_needed else None,
+            required=phrases.REQUIRED_FIELD if is_marked else None,
             details=details,
             only_in=self._find_side(field),
             requirements=requirements,
             unusable_in=self._badges.list_unusable_releases(field, owner),
         )
+
+    def _is_filled_in(self, field: Field, owner: Definition) -> bool:
+        """Return whether the server gives a custom resource's field its default before it checks that the field is set.
+
+        An overlay that marks the field as required has the last word.
+        """
+        is_overridden = field.badges is not None and field.badges.required is not None
+        has_default = field.default is not UNSET and field.default.value is not None
+        return has_default and not is_overridden and owner.name in self._custom_types and not is_built_in(owner.name)
 
     def _find_side(self, field: Field) -> Literal["", "request", "response"]:
         """Return "response" if a field or its named type is read-only, and "request" if either is write-only."""
