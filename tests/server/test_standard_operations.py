@@ -1,9 +1,11 @@
 """An API server answers each operation of `operations: standard` as the model says."""
 
 import json
+import re
 
 import pytest
 import yaml
+from apiglot.model.short_forms.implied import read_built_in_parameters
 from apiglot.model.storage.files import load_model
 
 from tests.model.short_forms.lamp import LAMP, PAGE, build_crd
@@ -37,3 +39,13 @@ def test_the_server_answers_each_standard_operation(cluster, namespace, scope, c
         # The server's own OpenAPI document also says Status for a deleted collection, but it sends the list.
         kind = "LampList" if operation.action == "deletecollection" else documented.rpartition(".")[2]
         assert answer.body["kind"] == kind, operation.request
+
+
+def test_the_server_accepts_the_media_type_that_field_manager_names(cluster, namespace):
+    (media_type,) = re.findall(r"`(application/\S+)`", read_built_in_parameters()["fieldManager.patch"].description)
+    manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "applied", "namespace": namespace}}
+
+    path = f"{cluster.object_path(manifest)}?fieldManager=test"
+    answer = cluster.request("PATCH", path, manifest, {"Content-Type": media_type})
+
+    assert answer.ok, answer.message
