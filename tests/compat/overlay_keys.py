@@ -95,6 +95,7 @@ SOURCE = {
     "tag_groups": [{"name": "zqgroup", "tags": ["orders"]}],
     "left_out": [{"reason": "a", "what": "zqpart", "explanation": "b"}],
     "misplaced_keywords": ["xml"],
+    "keeps_zero_defaults": True,
 }
 
 

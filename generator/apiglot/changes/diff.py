@@ -14,7 +14,7 @@ from apiglot.changes.naming import Namer
 from apiglot.changes.replacements import split_replacement
 from apiglot.changes.resources import compare_resources
 from apiglot.changes.rest.operations import compare_operations
-from apiglot.changes.rest.unread_parts import may_lack_sunset
+from apiglot.changes.rest.unread_parts import blank_unread_defaults, may_lack_sunset
 from apiglot.changes.schemas.alternatives import align_alternatives
 from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.structure import compare_definitions
@@ -34,6 +34,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     """
     if base == revision:
         return
+    base, revision = blank_unread_defaults(base, revision)
     base, revision = resolve_idioms(base), resolve_idioms(revision)
     models = ModelPair(align_alternatives(base, revision), revision)
     steps = (

@@ -710,6 +710,9 @@ class Source(Record, frozen=True, kw_only=True):
     """The parts of the API that the last import left out."""
     misplaced_keywords: tuple[str, ...] = ()
     """The keywords in `left_out` that the import did read wherever they have a meaning, such as a stray `xml`."""
+    keeps_zero_defaults: bool = False
+    """Whether the import kept the defaults `false` and `0` of required fields and list items, as it does for a REST API
+    since format 10."""
 
 
 class GroupFolder(Record, frozen=True, kw_only=True):

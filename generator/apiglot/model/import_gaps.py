@@ -6,10 +6,13 @@ model lacks. A hand-written part has no gaps: its author says all there is.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
+
+from msgspec.structs import replace
 
 from apiglot.model.api import Api, Definition, Keywords, Omission, Operation, Source, Xml
 from apiglot.model.media_types import SERIALIZATION_KEYWORDS
+from apiglot.model.zero_defaults import remove_zero_defaults
 
 # The gaps are the `what` of a source's omissions, and these.
 REQUEST_DETAILS = "servers, security, parameter encodings, response headers, body constraints"
@@ -18,6 +21,8 @@ REST_ATTRIBUTES = "servers, security and the formats of each body"
 """What an import drops from an operation that it takes for one of Kubernetes."""
 STREAM_ITEMS = "itemSchema"
 SUNSET = "x-sunset"
+ZERO_DEFAULTS = "the defaults `false` and `0` of required fields and list items"
+"""What the import of a REST API dropped before model format 10."""
 
 _OF_FIRST_IMPORT = frozenset({REQUEST_DETAILS, SUNSET, *SERIALIZATION_KEYWORDS})
 _NO_GAPS: frozenset[str] = frozenset()
@@ -31,6 +36,11 @@ class ImportGaps:
         self._has_first_import = bool(first_sources)
         self._by_source = {source.name: _list_gaps(source, api) for source in api.sources if source.name}
         self._by_source |= dict.fromkeys(first_sources, _OF_FIRST_IMPORT)
+        with_kinds = {resource.source for resource in api.resources}
+        documents = (source for source in api.sources if source.name and source.format != "crd")
+        unmarked = {source.name for source in documents if not source.keeps_zero_defaults}
+        self.without_zero_defaults = unmarked - with_kinds
+        """The names of the REST sources that have the gap `ZERO_DEFAULTS`."""
         self._of_requests = {operation.request: self._find_gaps(operation) for operation in api.standalone_operations}
 
     def of_source(self, name: str) -> frozenset[str]:
@@ -56,6 +66,11 @@ class ImportGaps:
         if any(REST_ATTRIBUTES in self._of_requests.get(request, ()) for request in rest_requests):
             explanation = "not stored for the operations that this import took for those of Kubernetes"
             yield Omission(reason="old-import", what=REST_ATTRIBUTES, explanation=explanation)
+        if self.without_zero_defaults:
+            knowing = {source.name for source in other.sources if source.keeps_zero_defaults}
+            if blank_zero_defaults(other, knowing & self.without_zero_defaults) != other:
+                explanation = "not stored by the Apiglot release that imported this model"
+                yield Omission(reason="old-import", what=ZERO_DEFAULTS, explanation=explanation)
 
     def _find_gaps(self, operation: Operation) -> frozenset[str]:
         if operation.source:
@@ -67,6 +82,24 @@ class ImportGaps:
         # Imports before model format 5 took any path such as `/apis/x/v1` for Kubernetes, and a setting still can.
         is_taken_for_kubernetes = operation.tag and not operation.is_rest
         return gaps | {REST_ATTRIBUTES} if is_taken_for_kubernetes else gaps
+
+
+def blank_zero_defaults(api: Api, sources: Collection[str]) -> Api:
+    """Return a model whose parts from some sources lack the defaults of the gap `ZERO_DEFAULTS`."""
+    if not sources:
+        return api
+    keys: set[str] = set()
+    operations = []
+    for operation in api.standalone_operations:
+        if operation.source in sources:
+            keys.update(operation.parameters)
+        operations.append(remove_zero_defaults(operation) if operation.source in sources else operation)
+    return replace(
+        api,
+        common=tuple(remove_zero_defaults(page) if page.source in sources else page for page in api.common),
+        standalone_operations=tuple(operations),
+        parameters=tuple(remove_zero_defaults(each) if each.key in keys else each for each in api.parameters),
+    )
 
 
 def _has_request_details(operation: Operation) -> bool:

@@ -385,9 +385,9 @@ def test_a_reference_that_leads_round_is_an_error():
 @pytest.mark.parametrize("default", ["", 0, False])
 def test_the_zero_value_of_an_item_is_no_default(default: object):
     item = {"type": "string", "default": default}
-    found = api(v3({"a.B": {"type": "object", "properties": {"c": {"type": "array", "items": item}}}}))
+    found = api(v3({"io.k8s.B": {"type": "object", "properties": {"c": {"type": "array", "items": item}}}}))
 
-    assert None is definition(found, "a.B").fields[0].items
+    assert None is definition(found, "io.k8s.B").fields[0].items
 
 
 def test_another_default_of_an_item_is_one():

@@ -12,8 +12,15 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.models import Index, ModelPair
-from apiglot.model.api import Body, Operation, Parameter, Response
-from apiglot.model.import_gaps import REQUEST_DETAILS, REST_ATTRIBUTES, STREAM_ITEMS, SUNSET
+from apiglot.model.api import Api, Body, Operation, Parameter, Response
+from apiglot.model.import_gaps import (
+    REQUEST_DETAILS,
+    REST_ATTRIBUTES,
+    STREAM_ITEMS,
+    SUNSET,
+    ImportGaps,
+    blank_zero_defaults,
+)
 from apiglot.model.media_types import SERIALIZATION_KEYWORDS
 
 _Payload = TypeVar("_Payload", Body, Response)
@@ -71,6 +78,15 @@ class UnreadParts:
         responses = tuple(_drop_items(old_responses.get(response.code), response) for response in revision.responses)
         body = _drop_items(self._base.body, revision.body) if revision.body else None
         return replace(revision, body=body, responses=responses)
+
+
+def blank_unread_defaults(base: Api, revision: Api) -> tuple[Api, Api]:
+    """Return two models without the defaults that only one of their imports could keep."""
+    sources = ImportGaps(base).without_zero_defaults ^ ImportGaps(revision).without_zero_defaults
+    if sources:
+        # The other side may have such a source under another name, or as a hand-written API.
+        sources |= {source.name for source in base.sources} ^ {source.name for source in revision.sources}
+    return blank_zero_defaults(base, sources), blank_zero_defaults(revision, sources)
 
 
 def may_lack_sunset(change: Change, base: Index) -> bool:

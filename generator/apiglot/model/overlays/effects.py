@@ -28,7 +28,7 @@ _NEVER_SHOWN: dict[type, tuple[str, ...]] = {
     CommonDefinition: ("source",),
     Definition: ("kinds",),
     Resource: ("source", "since"),
-    Source: ("format", "left_out", "misplaced_keywords"),
+    Source: ("format", "left_out", "misplaced_keywords", "keeps_zero_defaults"),
 }
 _REST_ONLY = (
     "id", "webhook", "servers", "server_defaults", "security", "produces", "source", "other_tags", "api_type",

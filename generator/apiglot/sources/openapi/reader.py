@@ -107,13 +107,16 @@ class OpenApiReader:
         self._context = context
         self._resolver = Resolver(document, registry, context)
         is_generated = is_generated_from_go(named_schemas(document))
+        is_rest = not is_generated and not any(map(_is_kind, named_schemas(document).values()))
         zeros = ZeroPolicy.DROP if is_generated else ZeroPolicy.DROP_UNUSABLE
+        if is_rest:
+            zeros = ZeroPolicy.DROP_REJECTED
+            source = replace(source, keeps_zero_defaults=True)
         if not is_generated:  # Generated documents are large and have no such references.
             self._resolver.inline_loose_references()
         self._info = InfoReader(document, source, self._resolver, context)
         # A title that repeats a name is dropped, except in older documents, where it may already be translated.
         is_3_1_or_later = not str(document.data.get("openapi", "3.0")).startswith("3.0")
-        is_rest = not is_generated and not any(map(_is_kind, named_schemas(document).values()))
         self._schemas = SchemaReader(context, self._resolver, zeros, drop_name_titles=is_3_1_or_later, is_rest=is_rest)
         self._payloads = PayloadReader(self._schemas, self._resolver, context)
         self._body_owners: dict[Position, str] = {}
