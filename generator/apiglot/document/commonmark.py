@@ -45,6 +45,8 @@ _REST_MARKUP = re.compile(rf"{_MARKUP.pattern}|<[/A-Za-z]|`[`\s]+`|``")
 """The same, and any HTML tag such as `<nobr>`, or repeated backticks."""
 _SIGN_OF_MARKDOWN = re.compile(r"</(?:p|li)>|\]\((?:\.\.?/|#|mailto:)|\n\n> \*\*")
 """Shows that a Kubernetes description is Markdown or HTML: `</p>`, `[setup](../setup.md)`, or a quote in bold."""
+_PAGE_LINK = re.compile(r"\]\([\w./%-]*(?:\.md|/[\w%-]*)(?:#[^\s()]*)?\)")
+"""The end of a link to a page, `](paging.md)` or `](/guides/paging)`. Not `](/pkg/types.go)`, or `[a-z](/[a-z]+)`."""
 _EMPTY_QUOTE_OR_RULE = re.compile(r">|([-=*_])\1{2,}")
 """An empty quoted line, `>`, or a horizontal rule such as `---`."""
 
@@ -52,7 +54,10 @@ _EMPTY_QUOTE_OR_RULE = re.compile(r">|([-=*_])\1{2,}")
 def find_commonmark_texts(api: Api) -> frozenset[str]:
     """Return the source texts that are CommonMark and may contain markup."""
     descriptions = (schema.description for owner in api.definitions() for schema in (owner, *owner.fields))
-    return _select_texts(filter(_SIGN_OF_MARKDOWN.search, descriptions), _MARKUP) | _select_rest_texts(api)
+    markdown = _select_texts(filter(_SIGN_OF_MARKDOWN.search, descriptions), _MARKUP)
+    # In any other description, only the paragraph that links to a page is known to be Markdown.
+    with_links = (prose.text for prose in iter_descriptions(api) if "](" in prose.text)
+    return markdown | _select_texts(with_links, _PAGE_LINK) | _select_rest_texts(api)
 
 
 def find_illustrated_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:

@@ -46,6 +46,7 @@ from apiglot.document.nodes import (
     TypeText,
     Value,
 )
+from apiglot.document.own_pages import OwnPages
 from apiglot.document.rest.inline_types import keep_title_anchor
 from apiglot.document.rest.links import resolve_link
 from apiglot.document.rest.overflow import link_topics
@@ -72,10 +73,12 @@ class Document:
     Attributes:
         outline: The untranslated pages, and the redirects.
         locale: Translates the UI strings that nodes contain as a `Phrase`.
+        own_pages: The hand-written pages that descriptions link to. Only the project's own site has any.
     """
 
-    def __init__(self, outline: Outline, locale: LocaleTranslations) -> None:
+    def __init__(self, outline: Outline, locale: LocaleTranslations, own_pages: OwnPages | None = None) -> None:
         self.outline = outline
+        self.own_pages = own_pages or OwnPages()
         self.locale = locale
         self._source_pages = {page.src_uri: page for page in outline.pages}
         self._kinds = {kind.word: kind for kind in outline.kinds}
@@ -127,9 +130,13 @@ class Document:
         return entry.details
 
     def resolve_link(self, target: str) -> str:
-        """Return the place in the reference that a relative link of a description leads to, or ""."""
-        place = resolve_link(target, self._link_targets)
+        """Return the place in the reference, or the own page, that a relative link of a description leads to, or ""."""
+        place = resolve_link(target, self._link_targets) or self.own_pages.resolve_link(target)
         return self._lost_headings.get(place, place)
+
+    def without_own_pages(self) -> Document:
+        """Return the Document for an output outside the project's site. It shows the links to own pages as text."""
+        return Document(self.outline, self.locale) if self.own_pages.files else self
 
     @cached_property
     def _lost_headings(self) -> dict[str, str]:
@@ -485,9 +492,9 @@ def translate_comments(example: Example, locale: LocaleTranslations) -> Example:
     )
 
 
-def localize(outline: Outline, locale: LocaleTranslations) -> Document:
+def localize(outline: Outline, locale: LocaleTranslations, own_pages: OwnPages | None = None) -> Document:
     """Return the Document of an outline in one locale."""
-    return Document(outline, locale)
+    return Document(outline, locale, own_pages)
 
 
 @lru_cache(maxsize=16_384)

@@ -87,7 +87,7 @@ class Renderer:
     """
 
     def __init__(self, project: Project, locale: str) -> None:
-        self.document = build_document(project, locale)
+        self.document = build_document(project, locale).without_own_pages()
         self.excerpts = ExcerptBuilder(self.document, project.visible.api)
         translations = self.document.locale.translations
         self._language = language_tag(locale)

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from apiglot.config import ConfigFile
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.model_state import ModelState
+
+if TYPE_CHECKING:
+    from apiglot.document.own_pages import OwnPages
 
 
 class ProjectState(ModelState):
@@ -20,6 +24,13 @@ class ProjectState(ModelState):
     def _forget_model(self) -> None:
         super()._forget_model()
         self.languages = ProjectLanguages(self)
+
+    def find_own_pages(self, locale: str) -> OwnPages:
+        """Return the hand-written pages that the descriptions of a locale link to. Each call looks at the disk."""
+        from apiglot.document.own_pages import list_linked_paths  # noqa: PLC0415 - as in `outline`
+        from apiglot.workspace.own_pages import find_own_pages  # noqa: PLC0415 - as in `outline`
+
+        return find_own_pages(self.root, self.config, list_linked_paths(self.outline.commonmark), locale)
 
 
 def path_in_repository(folder: Path) -> str:

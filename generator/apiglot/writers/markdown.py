@@ -38,6 +38,7 @@ from apiglot.text.blocks import (
 from apiglot.text.inline import Span, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
+from apiglot.writers.deferred_links import DeferredLink
 
 _BACKTICK_RUNS = re.compile(r"`+")
 _FENCES = re.compile(r"^ *(`{3,})", re.MULTILINE)
@@ -141,8 +142,8 @@ class ProseOptions(NamedTuple):
     """Finds the kinds to link."""
     url: Callable[[str], str] = str
     """Maps the `src_uri` of a mentioned kind to its URL."""
-    link: Callable[[str, str], str] | None = None
-    """Maps the `src_uri` and anchor of a link within the reference to its URL, or to "" if there is no such page."""
+    link: Callable[[str, str], str | DeferredLink] | None = None
+    """Maps the `src_uri` and anchor of a link within the site to its URL, or to "" if there is no such page."""
     marks: Marks = Marks()
     punctuation: Punctuation = ENGLISH_PUNCTUATION
 
@@ -419,11 +420,13 @@ def _write_link_span(span: Span, context: _Context) -> str:
     has_label = span.text != span.href
     if has_label:
         label = _write_spans(span.text, context._replace(allows_links=False))
-        href = span.href
+        href: str | DeferredLink = span.href
         if span.page:
             href = context.prose.link(*span.page) if context.prose.link else ""
         if not (context.allows_links and href):
             return label
+        if isinstance(href, DeferredLink):
+            return href.format(label)
         language = context.prose.marks.link(span.lang) if span.lang else ""
         return f"[{label}]({safe_uri(href)}){language}"
     # The link's text is its URL.

@@ -30,6 +30,7 @@ TESTED_ELSEWHERE = {
     "example-mismatch",
     "example-unchecked",
     "flags-lost",
+    "link-unresolved",
     "markup-withheld",
     "mkdocs-config-invalid",
     "model-edited",

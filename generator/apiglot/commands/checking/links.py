@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Any
 from urllib.parse import unquote
 
@@ -16,6 +16,7 @@ from markdown import Markdown
 from markdown.extensions.toc import slugify
 
 from apiglot.commands.checking.cached_results import CachedResults
+from apiglot.commands.checking.description_links import check_description_links
 from apiglot.commands.checking.includes import check_includes
 from apiglot.commands.checking.navigation import check_nav
 from apiglot.commands.checking.site_files import CHECK, LocaleFiles
@@ -31,6 +32,7 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
+_WRITTEN_EXTENSIONS = (*EXTENSIONS, "footnotes", "md_in_html", "pymdownx.tabbed")
 _FIX = "correct the link"
 
 
@@ -43,8 +45,21 @@ class _PageLinks(Record, frozen=True, kw_only=True):
 
 def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Finding]:
     """Report broken relative links, includes and `nav` entries. External links are never fetched."""
-    if not project.config.site:
-        return
+    sites: dict[str, _LocalePages] = {}
+    if project.config.site:
+        # The locales share mkdocs.yml, and so its findings.
+        yield from dict.fromkeys(_check_site(project, generated, sites))
+
+    @cache
+    def list_anchors(path: str) -> frozenset[str] | None:
+        locale, _, _ = path.partition("/")
+        return sites[locale].list_written_anchors(path) if locale in sites else None
+
+    yield from check_description_links(project, list_anchors)
+
+
+def _check_site(project: ProjectState, generated: GeneratedFiles, sites: dict[str, _LocalePages]) -> list[Finding]:
+    """Return the findings of all locales, and add the pages of each to `sites`."""
     # Uncommitted pages cannot be rendered from a broken catalog, which is reported elsewhere.
     has_pages = project.config.commit_pages or not project.languages.catalogs.errors
     converted = CachedResults(project.root, "links", _PageLinks)
@@ -57,12 +72,12 @@ def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Fi
             continue
         if has_pages:
             files = LocaleFiles(project, generated, locale, settings)
-            findings += _LocalePages(files, converted).check()
+            sites[locale] = _LocalePages(files, converted)
+            findings += sites[locale].check()
             findings += check_includes(project, files)
             findings += check_nav(project, files)
     converted.save()
-    # The locales share mkdocs.yml.
-    yield from dict.fromkeys(findings)
+    return findings
 
 
 def _report_invalid_config(error: ConfigError) -> Finding:
@@ -115,13 +130,25 @@ class _LocalePages:
 
     @cached_property
     def _markdown(self) -> Markdown:
-        markdown = Markdown(extensions=(*EXTENSIONS, "footnotes", "md_in_html", "pymdownx.tabbed"))
+        markdown = Markdown(extensions=_WRITTEN_EXTENSIONS)
         # MkDocs does not look at the links in raw HTML.
         markdown.postprocessors.deregister("raw_html")
         return markdown
 
     def _include(self, snippet: Snippet) -> str:
         return snippet.select(self._files.read_text(snippet.path))
+
+    def list_written_anchors(self, path: str) -> frozenset[str] | None:
+        """Return the anchors of a hand-written page, or None if a plugin, an option or an include may add others."""
+        toc_options = self._files.settings.index_entries("markdown_extensions").get("toc") or {}
+        has_default_slugs = isinstance(toc_options, dict) and not {"slugify", "separator"} & toc_options.keys()
+        text, _ = get_data(self._files.read_text(path))
+        text = expand_snippets(text, lambda snippet: self._include(snippet) or None)
+        if self._files.generator or not has_default_slugs or "8<" in text:
+            return None
+        html = Markdown(extensions=(*_WRITTEN_EXTENSIONS, "toc")).convert(text)
+        tree: Any = etree.HTML(f"<div>{html}</div>")
+        return frozenset(tree.xpath("//@id | //a/@name", smart_strings=False))
 
     def check(self) -> Iterator[Finding]:
         """Report the broken links of all pages."""

@@ -82,13 +82,13 @@ class LocaleFiles:
 
     def report_missing(self, where: str, line: int, problem: str, fix: str) -> Finding:
         """Return the finding for a missing file. It is only a notice if a plugin or hook may generate that file."""
-        if self._generator:
-            advice = f"{problem}, unless {self._generator} generates it; `apiglot build --strict` checks that"
+        if self.generator:
+            advice = f"{problem}, unless {self.generator} generates it; `apiglot build --strict` checks that"
             return create_finding(CHECK, where, advice, line=line, severity="notice")
         return create_finding(CHECK, where, f"{problem}; {fix}", line=line)
 
     @cached_property
-    def _generator(self) -> str:
+    def generator(self) -> str:
         """The first hook or plugin that may add files, in words; "" if there is none."""
         if self.settings.values.get("hooks"):
             return "a hook"

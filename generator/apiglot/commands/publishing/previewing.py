@@ -11,6 +11,7 @@ from apiglot.commands.publishing.building import create_indexer
 from apiglot.commands.publishing.cache.page_keys import PageKeys
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
+from apiglot.document.own_pages import OwnPages
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.files.locking import lock_project, write_project
 from apiglot.files.plan import Plan, plan_files, read_tree, retry_if_changed
@@ -86,6 +87,8 @@ class Regeneration:
         self._templates: tuple[Mapping[str, bytes], ...] | None = None
         """The template files for which `_pages` was created. None if it must be created anew."""
         self._pages: dict[str, _LocalePages] = {}
+        self._own_pages: list[OwnPages] = []
+        """The linked pages of each locale for which `_pages` was created."""
         self._statistics_are_stale = False
 
     def __call__(self) -> tuple[Path, ...]:
@@ -117,6 +120,13 @@ class Regeneration:
                             desired[path] = pages.files[path]
                             existing[path] = text.encode()
             return self._write(replace(plan_files(desired, existing), outputs=tuple(desired)))
+
+    def has_outdated_links(self) -> bool:
+        """Return whether a page that a description links to, or its translation, was added or removed."""
+        return self._templates is not None and self._find_own_pages() != self._own_pages
+
+    def _find_own_pages(self) -> list[OwnPages]:
+        return [self._project.find_own_pages(locale) for locale in self._locales]
 
     def get_indexes(self, locale: str) -> Indexes:
         """Return the indexes of a locale's pages as they were last generated."""
@@ -157,8 +167,10 @@ class Regeneration:
             self._outline_inputs = inputs
             self._templates = None
         templates = tuple(map(read_tree, self._project.template_folders))
-        if self._templates is None or templates != self._templates:
+        own_pages = self._find_own_pages()
+        if self._templates is None or templates != self._templates or own_pages != self._own_pages:
             self._templates = templates
+            self._own_pages = own_pages
             self._pages = {locale: _LocalePages(self._project, locale) for locale in self._locales}
             self._project.languages = ProjectLanguages(self._project)
         self._project.languages.reload_catalogs()

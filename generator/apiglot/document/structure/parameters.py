@@ -14,7 +14,6 @@ The outline has the partials of unshared parameters too, because a user's page m
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
@@ -23,6 +22,7 @@ from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.fields.details import build_details
 from apiglot.document.nodes import Details, Entry, Page, Partial
+from apiglot.document.own_pages import MAY_HAVE_RELATIVE_LINK
 from apiglot.document.rest.operations import RestSections
 from apiglot.document.structure.shared_parameters import find_common_keys
 from apiglot.document.structure.sitemap import SiteMap
@@ -35,8 +35,6 @@ from apiglot.text.contexts import read_contexts
 
 OPEN = "open"
 """The subfolder of the partials that has the unfolded descriptions of the parameters of kinds."""
-_RELATIVE_LINK = re.compile(r"""(?:\]\(|\]:|\b(?:href|src)=)[\s<"']*+(?!https?:|mailto:)""")
-"""`](`, `]:`, `href=` or `src=` before a target that is not a web or mail address, as in `[Books](#tag/Books)`."""
 
 
 class ParameterEntries:
@@ -86,7 +84,7 @@ class ParameterEntries:
             anchor = self._partial_names[key]  # The name of a partial is a valid anchor too.
             if key in self._rest_keys:
                 entry = self._build_rest_entry(parameter, anchor)
-                # A partial is included from several folders, so it would lose a link to another page.
+                # A partial is included from several folders, so its links would need the plugin or be lost.
                 can_include = not _has_relative_link(parameter)
             else:
                 entry = self._build_entry(parameter, self._build_details(parameter), anchor)
@@ -147,7 +145,7 @@ def _find_repeated_partials(pages: Iterable[Page]) -> set[str]:
 
 
 def _has_relative_link(parameter: Parameter) -> bool:
-    return any(_RELATIVE_LINK.search(prose.text) for prose in iter_parameter_texts(parameter))
+    return any(MAY_HAVE_RELATIVE_LINK.search(prose.text) for prose in iter_parameter_texts(parameter))
 
 
 def _has_own_translation(used: Parameter, shared: Parameter) -> bool:

@@ -22,6 +22,7 @@ from apiglot.fragments.conversion.attributes import (
     format_attributes,
     parse_attributes,
 )
+from apiglot.writers.deferred_links import START_TAG
 from apiglot.writers.markdown import ORIGINAL_SLOT
 
 _MARKUP = re.compile(r"[\\`*_\[<>&]")
@@ -69,8 +70,9 @@ _PLAIN_HTML = re.compile(
     r"&#?\w+;"  # `&lt;`
     r"|</?(?:del|em|ins|span|strong)>"  # `<del>`, `</span>`
     r'|<span (?:lang="[\w-]+"|(?:id|data-original)="[\w.~$-]+")>'  # `<span lang="en">`
+    rf"|{START_TAG}|</a>"  # A link that gets its URL after the conversion.
 )
-"""Entities, and the tags of emphasis, a word diff or an original: raw HTML without links or anchors."""
+"""Entities, and the tags of emphasis, a word diff or an original: raw HTML without URLs or anchors."""
 _PREFIX = "x "
 """Put before a text so that neither parser takes its start for block syntax."""
 _CONTENT = slice(len(f"<p>{_PREFIX}"), -len("</p>"))

@@ -234,6 +234,11 @@ Links and site settings:
       If a plugin or hook may generate the file, this is only a notice. `apiglot build --strict` also checks those files,
       and the anchors of your own pages.
     fix: Correct the path, or add the file. A partial is named after the `key` of its parameter.
+  link-unresolved:
+    severity: warning
+    trigger: A relative [link in a hand-written description](model.md#links) or overlay leads to no page, operation, tag
+      or type, so it is shown as text. Or the linked page lacks the anchor in some language.
+    fix: Correct the link, or add the page. Give a linked heading the same `{#anchor}` in every language.
   mkdocs-config-invalid:
     severity: error
     trigger: mkdocs.yml, a locale's `mkdocs.<locale>.yml` or a file that they inherit from is not valid YAML, or

@@ -70,6 +70,14 @@ class Incremental(Protocol):
         """Return the indexes of a locale's pages as they were last generated."""
 
 
+@runtime_checkable
+class LinksToOwnPages(Protocol):
+    """A `Regenerate` whose pages also depend on which hand-written pages exist."""
+
+    def has_outdated_links(self) -> bool:
+        """Return whether a linked page was added or removed since the pages were generated."""
+
+
 class Settings(Record, frozen=True, kw_only=True):
     """Where a preview listens and which locales it shows."""
 
@@ -214,7 +222,11 @@ class _Session:
             self._queue(self._regenerate.update_open_pages(dict(self._preview.opened)))
             self._build_open_pages()
         markdown_is_outdated = source_changed or (may_have_missed_files and self._docs.is_dir())
-        if markdown_is_outdated or any(self._includes_missing_partial(path) for path in changes):
+        if (
+            markdown_is_outdated
+            or self._has_outdated_links()
+            or any(self._includes_missing_partial(path) for path in changes)
+        ):
             self._queue(self._regenerate())
 
         if needs_full_build:
@@ -231,6 +243,9 @@ class _Session:
             self._preview.notify(pages=())
         if source_changed and self._site.console_script:
             self._update_console()
+
+    def _has_outdated_links(self) -> bool:
+        return isinstance(self._regenerate, LinksToOwnPages) and self._regenerate.has_outdated_links()
 
     def _includes_missing_partial(self, path: Path) -> bool:
         """Return whether a page names a partial that is not there, which happens when it is the first to include it."""

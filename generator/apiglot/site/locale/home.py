@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
+from urllib.parse import unquote
 
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
@@ -133,6 +134,6 @@ def _rebase_links(markdown: str, source: File, files: Files) -> str:
         if not prose.startswith(link[0], link.start()):
             return link[0]
         target = posixpath.normpath(posixpath.join(posixpath.dirname(source.src_uri), link["target"]))
-        return f"]({target}" if files.get_file_from_path(target) else link[0]
+        return f"]({target}" if files.get_file_from_path(unquote(target)) else link[0]
 
     return _PAGE_LINK.sub(rebase, markdown)

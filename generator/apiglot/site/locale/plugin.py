@@ -65,6 +65,7 @@ from apiglot.site.locale.home import (
 from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
 from apiglot.site.locale.originals import add_switch, locate_originals
+from apiglot.site.locale.own_links import accept_own_anchors, add_deferred_urls
 from apiglot.site.locale.page_reuse import PageReuse
 from apiglot.site.locale.private_api import cache_frame, cache_sidebar, mark_current_subpage
 from apiglot.site.locale.search import SiteSearch
@@ -180,10 +181,13 @@ class LocalePlugin(BasePlugin[NoSettings]):
         return markdown
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
-        """Warn if a generated page lacks an anchor that an index links to, and drop markup that has no effect."""
+        """Warn if a generated page lacks an anchor that an index links to, and finish the HTML of any page."""
         if index := self.indexes.get(page.file.src_uri):
             _warn_of_missing_anchors(page, index)
-        return _drop_inert_markup(html)
+        return self._finish_content(html, page)
+
+    def _finish_content(self, html: str, page: Page) -> str:
+        return add_deferred_urls(_drop_inert_markup(html), page, self.locale)
 
     def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
         """Arrange the navigation, now that every page has its title, and set up the theme's templates."""
@@ -215,10 +219,11 @@ class LocalePlugin(BasePlugin[NoSettings]):
                 self.converter.convert(page, files)
             else:
                 Page.render(page, config, files)
-            page.content = _drop_inert_markup(page.content or "")
+            page.content = self._finish_content(page.content or "", page)
 
     def accept_forwarded_links(self, files: Files) -> None:
-        """Exempt the links that subpages answer from validation. Call it after converting pages."""
+        """Exempt the anchors of subpages and of own pages from validation. Call it after converting pages."""
+        accept_own_anchors(files, self.indexes)
         accept_forwarded_links(files, {src_uri: index.nav_parent for src_uri, index in self.indexes.items()})
 
     def on_template_context(

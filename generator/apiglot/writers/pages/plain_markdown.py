@@ -16,10 +16,12 @@ import re
 from collections import deque
 from collections.abc import Callable
 from functools import cache, lru_cache, partial
+from urllib.parse import quote
 
 from apiglot.document.relative_paths import relate_path
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
+from apiglot.writers.deferred_links import ATTRIBUTE, START_TAG, read_deferred_link
 from apiglot.writers.markdown import APART, remove_original_slots, unescape_snippet_line
 from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
@@ -42,6 +44,7 @@ _SPANS = re.compile(
 )
 # A quick test for such a list.
 _INLINE_ATTRIBUTES = re.compile(r"\{(?<=[`*)>]\{)")
+_DEFERRED_LINK = re.compile(rf"(?P<kept>\\.|{_CODE})|{START_TAG}(?P<label>(?>`[^`]*`|.)*?)</a>")
 _LINK_DEFINITION = re.compile(r"(\[[^\]]+\]:\s+)(\S+)(.*)")  # `[pod]: pod.md "Title"`
 _FENCE = re.compile(r"`{3,}(?!.*`)|~{3,}")
 # The first line of a collapsible section or an admonition: `??? more "Title"`, `!!! note`.
@@ -226,10 +229,19 @@ def _is_invisible(line: str, *, follows_text: bool) -> bool:
 
 
 def _rewrite_links(line: str, src_uri: str) -> str:
+    if ATTRIBUTE in line:
+        line = _DEFERRED_LINK.sub(lambda link: link["kept"] or _convert_deferred_link(link, src_uri), line)
     if definition := _LINK_DEFINITION.fullmatch(line):
         label, target, title = definition.groups()
         return f"{label}{_find_url(target, src_uri)}{title}"
     return _convert_spans(line, src_uri)
+
+
+def _convert_deferred_link(match: re.Match[str], src_uri: str) -> str:
+    """Return a Markdown link that leads up to the top of the site, and from there to the page."""
+    link = read_deferred_link(match)
+    to_top = "../" * (folder_uri(src_uri).count("/") + 1)
+    return f"[{match['label']}]({to_top}{link.locale}/{quote(folder_uri(link.src_uri))}{link.fragment})"
 
 
 @lru_cache(maxsize=1024)

@@ -11,6 +11,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache
 from itertools import groupby
+from urllib.parse import quote, unquote
 
 from jinja2 import Environment
 from msgspec.structs import replace
@@ -82,6 +83,7 @@ from apiglot.text.stand_ins import make_literal
 from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left, join_by_direction, mark_direction
 from apiglot.text.translated.punctuation import join_parts
 from apiglot.writers import markdown
+from apiglot.writers.deferred_links import DeferredLink
 from apiglot.writers.pages.common_helpers import format_attributes, format_heading
 from apiglot.writers.pages.connection_data import encode_connection
 from apiglot.writers.pages.marks import TemplateMarks
@@ -241,13 +243,23 @@ class PageMarkdown(ReleasedLayouts):
         mentions = self._document.mentions(self.src_uri)
         return markdown.ProseOptions(mentions, self.uri, self._link_to_page, self._marks, self.punctuation)
 
-    def _link_to_page(self, src_uri: str, anchor: str) -> str:
-        """Return the URL of a link in a description. A partial has no folder of its own, and so no such links."""
+    def _link_to_page(self, src_uri: str, anchor: str) -> str | DeferredLink:
+        """Return the URL of a link in a description. A partial has no folder, and so no links within the reference."""
+        if self._document.own_pages.has_target(src_uri):
+            return self._link_to_own_page(src_uri, anchor)
         if not (self._document.has_page(src_uri) and self._document.has_page(self.src_uri)):
             return ""
         link = Link(text="", src_uri=src_uri, anchor=anchor)
         # `href` is empty for the top of this page.
         return self.href(link) or self.uri(src_uri)
+
+    def _link_to_own_page(self, path: str, anchor: str) -> str | DeferredLink:
+        """Return an ordinary relative link to a page such as `/en/guides/paging.md`, if this file can have one."""
+        _, locale, src_uri = unquote(path).split("/", 2)
+        link = DeferredLink(locale, src_uri, unquote(anchor))
+        if locale == self._locale.folder and self._document.has_page(self.src_uri):
+            return quote(self.uri(src_uri)) + link.fragment
+        return link
 
     def _flatten(self, blocks: Iterable[Block], **options: bool) -> Iterator[str]:
         """Yield everything in a description as parts of one line."""

@@ -22,12 +22,14 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.changes.pages import CAUSES, Cause, sort_causes
 from apiglot.commands.comparing.pages.snapshots import Snapshot
+from apiglot.document.own_pages import OwnPages, list_linked_paths
 from apiglot.document.usage import Usage, map_usage
 from apiglot.errors import ApiglotError
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.wholes import iter_recorded_wholes
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.workspace.languages import ProjectLanguages
+from apiglot.workspace.own_pages import find_own_pages
 from apiglot.workspace.state import ProjectState
 
 _ORDER: tuple[Cause, ...] = ("setting", "api", "overlay", "example", "translation", "template")
@@ -42,8 +44,9 @@ class Edition(ProjectState):
         sources: The side that supplies each kind of input.
     """
 
-    def __init__(self, sources: Mapping[Cause, Snapshot]) -> None:
+    def __init__(self, sources: Mapping[Cause, Snapshot], revision: Snapshot) -> None:
         self.sources = sources
+        self._revision = revision
         setting_side = sources["setting"]
         catalog_side = sources["translation"]
         # An edit inside the shared catalogs has the cause `translation`, but naming other ones has the cause `setting`.
@@ -62,7 +65,7 @@ class Edition(ProjectState):
 
     def with_input(self, cause: Cause, side: Snapshot) -> Edition:
         """Return the edition that takes one kind of input from another side, sharing what does not depend on it."""
-        edition = Edition({**self.sources, cause: side})
+        edition = Edition({**self.sources, cause: side}, self._revision)
         if cause not in _OUTLINE_CAUSES:
             edition.api = self.api
             edition.visible = self.visible
@@ -71,6 +74,11 @@ class Edition(ProjectState):
         if cause == "template":
             edition.languages = self.languages
         return edition
+
+    def find_own_pages(self, locale: str) -> OwnPages:
+        """Return those of the revision in every edition, because the report lists added and removed pages apart."""
+        paths = list_linked_paths(self.outline.commonmark)
+        return find_own_pages(self._revision.root, self._revision.config, paths, locale)
 
     @cached_property
     def usage(self) -> Usage:
@@ -120,11 +128,11 @@ def plan_steps(base: Snapshot, revision: Snapshot) -> list[EditionStep]:
         ApiglotError: An input of either side is invalid.
     """
     pending = [cause for cause in _ORDER if base.read_input(cause) != revision.read_input(cause)]
-    steps = [EditionStep((), Edition(dict.fromkeys(CAUSES, base)))]
+    steps = [EditionStep((), Edition(dict.fromkeys(CAUSES, base), revision))]
     while pending:
         step = next(_iter_valid_steps(steps[-1].edition, pending, revision), None)
         # If no input can be replaced on its own, one last step replaces them all.
-        steps.append(step or EditionStep(tuple(pending), Edition(dict.fromkeys(CAUSES, revision))))
+        steps.append(step or EditionStep(tuple(pending), Edition(dict.fromkeys(CAUSES, revision), revision)))
         pending = [cause for cause in pending if cause not in steps[-1].causes]
     return steps
 

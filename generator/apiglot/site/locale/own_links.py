@@ -1,0 +1,51 @@
+"""Finish the links from descriptions to the project's own pages."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container
+
+from mkdocs.structure.files import File, Files
+from mkdocs.structure.pages import Page
+
+from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.locale.home import INTRODUCTION
+from apiglot.writers.deferred_links import ATTRIBUTE, START_TAG, read_deferred_link
+
+_START_TAG = re.compile(START_TAG)
+
+
+def add_deferred_urls(html: str, page: Page, locale: str) -> str:
+    """Give the links of writers/deferred_links.py their URLs, relative to the page that shows them."""
+
+    def add_url(start_tag: re.Match[str]) -> str:
+        link = read_deferred_link(start_tag)
+        file = File(link.src_uri, None, "", page.file.use_directory_urls)
+        url = get_relative_url(f"{link.locale}/{file.url}", f"{locale}/{page.url}")
+        language = "" if link.locale == locale else f' hreflang="{language_tag(link.locale)}"'
+        return f'<a href="{url}{link.fragment}"{language}>'
+
+    return _START_TAG.sub(add_url, html) if ATTRIBUTE in html else html
+
+
+def accept_own_anchors(files: Files, generated: Container[str]) -> None:
+    """Exempt the anchors in those links from MkDocs' validation. `generated` has the `src_uri` of generated pages.
+
+    Translating a heading changes its anchor, and the text can be imported. Neither may fail the build: the link still
+    opens the right page, and `check` warns about hand-written text.
+    """
+    pages = {file.src_uri: file.page for file in files.documentation_pages() if file.page}
+    # The home page can include the overview of an API, and so has the same links.
+    included_by = {str(page.meta[INTRODUCTION]): page for page in pages.values() if INTRODUCTION in page.meta}
+    for src_uri, page in pages.items():
+        if src_uri not in generated:
+            continue
+        for target, links in (page.links_to_anchors or {}).items():
+            if target.src_uri in generated:
+                continue
+            if home := included_by.get(src_uri):
+                home_links = (home.links_to_anchors or {}).get(target, {})
+                for anchor in links:
+                    home_links.pop(anchor, None)
+            links.clear()
