@@ -19,7 +19,7 @@ from string import punctuation
 
 import msgspec
 
-from apiglot.commands.importing.type_comments import keep_comment, read_comment
+from apiglot.commands.importing.type_comments import drop_scaffolding, keep_comment
 from apiglot.errors import SourceError
 from apiglot.harvest.generators.go_matching import GoTypeMatch, match_go_types
 from apiglot.harvest.generators.go_types import GoPage, GoType, read_go_page
@@ -244,7 +244,7 @@ def _match_go_page(old: GoPage, api: Api) -> MatchedPage:
         matched=len(current),
         superseded=len(matches) - len(current),
         unmatched=tuple(_explain_unmatched(go_type) for go_type in old.types if go_type.full_name not in matches),
-        comments={go_type.full_name: read_comment(go_type) for go_type in old.types if go_type.full_name in current},
+        comments={each.full_name: drop_scaffolding(each.comment) for each in old.types if each.full_name in current},
         described_fields=tuple(described),
     )
 
@@ -273,7 +273,8 @@ def _iter_adopted_types(
             values = dict(go_type.values)
             key_paths = sorted(str(match.path) for match in in_fields if match.role == "key")
         adopted = AdoptedType(paths=tuple(paths), key_paths=tuple(key_paths), values=values)
-        adopted = keep_comment(adopted, read_comment(go_type), places, resolver)
+        roles = [(match.role, str(match.path)) for match in places]
+        adopted = keep_comment(adopted, drop_scaffolding(go_type.comment), roles, resolver)
         if adopted.paths or adopted.key_paths or adopted.part_paths:
             yield go_type.full_name, adopted
 

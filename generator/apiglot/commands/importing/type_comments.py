@@ -7,8 +7,6 @@ from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
-from apiglot.harvest.generators.go_matching import GoTypeMatch
-from apiglot.harvest.generators.go_types import GoType
 from apiglot.model.api import Api
 from apiglot.model.field_paths import FieldPathResolver
 from apiglot.model.overlays.adopted_comments import (
@@ -23,19 +21,19 @@ from apiglot.model.overlays.adoption import AdoptedType
 _SCAFFOLDED = re.compile(r"\w+List (?:contains|is) a list of \w+(?: objects| resources)?\.?")
 
 
-def read_comment(go_type: GoType) -> str:
-    """Return the comment that an author wrote on a type."""
-    return "" if _SCAFFOLDED.fullmatch(go_type.comment) else go_type.comment
+def drop_scaffolding(comment: str) -> str:
+    """Return the comment on a type if an author wrote it, or else ""."""
+    return "" if _SCAFFOLDED.fullmatch(comment) else comment
 
 
 def keep_comment(
-    adopted: AdoptedType, comment: str, matches: Iterable[GoTypeMatch], resolver: FieldPathResolver
+    adopted: AdoptedType, comment: str, places: Iterable[tuple[str, str]], resolver: FieldPathResolver
 ) -> AdoptedType:
     """Return a type with the part of its comment that the model lacks, and with the places that are to show it.
 
-    The rest is not stored, so that it keeps following the Go source.
+    The rest is not stored, so that it keeps following the Go source. `places` has the role and path of each match.
     """
-    paths = sorted((match.role, str(match.path)) for match in matches)
+    paths = sorted(places)
     everywhere = replace(
         adopted,
         description=comment,

@@ -118,8 +118,9 @@ def _read_place(place: PathTarget) -> str:
 
 def _append(described: _Described, paragraphs: Iterable[str]) -> _Described:
     """Add the paragraphs that a description lacks, above the notes for developers that it may end with."""
-    public, rule, notes = described.description.partition(_NOTES_RULE)
-    added = [text for text in dict.fromkeys(paragraphs) if strip_formatting(text) not in read_letters(described)]
+    known = read_letters(described)
+    added: list[str] = [text for text in dict.fromkeys(paragraphs) if strip_formatting(text) not in known]
     if not added:
         return described
+    public, rule, notes = described.description.partition(_NOTES_RULE)
     return replace(described, description="\n\n".join(filter(None, (public.rstrip(), *added))) + rule + notes)
