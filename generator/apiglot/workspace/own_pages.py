@@ -26,7 +26,7 @@ def find_own_pages(root: Path, config: ConfigFile, paths: Collection[str], local
     prefixes = tuple(prefix for code in config.locale_codes for prefix in (f"{docs}/{code}/", f"{code}/"))
     names = {name for path in paths for name in iter_link_names(path, prefixes)}
 
-    files = {}
+    files: dict[str, str] = {}
     # The reader's language comes last, so that its page replaces that of the source language.
     for code in dict.fromkeys((config.source_locale, locale)):
         if code in config.locale_codes:

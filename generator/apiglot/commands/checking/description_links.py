@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Container, Iterator
 from contextlib import suppress
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import unquote
 
 import yaml
@@ -120,8 +120,9 @@ def _iter_links(file: str, text: str, selected: Container[str] | None) -> Iterat
             yield from (_WrittenLink(file, number, target) for number in numbers)
 
 
-def _list_scalars(text: str) -> list[yaml.ScalarEvent]:
-    scalars = []
+def _list_scalars(text: str) -> list[Any]:
+    """Return the `ScalarEvent` of each key and value, which has its text and its lines."""
+    scalars: list[Any] = []
     # Reading the model reports a file that is invalid.
     with suppress(yaml.YAMLError):
         scalars += (event for event in yaml.parse(text, yaml.BaseLoader) if isinstance(event, yaml.ScalarEvent))

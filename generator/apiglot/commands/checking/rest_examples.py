@@ -143,7 +143,8 @@ def _iter_written_payloads(api: Api) -> Iterator[_WrittenValue]:
     for operation in api.standalone_operations:
         if not operation.is_rest or operation.source:
             continue
-        for payload in filter(None, (operation.body, *operation.responses)):
+        payloads: tuple[Body | Response | None, ...] = (operation.body, *operation.responses)
+        for payload in filter(None, payloads):
             subject, entries = _locate_payload(operation, payload)
             formats = [(media.name, media.type, media.facts) for media in operation.list_content(payload)]
             for name, type_, facts in formats or [("", payload.type, payload.facts)]:
@@ -166,8 +167,8 @@ def _iter_written_schemas(api: Api, stems: Stems) -> Iterator[_WrittenValue]:
     keys = {key for operation in operations for key in operation.parameters}
     for parameter in api.parameters:
         if parameter.key in keys:
-            entries = (("key", parameter.key),)
-            yield _WrittenValue(f"parameter {parameter.name}", parameter.type, parameter, (), "parameters", entries)
+            subject, key_entry = f"parameter {parameter.name}", ("key", parameter.key)
+            yield _WrittenValue(subject, parameter.type, parameter, (), "parameters", (key_entry,))
 
 
 def _check_types(api: Api, stems: Stems, values: ValueExamples) -> Iterator[_Mismatch]:
