@@ -25,6 +25,7 @@ def sync(run: Run) -> None:
     Example:
       apiglot sync
     """
+    from apiglot.commands.checking.description_links import check_description_links
     from apiglot.commands.checking.handwritten import check_handwritten_files
     from apiglot.commands.checking.source_status import list_release_warnings
     from apiglot.commands.importing.tracking import list_missing_sources
@@ -33,7 +34,8 @@ def sync(run: Run) -> None:
     project = run.project()
     intake = project.import_and_update(if_present=True)
     print_intake(run, project, intake)
-    findings = apply_ignores(check_handwritten_files(project), project.config.checks.ignore, {}, ())
+    written = (*check_handwritten_files(project), *check_description_links(project))
+    findings = apply_ignores(written, project.config.checks.ignore, {}, ())
     mistakes = [finding for finding in findings if finding.line and finding.severity != "notice"]
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
     if not intake.imported:

@@ -181,6 +181,16 @@ def test_only_handwritten_text_gets_a_warning(project: Path):
     assert [where for where, _ in list_warnings(project)] == [f"model/discovery.yaml:{len(text.splitlines())}"]
 
 
+@pytest.mark.slow
+def test_sync_warns_when_a_linked_page_is_removed(shop: Path, apiglot: Apiglot):
+    (shop / "docs/en/terms of use.md").unlink()
+
+    synced = apiglot("--project", shop, "sync")
+
+    assert synced.exit_code == 0
+    assert "warning: model/discovery.yaml:2: terms of use.md leads nowhere" in synced.stderr
+
+
 def test_a_link_in_an_overlay_is_checked(imported: Path):
     write(imported, {"model/overlay/light/lantern-v1.yaml": "texts:\n  LanternSpec.oil: See [oil](oil.md).\n"})
     assert [where for where, _ in list_warnings(imported)] == ["model/overlay/light/lantern-v1.yaml:2"]

@@ -39,7 +39,7 @@ class _WrittenLink(NamedTuple):
     target: str
 
 
-def check_description_links(project: ProjectState, list_anchors: ListAnchors) -> Iterator[Finding]:
+def check_description_links(project: ProjectState, list_anchors: ListAnchors = lambda _: None) -> Iterator[Finding]:
     """Report each link whose page or place is missing, and each language in which a linked page lacks the anchor."""
     if project.reads_sources_directly or not any(map(MAY_HAVE_RELATIVE_LINK.search, project.model_texts.values())):
         return
