@@ -9,12 +9,12 @@ operations.put/lamps.body.color            PUT /lamps body.color, since the impo
 from __future__ import annotations
 
 import re
-from collections import defaultdict
+from collections import Counter
 
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
-from apiglot.changes.models import ModelPair
+from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.rest.operation_ids import has_derived_id
 from apiglot.changes.wording import reword_types
 from apiglot.model.api import CommonDefinition
@@ -30,22 +30,19 @@ class Namer:
         self._models = models
         self._requests: dict[str, str] = {}
         """By made-up ID."""
-        self._namesakes: defaultdict[str, set[str]] = defaultdict(set)
-        """The full names of the common types that have a short name."""
+        self._title_counts: dict[Index, Counter[str]] = {}
+        """For each model, how many common types have each short name."""
         for index in (models.base, models.revision):
             for request, (operation, _) in index.operations.items():
                 if has_derived_id(operation):
                     self._requests[operation.id] = request
-            for page in index.pages.values():
-                if isinstance(page, CommonDefinition):
-                    self._namesakes[page.definitions[0].short_name].add(page.definitions[0].name)
+            common = {page.definitions[0].name for page in index.pages.values() if isinstance(page, CommonDefinition)}
+            self._title_counts[index] = Counter(index.definitions[name].short_name for name in common)
 
     def name(self, change: Change) -> Change:
         """Return a change with its `wording`, and so with the differences inside it."""
         change = reword_types(change, self._models.base.definitions, self._models.revision.definitions)
         wording = change.wording
-        if change.rule == "type-changed":
-            wording = replace(wording, base=self._replace_id(wording.base), revision=self._replace_id(wording.revision))
         # The label of a change to operations depends on which of them are acknowledged, so it is not stored.
         if change.type and not change.operations:
             short_name, shown = self._name_type(change.type)
@@ -62,7 +59,7 @@ class Namer:
         definition, page = index.definitions[name], index.pages[name]
         shown = self._replace_id(definition.display_name)
         title = page.definitions[0].short_name
-        is_ambiguous = len(self._namesakes[title]) > 1
+        is_ambiguous = self._title_counts[index][title] > 1
         if isinstance(page, CommonDefinition) and is_ambiguous and page.package and shown.startswith(title):
             shown = f"{title} ({page.package}){shown.removeprefix(title)}"
         return definition.short_name, shown

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.model.api import Definition
-from apiglot.model.types import Array, Map, OneOf, Ref, Type, parse_type
+from apiglot.model.types import Array, Map, OneOf, Ref, Type, iter_references, parse_type
 from apiglot.output import format_list
 
 Definitions = Mapping[str, Definition]
@@ -36,6 +36,8 @@ _ALTERNATIVE = re.compile(r"\.option(\d+)(?=\.|\[|\s|\Z)")
 """Matches `.option2` in `Payment.option2.iban`: the importer's name for an alternative without a title."""
 _QUALIFIER = re.compile(r" \([^()]*\)\Z")
 """Matches ` (card)` in `Payment (card)`, the label of an inline alternative."""
+_MEDIA_LISTS = re.compile(r"(?<!\S)(consumes|produces)\Z")
+"""Matches the end of `POST /pets consumes`. These are Swagger's words, which no page shows."""
 _INLINE = "inline schema"
 _MAX_LISTED_VALUES = 3
 
@@ -54,6 +56,8 @@ def format_label(change: Change) -> str:
         return change.wording.label
     if change.operations and change.rule.startswith("bound-"):
         return change.label.rpartition(" ")[0] or change.label  # The operands name the keyword: `query limit maximum`.
+    if change.operations and change.rule.startswith("media-type-"):
+        return _MEDIA_LISTS.sub(lambda match: "body" if match[0] == "consumes" else "response", change.label)
     return change.label if change.gvk else format_name(change.label, change.field)
 
 
@@ -85,8 +89,14 @@ def reword_types(change: Change, old_definitions: Definitions, new_definitions: 
     sentence, lost, gained = _find_difference(old, new)
     base = _join(format_type(option, old_definitions, change) for option in lost)
     revision = _join(format_type(option, new_definitions, change) for option in gained)
-    if base == revision:  # Only a name or a package changed.
-        base, revision = (_join(format_name(_unquote(option)) for option in side) for side in (lost, gained))
+    if base == revision:
+        names = [name for option in (*lost, *gained) for name in iter_references(option)]
+        found = [old_definitions.get(name) or new_definitions.get(name) for name in names]
+        if all(definition and not _is_inline(definition) for definition in found):  # Only a package differs.
+            base, revision = (_join(map(_unquote, options)) for options in (lost, gained))
+        else:  # The name of an inline type is made up, and says nothing.
+            is_renamed = change.variant == "same-shape"
+            sentence = "The inline schema of {label} " + ("was renamed" if is_renamed else "was replaced")
     return replace(change, wording=replace(change.wording, sentence=sentence, base=base, revision=revision))
 
 
@@ -142,9 +152,12 @@ def _format_unknown_definition(name: str, place: Change | None) -> str:
     return "object" if place and place.gvk else _INLINE
 
 
+def _is_inline(definition: Definition) -> bool:
+    return "." in definition.heading or definition.name.startswith(_OPERATIONS)
+
+
 def _format_definition(definition: Definition, definitions: Definitions) -> str:
-    is_inline = "." in definition.heading or definition.name.startswith(_OPERATIONS)
-    if not is_inline:
+    if not _is_inline(definition):
         return definition.short_name
     if definition.enum:
         return format_list([value.text for value in definition.enum], _MAX_LISTED_VALUES)

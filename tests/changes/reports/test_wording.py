@@ -191,3 +191,26 @@ def test_other_kinds_are_named_with_their_versions_and_one_paste_accepts_all():
     assert 4 == len(acks)
     remaining = apply_acknowledgements(changes, acks).remaining
     assert not reaches_threshold(Report(base="a", revision="b", changes=remaining), "error")
+
+
+def test_a_first_id_only_renames_the_inline_types_of_its_operation():
+    response = receive("{type: array, items: {properties: {a: STR}}}")
+
+    findings = list_findings(find_changes(build(response), build(f"operationId: bake, {response}")))
+
+    assert "info The inline schema of POST /buns response 200 was renamed" in findings
+    assert "post/buns" not in " ".join(findings)
+
+
+def test_a_type_that_only_moved_to_another_package_has_its_full_name():
+    old, new = (build(receive(f"@{name}"), f"{name}: {{properties: {{a: STR}}}}") for name in ("a.Tray", "b.Tray"))
+
+    assert list_findings(find_changes(old, new))[0].endswith("changed from a.Tray to b.Tray")
+
+
+def test_a_media_type_belongs_to_the_body():
+    old, new = (build(send("STR").replace("a/json", name)) for name in ("a/json", "b/json"))
+
+    assert "error Breaking: POST /buns body no longer has the media type a/json" in list_findings(
+        find_changes(old, new)
+    )

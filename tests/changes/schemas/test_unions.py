@@ -37,6 +37,7 @@ LOAF | anyOf: [@Plain, @Base] | compatible | compatible
 LOAF | LOAF, oneOf: [properties: {a: STR}, {properties: {b: STR}, required: [b]}] | compatible | compatible
 FLOUR | oneOf: [@Rye, @Wheat] | compatible | compatible
 FLOUR | oneOf: [@Rye, @Wheat], BY flour, mapping: {rye: Rye, wheat: Wheat}} | compatible | compatible
+oneOf: [STR, {FLOUR}] | oneOf: [STR, @Rye, @Wheat] | compatible | compatible
 FLOUR | oneOf: [@Rye, @Whole] | breaking | breaking
 anyOf: [@Plain, @Base] | LOAF | compatible | compatible
 oneOf: [@Whole, @Sliced] | LOAF | breaking | breaking

@@ -120,7 +120,8 @@ class Room:
         """Return what did not fit, such as `3 new types`."""
         counts = [format_count(number, noun) for noun, number in self._missing.items()]
         if self._missing_lines:
-            counts.append(f"{format_count(self._missing_lines, 'line')} of added pages")
+            pages = "other added pages" if "added page" in self._missing else "added pages"
+            counts.append(f"{format_count(self._missing_lines, 'line')} of {pages}")
         return counts
 
     def _take(self, sizes: Iterable[int], noun: str) -> int:

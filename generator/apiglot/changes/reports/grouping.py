@@ -36,7 +36,7 @@ def group_equal_changes(changes: Sequence[Change]) -> list[list[Change]]:
             new_values[identify_place(change)].add(change.revision)
 
     # A level depends on the version, so the versions are joined first, and count with the highest of their levels.
-    in_versions: defaultdict[tuple[object, object], list[Change]] = defaultdict(list)
+    in_versions: defaultdict[tuple[tuple[object, ...], object], list[Change]] = defaultdict(list)
     for number, change in enumerate(changes):
         difference = _identify_difference(change, frozenset(new_values[identify_place(change)]))
         is_in_kind = change.gvk and not change.operations and not change.rule.startswith(_ABOUT_VERSIONS)

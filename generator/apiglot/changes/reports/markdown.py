@@ -202,10 +202,15 @@ def _list_level(changes: Sequence[Change], level: Level, where: Locator) -> Part
     return Part(format_count(len(items), level), level, items, is_open)
 
 
+def _has_own_part(change: Change) -> bool:
+    return change.rule in _OWN_PARTS and not change.embedded  # All changes to an embedded type are one entry.
+
+
 def _list_rule(changes: Sequence[Change], rule: str, where: Locator) -> Part:
     """List the infos of one rule. Each names its subject, so only a kind needs a heading."""
-    items = []
-    for section in group_sections(change for change in select_level(changes, "info") if change.rule == rule):
+    items: list[Item] = []
+    infos = select_level(changes, "info")
+    for section in group_sections(change for change in infos if _has_own_part(change) and change.rule == rule):
         items += (_render_entry(entry, section.heading if entry.change.gvk else "", where) for entry in section.entries)
     items.sort(key=lambda item: bool(item.heading))  # An item without a heading must not seem to be under another's.
     noun = _OWN_PARTS[rule]
@@ -214,7 +219,7 @@ def _list_rule(changes: Sequence[Change], rule: str, where: Locator) -> Part:
 
 def _list_other_infos(changes: Sequence[Change], where: Locator) -> Part:
     infos = select_level(changes, "info")
-    others = [change for change in infos if change.rule not in _OWN_PARTS]
+    others = [change for change in infos if not _has_own_part(change)]
     items = _list_entries(others, where)
     noun = "info" if len(others) == len(infos) else "other info"
     return Part(format_count(len(items), noun), noun, items, len(items) <= _OPEN_UP_TO)

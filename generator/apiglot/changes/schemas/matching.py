@@ -54,9 +54,11 @@ class AlternativeMatch:
         self._old, self._new = _expand(old, other=new), _expand(new, other=old)
         self._split: list[Alternative] = list(self._old) if is_split(old, new) else []
         """The old alternatives whose values several new ones share."""
+        self._subtypes: list[Alternative] = []
+        """The new alternatives that are an old one with fewer values of an enum."""
         # A subtype with one more required field is safe to read, while its sibling keeps the old requests valid.
         self._sent = self._received = location
-        if location.direction == "both":
+        if location.direction == "both" and is_split(old, new):
             self._sent = replace(location, direction="request")
             self._received = replace(location, direction="response")
 
@@ -93,13 +95,15 @@ class AlternativeMatch:
             for name, values, case in iter_cases(old.whole, new.whole):
                 if self._is_compatible(self._sent.with_schemas(case, new.whole)):
                     accepted[name] |= values
+                    if self._sent is self._received:
+                        self._subtypes.append(new)
         is_divided = any(values == list_enum(old.whole, name) for name, values in accepted.items())
         if is_divided and old not in self._split:
             self._split.append(old)
         return is_divided
 
     def _is_known(self, new: Alternative) -> bool:
-        if any(old.whole.declared_type == new.whole.declared_type for old in self._old):
+        if new in self._subtypes or any(old.whole.declared_type == new.whole.declared_type for old in self._old):
             return True
         return any(self._fits(old, new, self._received) for old in self._old)
 
@@ -114,8 +118,9 @@ class AlternativeMatch:
     def _find_ambiguous_request(self) -> Json | None:
         union = self._location.context.new
         is_any_of = any(layer.any_of for layer in union.layers)
+        is_sent = self._location.direction in ("request", "both")
         # A discriminator selects one alternative, however many fit.
-        if self._sent.direction != "request" or is_any_of or union.keywords.discriminator:
+        if not is_sent or is_any_of or union.keywords.discriminator:
             return None
         options = [option.whole for option in self._new]
         values = (find_ambiguous_value(old.whole, options) for old in self._split)
