@@ -267,6 +267,15 @@ class Json:
         return hash(self.text)
 
 
+_BOOLEAN_OR_NUMBER = re.compile(r"true|false|-?(?:0|[1-9][0-9]{0,17})(?:\.[0-9]+)?")
+
+
+def unquote_scalar(value: Json) -> Json:
+    """Return the boolean or number in a string such as `"false"` or `"20"`, and any other value as it is."""
+    text = value.value
+    return Json(json.loads(text)) if isinstance(text, str) and _BOOLEAN_OR_NUMBER.fullmatch(text) else value
+
+
 _VERSION = re.compile(r"v(\d+)(?:(alpha|beta)(\d+))?\Z")
 _STAGES = {"": 2, "beta": 1, "alpha": 0}
 

@@ -11,6 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, severity_order
@@ -35,7 +36,7 @@ from apiglot.changes.schemas.structure import FIELD, SchemaComparer
 from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
 from apiglot.model.api import Body, Field, Keywords, Operation, Parameter, Response
-from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar
+from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar, unquote_scalar
 
 _Input = Parameter | Body | Field
 _ParameterKey = tuple[str, str | int]
@@ -162,7 +163,7 @@ def _index_parameters(operation: Operation, index: Index, unread: UnreadParts) -
     placeholders = PLACEHOLDER.findall(operation.path)
     parameters: dict[_ParameterKey, Parameter] = {}
     for key in operation.parameters:
-        parameter = unread.blank_parameter(index.parameters[key])
+        parameter = _unquote_default(unread.blank_parameter(index.parameters[key]))
         if parameter.location == "path" and parameter.name in placeholders:
             parameters["path", placeholders.index(parameter.name)] = parameter
         elif parameter.location == "header":
@@ -170,6 +171,14 @@ def _index_parameters(operation: Operation, index: Index, unread: UnreadParts) -
         else:
             parameters[parameter.location, parameter.name] = parameter
     return parameters
+
+
+def _unquote_default(parameter: Parameter) -> Parameter:
+    """A parameter is sent as text, so for a boolean one, the defaults `"false"` and `false` are the same."""
+    is_unquoted_type = isinstance(parameter.type, Scalar) and parameter.type.type != "string"
+    if parameter.default is UNSET or not is_unquoted_type:
+        return parameter
+    return replace(parameter, default=unquote_scalar(parameter.default))
 
 
 def _compare_presence(

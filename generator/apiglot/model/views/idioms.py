@@ -170,6 +170,9 @@ class _Resolver:
         rules = join_conditions(keywords.other_rules)
         if rules is not keywords.other_rules:
             keywords = replace(keywords, other_rules=rules)
+        # The meanings of values are messages, whose paths must stay.
+        if not keywords.values:
+            keywords = move_enum_to_items(type_, keywords)
         match type_:
             case Array(item_type) | Map(item_type):
                 item_keywords = keywords.items or _NO_KEYWORDS
@@ -290,6 +293,17 @@ def _join_descriptions(first: str, second: str) -> str:
     """Return two descriptions as paragraphs of one. If they are equal, or one is empty, return only one."""
     paragraphs = dict.fromkeys(text for text in (first, second) if text)
     return copy_origins("\n\n".join(paragraphs), first, second)
+
+
+def move_enum_to_items(type_: Type, keywords: _Keywords) -> _Keywords:
+    """Read `enum: [a, b]` on a list or map as that of its items. To JSON Schema, it would allow no value at all."""
+    if not keywords.enum or not isinstance(type_, Array | Map):
+        return keywords
+    if any(isinstance(value.value, list | dict | None) for value in keywords.enum):
+        return keywords
+    items = keywords.items or _NO_KEYWORDS
+    items = replace(items, enum=items.enum or keywords.enum, values=items.values or keywords.values)
+    return replace(keywords, enum=(), values=(), items=items)
 
 
 def _move_discriminator(keywords: _Keywords) -> _Keywords:
