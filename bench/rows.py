@@ -223,6 +223,16 @@ def measure_operations(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     yield from _compare_builds("1,000 operations relative to 100", workspace, rounds, large, usual)
 
 
+def measure_written_openapi(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Compare the OpenAPI document of 1,000 hand-written operations with that of 100."""
+    commands = []
+    for count in (1000, 100):
+        project = scaled.write_rest_model(workspace.folder, count)
+        commands.append(("generate", "--project", project, "--format", "source", "--output", "openapi.yaml"))
+    name = "OpenAPI of 1,000 hand-written operations relative to 100"
+    yield from _compare_commands(name, "document", workspace, rounds, commands)
+
+
 def measure_locales(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare a site of one CRD in 20 locales with the same in two."""
     crd = _require(workspace.data / "crds/cert-manager_certificates.yaml")
@@ -313,6 +323,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,
+    "openapi": measure_written_openapi,
     "locales": measure_locales,
     "descriptions": measure_descriptions,
     "diff": measure_diff_scale,

@@ -37,6 +37,43 @@ def write_rest_api(folder: Path, *, types: int, operations: int) -> Path:
     return path
 
 
+def write_rest_model(parent: Path, operations: int) -> Path:
+    """Write a project whose hand-written operations each have a type and a parameter, and return its folder."""
+    discovery: list[object] = []
+    parameters: list[object] = []
+    files: dict[str, object] = {}
+    for number in range(operations):
+        name = f"Thing{number}"
+        fields = [
+            {"name": f"field{index}", "type": "string", "description": f"Field {index} of thing {number}."}
+            for index in range(_FIELDS)
+        ]
+        files[f"definitions/thing{number}"] = {"definitions": [{"name": name, "fields": fields}]}
+        key = f"mode{number}"
+        parameters.append({"key": key, "name": key, "in": "query", "type": "string", "description": f"Mode {number}."})
+        discovery.append(
+            {
+                "tag": f"Group {number // _GROUP_SIZE}",
+                "summary": f"Store thing {number}",
+                "method": "PUT",
+                "path": f"/things{number}",
+                "parameters": [key],
+                "body": {"type": name},
+                "responses": [{"code": 200, "description": f"Thing {number}.", "type": name}],
+            }
+        )
+    shared = {"consumes": ["application/json"], "produces": ["application/json"]}
+    files["discovery"] = {"title": "Things", "all": shared, "operations": discovery}
+    files["parameters"] = {"parameters": parameters}
+
+    folder = parent / f"{operations}-written-operations"
+    (folder / "model/definitions").mkdir(parents=True)
+    (folder / "apiglot.yml").write_text("locales: [en]\n", "utf-8")
+    for stem, content in files.items():
+        (folder / f"model/{stem}.yaml").write_text(json.dumps(content), "utf-8")  # JSON is also YAML.
+    return folder
+
+
 def write_settings_api(folder: Path, operations: int) -> Path:
     """Write an OpenAPI document whose operations share one page and have four code blocks each."""
 
