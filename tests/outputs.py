@@ -138,3 +138,10 @@ OUTPUTS = (
     ),
 )
 EXPORTS = tuple(output for output in OUTPUTS if output.format)
+WRITTEN_OPENAPI = (
+    _export("openapi-folder", "source", "out/openapi/{locale}"),
+    _export("openapi-yaml", "source", "out/openapi.{locale}.yaml"),
+    _export("openapi-json", "source", "out/openapi.{locale}.json"),
+    Output(name="openapi-download", writer="site", command="build", path="site/{locale}/openapi.json", syntax="source"),
+)
+"""The OpenAPI document of a hand-written REST API. Unlike `OUTPUTS`, these need a project with such an API."""

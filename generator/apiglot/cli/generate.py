@@ -292,6 +292,16 @@ def print_generation_notices(
     if _has_pages(project, outputs, with_site=with_site):
         _print_hidden(run, project)
         _print_page_warnings(run, project, root, outputs)
+    _print_single_file_notices(run, project, outputs)
+
+
+def _print_single_file_notices(run: Run, project: Project, outputs: tuple[Output, ...]) -> None:
+    """Say that an output of one file lacks the hand-written API. It is no warning, since the file is still right."""
+    files = [output.folder for output in outputs if output.format == "source" and output.is_file]
+    if files and len(project.languages.list_exported_prose()) > 1:
+        advice = "for the hand-written API too, name a folder with {locale}"
+        for name in files:
+            run.info(f"notice: {name} has only the imported document; {advice}")
 
 
 def _has_pages(project: Project, outputs: tuple[Output, ...], *, with_site: bool) -> bool:

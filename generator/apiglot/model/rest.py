@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Api, CommonDefinition
+from apiglot.model.api import Api, CommonDefinition, Operation
+from apiglot.model.import_gaps import ImportGaps
 from apiglot.model.order import used_types
 from apiglot.model.types import iter_references
 
@@ -33,6 +34,12 @@ def find_rest_pages(api: Api) -> tuple[CommonDefinition, ...]:
         return page.definitions[0].name not in types_of_kinds
 
     return tuple(page for page in api.common if not _is_kubernetes_type(page) and is_rest(page))
+
+
+def list_handwritten_operations(api: Api) -> tuple[Operation, ...]:
+    """Return the operations of the hand-written REST API. Model format 1 gave imported ones no source either."""
+    unattributed = [operation for operation in api.standalone_operations if operation.is_rest and not operation.source]
+    return tuple(filter(ImportGaps(api).is_handwritten, unattributed)) if unattributed else ()
 
 
 def record_types_of_kinds(api: Api) -> Api:

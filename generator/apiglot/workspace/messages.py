@@ -45,11 +45,13 @@ from apiglot.i18n.po.entries import Catalog, MessageKey, is_whole
 from apiglot.i18n.po.formats import records_model_text
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems
+from apiglot.model.rest import list_handwritten_operations
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.model_state import ModelState
 
 if TYPE_CHECKING:
     from apiglot.workspace.source_prose import SourceProse
+    from apiglot.workspace.written_prose import WrittenProse
 
 Arriving = Mapping[str, Collection[MessageKey]]
 """The messages that are about to get a text, by locale."""
@@ -223,6 +225,28 @@ class ProjectMessages(ABC):
         from apiglot.workspace.source_prose import SourceProse  # noqa: PLC0415 - most projects do not need it
 
         return SourceProse(self._project, self._project.read_source_files())
+
+    @cached_property
+    def written_prose(self) -> WrittenProse | None:
+        """The OpenAPI document of the hand-written REST API, if the pages show one."""
+        if not list_handwritten_operations(self._project.visible.api):
+            return None
+        from apiglot.workspace.written_prose import WrittenProse  # noqa: PLC0415 - most projects do not need it
+
+        return WrittenProse(self._project)
+
+    def list_exported_prose(self) -> list[SourceProse]:
+        """Return what a `source` output has: the sources, the hand-written REST API, or both.
+
+        Raises:
+            ConfigError: There are neither, or the files of a source are unknown or missing.
+            SourceError: A file cannot be read.
+        """
+        if self.written_prose is None:
+            return [self.source_prose]
+        project = self._project
+        has_sources = project.config.sources or any(source.name for source in project.imported.sources)
+        return [self.source_prose, self.written_prose] if has_sources else [self.written_prose]
 
     @property
     def source_messages(self) -> tuple[Message, ...]:

@@ -88,5 +88,5 @@ def _require_downloads(locales: Iterable[Downloads]) -> None:
             source, reason = downloads.refusals[0]
             raise ConfigError(f"`console` needs the download of {source}: {reason}", where=FILE_NAME)
         if not any(file.requests for file in downloads.files):
-            message = "`console` needs an OpenAPI document with REST operations; import one, or remove the setting"
+            message = "`console` needs REST operations; write or import some, or remove the setting"
             raise ConfigError(message, where=FILE_NAME)

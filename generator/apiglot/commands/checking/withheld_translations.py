@@ -18,7 +18,10 @@ def check_withheld_translations(project: ProjectState) -> Iterator[Finding]:
         return
     for locale in config.select_locales(locales):
         translations = languages.translations(locale)
-        for text, place in SourceTranslation(languages.source_prose, translations, ()).withheld.items():
+        withheld = {}
+        for prose in languages.list_exported_prose():
+            withheld |= SourceTranslation(prose, translations, ()).withheld
+        for text, place in withheld.items():
             context, msgid = text.key
             position = translations.location(msgid, context)
             yield create_finding(

@@ -31,6 +31,7 @@ from apiglot.sources.reading.documents import InputFile
 from apiglot.sources.reading.gate import Gate
 from apiglot.workspace.document_outputs import iter_written_documents
 from apiglot.workspace.state import ProjectState
+from apiglot.workspace.written_prose import FILE_NAME as WRITTEN_NAME
 
 
 class EditedDocuments:
@@ -75,20 +76,28 @@ class EditedDocuments:
 
     def _find_new_content(self, listing: Listing) -> bytes:
         """Return the content that `generate` would give a file, or nothing if it has no source."""
-        paths = list(self._rendered_by_source_path)
-        if len(paths) > 1:  # The output can give a single file any name.
-            paths = [path for path in paths if path.endswith(f"/{listing.path}")]
-        # `pet.yaml` matches both `api/pet.yaml` and `api/types/pet.yaml`, and stands for the shorter path.
-        return self._rendered_by_source_path[min(paths, key=len)] if paths else b""
+        renderer = self._renderer
+        if renderer is None:
+            return b""
+        files = {file.path.as_posix(): file for file in renderer.rewriters}
+        named = [path for path in files if path.endswith(f"/{listing.path}")]
+        if named:
+            # `pet.yaml` matches both `api/pet.yaml` and `api/types/pet.yaml`, and stands for the shorter path.
+            file = files[min(named, key=len)]
+        elif renderer.written and (not files or listing.path.endswith(WRITTEN_NAME)):
+            file = renderer.written.file
+        elif len(files) == 1:  # The output can give a single file any name.
+            (file,) = files.values()
+        else:
+            return b""
+        return renderer.render(file, self._locale, listing.path)
 
     @cached_property
-    def _rendered_by_source_path(self) -> dict[str, bytes]:
+    def _renderer(self) -> SourceRenderer | None:
         try:
-            renderer = SourceRenderer(self._project, self._project.languages)
+            return SourceRenderer(self._project, self._project.languages)
         except (ConfigError, SourceError):
-            return {}
-        translation = renderer.translate(self._locale)
-        return {file.path.as_posix(): renderer.render(file, self._locale, translation) for file in renderer.rewriters}
+            return None
 
     def _require_locale(self, file: Path) -> None:
         for document in iter_written_documents(self._project):

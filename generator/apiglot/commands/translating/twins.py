@@ -126,20 +126,23 @@ class Twins:
         self, twin: ProseDocument, original: ProseDocument | None
     ) -> tuple[ProseDocument, SourceProse] | None:
         """Return the source that a translation belongs to, with the reader of its texts."""
+        languages = self._project.languages
         try:
-            sources = self._project.languages.source_prose
+            # A hand-written API's document has Apiglot's layout, so only its own copies can be paired with it.
+            candidates = languages.list_exported_prose() if twin in self._edited_twins else [languages.source_prose]
         except ConfigError:  # The files of the project's sources are unknown or missing.
             if original is None:
                 message = "needs its original; pass it with --source-pages"
                 raise ConfigError(message, where=twin.root.file.document.name) from None
             # Whatever the model still has of the original is found by its text.
             return original, SourceProse(self._project, [original.root.file.document])
+        readers = {document: sources for sources in candidates for document in sources.documents}
         if twin.root.kind == "crd":
-            namesakes = (document for document in sources.documents if name_document(document) == name_document(twin))
+            namesakes = (document for document in readers if name_document(document) == name_document(twin))
             current = next(namesakes, None)
         else:
-            current = choose_counterpart(twin, sources.documents)
-        return (current, sources) if current else None
+            current = choose_counterpart(twin, list(readers))
+        return (current, readers[current]) if current else None
 
     def list_referenced_files(self, replaceable: Mapping[str, str]) -> dict[str, str]:
         """Return the further files of the documents that an export may replace, as names by digest.

@@ -72,9 +72,7 @@ class Rewriter:
 
     def dump(self, values: list[Any]) -> bytes:
         """Return other documents in the syntax of the file, without its comments and layout."""
-        if is_json(self._file):
-            return "".join(f"{json.dumps(value, ensure_ascii=False, indent=2)}\n" for value in values).encode()
-        return yaml.dump_all(values, Dumper=_Dumper, allow_unicode=True, sort_keys=False).encode()
+        return dump_documents(values, as_json=is_json(self._file))
 
     def count_lost_comments(self, content: bytes) -> int:
         """Return how many of the file's comments a result of `rewrite` lacks."""
@@ -205,6 +203,13 @@ class Rewriter:
         was_plain = not node.style and node.tag != _ALIAS
         is_plain = was_plain and not parent.flow_style and _is_plain(value)
         return _Splice(start, start + len(old), value if is_plain else _format_flow(value))
+
+
+def dump_documents(values: list[Any], *, as_json: bool) -> bytes:
+    """Return plain data as JSON, or as YAML that both versions of YAML read alike."""
+    if as_json:
+        return "".join(f"{json.dumps(value, ensure_ascii=False, indent=2)}\n" for value in values).encode()
+    return yaml.dump_all(values, Dumper=_Dumper, allow_unicode=True, sort_keys=False).encode()
 
 
 def mark_as_generated(content: bytes, advice: str) -> bytes:

@@ -27,6 +27,7 @@ from apiglot.commands.publishing.schema_files import Schemas, render_described_s
 from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.files.plan import Plan
 from apiglot.indexes.records import decode_indexes, encode_indexes
+from apiglot.model.rest import list_handwritten_operations
 from apiglot.model.views.syntax import list_rest_sources
 from apiglot.site.records import Downloads, Site
 from apiglot.workspace.documents import build_document
@@ -96,13 +97,15 @@ class GeneratedSite(GeneratedFiles):
             locales: The locales.
             read_files: Returns the files of a source.
             key: A digest of those files. Without one, nothing is taken from the cache.
-            difference: The reason why the sources may differ from the model, or "". With one, there are no downloads.
+            difference: The reason why the sources may differ from the model, or "". With one, they have no downloads.
         """
         project = self._project
         if not project.config.download:
             return {}
-        names = self.check_model("rest-sources", self._list_downloadable_sources)
-        if difference or not names:
+        apis = self.check_model("rest-apis", self._list_downloadable_apis)
+        names = [name for name in apis if name]
+        has_written_api = "" in apis
+        if (difference or not names) and not has_written_api:
             refusals = tuple((name, difference) for name in names)
             return dict.fromkeys(locales, Downloads(refusals=refusals))
 
@@ -111,24 +114,26 @@ class GeneratedSite(GeneratedFiles):
             from apiglot.commands.publishing.documents.downloads import DownloadWriter  # noqa: PLC0415 - for REST APIs only
 
             self.load_model()
-            return DownloadWriter(project, names, read_files)
+            return DownloadWriter(project, names, read_files, difference)
 
         def render(locale: str, _previous: _Downloads | None = None) -> _Downloads:
             return _Downloads(downloads=load_writer().render(locale))
 
         downloads = {}
         for code in locales:
-            if key:
-                entry = self._entries.load(_Downloads, f"downloads-{code}", (code,), partial(render, code), key)
+            if key or not names:
+                setting = f"{key} {difference}"
+                entry = self._entries.load(_Downloads, f"downloads-{code}", (code,), partial(render, code), setting)
             else:
                 entry = render(code)
             downloads[code] = entry.downloads.yield_to(project.root / project.config.paths.docs / code)
         return downloads
 
-    def _list_downloadable_sources(self) -> list[str]:
-        shown_sources = list_rest_sources(self._project.api) & list_rest_sources(self._project.visible.api)
-        # Hand-written operations have the source "", and no document to download.
-        return sorted(shown_sources - {""})
+    def _list_downloadable_apis(self) -> list[str]:
+        """Return the names of the REST sources that pages show, and "" for a hand-written REST API."""
+        shown = self._project.visible.api
+        sources = list_rest_sources(self._project.api) & list_rest_sources(shown) - {""}
+        return sorted(sources | {""} if list_handwritten_operations(shown) else sources)
 
     def _encode_indexes(self, locale: str) -> bytes:
         """Return the encoded indexes of a locale."""

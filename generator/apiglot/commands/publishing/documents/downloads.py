@@ -2,6 +2,9 @@
 
 A copy is a bundle: it includes the files that its `$ref`s name. It is translated, and lacks the hidden and internal
 parts. A single document becomes `openapi.json`, and several get names such as `openapi-pet-store.json`.
+
+A hand-written REST API has no source, so its document is written from the model. It comes last and does not count as a
+further document of the sources, so it never changes the URL of theirs.
 """
 
 from __future__ import annotations
@@ -14,16 +17,19 @@ from functools import cached_property, partial
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
 from apiglot.commands.publishing.documents import download_checks
 from apiglot.commands.publishing.documents.console_data import add_console_data, find_server_notice
 from apiglot.commands.publishing.documents.download_servers import replace_servers
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
+from apiglot.commands.publishing.documents.written_document import finish_document
 from apiglot.document.rest.overview import locate_overviews
 from apiglot.document.structure.sitemap import INDEX
 from apiglot.errors import ConfigError, SourceError
 from apiglot.fragments.theme_strings import load_attributions
-from apiglot.model.api import Operation
+from apiglot.model.api import Operation, Server, Source
+from apiglot.model.rest import list_handwritten_operations
 from apiglot.site.records import Download, Downloads
 from apiglot.sources import InputFile
 from apiglot.sources.prose.bundling import Bundler
@@ -31,6 +37,7 @@ from apiglot.sources.prose.places import ProseDocument
 from apiglot.text.inline import rewrite_urls
 from apiglot.workspace.public_prose import PublicProse
 from apiglot.workspace.state import ProjectState
+from apiglot.workspace.written_prose import WrittenProse
 
 _OPERATIONS = ("paths", "webhooks", "x-webhooks")
 _MAX_NAME_LENGTH = 60
@@ -40,17 +47,23 @@ class DownloadWriter:
     """Renders the downloads of each locale. The sources are read and checked once."""
 
     def __init__(
-        self, project: ProjectState, names: Collection[str], read_files: Callable[[str], Iterable[InputFile]]
+        self,
+        project: ProjectState,
+        names: Collection[str],
+        read_files: Callable[[str], Iterable[InputFile]],
+        difference: str = "",
     ) -> None:
-        """Take the names of the REST sources, and a function that returns the files of one."""
+        """Take the names of the REST sources, a function that returns the files of one, and why to refuse all."""
         self._project = project
-        self._sources = [_SourceCopier(project, name, names, read_files) for name in names]
+        self._has_sources = bool(names)
+        self._refusals = [(name, difference) for name in names if difference]
+        self._sources = [_SourceCopier(project, name, names, read_files) for name in names if not difference]
 
     def render(self, locale: str) -> Downloads:
         """Return the files of a locale, and the reason for each source that has none."""
         overviews = locate_overviews(self._project.visible.api)
         files: list[Download] = []
-        refusals = []
+        refusals = list(self._refusals)
         warnings = []
         for source in self._sources:
             try:
@@ -71,14 +84,41 @@ class DownloadWriter:
                     if notice:
                         warnings.append(notice)
                 files.append(download)
+        if written := self._project.languages.written_prose:
+            stem = _spell_name(written.title)
+            path = _choose_path(stem, {file.path for file in files}) if self._has_sources else "openapi.json"
+            page = overviews.get("", INDEX)
+            download = Download(path=path, name=f"{stem}.{locale}.json", title=written.title, page=page)
+            download, notices = self._render_written(download, written, locale)
+            files.append(download)
+            warnings += notices
         return Downloads(files=tuple(files), refusals=tuple(refusals), warnings=tuple(warnings))
+
+    def _render_written(self, download: Download, written: WrittenProse, locale: str) -> tuple[Download, list[str]]:
+        """Return the download of the hand-written API with its content, and the notices about it."""
+        project = self._project
+        attributions = load_attributions(locale, project.root)
+        translation = SourceTranslation(written, project.languages.translations(locale), attributions)
+        download = replace(download, content=_encode(finish_document(project, written, translation), download.path))
+        notices = [f"{download.path} in {locale}: {warning}" for _, warning in translation.iter_warnings()]
+        notices += written.limitations
+        if project.config.console:
+            download, notice = self._prepare_console(download, "")
+            notices += filter(None, [notice])
+        return download, notices
 
     def _prepare_console(self, download: Download, source: str) -> tuple[Download, str]:
         """Return a download with the data of its console, and any notice about its servers."""
         bundle = json.loads(download.content)
         configured = self._project.config.get_servers(source)
-        shown = next(candidate for candidate in self._project.visible.api.sources if candidate.name == source)
-        notice = "" if configured else find_server_notice(bundle, source)
+        api = self._project.visible.api
+        shown = next((known for known in api.sources if known.name == source), Source(name="", format="openapi-v3"))
+        if not source:
+            # Unlike an import, a hand-written API does not list the servers of single operations.
+            calls = [operation for operation in list_handwritten_operations(api) if not operation.webhook]
+            urls = {url for operation in calls for url in operation.servers}
+            shown = replace(shown, servers=(*shown.servers, *(Server(url=url) for url in urls)))
+        notice = "" if configured else find_server_notice(bundle, source or "the hand-written API")
         return add_console_data(download, bundle, shown, configured), notice
 
 

@@ -2,6 +2,8 @@
 
 The output `api.{locale}.yaml` puts one file per language into a shared folder. `api/{locale}` gives each language a
 folder with all files of the sources. An "orphan" is the document of a language that the output no longer has.
+
+A hand-written REST API is one more file, `openapi.yaml`. An output that names one file has it only without sources.
 """
 
 from __future__ import annotations
@@ -17,7 +19,6 @@ from msgspec.structs import replace
 
 from apiglot.commands.publishing.documents.edits import DocumentFolder
 from apiglot.commands.publishing.documents.source_rendering import SourceRenderer
-from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.config import FILE_NAME, Output
 from apiglot.errors import ConfigError
 from apiglot.files.plan import Plan, locate_errors_in, relative_path
@@ -28,6 +29,7 @@ from apiglot.sources.prose.rewriting import is_json
 from apiglot.workspace.document_outputs import WrittenDocument, iter_written_documents
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
+from apiglot.workspace.written_prose import FILE_NAME as WRITTEN_NAME
 
 _MAX_NAMES_SHOWN = 5
 
@@ -61,7 +63,6 @@ class SourceExport:
         else:
             # Without a `source` output in the settings, the messages lack the texts that only the sources have.
             self._languages = ProjectLanguages(project, with_source_texts=True)
-        self._sources = self._languages.source_prose
         self._renderer = SourceRenderer(project, self._languages)
         self._rewriters = self._renderer.rewriters
 
@@ -89,14 +90,15 @@ class SourceExport:
             if document.output.is_file:
                 shared_folders.add(document.folder)
 
-        needed = {copy.locale for files in folders.values() for copy in files.values()}
-        translations = {locale: self._renderer.translate(locale) for locale in locales if locale in needed}
         warnings = list(self._warn_of_omissions())
+        has_written = any(self._renderer.is_written(copy.file) for files in folders.values() for copy in files.values())
+        if self._renderer.written and has_written:
+            warnings += self._renderer.written.limitations
         for folder, files in folders.items():
             removed = {document.name: document.locale for document in orphans if document.folder == folder}
             if files or removed:
                 with locate_errors_in(folder):
-                    plan = self._plan_folder(folder, files, removed, translations, is_shared=folder in shared_folders)
+                    plan = self._plan_folder(folder, files, removed, is_shared=folder in shared_folders)
                 yield folder, replace(plan, warnings=(*warnings, *plan.warnings))
                 warnings = []  # Only the first folder reports them.
 
@@ -117,9 +119,12 @@ class SourceExport:
         """Return the folder of an output in one locale, and the path of each file in it."""
         destination = output.folder.replace("{locale}", locale)
         relative_paths = self._relative_paths
+        written = self._renderer.written
         if output.is_file:
-            self._require_one_file(output)
             folder, name = posixpath.split(Path(destination).as_posix())
+            if written and not relative_paths:
+                return folder or ".", {written.file: name}
+            self._require_one_file(output)
             names = dict.fromkeys(relative_paths, name)
         else:
             folder, names = destination, relative_paths
@@ -127,7 +132,7 @@ class SourceExport:
         root = (self._project.root / folder).resolve()
         # As in `en/openapi.json` and `zh/openapi.json`, the source itself can be the file of its language.
         is_source_locale = locale == self._project.config.source_locale
-        if is_source_locale and all(root / name == file.path for file, name in names.items()):
+        if is_source_locale and names and all(root / name == file.path for file, name in names.items()):
             return folder or ".", {}
         source_paths = {file.path for file in names}
         for file, name in names.items():
@@ -136,6 +141,11 @@ class SourceExport:
             if is_inside or root / name in source_paths:
                 message = f"would write {name} among the sources; choose a place outside of them"
                 raise ConfigError(message, where=output.folder)
+        if written and not output.is_file:
+            name = WRITTEN_NAME
+            while name in names.values():
+                name = f"model-{name}"
+            names = names | {written.file: name}
         return folder or ".", names
 
     @cached_property
@@ -143,7 +153,7 @@ class SourceExport:
         """The path of each file below the folder that holds all of them, so that references stay valid."""
         folders = [file.path.parent for file in self._rewriters]
         folders += [file.document.folder for file in self._rewriters if file.document.folder]
-        top = os.path.commonpath(folders)
+        top = os.path.commonpath(folders) if folders else ""
         return {file: relative_path(file.path, top) for file in self._rewriters}
 
     def _require_one_file(self, output: Output) -> None:
@@ -161,7 +171,6 @@ class SourceExport:
         folder: str,
         files: Mapping[str, _Copy],
         orphans: Mapping[str, str],
-        translations: Mapping[str, SourceTranslation],
         *,
         is_shared: bool,
     ) -> Plan:
@@ -172,7 +181,7 @@ class SourceExport:
         documents = DocumentFolder(self._project, folder)
         desired = {}
         for name, (locale, file) in files.items():
-            desired[name] = self._renderer.render(file, locale, translations[locale])
+            desired[name] = self._renderer.render(file, locale, name)
             documents.write(name, desired[name], locale, file)
 
         root = (self._project.root / folder).resolve()
@@ -192,22 +201,24 @@ class SourceExport:
         for locale, replacement in documents.replacements:
             self.replacements.setdefault(locale, []).append(replacement)
 
-        return replace(plan, warnings=(*plan.warnings, *self._warn_of_copies(files, desired, translations)))
+        return replace(plan, warnings=(*plan.warnings, *self._warn_of_copies(files, desired)))
 
-    def _warn_of_copies(
-        self, files: Mapping[str, _Copy], contents: Mapping[str, bytes], translations: Mapping[str, SourceTranslation]
-    ) -> Iterator[str]:
-        for locale in dict.fromkeys(copy.locale for copy in files.values()):
-            for file, warning in translations[locale].iter_warnings():
-                yield f"{self._relative_paths[file]} in {locale}: {warning}"
+    def _warn_of_copies(self, files: Mapping[str, _Copy], contents: Mapping[str, bytes]) -> Iterator[str]:
+        translations = {self._renderer.translate(file, locale): locale for locale, file in files.values()}
+        for translation, locale in translations.items():
+            for file, warning in translation.iter_warnings():
+                yield f"{self._relative_paths.get(file, WRITTEN_NAME)} in {locale}: {warning}"
         for name, copy in files.items():
-            if self._renderer.withheld.get(copy.file):  # Its comments are dropped on purpose.
+            # A file with internal parts loses its comments on purpose.
+            if self._renderer.is_written(copy.file) or self._renderer.withheld.get(copy.file):
                 continue
             if lost := self._rewriters[copy.file].count_lost_comments(contents[name]):
                 yield f"{name} lacks {format_count(lost, 'comment')} of its source, whose YAML is unusual"
 
     def _warn_of_omissions(self) -> Iterator[str]:
-        if paths := self._sources.list_unplaced_corrections():
+        if self._renderer.sources is None:
+            return
+        if paths := self._renderer.sources.list_unplaced_corrections():
             names = format_list([str(path.at(1)).removesuffix(":1") for path in paths], _MAX_NAMES_SHOWN)
             yield f"the sources have no place for some texts of the overlays ({names}); write those into the sources"
         has_catalogs_for_them = self._project.config.exports_sources or self._project.reads_sources_directly

@@ -1,0 +1,196 @@
+"""The OpenAPI document of a hand-written model is valid, means the same, and names what it lacks."""
+
+import json
+
+import pytest
+from apiglot.model.overlays.overlay import apply_overlays
+from apiglot.model.rest import list_handwritten_operations
+from apiglot.model.storage.files import load_model
+from apiglot.model.views.idioms import resolve_idioms
+from apiglot.writers.openapi.document import write_openapi
+from jsonschema import Draft202012Validator
+from openapi_spec_validator import validate
+
+SHARED = "all: {tag: Boxes, consumes: [application/json], produces: [application/json]}\n"
+TYPES = {
+    "definitions/lid.yaml": "definitions: [{name: Lid, fields: [{name: id, type: string, required: true}]}]",
+    "definitions/labels.yaml": "definitions: [{name: Labels, type: '[]string'}]",
+}
+
+
+def write(operations="{method: GET, path: /boxes}", top=SHARED, hidden=(), **files):
+    texts = TYPES | {f"{stem}.yaml": text for stem, text in files.items()}
+    api = apply_overlays(load_model(texts | {"discovery.yaml": f"{top}\noperations: [{operations}]\n"}), ())
+    api = resolve_idioms(api)
+    data, limitations = write_openapi(api, list_handwritten_operations(api), hidden)
+    data = json.loads(json.dumps(data, allow_nan=False))
+    validate(data)
+    return data, "\n".join(limitations)
+
+
+def write_box(keys, **options):
+    return write(**{"definitions/box": f"definitions: [{{name: Box, {keys}}}]"}, **options)
+
+
+def write_field(keys, **options):
+    return write_box(f"fields: [{{name: it, {keys}}}]", **options)
+
+
+def accepts(data, box):
+    return Draft202012Validator(data | {"$ref": "#/components/schemas/Box"}).is_valid(box)
+
+
+@pytest.mark.parametrize(
+    ("keys", "valid", "invalid"),
+    [
+        ("type: string, nullable: true, enum: [a]", None, "b"),
+        ("type: Lid, nullable: true", None, {}),
+        ("type: 'oneOf(Lid, string)', nullable: true", None, 1),
+        ("type: integer, minimum: 0, exclusive_minimum: true", 1, 0),
+        ("type: '[]string', enum: [a, b]", ["a"], ["c"]),
+        ("type: '[]string', enum: [{value: a, description: The first.}]", ["a"], ["c"]),
+        ("type: Labels, items: {max_length: 1}", ["a"], ["ab"]),
+        ("type: 'map[string]integer', items: {maximum: 1}", {"a": 1}, {"a": 2}),
+        ("type: int-or-string", "1", True),
+        ("type: string, enum: [{value: a, title: The first}, b]", "b", "c"),
+        ("type: object, required_sets: [{rule: at-most-one, members: [[a], [b]]}]", {}, {"a": 1, "b": 1}),
+        (
+            "type: any, other_rules: [{not: {type: number, nullable: true, minimum: 0, exclusiveMinimum: true}}]",
+            0,
+            None,
+        ),
+        ("type: any, other_rules: [{not: {$ref: '#/definitions/Lid'}}]", {}, {"id": "a"}),
+        ("type: string, badges: {required: true}, max_length: 1", "a", "ab"),
+    ],
+)
+def test_a_schema_accepts_what_the_model_accepts(keys, valid, invalid):
+    data, limitations = write_field(keys)
+
+    assert (True, False, "") == (accepts(data, {"it": valid}), accepts(data, {"it": invalid}), limitations)
+
+
+def test_a_type_extends_its_parent_and_repeats_none_of_its_fields():
+    data, _ = write_box("type: Lid, fields: [{name: id, type: string, required: true}, {name: size, type: integer}]")
+
+    assert ["size"] == list(data["components"]["schemas"]["Box"]["properties"])
+    assert (True, False) == (accepts(data, {"id": "a", "size": 1}), accepts(data, {"size": 1}))
+
+
+def test_a_hidden_type_allows_anything_and_is_not_named():
+    data, limitations = write_field("type: 'oneOf(Lid, ref(\"Secret\"))'", hidden=["Secret"])
+
+    assert accepts(data, {"it": {"id": "a"}})
+    assert "Secret" not in json.dumps(data) + limitations
+
+
+def test_a_shared_parameter_is_one_component():
+    operations = "{method: GET, path: /a, parameters: [a b]}, {method: GET, path: /b, parameters: [a b]}"
+    data, _ = write(operations, parameters="parameters: [{key: a b, name: limit, in: query, type: integer}]")
+
+    assert {"a_b": {"name": "limit", "in": "query", "schema": {"type": "integer"}}} == data["components"]["parameters"]
+    for item in data["paths"].values():
+        assert [{"$ref": "#/components/parameters/a_b"}] == item["get"]["parameters"]
+
+
+def test_the_overview_becomes_info_and_tags():
+    data, limitations = write(
+        top=SHARED
+        + "title: Shop\nversion: '2'\nlicense: {name: MIT License, identifier: MIT}\n"
+        + "contact: {email: a@shop.example, url: 'https://shop.example'}\ntags: [{name: Boxes, title: Cartons}]"
+    )
+
+    assert data["info"] == {
+        "title": "Shop",
+        "version": "2",
+        "contact": {"email": "a@shop.example", "url": "https://shop.example"},
+        "license": {"name": "MIT License", "identifier": "MIT"},
+    }
+    assert ([{"name": "Boxes", "x-displayName": "Cartons"}], "") == (data["tags"], limitations)
+
+
+def test_only_an_id_that_the_author_gave_is_written():
+    data, _ = write("{method: PUT, path: /boxes, id: store}, {method: GET, path: /boxes}")
+
+    assert [("put", "store"), ("get", None)] == [
+        (key, op.get("operationId")) for key, op in data["paths"]["/boxes"].items()
+    ]
+
+
+def test_a_webhook_gets_neither_the_servers_nor_the_credentials_of_the_api():
+    top = "servers: [https://a.example]\nsecurity_schemes: [{name: key, type: http, scheme: basic}]\n"
+    top += "all: {tag: Boxes, security: [key]}"
+    callback = "{method: POST, path: done (GET /boxes), webhook: true, tag: Boxes, servers: ['{$request.query.url}']}"
+    data, _ = write(
+        f"{{method: GET, path: /boxes}}, {{method: POST, path: sent, webhook: true, tag: Boxes}}, {callback}", top
+    )
+
+    call = data["paths"]["/boxes"]["get"]
+    assert ([{"url": "https://a.example"}], [{"key": []}]) == (data["servers"], call["security"])
+    assert {"sent": {"post": {"tags": ["Boxes"]}}} == data["webhooks"]
+    assert {"done": {"{$request.query.url}": {"post": {"tags": ["Boxes"]}}}} == call["callbacks"]
+    assert "security" not in data
+
+
+@pytest.mark.parametrize(
+    ("keys", "named"),
+    [
+        ("type: string, since: '1.2'", "`since`"),
+        ("type: string, badges: {stage: beta}", "badge `stage`"),
+        ("type: number, maximum: .inf", "a limit"),
+        ("type: number, multiple_of: 0", "a limit"),
+        ("type: number, example: .nan", "JSON cannot hold"),
+        ("type: integer, default: many", "a default"),
+        ("type: boolean, default: 'false'", "the quotes"),
+        ("type: string, xml: {name: '#text'}", "OpenAPI 3.2"),
+        ("type: string, examples: [{value: a, description: The first.}]", "only the `value`"),
+        ("type: string, other_rules: [{required: 5}]", "not valid JSON Schema"),
+        ("type: Lid, items: {minimum: 1}", "`items`"),
+    ],
+)
+def test_a_fact_of_a_field_that_openapi_lacks_is_named(keys, named):
+    _, limitations = write_field(keys)
+
+    assert named in limitations
+    assert limitations.endswith(": Box.it")
+
+
+@pytest.mark.parametrize(
+    ("operations", "named"),
+    [
+        ("{method: QUERY, path: /a}", "method OpenAPI 3.1 lacks: QUERY /a"),
+        ("{method: GET, path: a}", "does not start with a slash: GET a"),
+        ("{method: GET, path: /a, id: x}, {method: GET, path: /b, id: x}", "another operation has too: GET /b"),
+        ("{method: GET, path: /a, responses: [{code: ok}]}", "the response ok of GET /a"),
+        ("{method: GET, path: /a, security: [gone]}", "whose scheme it lacks: GET /a"),
+        ("{method: GET, path: /a, produces: [image/png]}", "no body has a `type`: GET /a"),
+        ("{method: PUT, path: /a, consumes: [], body: {type: Lid}}", "assumes application/json"),
+        ("{method: GET, path: '/a/{x}'}, {method: GET, path: '/a/{y}'}", "/a/{x} and /a/{y}"),
+        ("{method: GET, path: /a, parameters: [id]}", "id of GET /a"),
+        ("{method: GET, path: /a, parameters: [ids]}", "the style tabDelimited"),
+        ("{method: GET, path: /a, parameters: [accept]}", "tools ignore"),
+        (
+            "{method: PUT, path: /a, body: {type: '[]Lid', content: [{name: text/event-stream, stream: true}]}}",
+            "a stream",
+        ),
+    ],
+)
+def test_a_fact_of_an_operation_that_openapi_lacks_is_named(operations, named):
+    parameters = """parameters:
+- {key: id, name: id, in: path, type: string}
+- {key: ids, name: ids, in: query, type: '[]string', style: tabDelimited}
+- {key: accept, name: Accept, in: header, type: string}
+"""
+    assert named in write(operations, parameters=parameters)[1]
+
+
+@pytest.mark.parametrize(
+    ("keys", "named"),
+    [
+        ("license: {name: MIT License, identifier: MIT, url: 'https://a.example'}", "`license`, and omits: MIT"),
+        ("contact: [Sales, Support]", "`contact`, and omits: Support"),
+        ("security_schemes: [{name: sso, type: openIdConnect}]", "`discovery_url`: sso"),
+        ("security_schemes: [{name: login, type: oauth2, flows: [{name: implicit}]}]", "implicit of login"),
+    ],
+)
+def test_a_fact_of_the_api_that_openapi_lacks_is_named(keys, named):
+    assert named in write(top=SHARED + keys)[1]
