@@ -94,7 +94,7 @@ def test_an_imported_rest_api_is_taken_over_with_its_texts_and_translations(tmp_
     pop_sources(tmp_path / "apiglot.yml")
     reader.follow(remove_marks)
     (source,) = pop_sources(tmp_path / "model/api.yaml")
-    api_keys = {key: value for key, value in source.items() if key not in ("name", "format")}
+    api_keys = {key: value for key, value in source.items() if key not in ("name", "format", "keeps_zero_defaults")}
     discovery = tmp_path / "model/discovery.yaml"
     discovery.write_text(yaml.safe_dump(api_keys) + discovery.read_text("utf-8"), "utf-8")
     reader.follow(compare)

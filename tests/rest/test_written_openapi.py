@@ -138,16 +138,24 @@ def test_the_overview_links_to_the_download_and_a_change_reaches_it(project):
     assert ["post"] == list(read(project / "site/uk/openapi.json")["paths"]["/books"])
 
 
-def test_an_output_adds_no_message_and_is_checked_and_stable(project):
-    messages = (project / "locales/common.pot").read_bytes()
-    configure(project, OUTPUT)
+def test_an_output_adds_only_the_title_to_the_messages_and_is_checked_and_stable(project):
+    def list_msgids():
+        return {entry.msgid for entry in polib.pofile(project / "locales/common.pot")}
 
+    msgids = list_msgids()
+    configure(project, OUTPUT)
     assert "warning" not in done("sync").output
+    assert msgids | {"Library"} == list_msgids() != msgids
+
+    catalog = project / "locales/uk/LC_MESSAGES/common.po"
+    text = catalog.read_text(encoding="utf-8").replace('"Library"\nmsgstr ""', '"Library"\nmsgstr "Бібліотека"')
+    catalog.write_text(text, encoding="utf-8")
+    done("sync")
     before = snapshot(project / "api")
     done("check")
     done("sync")
 
-    assert (before, messages) == (snapshot(project / "api"), (project / "locales/common.pot").read_bytes())
+    assert (before, "Бібліотека") == (snapshot(project / "api"), read(project / "api/uk.yaml")["info"]["title"])
     write(project, {"model/parameters.yaml": MODEL["model/parameters.yaml"].replace("integer", "number")})
     assert "api/uk.yaml" in run("check").output
 

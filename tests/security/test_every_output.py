@@ -12,7 +12,7 @@ import pytest
 import yaml
 from markdown_it import MarkdownIt
 
-from tests.outputs import OUTPUTS, Output
+from tests.outputs import OUTPUTS, WRITTEN_OPENAPI, Output
 from tests.security.hostile import LOCALE, done, run
 from tests.security.payloads import HONEST, TEXTS
 from tests.security.reading import PageReader, squeezed
@@ -27,6 +27,7 @@ from tests.security.translated_api import (
 from tests.small_sources import write
 from tests.sources.build import crd_data
 from tests.writers.fixture import to_html
+from tests.writers.openapi.takeover import take_over
 
 pytestmark = pytest.mark.slow
 
@@ -93,6 +94,23 @@ def test_no_translation_acts_and_each_reads_as_written(request, output):
         assert [text for text in expected if squeezed(f"{text} слово") not in shown] == []
     else:
         assert [file for file in files if b"pwned" in file.read_bytes()] == []
+
+
+def test_no_translation_acts_in_the_document_of_a_hand_written_api(project, tmp_path):
+    written = tmp_path / "written"
+    done("init", written, "--locales", f"en,{LOCALE}")
+    take_over(project / "api.json", written)
+    done("--project", written, "sync")
+    translate(written, TRANSLATIONS)
+
+    for output in WRITTEN_OPENAPI:
+        output.produce(written)
+        (file,) = output.list_files(written, LOCALE)
+        texts = list_values(yaml.safe_load(file.read_bytes()), "description")
+        pages = [PageReader(COMMONMARK.render(text)) for text in texts]
+        shown = squeezed("".join(text for page in pages for text in page.text))
+        assert [fault for page in pages for fault in page.faults if "pwned" in fault or "element" in fault] == []
+        assert [text for text in (*ACTING[:3], *HONEST) if squeezed(f"{text} слово") not in shown] == []
 
 
 def test_a_crd_has_its_translations_as_they_are(kubernetes_project):

@@ -42,7 +42,8 @@ class _Generate(click.Command):
     "--format",
     "form",
     type=click.Choice(("markdown", "hugo", "source")),
-    help="Export in this format. `source` is your OpenAPI documents and CRDs with their prose translated.",
+    help="Export in this format. `source` is your OpenAPI documents and CRDs with their prose translated, and an "
+    "OpenAPI document of a hand-written REST API.",
 )
 @click.option(
     "--output",

@@ -121,6 +121,7 @@ class Project(ProjectCommands):
             commit_pages=commit_pages,
             sources=tuple(first_import.name_sources(folder, patterns).items()),
             layout=layout,
+            has_rest_source=not sources,
         )
         occupied_folders.refuse_foreign_files(folder, patterns, new)
         imported = first_import.plan_first_import(folder, new, patterns) if sources else None

@@ -261,7 +261,8 @@ class ProjectMessages(ABC):
 
         known = (*self.api_messages, *self.titles)
         try:
-            return self.source_prose.extract_other_messages(known)
+            # Beside sources, a hand-written API adds none: such a project would lose coverage by upgrading alone.
+            return self.list_exported_prose()[0].extract_other_messages(known)
         except (ConfigError, SourceError):
             # The export and `check` report this. Translators can work on, and their texts stay in the catalogs.
             return drop_known_messages(iter_recorded_messages(self.catalogs.pots), known)

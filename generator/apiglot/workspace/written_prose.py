@@ -1,16 +1,18 @@
 """The OpenAPI document of a project's hand-written REST API, as a source that can be translated like any other.
 
 The document is written from the model that pages show. So it has the overlays' corrections, lacks the hidden and
-internal parts, and has no text that needs a message of its own.
+internal parts. Of its texts, only the title of the API has no message for the pages.
 """
 
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 from functools import cached_property
 from typing import Any
 
 from apiglot.document.contexts import attach_contexts, list_tag_titles
+from apiglot.i18n.extraction.messages import Message, extract_messages
 from apiglot.model.rest import list_handwritten_operations
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.places import DISPLAY_NAME, ProseDocument, ProsePlace
@@ -18,7 +20,7 @@ from apiglot.sources.prose.withholding import InternalParts
 from apiglot.sources.reading.documents import InputFile
 from apiglot.text.contexts import drop_contexts, read_contexts
 from apiglot.workspace.model_state import ModelState
-from apiglot.workspace.source_prose import PlacedProse, SourceProse
+from apiglot.workspace.source_prose import PlacedProse, SourceProse, drop_known_messages
 from apiglot.writers.openapi.document import write_openapi
 
 FILE_NAME = "openapi.yaml"
@@ -53,6 +55,11 @@ class WrittenProse(SourceProse):
     def internal_parts(self) -> dict[ProseDocument, InternalParts]:
         """None: they were left out before the document was written."""
         return {}
+
+    def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
+        """Return the title's message. Other texts without one, such as HTTP's "OK", stay untranslated as on pages."""
+        titles = (text for text in self.list_descriptions() if text.path.part == "document.info.title")
+        return drop_known_messages(extract_messages(titles), known)
 
     def _read(self, place: ProsePlace, document: ProseDocument) -> PlacedProse:  # noqa: ARG002
         """Return the model's own string, which knows its syntax and its contexts. Parsing has lost those."""

@@ -31,4 +31,6 @@ def take_over(document: Path, project: Path) -> None:
             part.pop("source", None)
     data["discovery"] |= {key: value for key, value in source.items() if key not in _IMPORT_RECORDS}
     texts = {f"model/{stem}.yaml": dump_data(msgspec.to_builtins(content)) for stem, content in data.items()}
-    write(project, texts | {"apiglot.yml": "locales: [en]\n"})
+    if not (project / "apiglot.yml").exists():
+        texts["apiglot.yml"] = "locales: [en]\n"
+    write(project, texts)

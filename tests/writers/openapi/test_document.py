@@ -3,10 +3,12 @@
 import json
 
 import pytest
+from apiglot.model.api import Keywords
 from apiglot.model.overlays.overlay import apply_overlays
 from apiglot.model.rest import list_handwritten_operations
 from apiglot.model.storage.files import load_model
 from apiglot.model.views.idioms import resolve_idioms
+from apiglot.writers.openapi import schemas
 from apiglot.writers.openapi.document import write_openapi
 from jsonschema import Draft202012Validator
 from openapi_spec_validator import validate
@@ -67,6 +69,17 @@ def test_a_schema_accepts_what_the_model_accepts(keys, valid, invalid):
     data, limitations = write_field(keys)
 
     assert (True, False, "") == (accepts(data, {"it": valid}), accepts(data, {"it": invalid}), limitations)
+
+
+def test_each_keyword_of_the_model_has_a_place_in_the_writer():
+    converted = {
+        "title", "description", "default", "example", "examples", "enum", "values", "nullable", "minimum", "maximum",
+        "exclusive_minimum", "exclusive_maximum", "list_map_keys", "validations", "unions", "required_sets",
+        "discriminator", "any_of", "other_rules", "xml", "badges", "items",
+    }  # fmt: skip
+    not_about_the_value = {"go_type", "internal"}
+
+    assert set(Keywords.__struct_fields__) == converted | not_about_the_value | set(schemas.PLAIN_KEYWORDS)
 
 
 def test_a_type_extends_its_parent_and_repeats_none_of_its_fields():

@@ -53,7 +53,7 @@ class NewProject(Record, frozen=True, kw_only=True):
     layout: str = "compact"
     """The `layout` setting."""
     has_rest_source: bool = False
-    """Whether the project imports a REST API. Only then can its workflow need the script of the console."""
+    """Whether the project imports a REST API, or may get a hand-written one. Its workflow can then need the console."""
     neighbors: Neighbors | None = None
     """None if the folder is created for the project."""
 

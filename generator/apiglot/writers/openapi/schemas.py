@@ -25,7 +25,7 @@ from apiglot.writers.openapi.raw_rules import allow_null, convert_rule
 
 _NO_KEYWORDS = Keywords()
 _PREFIX = "#/components/schemas/"
-_SAME_VALUE = {
+PLAIN_KEYWORDS = {
     "multiple_of": "multipleOf",
     "min_length": "minLength",
     "max_length": "maxLength",
@@ -188,7 +188,7 @@ class SchemaWriter:
             "exclusiveMinimum" if keywords.exclusive_minimum else "minimum": keywords.minimum,
             "exclusiveMaximum" if keywords.exclusive_maximum else "maximum": keywords.maximum,
         }
-        for name, keyword in _SAME_VALUE.items():
+        for name, keyword in PLAIN_KEYWORDS.items():
             if getattr(keywords, name) != getattr(_NO_KEYWORDS, name):
                 stated[keyword] = getattr(keywords, name)
         limits = {}
