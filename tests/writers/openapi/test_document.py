@@ -96,6 +96,15 @@ def test_a_hidden_type_allows_anything_and_is_not_named():
     assert "Secret" not in json.dumps(data) + limitations
 
 
+def test_neither_an_encoding_nor_a_discriminator_names_a_hidden_field():
+    body = "{type: Box, encoding: [{field: secret, content_type: text/plain}, {field: it, content_type: image/png}]}"
+    upload = f"{{method: PUT, path: /boxes, consumes: [multipart/form-data], body: {body}}}"
+    keys = "discriminator: {field: secret}, fields: [{name: it, type: string}]"
+    data, _ = write_box(keys, operations=upload, hidden=["Box.secret"])
+
+    assert ("image/png" in json.dumps(data), "secret" in json.dumps(data)) == (True, False)
+
+
 def test_a_shared_parameter_is_one_component():
     operations = "{method: GET, path: /a, parameters: [a b]}, {method: GET, path: /b, parameters: [a b]}"
     data, _ = write(operations, parameters="parameters: [{key: a b, name: limit, in: query, type: integer}]")

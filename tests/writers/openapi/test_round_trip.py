@@ -70,6 +70,18 @@ def test_each_feature_of_openapi_survives(root, tmp_path, name):
     assert OWN[name] == list_differences(root / f"tests/specs/rest/{name}.yaml", tmp_path)
 
 
+def test_a_slip_that_validators_refuse_is_corrected_without_a_breaking_change(tmp_path):
+    parameters = [
+        {"name": "all", "in": "query", "schema": {"type": "boolean", "default": "false"}},
+        {"name": "sizes", "in": "query", "schema": {"type": "array", "items": {"type": "string"}, "enum": ["s", "m"]}},
+    ]
+    operation = {"parameters": parameters, "responses": {"200": {"description": "OK"}}}
+    document = {"openapi": "3.0.3", "info": {"title": "Shop", "version": "1"}, "paths": {"/hats": {"get": operation}}}
+    (tmp_path / "api.json").write_text(json.dumps(document))
+
+    assert list_differences(tmp_path / "api.json", tmp_path / "project") == set()
+
+
 @pytest.mark.data
 @pytest.mark.parametrize("name", CORPUS)
 def test_a_real_document_survives(data, tmp_path, name):

@@ -27,7 +27,7 @@ def write_openapi(api: Api, operations: Sequence[Operation], hidden: Collection[
     Args:
         api: The model as pages show it: with its overlays, and without its hidden and internal parts.
         operations: Its hand-written REST operations.
-        hidden: The names of the hidden types. A value of such a type can be anything.
+        hidden: The names of the hidden types and fields. A value of such a type can be anything.
     """
     source = next((source for source in api.sources if not source.name), Source(name="", format="openapi-v3"))
     limitations = Limitations()

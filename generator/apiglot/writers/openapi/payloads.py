@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -102,8 +102,7 @@ class PayloadWriter:
             examples = [example for example in payload.examples if example.media_type in ("", name)]
             content[name] = self._write_format(media, place) | self._write_examples(examples, place)
             if isinstance(payload, Body) and is_form(name):
-                encodings = [encoding for encoding in payload.encoding if encoding.media_type in ("", name)]
-                content[name] |= drop_empty(encoding=self._write_encodings(encodings, place))
+                content[name] |= drop_empty(encoding=self._write_encodings(payload, media, place))
         return content
 
     def _write_format(self, media: MediaType, place: str) -> JsonObject:
@@ -117,9 +116,12 @@ class PayloadWriter:
             schema.setdefault("xml", {}).setdefault("name", media.xml_root)
         return {"schema": schema}
 
-    def _write_encodings(self, encodings: Iterable[Encoding], place: str) -> JsonObject:
+    def _write_encodings(self, body: Body, media: MediaType, place: str) -> JsonObject:
         written = {}
-        for encoding in encodings:
+        for encoding in body.encoding:
+            is_hidden = self._schemas.is_hidden_field(media.type or body.type, media.facts, encoding.field)
+            if is_hidden or encoding.media_type not in ("", media.name):
+                continue
             serialization = self._write_serialization(encoding, "query", place)  # A form has the styles of a query.
             written[encoding.field] = drop_empty(contentType=encoding.content_type) | serialization
         return written

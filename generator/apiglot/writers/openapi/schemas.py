@@ -16,7 +16,20 @@ from msgspec.structs import replace
 
 from apiglot.model.api import Definition, Field, Keywords, Link, RequiredSet, Validation, Xml
 from apiglot.model.resolution import ResolvedType
-from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, OneOf, Ref, Scalar, Type, unquote_scalar
+from apiglot.model.types import (
+    AnyType,
+    Array,
+    IntOrString,
+    Json,
+    Map,
+    Object,
+    OneOf,
+    Ref,
+    Scalar,
+    Type,
+    iter_references,
+    unquote_scalar,
+)
 from apiglot.model.views.idioms import move_enum_to_items
 from apiglot.schema.conversion import Converter
 from apiglot.schema.validation import ExampleBudget
@@ -54,7 +67,7 @@ class SchemaWriter:
     """Writes the schemas of one document, and collects the definitions that they refer to."""
 
     def __init__(self, definitions: Iterable[Definition], hidden: Collection[str], limitations: Limitations) -> None:
-        """Take the definitions that may be published, and the names of those that the settings hide."""
+        """Take the definitions that may be published, and the names of the hidden types and fields."""
         self._definitions = {definition.name: definition for definition in definitions}
         self._hidden = hidden
         self._limitations = limitations
@@ -109,7 +122,7 @@ class SchemaWriter:
             schema["allOf"] = parts
         if keywords.nullable:
             schema = allow_null(schema)
-        return schema | self._write_default(type_, keywords, place) | self._write_annotations(keywords, place)
+        return schema | self._write_default(type_, keywords, place) | self._write_annotations(type_, keywords, place)
 
     def _write_default(self, type_: Type, keywords: Keywords, place: str) -> JsonObject:
         """Validators refuse a whole document for a default that its schema does not allow."""
@@ -240,7 +253,7 @@ class SchemaWriter:
             else:
                 yield converted
 
-    def _write_annotations(self, keywords: Keywords, place: str) -> JsonObject:
+    def _write_annotations(self, type_: Type, keywords: Keywords, place: str) -> JsonObject:
         schema: JsonObject = {}
         if keywords.example is not UNSET and self.can_write(keywords.example, place):
             schema["example"] = keywords.example.value
@@ -251,7 +264,8 @@ class SchemaWriter:
             if example.name or example.description or example.url or example.serialized:
                 self._limitations.add("has only the `value` of an example of a type or field", place)
         schema |= drop_empty(examples=examples, xml=self._write_xml(keywords.xml, place))
-        if discriminator := keywords.discriminator:
+        discriminator = keywords.discriminator
+        if discriminator and not self.is_hidden_field(type_, keywords, discriminator.field):
             mapping = {value: self.refer(name).get("$ref") for value, name in discriminator.mapping}
             schema["discriminator"] = {"propertyName": discriminator.field} | drop_empty(mapping=drop_empty(**mapping))
 
@@ -267,6 +281,12 @@ class SchemaWriter:
             self._limitations.add(f"omits the XML name {xml.name}, which needs OpenAPI 3.2", place)
             return {}
         return drop_empty(**{name: getattr(xml, name) for name in Xml.__struct_fields__})
+
+    def is_hidden_field(self, type_: Type, keywords: Keywords | None, field: str) -> bool:
+        """Return whether the settings hide a field of a value, or of one of its alternatives."""
+        resolved = ResolvedType(type_, keywords or _NO_KEYWORDS, self._definitions)
+        owners = [*resolved.names, *iter_references(resolved.type)]
+        return any(f"{owner}.{field}" in self._hidden for owner in owners)
 
     def report_badges(self, owner: Any, place: str) -> None:
         """Record the `badges` of a value or an operation that have no keyword."""
