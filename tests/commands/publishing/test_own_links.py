@@ -233,6 +233,7 @@ def test_links_follow_the_pages_through_cached_builds(shop: Path, apiglot: Apigl
     build_strictly()
     assert read_links(shop, "uk", PARCELS)["посібник"] == "/sub/en/guides/paging/"
     assert read_links(shop, "de", "a/b/c/deep")["the partial's guide"] == "/sub/de/guides/paging/"
+    assert "](guides/" not in (shop / "site/uk/openapi.json").read_text(encoding="utf-8")
     assert "the terms" not in read_links(shop, "en", OVERVIEW)
 
 
@@ -273,7 +274,7 @@ def test_the_preview_follows_a_translation_that_is_added_and_removed(shop: Path)
 @pytest.mark.ci_cases(output=[output for output in OUTPUTS if output.name in {"markdown", "source-folder"}])
 @pytest.mark.parametrize(
     "output",
-    [output for output in OUTPUTS if output.name not in {"site", "pages"} and output.format != "source"],
+    [output for output in OUTPUTS if output.name not in {"site", "pages"}],
     ids=str,
 )
 def test_no_other_output_links_to_the_page(shop: Path, output: Output):

@@ -7,6 +7,7 @@ from typing import Any
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.sources.prose.comments import remove_comments
 from apiglot.sources.prose.rewriting import apply_edits
+from apiglot.text.commonmark.relative_links import unlink_paths
 from apiglot.text.inline import rewrite_urls
 from apiglot.workspace.state import ProjectState
 from apiglot.workspace.written_prose import WrittenProse
@@ -20,6 +21,6 @@ def finish_document(project: ProjectState, written: WrittenProse, translation: S
         place = prose.place
         if document.find_syntax(place) == "commonmark":
             text = edits.get(place.pointer, place.text)
-            edits[place.pointer] = rewrite_urls(remove_comments(text), project.config.address_links)
+            edits[place.pointer] = rewrite_urls(unlink_paths(remove_comments(text)), project.config.address_links)
     finished: dict[str, Any] = apply_edits(written.file.values, edits)[0]
     return finished
