@@ -147,7 +147,7 @@ parameters:
   description: |-
     Restricts the list to objects whose labels match this selector. By default, all objects are returned.
 
-    Separate conditions with commas; an object must meet all of them:
+    The syntax is a list of conditions, separated by commas. An object must meet all of them:
 
     - `tier=fast` or `tier==fast`: the label has this value.
     - `env in (prod,test)`: the label has one of these values.
