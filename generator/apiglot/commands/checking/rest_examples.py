@@ -143,8 +143,9 @@ def _iter_written_payloads(api: Api) -> Iterator[_WrittenValue]:
     for operation in api.standalone_operations:
         if not operation.is_rest or operation.source:
             continue
-        payloads: tuple[Body | Response | None, ...] = (operation.body, *operation.responses)
-        for payload in filter(None, payloads):
+        payloads: list[Body | Response] = [operation.body] if operation.body else []
+        payloads += operation.responses
+        for payload in payloads:
             subject, entries = _locate_payload(operation, payload)
             formats = [(media.name, media.type, media.facts) for media in operation.list_content(payload)]
             for name, type_, facts in formats or [("", payload.type, payload.facts)]:
