@@ -5,10 +5,13 @@ from itertools import pairwise
 
 import pytest
 from apiglot.changes.change import Change
+from apiglot.changes.diff import find_changes
 from apiglot.changes.pages import AddedPage, AddedPassage, PageChange, PageDiff, TextRun
 from apiglot.changes.reports.content import Report
 from apiglot.changes.reports.markdown import COMMENT_LIMIT, render_github, render_markdown
 from msgspec.structs import replace
+
+from tests.sources.build import api, v3
 
 
 def report_added_pages(**paragraphs):
@@ -79,3 +82,22 @@ def test_many_short_pages_are_all_shown_if_they_fit():
     )
 
     assert 99 == comment.count("It gives light.")
+
+
+def build_recipes(count, description):
+    limit = {"name": "limit", "in": "query", "description": description, "schema": {"type": "integer"}}
+    paths = {"/buns": {"get": {"parameters": [limit]}}}
+    for number in range(count):
+        content = {"a/json": {"schema": {"$ref": f"#/components/schemas/Recipe{number}"}}}
+        paths[f"/recipes/{number}"] = {"get": {"responses": {"200": {"description": "OK", "content": content}}}}
+    return api(v3({f"Recipe{number}": {"type": "string"} for number in range(count)}, paths))
+
+
+def test_a_large_release_names_every_new_operation_and_reworded_parameter():
+    changes = find_changes(build_recipes(0, "The most items."), build_recipes(30, "The most items per shop."))
+
+    comment = render_markdown(Report(base="a", revision="b", changes=tuple(changes)), limit=4_000)
+
+    assert 30 == comment.count("(`operation-added` ")
+    assert "+ The most items per shop." in comment
+    assert re.search(r"Left out to fit the size limit: \d+ new types\.", comment)

@@ -214,3 +214,14 @@ def test_a_media_type_belongs_to_the_body():
     assert "error Breaking: POST /buns body no longer has the media type a/json" in list_findings(
         find_changes(old, new)
     )
+
+
+def test_the_wording_leaves_the_fingerprints_that_0_9_0_reported():
+    body = send("{properties: {to: %s}}")
+    old = build("security: [oauth: [a]], " + body % "{type: array, items: STR}")
+    choice = "{oneOf: [STR, {type: array, items: STR, maxItems: 2}]}"
+    new = build("operationId: bake, security: [oauth: [a, b]], " + body % choice)
+
+    fingerprints = [change.fingerprint for change in find_changes(old, new) if change.level != "hidden"]
+
+    assert ["cd93d4fcf55e", "7d162c8dc554", "475841e9438e", "6b657dc745ca"] == fingerprints

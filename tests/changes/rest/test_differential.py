@@ -218,10 +218,12 @@ def test_verdicts_on_a_split_into_subtypes_agree_with_jsonschema(count):
     for _ in range(count):
         old, new, drops_field = draw_split(random)
         before, after = (Draft202012Validator(refer("Pet") | {"components": {"schemas": each}}) for each in (old, new))
+        # A server may send any subtype, even a value that happens to fit another one too.
+        sent = Draft202012Validator(json.loads(json.dumps(after.schema).replace("oneOf", "anyOf")))
         valid = [pet for pet in PETS if before.is_valid(pet)]
         harms = {
             "request": any("cut" not in pet and not after.is_valid(pet) for pet in valid),
-            "response": any(pet not in valid and after.is_valid(pet) for pet in PETS),
+            "response": any(pet not in valid and sent.is_valid(pet) for pet in PETS),
         }
         harms["both"] = any(harms.values())
         for direction, is_harmful in harms.items():

@@ -20,6 +20,7 @@ TYPES = """
 SHORTHANDS = {
     "LOAF": "properties: {name: STR, grams: INT}, required: [name]",
     "FLOUR": "required: [flour], properties: {flour: {type: string, enum: [rye, wheat]}}",
+    "BLEND": "properties: {flour: {enum: [rye, wheat]}}",
     "BY": "discriminator: {propertyName:",
 }
 SPLITS = """
@@ -38,6 +39,8 @@ LOAF | LOAF, oneOf: [properties: {a: STR}, {properties: {b: STR}, required: [b]}
 FLOUR | oneOf: [@Rye, @Wheat] | compatible | compatible
 FLOUR | oneOf: [@Rye, @Wheat], BY flour, mapping: {rye: Rye, wheat: Wheat}} | compatible | compatible
 oneOf: [STR, {FLOUR}] | oneOf: [STR, @Rye, @Wheat] | compatible | compatible
+BLEND | oneOf: [@Rye, properties: {flour: {enum: [wheat]}}] | compatible | compatible
+BLEND | oneOf: [@Rye, @Wheat] | breaking | compatible
 FLOUR | oneOf: [@Rye, @Whole] | breaking | breaking
 anyOf: [@Plain, @Base] | LOAF | compatible | compatible
 oneOf: [@Whole, @Sliced] | LOAF | breaking | breaking

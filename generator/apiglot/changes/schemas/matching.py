@@ -17,7 +17,14 @@ from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.raw_rules import find_ambiguous_value
-from apiglot.changes.schemas.unions import add_union_fields, is_split, iter_cases, list_alternatives, list_enum
+from apiglot.changes.schemas.unions import (
+    FieldValue,
+    add_union_fields,
+    is_split,
+    iter_cases,
+    list_alternatives,
+    list_values,
+)
 from apiglot.model.types import IntOrString, Json, OneOf
 
 Compare = Callable[[Location], list[Change]]
@@ -90,14 +97,14 @@ class AlternativeMatch:
         if any(self._fits(old, new, self._sent) for new in self._new):
             return True
         # The values of an enum may be divided among the subtypes.
-        accepted: defaultdict[str, set[Json]] = defaultdict(set)
+        accepted: defaultdict[str, set[FieldValue]] = defaultdict(set)
         for new in self._new:
             for name, values, case in iter_cases(old.whole, new.whole):
                 if self._is_compatible(self._sent.with_schemas(case, new.whole)):
                     accepted[name] |= values
                     if self._sent is self._received:
                         self._subtypes.append(new)
-        is_divided = any(values == list_enum(old.whole, name) for name, values in accepted.items())
+        is_divided = any(values == list_values(old.whole, name) for name, values in accepted.items())
         if is_divided and old not in self._split:
             self._split.append(old)
         return is_divided

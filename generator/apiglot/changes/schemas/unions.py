@@ -14,6 +14,9 @@ from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.model.api import Definition, Field
 from apiglot.model.types import Array, IntOrString, Json, Object, OneOf, Ref, Scalar, Type
 
+FieldValue = Json | None
+"""None stands for an optional field that is left out, which often selects the default subtype."""
+
 
 def list_alternatives(node: SchemaNode) -> list[SchemaNode]:
     """Return the alternatives of a union as they are written. Any other type is its own only alternative."""
@@ -59,25 +62,27 @@ def add_union_fields(option: SchemaNode, union: SchemaNode) -> SchemaNode:
     return _override_fields(option, fields) if fields else option
 
 
-def iter_cases(whole: SchemaNode, option: SchemaNode) -> Iterator[tuple[str, set[Json], SchemaNode]]:
-    """Yield each field of which an alternative allows only some values, those values, and such objects."""
+def iter_cases(whole: SchemaNode, option: SchemaNode) -> Iterator[tuple[str, set[FieldValue], SchemaNode]]:
+    """Yield each field of which an alternative allows only some values, those values, and the objects with them."""
     if not (isinstance(whole.type, Object) and isinstance(option.type, Object)):
         return
     for name, field in whole.fields.items():
         if name in option.fields:
-            all_values = list_enum(whole, name)
-            values = all_values & list_enum(option, name)
-            if values and values != all_values:
-                narrowed = replace(field, enum=tuple(sorted(values, key=str)))
+            all_values = list_values(whole, name)
+            values = all_values & list_values(option, name)
+            enum = sorted((value for value in values if value is not None), key=str)
+            if enum and values != all_values:
+                narrowed = replace(field, enum=tuple(enum), required=None not in values)
                 yield name, values, _override_fields(whole, [narrowed])
 
 
-def list_enum(owner: SchemaNode, name: str) -> set[Json]:
-    """Return the enum of a field. That of a boolean is `false` and `true`."""
+def list_values(owner: SchemaNode, name: str) -> set[FieldValue]:
+    """Return the values of a field that is an enum or a boolean."""
     field = owner.get_child(name)
-    if field.scalar == "boolean":
-        return set(map(Json, field.list_all_values()))
-    return set(field.keywords.enum)
+    values: set[FieldValue] = set(
+        map(Json, field.list_all_values()) if field.scalar == "boolean" else field.keywords.enum
+    )
+    return values if owner.fields[name].required else values | {None}
 
 
 def _override_fields(parent: SchemaNode, fields: Iterable[Field]) -> SchemaNode:
