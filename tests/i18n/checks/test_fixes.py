@@ -42,6 +42,34 @@ def test_what_is_certain_is_mended_in_korean(english: str, before: str, after: s
 
 
 @pytest.mark.parametrize(
+    ("locale", "msgstr", "stop"),
+    [
+        ("hi", "बल्ब का पावर", ""),
+        ("hi", "मान `spec`", ""),
+        ("bn", "বাল্বের ওয়াট", ""),
+        ("hy", "Լամպի հզորությունը", ""),
+        ("am", "የአምፖሉ ኃይል", ""),
+        ("ur", "بلب کی طاقت", ""),
+        ("th", "กำลังของหลอดไฟ", ""),
+        ("ar", "قدرة المصباح", "."),
+        ("el", "Η ισχύς", "."),
+        ("ko", "전구의 電力", "."),
+        ("ja", "電球の電力", "。"),
+        ("zh-tw", "燈泡的功率", "。"),
+    ],
+)
+def test_a_full_stop_is_added_only_in_a_script_that_uses_it(locale: str, msgstr: str, stop: str):
+    assert msgstr + stop == apply_safe_fixes(PoEntry(msgid="The power.", msgstr=msgstr), locale).msgstr
+
+
+@pytest.mark.parametrize(("locale", "msgstr"), [("th", "กำลังของหลอดไฟ"), ("am", "የአምፖሉ ኃይል።")])
+def test_the_sentence_ending_of_a_script_needs_no_fix(locale: str, msgstr: str):
+    context = CheckContext(locale=locale, house_style=True)
+
+    assert not list(entry_findings(PoEntry(msgid="The power of the bulb.", msgstr=msgstr), context))
+
+
+@pytest.mark.parametrize(
     ("english", "msgstr"),
     [
         ("Of a Pod.", "Для Podа."),

@@ -12,7 +12,7 @@ from apiglot.config import ENGLISH, language_of
 from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits, split_english_words
 from apiglot.i18n.checks.uk import fix_spelling
-from apiglot.i18n.languages.locale_matching import uses_latin_script
+from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script
 from apiglot.i18n.languages.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
 from apiglot.i18n.po.entries import is_example, is_whole
 from apiglot.i18n.po.files import PoEntry
@@ -40,6 +40,10 @@ _ENDINGS = {".": "a full stop", "…": "a full stop", "!": "a full stop", "。":
 _ENDINGS |= {":": "a colon", "：": "a colon", "?": "a question mark", "？": "a question mark"}
 _ENDINGS |= {",": "a comma", ";": "a comma", "、": "a comma", "，": "a comma"}
 _ENDINGS |= {"।": "a full stop", "۔": "a full stop", "！": "a full stop", "؟": "a question mark", "；": "a comma"}
+_ENDINGS |= dict.fromkeys(
+    "\u0589\u1362\u17d4\u104b\u0f0d", "a full stop"
+)  # Armenian, Ethiopic, Khmer, Myanmar, Tibetan.
+_SCRIPTS_WITHOUT_FULL_STOP = frozenset({"Thai", "Laoo"})
 _NO_PUNCTUATION = "no punctuation"
 _KOREAN_SENTENCE_END = re.compile(r"[다요오자](?:\([^()]*\))?\.\s*\Z")
 """A verb in its final form. It takes a full stop even before a list, or as an item of one."""
@@ -57,7 +61,9 @@ def check_formatting(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     found = _describe_ending(msgstr)
     adds_full_stop = (wanted, found) == (_NO_PUNCTUATION, _ENDINGS["."])
     ends_korean_sentence = wanted in {_ENDINGS[":"], _ENDINGS[","]} and _KOREAN_SENTENCE_END.search(msgstr)
-    if wanted != found and not adds_full_stop and not ends_korean_sentence:
+    lacks_full_stop = (wanted, found) == (_ENDINGS["."], _NO_PUNCTUATION)
+    needs_none = lacks_full_stop and find_script(context.locale) in _SCRIPTS_WITHOUT_FULL_STOP
+    if wanted != found and not (adds_full_stop or ends_korean_sentence or needs_none):
         yield hit("punctuation-different", wanted=wanted, found=found)
     for edge in _find_uneven_newlines(pair.entry.msgid, msgstr):
         yield hit("newline-different", edge=edge)
@@ -159,6 +165,12 @@ def _check_spaces(pair: Pair) -> Iterator[Hit]:
 _ENDS_WITH_WORD = re.compile(rf"[\w)\]»”`{MASK}]\Z")
 """A final letter, digit, closing mark or code span, which a full stop can follow."""
 _CJK = re.compile("[\u3040-\u30ff\u3400-\u9fff]")
+_SCRIPTS_WITH_DOT = frozenset(
+    {"", "Latn", "Cyrl", "Grek", "Geor", "Hebr", "Kore", "Gujr", "Knda", "Mlym", "Sinh", "Taml", "Telu"}
+)
+"""The scripts that end a sentence with `.`. That of an unknown locale is empty, and is assumed to be Latin."""
+_LANGUAGES_WITH_DOT = frozenset({"ar", "fa", "mr"})
+"""These do too, although Urdu and Hindi have signs of their own in the same scripts."""
 _ABBREVIATIONS = tuple(f"{word}." for word in NEVER_FINAL | SELDOM_FINAL)
 
 
@@ -176,7 +188,7 @@ def apply_safe_fixes(entry: PoEntry, locale: str) -> PoEntry:
         msgstr = _fix_whitespace(entry.msgstr, entry.msgid)
         if language_of(locale) == "uk":
             msgstr = fix_spelling(msgstr, entry.msgid)
-        msgstr = _add_full_stop(msgstr, entry.msgid)
+        msgstr = _add_full_stop(msgstr, entry.msgid, locale)
         if msgstr == entry.msgstr:
             break
         entry = msgspec.structs.replace(entry, msgstr=msgstr)
@@ -198,10 +210,18 @@ def _fix_whitespace(msgstr: str, msgid: str) -> str:
     return msgstr
 
 
-def _add_full_stop(msgstr: str, msgid: str) -> str:
+def _add_full_stop(msgstr: str, msgid: str, locale: str) -> str:
     """Add a full stop if the English has one and the translation ends with a word."""
     if not msgid.endswith((".", "。")) or msgid.lower().endswith(("..", *_ABBREVIATIONS)):
         return msgstr
     if _describe_ending(msgstr) == _NO_PUNCTUATION and _ENDS_WITH_WORD.search(MaskedText(msgstr).prose):
-        return msgstr + ("。" if _CJK.search(msgstr) else ".")
+        return msgstr + _choose_full_stop(msgstr, locale)
     return msgstr
+
+
+def _choose_full_stop(msgstr: str, locale: str) -> str:
+    """Return the full stop of a translation, or "" if its script has none, like Thai, or another, like Devanagari."""
+    script = find_script(locale)
+    if script in {"Hans", "Hant", "Jpan"}:
+        return "。" if _CJK.search(msgstr) else "."
+    return "." if script in _SCRIPTS_WITH_DOT or language_of(locale) in _LANGUAGES_WITH_DOT else ""
