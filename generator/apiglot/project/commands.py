@@ -132,8 +132,8 @@ class ProjectCommands(ProjectState):
             raise
 
     @contextmanager
-    def _writing_after_merge(self, *, joins_duplicates: bool = False) -> Iterator[None]:
-        """Like `writing`, but first finish a git merge.
+    def _writing_after_merge(self, *, joins_duplicates: bool = False) -> Iterator[set[str]]:
+        """Like `writing`, but first finish a git merge. The block gets the files that this has resolved.
 
         If both branches translated a message differently, the block does not run. The error is raised outside
         `writing`, so that the files with both texts are not rolled back.
@@ -142,6 +142,7 @@ class ProjectCommands(ProjectState):
 
         steps = (plan_merge, plan_duplicate_removal) if joins_duplicates else (plan_merge,)
         summary: list[str] = []
+        resolved: set[str] = set()
         with self.writing():
             for plan_step in steps:
                 merge = plan_step(self)
@@ -149,10 +150,11 @@ class ProjectCommands(ProjectState):
                     self._report_edits(apply_plan(merge.plan, merge.top, project=self.root))
                     self._forget_model()
                 summary += merge.summary
+                resolved |= merge.resolved
                 if merge.disagreement:
                     break
             if not merge.disagreement:
-                yield
+                yield resolved
         if self._log:
             for line in summary:
                 self._log(line)
@@ -247,8 +249,8 @@ class ProjectCommands(ProjectState):
         from apiglot.commands.merging.leftovers import describe_dropped_sides, describe_open_conflicts
         from apiglot.commands.translating.backlog import collect_backlogs
 
-        with self._writing_after_merge(joins_duplicates=True):
-            dropped_sides = list(describe_dropped_sides(self))
+        with self._writing_after_merge(joins_duplicates=True) as resolved:
+            dropped_sides = list(describe_dropped_sides(self, resolved))
             early_update = self._update_before_import() if needs_update_first(self) else None
             imported = None
             is_import_required = sources or options.get("cluster") or not if_present

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
@@ -31,13 +31,20 @@ def describe_open_conflicts(root: Path) -> Iterator[str]:
         yield f"{first} still has a merge conflict{more}; resolve it, or generate it again, before you run `git add`"
 
 
-def describe_dropped_sides(project: ProjectState) -> Iterator[str]:
-    """Yield a line for each PO file in which taking one side, as `git checkout --theirs` does, dropped translations."""
+def describe_dropped_sides(project: ProjectState, resolved: Container[str]) -> Iterator[str]:
+    """Yield a line for each PO file in which taking one side, as `git checkout --theirs` does, dropped translations.
+
+    The files that Apiglot has just `resolved` are skipped: a merge by entry can equal one side and yet lose nothing.
+    """
     locales = relative_path(project.root / project.config.paths.locales, project.root)
     for conflict in find_conflicts(project.root, with_resolved=True):
         file = PurePosixPath(conflict.path)
         is_catalog = file.is_relative_to(locales) and file.suffix == ".po" and file.stem != ARCHIVE
-        if is_catalog and (count := _count_dropped_translations(project.root, conflict)):
+        if (
+            is_catalog
+            and conflict.path not in resolved
+            and (count := _count_dropped_translations(project.root, conflict))
+        ):
             yield (
                 f"{file} is the version of one side, without {format_count(count, 'translation')} of the other; "
                 f"to keep both, run `git checkout --merge {file}` and `apiglot sync`"

@@ -32,6 +32,8 @@ class FinishedMerge(Record, frozen=True, kw_only=True):
     plan: Plan = Plan()
     summary: tuple[str, ...] = ()
     """The lines that say what was resolved."""
+    resolved: frozenset[str] = frozenset()
+    """The files that the plan resolves, relative to the project."""
     disagreement: CatalogError | None = None
     """The error to raise after applying the plan, which leaves both texts of some entries between markers."""
 
@@ -78,6 +80,7 @@ def plan_merge(project: ProjectState) -> FinishedMerge:
         top=find_repository_top(project.root),
         plan=replace(plan, outputs=tuple(posixpath.normpath(prefix + path) for path in edited)),
         summary=tuple(_summarize(groups, resolved, is_finished=not merged.disagreements)),
+        resolved=frozenset(resolved),
         disagreement=catalogs.report_disagreements(merged.disagreements),
     )
 
