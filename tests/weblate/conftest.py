@@ -34,6 +34,8 @@ CELERY_TASK_ALWAYS_EAGER = True
 CELERY_BROKER_URL = "memory://"
 CELERY_RESULT_BACKEND = None
 EMAIL_BACKEND = "django.core.mail.backends.dummy.EmailBackend"
+# These checks contact another host.
+BACKGROUND_ADMIN_CHECKS = False
 ENABLE_AVATARS = WEBSITE_REQUIRED = CREATE_GLOSSARIES = False
 VCS_ALLOW_SCHEMES = {{"git"}}
 VCS_ALLOW_HOSTS = {{"127.0.0.1"}}

@@ -53,6 +53,7 @@ def project(weblate, remote, tmp_path_factory):
         push=remote,
         branch="main",
         file_format="po",
+        file_format_params={"po_line_wrap": 65535},  # "Only wrap lines at newlines", without which `check` fails.
         filemask="locales/*/LC_MESSAGES/light.po",
         new_base="locales/light.pot",
         push_on_commit=False,
@@ -133,7 +134,7 @@ def test_the_loop_ends_without_a_conflict(weblate, project):
     assert set(list_changed_entry_lines(project)) <= {f"-#. {HAS_BUILT_IN}"}
     synchronize(weblate, project)
 
-    # The API changes while Weblate has an edit of a wrapped entry in the same file.
+    # The API changes while Weblate has an edit of a long entry in the same file.
     translate(weblate, "uk", TEXTS["watts"], long.replace("всю", "цілу"))
     run(project, "import", write_crd(project, {**TEXTS, "colour": "The tint of the glass.", "plug": "The plug."}))
     run_workflow(project)

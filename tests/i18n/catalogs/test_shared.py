@@ -6,7 +6,8 @@ import shutil
 import pytest
 from apiglot import Project
 
-from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, read_entries, read_stats, render_page, run
+from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, invoke, read_entries, read_stats, render_page, run
+from tests.small_sources import HENHOUSE, write
 
 COLOUR, WATTS = DESCRIPTIONS["colour"], DESCRIPTIONS["watts"]
 LIST = "A list of {kind} objects."
@@ -126,6 +127,25 @@ def test_the_site_gets_shared_labels_and_credits_and_is_rebuilt_when_they_change
 
     assert "Estado da tradução" in page.read_text(encoding="utf-8")
     assert "The lamp team" in page.read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize(
+    ("context", "english", "translation"),
+    [("URL", "https://example.com/hens", "https://example.com/de/hens"), ("", "Body Weight", "Gewicht")],
+)
+def test_check_accepts_a_shared_url_or_optional_title(tmp_path, context, english, translation):
+    domain = "ui" if context else "common"
+    entry = (f'msgctxt "{context}"\n' if context else "") + f'msgid "{english}"\nmsgstr "{translation}"\n'
+    write(
+        tmp_path,
+        {"api.yaml": HENHOUSE, f"words/de/LC_MESSAGES/{domain}.po": f'msgid ""\nmsgstr "Language: de\\n"\n\n{entry}'},
+    )
+    invoke("init", tmp_path, tmp_path / "api.yaml", "--locales", "en,de")
+    configure(tmp_path, translations={"shared": ["words"]})
+    run(tmp_path, "sync")
+
+    assert "words/" not in run(tmp_path, "check", "--only", "catalogs")
+    assert any(translation in page.read_text(encoding="utf-8") for page in tmp_path.glob("docs/de/**/*.md"))
 
 
 def test_check_warns_about_a_shared_error_that_readers_see(lamps):

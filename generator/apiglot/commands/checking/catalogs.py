@@ -36,6 +36,11 @@ from apiglot.writers.markdown import remove_original_slots
 from apiglot.writers.pages.snippets import is_partial
 
 _MAX_LISTED_FILES = 3
+_WEBLATE_ADVICE = (
+    "was wrapped by Weblate, whose next rebase can put a translation below another source text; in the component's "
+    'settings, set "Long lines wrapping" (`po_line_wrap`) to "Only wrap lines at newlines", '
+    "and run `msgcat --no-wrap -o {file} {file}`"
+)
 
 
 def check_catalogs(project: ProjectState) -> Iterator[Finding]:
@@ -60,10 +65,19 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
 
 
 def _check_wrapping(stored: Catalogs) -> Iterator[Finding]:
-    """Warn once about wrapped PO files with untranslated entries. translating/mixed_entries.py explains the risk."""
+    """Fail each file that Weblate wrapped, and warn once about other wrapped files with untranslated entries.
+
+    translating/mixed_entries.py explains the risk. Weblate rebases in its own clone, where no check sees the result.
+    """
     contents = dict(stored.contents)
     paths = []
     for catalog in stored.catalogs:
+        is_from_weblate = dict(catalog.header).get("X-Generator", "").startswith("Weblate")
+        # Weblate wraps only what it rewrites. After a short first translation, that is the header alone.
+        if is_from_weblate and is_wrapped(contents[catalog.where], with_header=True):
+            advice = _WEBLATE_ADVICE.format(file=shlex.quote(catalog.where))
+            yield create_finding("catalog-wrapped", catalog.where, advice)
+            continue
         has_gaps = catalog.domain != ARCHIVE and not all(entry.has_text for entry in catalog.by_key.values())
         if has_gaps and is_wrapped(contents[catalog.where]):
             paths.append(catalog.where)
@@ -72,7 +86,7 @@ def _check_wrapping(stored: Catalogs) -> Iterator[Finding]:
         advice = CHECKS["catalog-wrapped"].message.format(file=shlex.quote(first))
         if others:
             advice += f"; do the same for {format_list(others, _MAX_LISTED_FILES)}"
-        yield create_finding("catalog-wrapped", first, advice)
+        yield create_finding("catalog-wrapped", first, advice, severity="warning")
 
 
 def _check_locale(project: ProjectState, context: CheckContext, recall: Recall) -> Iterator[Finding]:
@@ -133,7 +147,9 @@ def _check_shared(project: ProjectState, context: CheckContext) -> Iterator[Find
     for catalog in read_shared_catalogs(project.root, project.config.translations.shared, locale):
         for key, entry in catalog.by_key.items():
             if entry.translated and in_use.get(key) == entry.msgstr:
-                flagged = replace(entry, flags=(*entry.flags, *message_flags(messages[key])))
+                # A URL or an optional title is among the messages only once this project translates it.
+                flags = message_flags(messages[key]) if key in messages else ()
+                flagged = replace(entry, flags=(*entry.flags, *flags))
                 for finding in find_errors(flagged, context):
                     yield replace(finding, severity="warning", file=catalog.where)
 

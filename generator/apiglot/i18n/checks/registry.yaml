@@ -133,11 +133,13 @@ Catalogs:
       so regenerating them first does not hide it. Your own resolution of a conflict passes.
     fix: Merge the base branch into yours, run `apiglot sync`, and commit. Then review the entry.
   catalog-wrapped:
-    severity: warning
+    severity: error
     message: has wrapped lines, so a git merge can put a new translation below another source text; turn wrapping off
       in your PO tool, and run `msgcat --no-wrap -o {file} {file}`
-    trigger: A PO file has untranslated entries, and strings that are wrapped over several lines.
-    fix: Turn wrapping off in the tool that saves the file, and unwrap it once with `msgcat --no-wrap`.
+    trigger: A PO file has strings that are wrapped over several lines. This is an error if Weblate saved the file, even if
+      only its header is wrapped. With any other tool it is a warning, and only while the file has untranslated entries.
+    fix: Turn wrapping off in [Weblate](weblate.md#wrapping) or the other tool, and unwrap the file once with
+      `msgcat --no-wrap`.
   catalog-orphaned:
     severity: error
     message: is no longer used; run `apiglot sync` and commit the result
@@ -552,7 +554,7 @@ Formatting:
     message: the English ends with {wanted}, the translation with {found}; use the same punctuation
     trigger: The texts end with different punctuation. Adding a full stop that the English lacks is accepted. A Korean
       sentence may end with a full stop where the English has a colon, comma or semicolon.
-    fix: '`apiglot update --fix` adds a missing full stop. Correct other differences yourself.'
+    fix: '`apiglot update --fix` adds a missing full stop, unless the script has another sign for it. Correct other differences yourself.'
   emphasis-missing:
     needs_english: true
     severity: warning

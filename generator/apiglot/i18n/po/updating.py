@@ -27,7 +27,7 @@ from apiglot.i18n.po.syntax import parse_entries
 
 _STRING = re.compile(r'^(msgctxt|msgid|msgid_plural|msgstr(?:\[\d+\])?) (".*"(?:\n".*")*)$', re.MULTILINE)
 """A keyword and its string, with any continuation lines: `msgstr[0] "door"`."""
-_WRAPPED = re.compile(rb'^msg\S+ (?:""\n".+(?<!\\n)"$|".+"\n".+")', re.MULTILINE)
+_WRAPPED = re.compile(rb'^msg\S+ ""\n".+(?<!\\n)"$|^(?:msg\S+ )?".+(?<!\\n)"\n".+"', re.MULTILINE)
 """A string that goes on in the next line, but not after a line break of its text: `msgid ""`, then `"The door "`."""
 _PIECE = re.compile(r"[^ \n]*(?:\n| +\n?)|[^ \n]+")
 """A word with the spaces or the line break after it."""
@@ -100,10 +100,11 @@ def _learn_layout(existing: bytes, old: Catalog) -> tuple[dict[_Content, str], C
     return _split_entries(text), Wrapping(text).format_string
 
 
-def is_wrapped(content: bytes) -> bool:
-    """Return whether a tool has wrapped a message or a translation of a file. The header does not count."""
-    _, _, entries = content.replace(b"\r\n", b"\n").partition(b"\n\n")
-    return _WRAPPED.search(entries) is not None
+def is_wrapped(content: bytes, *, with_header: bool = False) -> bool:
+    """Return whether a tool has wrapped a message or a translation of a file, or with `with_header` its header."""
+    text = content.replace(b"\r\n", b"\n")
+    _, _, entries = text.partition(b"\n\n")
+    return _WRAPPED.search(text if with_header else entries) is not None
 
 
 def differ_only_in_hints(before: bytes, after: bytes) -> bool:
