@@ -212,6 +212,10 @@ def _hash_parts(*parts: str) -> str:
     return hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).hexdigest()[:12]
 
 
+STILL_FUZZY = "still-fuzzy"
+"""The `reason` of corrections that readers do not see, because their entries still have the fuzzy flag."""
+
+
 class SkippedInput(Record, frozen=True, kw_only=True):
     """Something that may change the site, but that the page diff could not compare."""
 
@@ -238,6 +242,12 @@ class PageDiff(Record, frozen=True, kw_only=True):
     """The public URL of the site, if it has one."""
     project_path: str = ""
     """The project's folder in its repository, such as `website/api/`. Annotations need it before a file."""
+
+    @property
+    def has_news(self) -> bool:
+        """Whether a pull request needs a comment about its pages. A translator has to learn of a forgotten flag."""
+        is_still_fuzzy = any(skipped.reason == STILL_FUZZY for skipped in self.not_compared)
+        return bool(self.pages or self.translations or self.problems or is_still_fuzzy)
 
     @property
     def open_problems(self) -> tuple[PageProblem, ...]:

@@ -3,10 +3,13 @@
 import re
 import shutil
 import subprocess
+from pathlib import Path
 
 import polib
 import pytest
+import yaml
 from apiglot import Project
+from apiglot.changes.reports.markdown import NO_NEWS
 from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.po.entries import PoEntry
 
@@ -257,6 +260,108 @@ def test_a_wrapped_file_gets_one_warning_while_it_has_untranslated_entries(team)
     assert "catalog-wrapped" not in team.check()
     team.save({GLASS: "Das Glas ist klar.", HOOK: "Der Haken hält. Das Glas ist klar."}, wrap=True)
     assert "catalog-wrapped" not in team.check()
+
+
+def test_sync_does_not_warn_about_its_own_resolution(team):
+    team.save({GLASS: "Das Glas ist klar."})
+    team.branch("fix")
+    team.save({GLASS: "Das Glas ist durchsichtig."})
+    team.git("checkout -q main")
+    team.reword(f": {GLASS}", f": {GLASS.removesuffix('.')}")
+    team.git("checkout -q fix")
+    with pytest.raises(subprocess.CalledProcessError):
+        team.git("merge main")
+
+    assert "one side" not in run(team.project, "sync") + run(team.project, "sync")
+    assert "durchsichtig" in team.read_published()[GLASS.removesuffix(".")][0]
+
+
+def save_in_weblate(team, texts, width):
+    """Save as Weblate does: with its name in the header, which it wraps like any other string."""
+    catalog = polib.pofile(str(team.file), wrapwidth=0)
+    team_url = "German <https://weblate.example.org/projects/lamps/light/de/> and its many reviewers"
+    catalog.metadata |= {"X-Generator": "Weblate 2026.10.1", "Language-Team": team_url}
+    catalog.save()
+    team.save(texts)
+    if width == 77:
+        header, _, entries = subprocess.check_output(["msgcat", team.file], text=True).partition("\n\n")
+        unwrapped = team.file.read_text().partition("\n\n")[2]
+        team.file.write_text(f"{header}\n\n{entries if FUSE in texts else unwrapped}")
+    elif width == -1:
+        team.file.write_text(team.file.read_text().replace('\\n"\n"', "\\n").replace('msgstr ""\n"', 'msgstr "'))
+    team.commit()
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [
+        {GLASS: "Das Glas ist klar."},
+        {FUSE: FREE, GLASS: "Das Glas ist klar.", HOOK: "Der Haken hält. Das Glas ist klar."},
+    ],
+    ids=["only the header", "fully translated"],
+)
+def test_a_file_that_weblate_wrapped_fails_until_it_is_unwrapped(team, texts):
+    save_in_weblate(team, texts, width=77)
+    run(team.project, "sync")
+
+    report = team.check(code=1)
+
+    assert "error catalog-wrapped (1)" in report
+    assert "`po_line_wrap`" in report
+    subprocess.run(re.search("`(msgcat .*)`", report)[1].split(), cwd=team.project, check=True)
+    assert "catalog-wrapped" not in team.check()
+
+
+@pytest.mark.parametrize("width", [65535, -1])
+def test_the_other_wrapping_settings_of_weblate_pass(team, width):
+    save_in_weblate(team, {FUSE: FREE}, width)
+
+    assert "catalog-wrapped" not in team.check()
+
+
+def test_the_error_about_weblates_wrapping_can_be_dismissed(team):
+    save_in_weblate(team, {FUSE: FREE}, width=77)
+    with (team.project / "apiglot.yml").open("a") as settings:
+        settings.write("checks:\n  ignore:\n  - {id: catalog-wrapped, reason: Weblate is not ours to configure.}\n")
+
+    team.check()
+
+
+def test_a_correction_that_stays_fuzzy_gets_a_comment(team):
+    team.save({FUSE: FREE})
+    team.reword(FUSE, NO_FUSE)
+    team.file.write_text(team.file.read_text().replace("jederzeit und ganz", "niemals"))
+
+    comment = run(team.project, "diff", "main", "--format", "markdown")
+
+    line = team.file.read_text().splitlines().index(f'msgid "{NO_FUSE}"') + 1
+    assert f"light.po:{line}" in comment
+    assert "remove the `fuzzy` flag" in comment
+    assert NO_NEWS not in comment
+
+
+def test_the_recipes_for_github_pages_and_gitlab_check_a_merge(team):
+    guides = Path(__file__).parents[3] / "docs/en/guides"
+    recipes = re.findall(
+        r"```yaml.*\n([^`]*)```", "".join(path.read_text() for path in sorted(guides.glob("[cp]*.md")))
+    )
+    (pages,) = (yaml.safe_load(text)["jobs"]["deploy"] for text in recipes if "deploy-pages" in text)
+    (gitlab,) = (yaml.safe_load(text)["apiglot-check"] for text in recipes if text.startswith("apiglot-check:"))
+    team.save({}, wrap=True)
+    team.branch("late")
+    team.save({FUSE: FREE}, wrap=True)
+    team.git("checkout -q main")
+    team.reword(FUSE, NO_FUSE)
+    team.git("merge --no-edit late")
+
+    _install, *script = gitlab["script"]
+    result = subprocess.run(
+        ["sh", "-ec", "\n".join(script)], cwd=team.project, capture_output=True, text=True, check=False
+    )
+
+    assert "catalog-mixed" in result.stdout
+    assert result.returncode == 1
+    assert (gitlab["variables"]["GIT_DEPTH"], pages["steps"][0]["with"]["fetch-depth"]) == ("0", 0)
 
 
 def export(team, texts):

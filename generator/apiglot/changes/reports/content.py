@@ -168,7 +168,7 @@ class Report(Record, frozen=True, kw_only=True):
     def has_news(self) -> bool:
         """Whether anything changed, or limits the verdict."""
         pages = self.pages or PageDiff()
-        return bool(self.all_changes or self.notices or pages.pages or pages.translations or pages.problems)
+        return bool(self.all_changes or self.notices or pages.has_news)
 
 
 class ReportEntry(Record, frozen=True, kw_only=True):

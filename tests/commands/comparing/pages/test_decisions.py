@@ -8,6 +8,7 @@ from apiglot.config import parse_config
 from apiglot.i18n.catalogs.folder import Catalogs, Layout
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.po.files import format_po
+from msgspec.structs import replace
 
 from tests.changes.builders import api, definition, field, resource
 from tests.small_sources import write
@@ -95,6 +96,23 @@ def test_a_draft_that_readers_do_not_see_is_only_counted(side):
 
     assert not diff.pages
     assert [each.what for each in diff.not_compared] == ["1 draft in uk"]
+
+
+OUTDATED = PoEntry(msgid=REWORDED, msgstr=UKRAINIAN, previous=SIZE, flags=("fuzzy",))
+
+
+@pytest.mark.parametrize("base_entry", [OUTDATED, TRANSLATED], ids=["outdated before", "reworded at once"])
+def test_a_correction_that_stays_fuzzy_is_news(side, base_entry):
+    corrected = replace(OUTDATED, msgstr="Розмір у футах.")
+
+    diff = compare(side(base_entry, size=base_entry.msgid), side(corrected, size=REWORDED))
+
+    assert [each.reason for each in diff.not_compared] == ["still-fuzzy"]
+    assert diff.has_news
+
+
+def test_an_entry_that_only_became_outdated_is_no_correction(side):
+    assert not compare(side(TRANSLATED), side(OUTDATED, size=REWORDED)).not_compared
 
 
 def test_the_built_in_translation_of_a_new_text_is_not_the_authors_work(side):

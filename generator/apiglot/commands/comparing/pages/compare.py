@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from apiglot.changes.notices import DiffNotice, report_base_fault
 from apiglot.changes.pages import (
     PAGE_RULES,
+    STILL_FUZZY,
     EditedPage,
     PageChange,
     PageDiff,
@@ -32,11 +33,17 @@ from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.sites import ComparedSite, IncludingPage, OwnSite, PageLocation
 from apiglot.commands.comparing.pages.skipped import list_skipped
 from apiglot.commands.comparing.pages.snapshots import Snapshot
-from apiglot.commands.comparing.pages.translations import compare_translations, count_unpublished_drafts
+from apiglot.commands.comparing.pages.translations import (
+    compare_translations,
+    count_unpublished_drafts,
+    list_unapproved_corrections,
+)
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import ApiglotError, RenderError
-from apiglot.output import format_count
+from apiglot.output import format_count, format_list
 from apiglot.workspace.state import ProjectState, path_in_repository
+
+_LISTED_ENTRIES = 10
 
 
 def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> tuple[PageDiff, list[DiffNotice]]:
@@ -239,11 +246,16 @@ def _open_reader(edition: Edition, locale: str, *, use_overrides: bool) -> PageR
 def _add_translations(diff: PageDiff, steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> PageDiff:
     base, revision = readers[0], readers[-1]
     diff = replace(diff, translations=tuple(compare_translations(steps, readers)))
+    skipped = []
+    if places := list_unapproved_corrections(base, revision):
+        explanation = "corrected, but still fuzzy and so not shown; remove the `fuzzy` flag to publish the correction"
+        skipped.append(
+            SkippedInput(reason=STILL_FUZZY, what=format_list(places, _LISTED_ENTRIES), explanation=explanation)
+        )
     if drafts := count_unpublished_drafts(base, revision):
         what = f"{format_count(drafts, 'draft')} in {revision.document.locale.folder}"
-        skipped = SkippedInput(reason="drafts", what=what, explanation="new or changed, but not shown to readers")
-        return replace(diff, not_compared=(skipped,))
-    return diff
+        skipped.append(SkippedInput(reason="drafts", what=what, explanation="new or changed, but not shown to readers"))
+    return replace(diff, not_compared=tuple(skipped)) if skipped else diff
 
 
 def _open_site(side: Snapshot) -> ComparedSite:

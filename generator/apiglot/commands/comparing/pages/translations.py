@@ -50,6 +50,29 @@ def count_unpublished_drafts(base: PageReader, revision: PageReader) -> int:
     return count
 
 
+def list_unapproved_corrections(base: PageReader, revision: PageReader) -> list[str]:
+    """Return the `file:line` of each entry that the revision corrects but leaves fuzzy, so that it is not published.
+
+    Drafts are not among them: a draft is meant to wait for a review.
+    """
+    old, new = base.document.locale.translations, revision.document.locale.translations
+    places = []
+    for catalog in revision.edition.languages.catalogs.of(new.locale):
+        if catalog.domain == ARCHIVE:
+            continue
+        for entry in catalog.by_key.values():
+            if entry.state in {"untranslated", "translated", "draft"}:
+                continue
+            # One pull request can both reword a text and correct its translation.
+            is_reworded = (entry.msgctxt, entry.previous) in base.edition.message_keys
+            old_entry = old.entry(entry.msgid, entry.msgctxt)
+            if old_entry is None and is_reworded:
+                old_entry = old.entry(entry.previous, entry.msgctxt)
+            if old_entry and old_entry.has_text and entry.forms != old_entry.forms:
+                places.append(f"{catalog.where}:{entry.lineno}")
+    return places
+
+
 class _Shown(NamedTuple):
     """The key and the translation of a message in one of the editions that lead from the base to the revision."""
 
