@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from jinja2 import Environment
 
 from apiglot.config import By, FormatName
-from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.localize import Document
 from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage, TagPage
 from apiglot.document.structure.shared_parameters import omit_parameters_page
@@ -114,7 +113,7 @@ def export_files(  # noqa: PLR0913 - the last two are optional
         location = locations[pages[0].src_uri]
         parts = [(page, format_.page(page, locations, document, shared)) for page in pages]
         context = {
-            "title": shared.title_page(pages[0]) if len(pages) == 1 else _file_title(pages, document.locale),
+            "title": shared.title_page(pages[0]) if len(pages) == 1 else _file_title(pages, document),
             "parts": parts,
             "has_built_in": document.shows_built_in(tuple(pages)),
             "release": document.release,
@@ -148,7 +147,15 @@ def _number_files(files: Iterable[str]) -> dict[str, int]:
     return weights
 
 
-def _file_title(pages: list[Page], locale: LocaleTranslations) -> str:
+def _file_title(pages: list[Page], document: Document) -> str:
     """Title a file of several pages: "Storage" if all are in `reference/storage/`, and otherwise "API reference"."""
     folders = {page.src_uri.split("/")[1] for page in pages}
-    return folders.pop().capitalize() if len(folders) == 1 else locale.translations.ui("API reference")
+    translations = document.locale.translations
+    if len(folders) > 1:
+        return translations.ui("API reference")
+    (folder,) = folders
+    if folder == "operations":
+        return translations.ui("Operations")
+    # The name of a folder is no message, but the title of its index is.
+    index = f"{ROOT}/{folder}/index.md"
+    return document.page(index).title if translations.has_messages and document.has_page(index) else folder.capitalize()
