@@ -23,6 +23,7 @@ PAGE_SIZE = SearchEntry(
     rest="A stale token gives 410 Gone.",
 )
 TIDE_TABLE = SearchEntry(kind="parameter", name="tideTable", anchor="list-query-tideTable", text="Adds a forecast.")
+CURSOR = SearchEntry(kind="heading", name="cursor", anchor="cursor")
 ALPHA = (SearchBadge(name="alpha", warning=True),)
 DEPRECATED = (SearchBadge(name="deprecated", warning=True),)
 GLOSSARY = """\
@@ -66,7 +67,7 @@ PAGES = [
             spareDecks=of("Deck", shape="[]"),
             tender=of("ShipSpec"),
         ),
-        section("Sail", colour={}),
+        section("Sail", colour={}, cursor={"badges": ALPHA}),
         section("Deck", engine=of("Engine"), colour={}, **{"r&d+": {"text": "The laboratory."}}),
         section("Engine", power={"text": "The amount of thrust."}, starter={"text": "Ein Seil."}),
     ),
@@ -84,7 +85,7 @@ PAGES = [
         ),
         SearchEntry(kind="operation", name="List", anchor="list", text="GET /piers", children=(PAGE_SIZE, TIDE_TABLE)),
     ),
-    SearchPage(name="Common", url=COMMON, entries=(replace(PAGE_SIZE, kind="heading", anchor="pageSize"),)),
+    SearchPage(name="Common", url=COMMON, entries=(replace(PAGE_SIZE, kind="heading", anchor="pageSize"), CURSOR)),
     SearchPage(name="Options", url="reference/definitions/options/", entries=(section("Options", pageSize={}),)),
     SearchPage(name="BookCabin", url="reference/definitions/book-cabin/"),
     SearchPage(
@@ -244,3 +245,7 @@ def test_copy_of_a_common_parameter_is_not_offered_unless_the_query_names_its_ki
 @pytest.mark.parametrize("query", ["tideTable", "forecast of the day"])
 def test_parameter_that_the_common_page_lacks_is_found_in_its_kind(search, query):
     assert search(query).url == f"{PIER}#list-query-tideTable"
+
+
+def test_common_parameter_wins_over_an_alpha_field_of_the_same_name(search):
+    assert search("cursor").url == f"{COMMON}#cursor"

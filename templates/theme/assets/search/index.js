@@ -57,6 +57,7 @@ class SearchIndex {
     this.#connect();
     this.commonParameters = this.pages.find(({ url }) => url.startsWith(PARAMETERS_PAGE))?.sections ?? [];
     // A kind's copy of a common parameter is a result only if the query names that kind.
+    for (const entry of this.commonParameters) entry.isCommonParameter = true;
     const common = new Set(this.commonParameters.map(({ name, text }) => `${name} ${text}`));
     for (const entry of this.entries) entry.isCopy = entry.kind === PARAMETER && !entry.page.rest && common.has(`${entry.name} ${entry.text}`);
   }

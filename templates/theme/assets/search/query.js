@@ -331,7 +331,8 @@ class Query {
     const { kind, page, name, names, section } = entry;
     const { strings } = this.index;
     const found = names.find((each) => strings[each].key === key);
-    if (found !== undefined && (stem !== null || kind === PAGE)) return WORTH.exact[kind] - (found === page.guess ? 20 : found === name ? 0 : 10);
+    // A heading of the common page stands for the copies of its parameter, so its name is worth as much as theirs.
+    if (found !== undefined && (stem !== null || kind === PAGE)) return WORTH.exact[entry.isCommonParameter ? PARAMETER : kind] - (found === page.guess ? 20 : found === name ? 0 : 10);
     if (stem === null) return 0;
     if (kind === PAGE) {
       if (page.apis.some((api) => strings[api].key === key)) return WORTH.api + (page.ofKinds ? 20 : page.kind ? -entry.rank : -20);
