@@ -39,15 +39,19 @@ def spell_out(definitions, gvk):
         {"name": "kind", "type": "string", "description": KIND},
     ]
     first["kinds"] = [gvk]
-    first["fields"] += [*common, {"name": "metadata", "type": f"{META}.ObjectMeta", "description": METADATA}]
+    names = [field["name"] for field in first["fields"]]
+    first["fields"][:0] = [*common, {"name": "metadata", "type": f"{META}.ObjectMeta", "description": METADATA}]
+    if names == sorted(names):
+        first["fields"].sort(key=lambda field: field["name"])
     items = {"name": "items", "type": f"[]{first['name']}", "required": True}
     list_type = {
         "name": f"{first['name']}List",
         "kinds": [gvk | {"kind": f"{kind}List"}],
         "description": f"A list of {kind} objects.",
         "fields": [
-            *common,
+            common[0],
             items | {"description": f"The {kind} objects in the list."},
+            common[1],
             {"name": "metadata", "type": f"{META}.ListMeta", "description": LIST_METADATA},
         ],
     }

@@ -86,12 +86,12 @@ def test_overlays_and_schemas_are_no_pages():
     assert small_api() == load_model(texts_of() | {"overlay/x/y.yaml": "nonsense", ".schema/api.json": "{}"})
 
 
-def test_what_a_person_adds_in_any_order_is_sorted():
+def test_what_a_person_adds_to_an_import_in_any_order_is_sorted():
     """Fields by name, operations by path and method, resources with the preferred version first."""
     spec = Definition(name="a.Spec", fields=tuple(Field(name=name, type=parse_type("any")) for name in ("b", "a", "B")))
     operations = tuple(Operation(id=id_, method=method, path="/x") for id_, method in (("2", "PUT"), ("1", "GET")))
     beta = csi_driver(version="v1beta1", definitions=(Definition(name="b.CSIDriver"),), operations=())
-    page = csi_driver(definitions=(spec,), operations=operations)
+    page = csi_driver(definitions=(spec,), operations=operations, source="kubernetes")
 
     api = load_model(texts_of(resources=(beta, page)))
 

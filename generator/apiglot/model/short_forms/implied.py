@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import cache
+from operator import attrgetter
 
 from msgspec.structs import replace
 
@@ -36,6 +37,15 @@ OBJECT_FIELDS = (
     _KIND_FIELD,
     Field(name="metadata", type=Ref(f"{META}.ObjectMeta"), description=METADATA),
 )
+
+
+def place_implied_fields(kind: Definition) -> Definition:
+    """Put apiVersion, kind and metadata first, as in a manifest. Among fields that are sorted, sort them too."""
+    implied = [field for field in kind.fields if field in OBJECT_FIELDS]
+    written = [field for field in kind.fields if field not in implied]
+    by_name = attrgetter("name")
+    is_sorted = written == sorted(written, key=by_name)
+    return replace(kind, fields=tuple(sorted(kind.fields, key=by_name) if is_sorted else (*implied, *written)))
 
 
 def build_list_definition(resource: Resource, list_kind: str) -> Definition:

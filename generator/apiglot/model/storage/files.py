@@ -8,7 +8,6 @@ Paths are POSIX and relative to that folder. Each page has a file (`storage/csi-
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from itertools import pairwise
 from typing import Any, Literal, TypeVar
 
 import msgspec
@@ -27,11 +26,12 @@ from apiglot.model.api import (
     Resource,
     Source,
 )
-from apiglot.model.order import sort_for_reading
+from apiglot.model.order import sort_for_reading, sort_page_fields
 from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.short_forms.enums import expand_enums
 from apiglot.model.short_forms.expansion import Expander, names_operation_set, read_definitions
+from apiglot.model.short_forms.implied import place_implied_fields
 from apiglot.model.short_forms.operation_sets import OperationSet, OperationSets, OperationsFile, load_built_in_sets
 from apiglot.model.short_forms.rest_api import RestFile, add_tags, is_handwritten_rest
 from apiglot.model.short_forms.type_names import TypeNames
@@ -372,6 +372,9 @@ class _ModelLoader:
             message = f"{resource.gvk} is already defined in {self._where(first_stem)}; remove one of the files"
             raise self._error(message, stem, "/kind")
         definitions = self._register_definitions(stem, resource.definitions)
+        if stem in self._stems_with_set:
+            kind, *others = definitions
+            definitions = sort_for_reading((place_implied_fields(kind), *others))
         self._check_operations(stem, resource.operations)
         operations = _sorted_operations(resource.operations)
         return msgspec.structs.replace(resource, definitions=definitions, operations=operations)
@@ -481,29 +484,13 @@ def sort_model(api: Api) -> Api:
 
 
 def sort_fields(api: Api) -> Api:
-    """Sort the fields of each type by name, except on the pages of a REST API, which keep the author's order."""
+    """Sort the fields of imported Kubernetes types by name. REST and hand-written types keep the author's order."""
     rest_page_ids = {id(page) for page in find_rest_pages(api)}
-    resources = tuple(map(_sort_page_fields, api.resources))
-    common = []
-    for page in api.common:
-        is_rest = id(page) in rest_page_ids
-        common.append(page if is_rest else _sort_page_fields(page))
-    return msgspec.structs.replace(api, resources=resources, common=tuple(common))
 
+    def sort(page: _Page) -> _Page:
+        return sort_page_fields(page) if page.source and id(page) not in rest_page_ids else page
 
-def _sort_page_fields(page: _Page) -> _Page:
-    if all(map(_has_sorted_fields, page.definitions)):
-        return page
-    definitions = []
-    for definition in page.definitions:
-        fields = sorted(definition.fields, key=lambda field: field.name)
-        definitions.append(msgspec.structs.replace(definition, fields=tuple(fields)))
-    # The order of the types on a page follows from the order of the fields.
-    return msgspec.structs.replace(page, definitions=sort_for_reading(definitions))
-
-
-def _has_sorted_fields(definition: Definition) -> bool:
-    return all(first.name <= second.name for first, second in pairwise(definition.fields))
+    return msgspec.structs.replace(api, resources=tuple(map(sort, api.resources)), common=tuple(map(sort, api.common)))
 
 
 def _sorted_operations(operations: tuple[Operation, ...]) -> tuple[Operation, ...]:
