@@ -194,7 +194,7 @@ BOTH_FORMATS = {"consumes": ["text/csv"], "body": {"type": "string", "content": 
         ("definitions/order", {"patch": nest(ORDER, {"descripton": None})}, "key to remove; did you mean"),
         ("definitions/order", {"patch": nest(ORDER, {"description": "A."}), "texts": {"Order": "B."}}, "of `texts`"),
         ("definitions/order", {"based_on": {"Order": "An order."}}, "`texts` has no entry"),
-        ("discovery", {"patch": nest(("operations", "POST /orders"), BOTH_FORMATS)}, "`content` in the same patch"),
+        ("discovery", {"patch": nest(("operations", "POST /orders"), BOTH_FORMATS)}, "`content` replaces it"),
         ("discovery", {"patch": nest(("operations", "GET /orders/{id}"), {"consumes": ["text/csv"]})}, "needs `body`"),
     ],
 )

@@ -20,6 +20,7 @@ from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.structure import compare_definitions
 from apiglot.changes.verdicts.causes import hide_implied_changes
 from apiglot.model.api import Api, Source, Tag
+from apiglot.model.views.handwritten import inherit_fields
 from apiglot.model.views.idioms import resolve_idioms
 
 
@@ -35,7 +36,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     if base == revision:
         return
     base, revision = blank_unread_defaults(base, revision)
-    base, revision = resolve_idioms(base), resolve_idioms(revision)
+    base, revision = resolve_idioms(inherit_fields(base)), resolve_idioms(inherit_fields(revision))
     models = ModelPair(align_alternatives(base, revision), revision)
     steps = (
         compare_resources,

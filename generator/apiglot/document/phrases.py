@@ -41,6 +41,8 @@ READ_ONLY = NP_("field", "read-only")
 DEPRECATED_FIELD = NP_("field", "deprecated")
 # Translators: a badge on a parameter that should no longer be used
 DEPRECATED_PARAMETER = NP_("parameter", "deprecated")
+# Translators: a badge with the date from which a field or operation may be removed, such as 2031-06-01
+SUNSET = N_("sunset {date}")
 # Translators: a badge with the stage of a feature: experimental
 ALPHA = N_("alpha")
 # Translators: a badge with the stage of a feature: not yet stable
@@ -441,6 +443,7 @@ DEFAULT_MEANING = N_("The value that applies if the field is omitted.")
 IMMUTABLE_MEANING = N_("The value cannot be changed after the object is created.")
 READ_ONLY_MEANING = N_("The server sets the value.")
 DEPRECATED_MEANING = N_("Avoid it: it may have no effect, or be removed in a later release.")
+SUNSET_MEANING = N_("The date from which it may be removed.")
 ALPHA_MEANING = N_("Experimental, and usually disabled by default. It may change or be removed.")
 CUSTOM_ALPHA_MEANING = N_("Experimental. It may change or be removed.")
 BETA_MEANING = N_("Not yet stable. Details may change.")

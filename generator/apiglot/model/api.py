@@ -138,7 +138,7 @@ class Keywords(Record, frozen=True, kw_only=True):
     deprecated: bool = False
     """The schema's own flag. A description can also state a deprecation."""
     sunset: str = ""
-    """The date from which it may be removed (x-sunset). Only `apiglot diff` uses it."""
+    """The date from which it may be removed (x-sunset), such as `2031-06-01`."""
     internal: bool = False
     """Whether it is marked `x-internal`, and so is published only with the setting `show_internal`."""
     minimum: Number | None = None
@@ -218,7 +218,7 @@ class Definition(Keywords, frozen=True, kw_only=True):
     alternatives after the first is such a type, named like `Booking.choice2`, and also stays in `other_rules`."""
     description: str = ""
     fields: tuple[Field, ...] = ()
-    """In the author's order for a REST API; otherwise sorted by name, in byte order."""
+    """In the author's order. An import sorts those of Kubernetes types by name, in byte order."""
     pattern_fields: tuple[Field, ...] = ()
     """The `patternProperties` of a REST type as pages show them: each `name` is a regular expression. Values are
     checked against the keyword itself, in `other_rules`."""
@@ -382,7 +382,7 @@ class Operation(Record, frozen=True, kw_only=True):
     description: str = ""
     deprecated: bool = False
     sunset: str = ""
-    """The date from which it may be removed (x-sunset). Only `apiglot diff` uses it."""
+    """The date from which it may be removed (x-sunset), such as `2031-06-01`."""
     internal: bool = False
     """Whether it is marked `x-internal`, and so is published only with the setting `show_internal`."""
     servers: tuple[str, ...] = ()

@@ -30,6 +30,7 @@ TESTED_ELSEWHERE = {
     "example-mismatch",
     "example-unchecked",
     "flags-lost",
+    "key-unused",
     "link-unresolved",
     "markup-withheld",
     "mkdocs-config-invalid",

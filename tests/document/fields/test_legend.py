@@ -40,9 +40,10 @@ def list_explained(of: Api) -> list[str]:
             ),
             ["deprecated"],
         ),
+        (api(lamp(field("a", deprecated=True, sunset="2031-06-01"))), ["deprecated", "sunset"]),
         (api(lamp(field("a"), path_badges=(("a", BadgeOverrides(immutable=True)),))), ["immutable"]),
     ],
-    ids=["fields", "short default", "long default", "kind", "common type", "operation", "parameter", "path"],
+    ids=["fields", "short default", "long default", "kind", "common type", "operation", "parameter", "sunset", "path"],
 )
 def test_the_legend_lists_the_badges_in_use(of: Api, expected: list[str]):
     assert expected == list_explained(of)

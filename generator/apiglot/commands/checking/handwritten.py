@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from apiglot.commands.checking.contradictions import check_contradictions, check_overlay_conflicts
 from apiglot.commands.checking.examples import check_written_examples
 from apiglot.commands.checking.operations import check_operations, check_tags
+from apiglot.commands.checking.unused_keys import check_unused_keys
 from apiglot.commands.checking.written_files import WrittenFile, list_written_files
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.validation.validator import Validator
@@ -55,6 +56,7 @@ def check_handwritten_files(project: ProjectState) -> Iterator[Finding]:
         yield from check_contradictions(file)
         if file.stem in overlays:
             yield from check_overlay_conflicts(file, overlays[file.stem])
+    yield from check_unused_keys(project, files)
     yield from check_written_examples(project, files)
     yield from _check_placeholders(project, files)
 

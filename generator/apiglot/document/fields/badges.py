@@ -37,6 +37,7 @@ BADGE_TYPES: dict[BadgeName | Literal["required", "changed"], BadgeType] = {
     "immutable": BadgeType(phrases.IMMUTABLE, phrases.IMMUTABLE_MEANING),
     "read-only": BadgeType(phrases.READ_ONLY, phrases.READ_ONLY_MEANING),
     "deprecated": BadgeType(phrases.DEPRECATED_FIELD, phrases.DEPRECATED_MEANING, is_warning=True),
+    "sunset": BadgeType(phrases.SUNSET, phrases.SUNSET_MEANING, is_warning=True, placeholder="date"),
     "alpha": BadgeType(phrases.ALPHA, phrases.ALPHA_MEANING, is_warning=True),
     "beta": BadgeType(phrases.BETA, phrases.BETA_MEANING, is_warning=True),
     "off-by-default": BadgeType(phrases.OFF_BY_DEFAULT, phrases.OFF_BY_DEFAULT_MEANING, is_warning=True),
@@ -204,7 +205,9 @@ def _choose_label(badge: BadgeFact, labels: Mapping[str, Phrase]) -> Phrase:
         return _DATED_STAGES[badge.name].filled(release=badge.release)
 
     values = {}
-    if badge.value:
+    if badge.name == "sunset" and badge.value:
+        values["date"] = badge.value.value
+    elif badge.value:
         is_parameter = labels is PARAMETER_LABELS
         # A parameter goes into a URL, where quotes would be wrong.
         formatter = format_value if is_parameter else format_default

@@ -72,10 +72,11 @@ from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.i18n.extraction.group_titles import group_title
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.kubernetes.badges.deciding import BadgeResolver
-from apiglot.kubernetes.kinds import known_kind
+from apiglot.kubernetes.kinds import is_custom_resource, known_kind
 from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
 from apiglot.model.paths import RESERVED
 from apiglot.model.types import has_stage, stability
+from apiglot.model.views.handwritten import apply_required_badges
 from apiglot.model.views.named_values import copy_named_values
 from apiglot.model.views.repeats import Subset
 from apiglot.sources.assembly import go_import
@@ -106,7 +107,7 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
     """
     settings = settings or ConfigFile()
     contexts = contexts or Contexts(settings.splits)
-    shown = copy_named_values(attach_contexts(api, contexts))
+    shown = copy_named_values(attach_contexts(apply_required_badges(api), contexts))
     builder = _OutlineBuilder(shown, settings, max_page_size, whole or shown, subsets or {}, contexts=contexts)
     return builder.build()
 
@@ -530,8 +531,7 @@ def _storage_version(family: Family) -> str:
 
 def _subresources(resource: Resource) -> tuple[str, ...]:
     """Return the subresources that a CRD declares. For built-in kinds, the operations show them."""
-    is_from_crd = resource.storage is not None
-    if not is_from_crd:
+    if not is_custom_resource(resource):
         return ()
     subresources = []
     if resource.status_subresource:

@@ -54,6 +54,11 @@ Model:
       refuses, a subresource without its field, or a Jinja variable in place of a placeholder. Or a resource lacks the
       fields that `operations` would imply, a list of valid values differs from `enum`, or `badges` contradicts another key.
     fix: Correct the line that the message names.
+  key-unused:
+    severity: warning
+    trigger: A key of a hand-written file changes no page. For example, it lacks the key that it qualifies, or applies only to
+      another kind of API.
+    fix: Correct the key, add what it needs, or delete it.
   overlay-conflict:
     severity: warning
     trigger: An overlay replaces or removes something that a hand-written file states. Pages follow the overlay.
@@ -88,6 +93,7 @@ Model:
     severity: error
     trigger: The API server would reject an example from an overlay or from the `examples` setting, or its file
       cannot be parsed. Pages do not show an invalid manifest. For an example in a hand-written model file, this is a warning.
+      So it is if a hand-written kind without `storage` refuses the example only as a custom resource.
     fix: Correct the reported field.
   example-unchecked:
     severity: notice

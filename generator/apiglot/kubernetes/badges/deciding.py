@@ -52,7 +52,7 @@ _FLAGS = {name.replace("_", "-"): name for name, value in asdict(Keywords()).ite
 """The boolean attributes of `Keywords`, by the name that their badge would have: `{"read-only": "read_only"}`."""
 _FLAGS_OF_BADGES = {name: _FLAGS[name] for name in _ORDER if name in _FLAGS}
 """The attribute of `Keywords` that sets a badge, if one has the badge's name."""
-_BADGES_OF_KINDS = frozenset({"deprecated", "off-by-default", *STAGES})
+_BADGES_OF_KINDS = frozenset({"deprecated", "sunset", "off-by-default", *STAGES})
 _NOT_INFERRED: dict[Embedding, tuple[BadgeName, ...]] = {
     Embedding.NONE: (),
     Embedding.TEMPLATE: ("immutable", "read-only"),
@@ -144,6 +144,7 @@ class BadgeResolver:
         _drop_inferred(badges, Embedding.TEMPLATE)
         if operation.deprecated:
             _apply(badges, BadgeOverrides(deprecated=True), "schema")
+        _add_sunset(badges, operation.sunset)
         if release := self._added_operations.get(f"{operation.method} {operation.path}"):
             badges["since"] = BadgeFact(name="since", origin="schema", release=release)
         return _apply_overlays(badges, operation.badges)
@@ -397,6 +398,7 @@ class BadgeResolver:
         for name, flag in _FLAGS_OF_BADGES.items():
             if getattr(subject, flag):
                 badges[name] = BadgeFact(name=name, origin="schema")
+        _add_sunset(badges, subject.sunset)
         return badges
 
     def _may_infer(self, description: str) -> bool:
@@ -416,6 +418,11 @@ class BadgeResolver:
             )
             _apply(badges, stated, "inferred")
         return badges
+
+
+def _add_sunset(badges: Badges, date: str) -> None:
+    if date:
+        badges["sunset"] = BadgeFact(name="sunset", origin="schema", value=Json(date))
 
 
 def _choose_candidates(badges_by_context: Mapping[BadgeContext, tuple[BadgeFact, ...]]) -> tuple[BadgeFact, ...]:

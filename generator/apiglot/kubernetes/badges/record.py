@@ -14,6 +14,7 @@ BadgeName = Literal[
     "immutable",
     "read-only",
     "deprecated",
+    "sunset",
     "alpha",
     "beta",
     "off-by-default",
@@ -38,7 +39,7 @@ class BadgeFact(Record, frozen=True, kw_only=True):
     name: BadgeName
     origin: Origin
     value: Json | None = None
-    """The default, or the names of the feature gates."""
+    """The default, the sunset date, or the names of the feature gates."""
     only_in: str = ""
     """A kind in which the badge is true, if it is not true everywhere: "immutable in Pod"."""
     outside_templates: bool = False

@@ -76,10 +76,11 @@ def has_known_requirements(kind_definition: str) -> bool:
 
 
 def is_required(field: Field, owner: Definition) -> bool:
-    """Return whether the schema or the server requires a field. An overlay has the last word."""
-    is_set_by_overlay = field.badges is not None and field.badges.required is not None
-    if field.required or is_set_by_overlay:
-        return field.required
+    """Return whether the schema or the server requires a field. Its `badges` have the last word."""
+    if field.badges is not None and field.badges.required is not None:
+        return field.badges.required
+    if field.required:
+        return True
     known = _find_known_type(owner.name)
     return known is not None and field.name in known.required
 

@@ -1,0 +1,174 @@
+"""Report the keys of hand-written files that pages ignore, such as `since` on a kind.
+
+The YAML is walked together with the records that it became, because only the YAML tells what the author wrote, and
+where. Sets of operations have no records, so their keys are judged by name.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from apiglot.commands.checking.written_files import WrittenFile
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.model.api import Body, Definition, Field, Keywords, MediaType, Operation, Parameter, Resource, Response
+from apiglot.model.short_forms.expansion import names_operation_set
+from apiglot.model.storage.entries import WrittenEntry
+from apiglot.model.storage.files import OPERATION_SETS, index_files
+from apiglot.model.storage.yaml_reader import index_lines
+from apiglot.model.types import Scalar
+from apiglot.model.unused_keys import BADGES_NEVER_SHOWN, ONLY_FOR_REST, REST_ONLY, explain_unused
+from apiglot.model.views.handwritten import list_missing_fields
+from apiglot.output import format_list
+from apiglot.record import Record
+from apiglot.workspace.state import ProjectState
+
+_Unused = tuple[WrittenEntry, str]
+"""A key, and what is wrong with it."""
+_NEEDED = ("id", "kinds")
+"""No page prints them, but they identify an operation and a kind's type."""
+_REST_KEYS = {Operation: (*REST_ONLY, "tag"), Body: ("content", "encoding"), Response: ("content",)}
+_SERVER_MEDIA_TYPES = ("application/json", "application/yaml", "application/cbor", "application/vnd.kubernetes.", "*/*")
+"""Every API server produces these. Stating them lets `check` compare an operation with its source."""
+_ONLY_IN_BODIES = "only a body can be written in XML"
+_NAMED_FIELDS = 3
+
+
+def check_unused_keys(project: ProjectState, files: list[WrittenFile]) -> Iterator[Finding]:
+    """Report each key without effect, at its line."""
+    definitions = {definition.name: definition for definition in project.imported.definitions()}
+    unused: list[_Unused] = []
+    for file in files:
+        if not any(getattr(file.content, key, ()) for key in ("definitions", "operations", "parameters")):
+            continue  # Parsing a file that only imports wrote would be slow.
+        written = WrittenEntry.parse(file.text, file.where)
+        is_kind = isinstance(file.content, Resource)
+        if is_kind and names_operation_set(written):
+            unused += _check_set(written.get("operations"))
+        unused += _check_record(written, file.content, definitions, in_kind=is_kind)
+    if path := index_files(project.model_texts).get(OPERATION_SETS):
+        written = WrittenEntry.parse(project.model_texts[path], f"{project.config.paths.model}/{path}")
+        for operation_set in written.get("sets").as_mapping().values():
+            unused += _check_set(operation_set)
+
+    lines = {text: index_lines(text) for text in {entry.text for entry, _ in unused}}
+    for entry, problem in unused:
+        key = entry.pointer.rpartition("/")[2]
+        yield create_finding("key-unused", entry.where, f"{key} {problem}", line=_find_line(entry, lines[entry.text]))
+
+
+def _find_line(entry: WrittenEntry, lines: Mapping[str, int]) -> int:
+    """A key that comes from a YAML alias has no line of its own."""
+    pointer = entry.pointer
+    while pointer and pointer not in lines:
+        pointer = pointer.rpartition("/")[0]
+    return lines.get(pointer, 1)
+
+
+def _check_record(
+    written: WrittenEntry, record: Record, definitions: Mapping[str, Definition], *, in_kind: bool
+) -> Iterator[_Unused]:
+    for key, entry in written.as_mapping().items():
+        if not entry.value or key in _NEEDED:
+            continue
+        if reason := (in_kind and _explain_unused_in_kind(key, entry, type(record))) or _explain(key, record):
+            yield entry, f"has no effect: {reason}"
+        elif key == "badges":
+            yield from _check_badges(entry, type(record))
+        elif key == "bases" and isinstance(record, Definition):
+            if missing := [field.name for field in list_missing_fields(record, definitions)]:
+                yield (
+                    entry,
+                    f"adds no fields to the page; list {format_list(missing, _NAMED_FIELDS)} under `fields` too",
+                )
+        else:
+            for child_entry, child in _pair_children(entry, getattr(record, key, None)):
+                yield from _check_record(child_entry, child, definitions, in_kind=in_kind)
+                if key == "headers" and isinstance(child, Field):
+                    yield from _check_header(child_entry, child)
+
+
+def _explain(key: str, record: Record) -> str:
+    if isinstance(record, Operation) and key == "produces" and not record.is_rest:
+        return ""  # `_explain_unused_in_kind` looks at the value.
+    if isinstance(record, Parameter) and key == "xml":
+        return _ONLY_IN_BODIES
+    if isinstance(record, MediaType) and key == "facts" and not record.type:
+        return "it needs `type`"
+    return explain_unused(key, record)
+
+
+def _explain_unused_in_kind(key: str, entry: WrittenEntry, owner: type) -> str:
+    if key == "xml":
+        return "an API server does not use XML"
+    if (
+        key == "produces"
+        and isinstance(entry.value, list)
+        and all(str(name).startswith(_SERVER_MEDIA_TYPES) for name in entry.value)
+    ):
+        return ""
+    return ONLY_FOR_REST if key in _REST_KEYS.get(owner, ()) else ""
+
+
+def _check_badges(badges: WrittenEntry, owner: type) -> Iterator[_Unused]:
+    # The schema of a body or of a list's items is neither required nor optional.
+    never_shown = ("required",) if owner is Keywords else BADGES_NEVER_SHOWN.get(owner, ())
+    for name in never_shown:
+        if badges.get(name).value:
+            yield badges.get(name), "has no effect: this entry cannot show that badge"
+
+
+def _check_header(written: WrittenEntry, header: Field) -> Iterator[_Unused]:
+    if header.xml:
+        yield written.get("xml"), f"has no effect: {_ONLY_IN_BODIES}"
+    # The short form `enum: [{value: a, description: ...}]` is for types and fields.
+    if isinstance(header.type, Scalar) and any(isinstance(member.value, dict) for member in header.enum):
+        yield written.get("enum"), "of a header takes plain values; give their meanings under `values`"
+
+
+def _pair_children(entry: WrittenEntry, value: Any) -> Iterator[tuple[WrittenEntry, Record]]:
+    """Yield each mapping under a key with its record. A shared file's imported entries have none here."""
+    if isinstance(entry.value, dict) and isinstance(value, Record):
+        yield entry, value
+    elif isinstance(entry.value, list) and isinstance(value, tuple):
+        # Reading sorts some lists, and adds implied entries.
+        records = {_name_record(record): record for record in value}
+        by_short_name = {name.rpartition(".")[2]: record for name, record in records.items()}
+        for item in entry.as_items():
+            name = _read_name(item)
+            if record := records.get(name) or (by_short_name.get(name) if entry.pointer == "/definitions" else None):
+                yield item, record
+
+
+def _name_record(record: object) -> str:
+    """Return the name of a list item, or "" if its keys cannot be unused."""
+    match record:
+        case Parameter():
+            return record.key
+        case Definition() | Field() | MediaType():
+            return record.name
+        case Operation():
+            return record.request
+        case Response():
+            return record.code
+    return ""
+
+
+def _read_name(item: WrittenEntry) -> str:
+    if item.get("path").value:
+        return f"{item.get('method').value} {item.get('path').value}"
+    return str(item.get("key").value or item.get("name").value or item.get("code").value)
+
+
+def _check_set(operation_set: WrittenEntry) -> Iterator[_Unused]:
+    changed, added = operation_set.get("change").as_mapping(), operation_set.get("add").as_mapping()
+    for operation in (operation_set.get("all"), *changed.values(), *added.values()):
+        yield from _check_badges(operation.get("badges"), Operation)
+        parts: list[tuple[WrittenEntry, type]] = [(operation, Operation), (operation.get("body"), Body)]
+        if isinstance(operation.get("responses").value, list):
+            parts += ((response, Response) for response in operation.get("responses").as_items())
+        for part, owner in parts:
+            # A set that no kind uses has not been validated.
+            for key, entry in (part.as_mapping() if isinstance(part.value, dict) else {}).items():
+                if entry.value and key not in _NEEDED and (reason := _explain_unused_in_kind(key, entry, owner)):
+                    yield entry, f"has no effect: {reason}"

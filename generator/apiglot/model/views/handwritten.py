@@ -1,0 +1,77 @@
+"""Give hand-written parts what an import or an overlay would have filled in.
+
+The model itself stays as it was written, because the catalogs and the comparison with a source depend on that.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import TypeVar
+
+from msgspec.structs import replace
+
+from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource
+
+_Page = TypeVar("_Page", Resource, CommonDefinition)
+_Value = TypeVar("_Value", Field, Parameter)
+
+
+def apply_required_badges(api: Api) -> Api:
+    """Let `badges: {required: true}` decide whether pages show a field, parameter or header as required."""
+
+    def update_type(definition: Definition) -> Definition:
+        return replace(definition, fields=tuple(map(_apply_required_badge, definition.fields)))
+
+    def update_operation(operation: Operation) -> Operation:
+        if operation.source:
+            return operation
+        responses = []
+        for response in operation.responses:
+            responses.append(replace(response, headers=tuple(map(_apply_required_badge, response.headers))))
+        return replace(operation, responses=tuple(responses))
+
+    return replace(
+        _update_types(api, update_type),
+        parameters=tuple(map(_apply_required_badge, api.parameters)),
+        standalone_operations=tuple(map(update_operation, api.standalone_operations)),
+    )
+
+
+def _apply_required_badge(value: _Value) -> _Value:
+    if value.badges is None or value.badges.required is None:
+        return value
+    return replace(value, required=value.badges.required)
+
+
+def inherit_fields(api: Api) -> Api:
+    """Add the fields of its `bases` to each hand-written type, so that losing a base is losing those fields."""
+    definitions = {definition.name: definition for definition in api.definitions()}
+
+    def update_type(definition: Definition) -> Definition:
+        inherited = list_missing_fields(definition, definitions)
+        return replace(definition, fields=(*inherited, *definition.fields)) if inherited else definition
+
+    return _update_types(api, update_type)
+
+
+def list_missing_fields(definition: Definition, definitions: Mapping[str, Definition]) -> list[Field]:
+    """Return the fields that a type inherits through `bases`, at any depth, but does not list."""
+    if not definition.bases:
+        return []
+    listed = {field.name for field in definition.fields}
+    missing: dict[str, Field] = {}
+    ancestors = list(definition.bases)
+    for name in ancestors:  # The list grows during the loop.
+        if base := definitions.get(name):
+            for field in base.fields:
+                if field.name not in listed:
+                    missing.setdefault(field.name, field)
+            ancestors += [parent for parent in base.bases if parent not in ancestors]
+    return list(missing.values())
+
+
+def _update_types(api: Api, update: Callable[[Definition], Definition]) -> Api:
+    def update_page(page: _Page) -> _Page:
+        return page if page.source else replace(page, definitions=tuple(map(update, page.definitions)))
+
+    return replace(api, resources=tuple(map(update_page, api.resources)), common=tuple(map(update_page, api.common)))
