@@ -29,7 +29,7 @@ class _Edit(NamedTuple):
 def unlink_paths(description: str) -> str:
     """Return a description in which each link or image with a path is its text and its target, as in other exports."""
     source = description.encode()
-    parts = []
+    parts: list[bytes] = []
     done = 0
     for edit in sorted(_iter_edits(description, source)):
         parts += (source[done : edit.start], edit.text)
