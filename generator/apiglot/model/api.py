@@ -432,8 +432,10 @@ class Operation(Record, frozen=True, kw_only=True):
             return False
         if self.api_type:
             return self.api_type == "rest"
+        if not self.source and (self.servers or self.security):
+            return True  # An author wrote these, which no operation of an API server has.
         # Imports before model format 5 recorded nothing, and removed the servers and credentials of these paths.
-        return bool(self.servers or self.security) or not GROUP_PATH.match(self.path)
+        return not GROUP_PATH.match(self.path)
 
     def list_content(self, payload: Body | Response) -> tuple[MediaType, ...]:
         """Return the formats of the body or of one response, each with its type and constraints filled in.

@@ -347,3 +347,12 @@ def test_an_example_that_passed_with_version_0_9_is_no_error(tmp_path, more, met
     findings = [finding for finding in Project(tmp_path).check(only=["model"]) if finding.check == "example-invalid"]
 
     assert [severity] == [finding.severity for finding in findings]
+
+
+def test_a_zero_default_of_a_hand_written_rest_type_is_no_zero_value_of_go(tmp_path):
+    files = MODELS["definition"][1]
+    box = BOX.replace("{name: shape,", "{name: spare, type: boolean, required: true, default: false}, {name: shape,")
+
+    pages = render(open_project(tmp_path, files | {"definitions/box.yaml": box}))
+
+    assert "default: `false`" in pages

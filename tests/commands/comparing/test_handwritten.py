@@ -250,3 +250,17 @@ def test_a_selection_is_not_compared_only_if_its_document_changed(tmp_path, sour
     git(tmp_path, "commit", "--allow-empty", "-qm", "Change nothing")
     assert "Not compared" in run(site, "diff HEAD~2 HEAD~1 --api-only")
     assert "Not compared" not in run(site, "diff HEAD~1 --api-only")
+
+
+def test_what_an_import_of_format_1_lacks_is_reported_as_not_compared(tmp_path):
+    header = "format: 1\nsources: [{name: api.json, format: openapi-v3, title: Shop}]"
+    operation = "{id: hall, tag: Boxes, method: POST, path: /hall, responses: [{code: '204'}]}"
+    document = build_document(["hall"])
+    document["paths"]["/hall"]["post"] = {"tags": ["Boxes"], "security": [{"key": []}], "responses": {"204": {}}}
+    old = {"old/api.yaml": header, "old/discovery.yaml": f"operations: [{operation}]"}
+    write(tmp_path, old | {"api.json": json.dumps(document)})
+
+    report = json.loads(run(tmp_path, "diff old api.json --format json"))
+
+    assert ["old-import"] == [entry["reason"] for entry in report["not_compared"]]
+    assert not any(change["rule"].startswith(("security", "server")) for change in report["changes"])

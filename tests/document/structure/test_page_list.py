@@ -144,7 +144,7 @@ def test_a_custom_resource_shows_names_columns_fields_and_paths():
 
 
 def test_of_a_built_in_kind_the_operations_show_the_subresources():
-    assert () == kind_page(resource("Tree", status_subresource=True)).subresources
+    assert () == kind_page(resource("Tree", source="kubernetes", status_subresource=True)).subresources
 
 
 def test_only_versions_of_the_kubernetes_form_have_a_stage():

@@ -15,7 +15,7 @@ _NAMED_KINDS = 3
 
 def warn_of_missing_descriptions(api: Api) -> Iterator[StatusLine]:
     """Yield one warning for all the CRDs that have nested fields, but no description in any version."""
-    versions = list(filter(is_custom_resource, api.resources))
+    versions = [resource for resource in api.resources if resource.source and is_custom_resource(resource)]
     described = {(version.group, version.kind) for version in versions if _has_description(version)}
     with_fields = {(version.group, version.kind) for version in versions if _list_nested_types(version)}
     if kinds := sorted({kind for _, kind in with_fields - described}):

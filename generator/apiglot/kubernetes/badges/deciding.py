@@ -362,7 +362,8 @@ class BadgeResolver:
     @cached_property
     def _from_openapi_v3(self) -> set[str]:
         """The names of the types from OpenAPI v3, except those whose import kept zero defaults on purpose."""
-        documents = (source for source in self._api.sources if source.format == "openapi-v3")
+        # The source without a name is a hand-written API.
+        documents = (source for source in self._api.sources if source.name and source.format == "openapi-v3")
         sources = {source.name for source in documents if not source.keeps_zero_defaults}
         names: set[str] = set()
         for page in self._api.pages():
