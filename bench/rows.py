@@ -225,12 +225,15 @@ def measure_operations(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 
 def measure_written_openapi(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare the OpenAPI document of 1,000 hand-written operations with that of 100."""
-    commands = []
-    for count in (1000, 100):
-        project = scaled.write_rest_model(workspace.folder, count)
-        commands.append(("generate", "--project", project, "--format", "source", "--output", "openapi.yaml"))
+    runs = []
+    for _ in range(rounds):
+        projects = [workspace.new_project(workspace.apiglot) for _ in range(2)]
+        for project, count in zip(projects, (1000, 100), strict=True):
+            scaled.write_rest_model(project.root, count)
+        runs.append([project.run("generate", "--format", "source", "--output", "openapi.yaml") for project in projects])
     name = "OpenAPI of 1,000 hand-written operations relative to 100"
-    yield from _compare_commands(name, "document", workspace, rounds, commands)
+    yield compare(f"{name}, time", [[each.cpu_seconds for each in pair] for pair in runs], 10)
+    yield compare(f"{name}, largest process", [[each.peak_bytes / _MIB for each in pair] for pair in runs], 10, "MiB")
 
 
 def measure_locales(workspace: Workspace, rounds: int) -> Iterator[Figure]:

@@ -37,8 +37,8 @@ def write_rest_api(folder: Path, *, types: int, operations: int) -> Path:
     return path
 
 
-def write_rest_model(parent: Path, operations: int) -> Path:
-    """Write a project whose hand-written operations each have a type and a parameter, and return its folder."""
+def write_rest_model(folder: Path, operations: int) -> None:
+    """Write a project whose hand-written operations each have a type and a parameter."""
     discovery: list[object] = []
     parameters: list[object] = []
     files: dict[str, object] = {}
@@ -66,12 +66,10 @@ def write_rest_model(parent: Path, operations: int) -> Path:
     files["discovery"] = {"title": "Things", "all": shared, "operations": discovery}
     files["parameters"] = {"parameters": parameters}
 
-    folder = parent / f"{operations}-written-operations"
     (folder / "model/definitions").mkdir(parents=True)
     (folder / "apiglot.yml").write_text("locales: [en]\n", "utf-8")
     for stem, content in files.items():
         (folder / f"model/{stem}.yaml").write_text(json.dumps(content), "utf-8")  # JSON is also YAML.
-    return folder
 
 
 def write_settings_api(folder: Path, operations: int) -> Path:

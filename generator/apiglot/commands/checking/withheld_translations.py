@@ -6,6 +6,8 @@ from collections.abc import Iterator
 
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.i18n.translations import Localized
+from apiglot.sources.prose.places import ProsePlace
 from apiglot.workspace.state import ProjectState
 
 
@@ -18,7 +20,7 @@ def check_withheld_translations(project: ProjectState) -> Iterator[Finding]:
         return
     for locale in config.select_locales(locales):
         translations = languages.translations(locale)
-        withheld = {}
+        withheld: dict[Localized, ProsePlace] = {}
         for prose in languages.list_exported_prose():
             withheld |= SourceTranslation(prose, translations, ()).withheld
         for text, place in withheld.items():

@@ -31,7 +31,8 @@ class PayloadWriter:
     def write_parameter(self, parameter: Parameter) -> JsonObject:
         """Return a parameter object."""
         place = f"the parameter {parameter.key}"
-        written = {"name": parameter.name, "in": parameter.location} | self._write_value(parameter, place)
+        written: JsonObject = {"name": parameter.name, "in": parameter.location}
+        written |= self._write_value(parameter, place)
         if parameter.location == "path":
             written["required"] = True  # OpenAPI allows nothing else.
         if parameter.location == "header" and parameter.name.lower() in _IGNORED_HEADERS:
