@@ -55,6 +55,15 @@ def test_sources_are_listed_and_checked_without_a_warning(patterns, sources):
     assert not project.check()
 
 
+def test_the_settings_show_where_the_url_of_the_repository_goes(operator):
+    Project.create("api", "apis", locales=["en"])
+    settings = operator / "api/apiglot.yml"
+
+    settings.write_text(settings.read_text(encoding="utf-8").replace("# repo_url:", "repo_url:"), encoding="utf-8")
+
+    assert Project.load("api").config.repo_url == "https://github.com/OWNER/REPOSITORY"
+
+
 def test_committed_pages_are_written_at_once(operator):
     project = Project.create("api", "apis", locales=["en"], commit_pages=True)
 

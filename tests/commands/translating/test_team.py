@@ -336,7 +336,7 @@ def test_a_correction_that_stays_fuzzy_gets_a_comment(team):
 
     line = team.file.read_text().splitlines().index(f'msgid "{NO_FUSE}"') + 1
     assert f"light.po:{line}" in comment
-    assert "remove the `fuzzy` flag" in comment
+    assert "remove the fuzzy flag" in comment
     assert NO_NEWS not in comment
 
 

@@ -248,7 +248,7 @@ def _add_translations(diff: PageDiff, steps: Sequence[EditionStep], readers: Seq
     diff = replace(diff, translations=tuple(compare_translations(steps, readers)))
     skipped = []
     if places := list_unapproved_corrections(base, revision):
-        explanation = "corrected, but still fuzzy and so not shown; remove the `fuzzy` flag to publish the correction"
+        explanation = "corrected, but still fuzzy and so not shown; remove the fuzzy flag to publish the correction"
         skipped.append(
             SkippedInput(reason=STILL_FUZZY, what=format_list(places, _LISTED_ENTRIES), explanation=explanation)
         )
