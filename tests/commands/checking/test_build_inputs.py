@@ -21,6 +21,18 @@ from mkdocs.structure.files import File
 def on_files(files, config):
     files.append(File.generated(config, "gone.md", content="# Generated"))
 """
+SETUP_HOOK = "def on_config(config):\n    config.copyright = 'Us'\n"
+PAGE_HOOK = "def on_page_markdown(markdown, **_):\n    return markdown\n"
+WRITING_HOOK = """\
+from pathlib import Path
+
+def on_config(config):
+    Path(config.docs_dir, "gone.md").write_text("# Generated")
+"""
+HOOKS = "hooks: [hook.py]\n"
+REDIRECTS = "plugins: [search, apiglot, redirects]\n"
+MACROS = "plugins: [search, apiglot, {macros: {j2_comment_start_string: '{##'}}]\n"
+"""Jinja would take the `{#anchor}` of a heading for a comment."""
 MODEL = {
     "model/discovery.yaml": """\
 title: Parcels
@@ -74,7 +86,18 @@ CASES = {
         {"base.yml": "validation: {not_found: ignore}\n"},
     ),
     "tolerance from the environment": Case(NAV + "validation: {not_found: !ENV [NO_SUCH_NAME, info]}\n"),
-    "generated page": Case(NAV + "hooks: [hook.py]\n", "[a](gone.md)", {"hook.py": HOOK}),
+    "generated page": Case(NAV + HOOKS, "[a](gone.md)", {"hook.py": HOOK}),
+    "link beside a plugin": Case(REDIRECTS, "[a](gone.md)", error="docs/en/a.md:1"),
+    "nav beside a plugin": Case(NAV + MACROS, error="mkdocs.yml:7"),
+    "snippet beside a plugin": Case(REDIRECTS, GONE, error="docs/en/a.md:1"),
+    "link beside an unknown plugin": Case("plugins: [apiglot, awesome-nav]\n", "[a](gone.md)", error="docs/en/a.md:1"),
+    "link outside the blog": Case("plugins: [search, apiglot, blog]\n", "[a](gone.md)", error="docs/en/a.md:1"),
+    "link to the blog": Case("plugins: [search, apiglot, blog]\n", "[a](blog/index.md)"),
+    "link from a macro": Case(MACROS, "[a]({{'index'}}.md)"),
+    "link beside a hook": Case(HOOKS, "[a](gone.md)", {"hook.py": SETUP_HOOK}, "docs/en/a.md:1"),
+    "nav beside a hook": Case(NAV + HOOKS, files={"hook.py": PAGE_HOOK}, error="mkdocs.yml:7"),
+    "partial beside a hook": Case(HOOKS, '--8<-- "en/_partials/gone.md"\n', {"hook.py": HOOK}, "docs/en/a.md:1"),
+    "page that a hook writes": Case(NAV + HOOKS, "[a](gone.md)", {"hook.py": WRITING_HOOK}),
     "python tag": Case("markdown_extensions: [{toc: {slugify: !!python/name:markdown.extensions.toc.slugify ''}}]\n"),
     "invalid YAML": Case("nav:\n- a: b: c\n", error="mkdocs.yml:5"),
     "invalid parent": Case("INHERIT: base.yml\n", files={"base.yml": "- a\n"}, error="base.yml:0"),
@@ -113,10 +136,10 @@ def test_the_build_agrees(tmp_path: Path, apiglot: Apiglot, name: str):
     assert (built.exit_code != 0) == bool(CASES[name].error), built.output
 
 
-def test_a_page_that_a_hook_may_generate_gets_a_notice(tmp_path: Path):
+def test_a_page_that_a_hook_may_generate_gets_a_warning(tmp_path: Path):
     prepare(tmp_path, CASES["generated page"])
 
-    assert list_findings(tmp_path, "notice") == ["docs/en/a.md:1", "mkdocs.yml:7"]
+    assert list_findings(tmp_path, "warning") == ["docs/en/a.md:1", "mkdocs.yml:7"]
 
 
 def test_a_project_without_a_site_has_no_mkdocs_settings(tmp_path: Path):

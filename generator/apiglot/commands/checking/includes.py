@@ -9,11 +9,12 @@ import re
 from collections.abc import Iterator
 from functools import cached_property
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from markdown import Markdown
 
-from apiglot.commands.checking.site_files import LocaleFiles
+from apiglot.commands.checking.site_files import LocaleFiles, report_missing
+from apiglot.commands.checking.site_plugins import Reach
 from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding
 from apiglot.mkdocs_helpers import get_data
@@ -28,23 +29,35 @@ _MISSING = re.compile(r"Snippet (?:at path '(?P<path>.*)'|section '(?P<section>.
 """The errors of the extension."""
 
 
+class _Fault(NamedTuple):
+    problem: str
+    fix: str
+    is_certain: bool = False
+    """True if no plugin or hook can provide what is missing."""
+
+
 def check_includes(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
     """Report each missing file at the line of the page that includes it, directly or through other files."""
     options = _read_options(files)
     if options is None:
         return
     reader = _SnippetReader(project, files, options)
+
+    def report(where: str, line: int, fault: _Fault) -> Finding:
+        plugin = "" if fault.is_certain else files.plugins.find(Reach.TEXT)
+        return report_missing(where, line, fault.problem, fault.fix, unless=plugin)
+
     for path in files.pages:
         if b"8<" not in files.contents[path]:
             continue
         for line, name in _iter_includes(files.read_text(path)):
             if fault := reader.find_fault(name, path):
-                yield files.report_missing(files.locate(path), line, *fault)
+                yield report(files.locate(path), line, fault)
 
     for name in _as_list(options.get("auto_append")):
         if isinstance(name, str) and (fault := reader.find_fault(name, f"{files.locale}/index.md")):
             where = relative_path(files.settings.files["markdown_extensions"], project.root)
-            yield files.report_missing(where, 0, *fault)
+            yield report(where, 0, fault)
 
 
 def _read_options(files: LocaleFiles) -> dict[str, Any] | None:
@@ -91,7 +104,7 @@ class _SnippetReader:
         self._options = options
         self._errors: dict[tuple[str, tuple[str, ...]], str] = {}
 
-    def find_fault(self, name: str, page: str) -> tuple[str, str] | None:
+    def find_fault(self, name: str, page: str) -> _Fault | None:
         """Return the problem and its fix if an include of a page fails."""
         path, _, selection = name.partition(":")
         names_section = selection[:1].isalpha()
@@ -105,7 +118,7 @@ class _SnippetReader:
         if missing is None:
             return None
         if missing["section"]:
-            return f"includes {name}, but the section {missing['section']!r} is missing", "correct its name"
+            return _Fault(f"includes {name}, but the section {missing['section']!r} is missing", "correct its name")
         is_download = "://" in missing["path"] and self._options.get("url_download")
         if is_download or self._files.will_be_generated(missing["path"]):
             return None
@@ -151,10 +164,11 @@ class _SnippetReader:
         }
 
 
-def _describe_missing_file(path: str, included: str) -> tuple[str, str]:
+def _describe_missing_file(path: str, included: str) -> _Fault:
     """Return the problem and its fix. `included` is the page's own target, which may only lead to the missing file."""
     through = "" if included.startswith(path) else f" through {included}"
     if is_partial(path):
         fix = "name the `key` of a parameter in the model, or remove the include"
-        return f"includes the partial {path}{through}, which is missing", fix
-    return f"includes {path}{through}, which is missing", "correct the path, or remove the include"
+        # Only Apiglot writes partials. But a macro can fill in a path such as `{{ locale }}/_partials/limit.md`.
+        return _Fault(f"includes the partial {path}{through}, which is missing", fix, is_certain="{" not in path)
+    return _Fault(f"includes {path}{through}, which is missing", "correct the path, or remove the include")

@@ -19,7 +19,8 @@ from apiglot.commands.checking.cached_results import CachedResults
 from apiglot.commands.checking.description_links import check_description_links
 from apiglot.commands.checking.includes import check_includes
 from apiglot.commands.checking.navigation import check_nav
-from apiglot.commands.checking.site_files import CHECK, LocaleFiles
+from apiglot.commands.checking.site_files import CHECK, LocaleFiles, report_missing
+from apiglot.commands.checking.site_plugins import Reach
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
@@ -144,7 +145,7 @@ class _LocalePages:
         has_default_slugs = isinstance(toc_options, dict) and not {"slugify", "separator"} & toc_options.keys()
         text, _ = get_data(self._files.read_text(path))
         text = expand_snippets(text, lambda snippet: self._include(snippet) or None)
-        if self._files.generator or not has_default_slugs or "8<" in text:
+        if self._files.plugins.find(Reach.TEXT) or not has_default_slugs or "8<" in text:
             return None
         html = Markdown(extensions=(*_WRITTEN_EXTENSIONS, "toc")).convert(text)
         tree: Any = etree.HTML(f"<div>{html}</div>")
@@ -171,7 +172,10 @@ class _LocalePages:
             rule, default = ("not_found", "warn") if extension else ("unrecognized_links", "info")
             if files.settings.find_level("links", rule, default) == "warn":
                 line = _find_line(files.contents[path], link)
-                yield files.report_missing(files.locate(path), line, f"{link} points to a missing page", _FIX)
+                # Few plugins add pages, so an unknown one excuses no link. A macro can fill in `{{ url }}/a.md`.
+                reach = Reach.TEXT if "{" in target else Reach.PAGES
+                plugin = files.plugins.find(reach, page.removeprefix(f"{files.locale}/"))
+                yield report_missing(files.locate(path), line, f"{link} points to a missing page", _FIX, unless=plugin)
             return
         lacks_anchor = anchor and page in self._anchors and not self._has_anchor(page, anchor)
         if lacks_anchor and files.settings.find_level("links", "anchors", default="warn") == "warn":

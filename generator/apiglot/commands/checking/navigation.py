@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
-from apiglot.commands.checking.site_files import LocaleFiles
+from apiglot.commands.checking.site_files import LocaleFiles, report_missing
+from apiglot.commands.checking.site_plugins import Reach
 from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding
 from apiglot.workspace.state import ProjectState
@@ -29,7 +30,10 @@ def check_nav(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
             file = settings.files["nav"]
             problem = f"`nav` lists {entry}, but {files.locate(path)} is missing"
             fix = "add the page, or correct the entry"
-            yield files.report_missing(relative_path(file, project.root), _find_line(file, entry), problem, fix)
+            # Many plugins give `nav` a syntax of their own, such as `...` or `guides/*.md`.
+            plugin = files.plugins.find(Reach.UNKNOWN, entry.lstrip("/"))
+            where = relative_path(file, project.root)
+            yield report_missing(where, _find_line(file, entry), problem, fix, unless=plugin)
 
 
 def _iter_entries(nav: object, seen: set[int]) -> Iterator[str]:

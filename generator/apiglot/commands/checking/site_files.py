@@ -5,22 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cache, cached_property
 
+from apiglot.commands.checking.site_plugins import SitePlugins
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.files.plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.site.coverage import COVERAGE_PAGE
-from apiglot.workspace.site_settings import UNKNOWN, SiteSettings
+from apiglot.workspace.site_settings import SiteSettings
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import is_partial
 
 CHECK = "link-broken"
-_PLUGINS_WITHOUT_PAGES = frozenset(
-    {
-        *("apiglot", "search", "meta", "offline", "optimize", "privacy", "social", "typeset"),
-        *("git-authors", "git-committers", "git-revision-date-localized", "glightbox", "minify", "section-index"),
-    }
-)
-"""The common plugins that add no page and write no snippet."""
 
 
 class LocaleFiles:
@@ -29,11 +23,13 @@ class LocaleFiles:
     Attributes:
         locale: The locale.
         settings: Its MkDocs settings.
+        plugins: The plugins and hooks in those settings.
     """
 
     def __init__(self, project: ProjectState, generated: GeneratedFiles, locale: str, settings: SiteSettings) -> None:
         self.locale = locale
         self.settings = settings
+        self.plugins = SitePlugins(project.root, settings)
         self._project = project
         self._plan_pages = cache(lambda code: generated.plan_pages((code,)))
 
@@ -80,23 +76,10 @@ class LocaleFiles:
         """Return the path of a file in the project."""
         return f"{self._project.config.paths.docs}/{path}"
 
-    def report_missing(self, where: str, line: int, problem: str, fix: str) -> Finding:
-        """Return the finding for a missing file. It is only a notice if a plugin or hook may generate that file."""
-        if self.generator:
-            advice = f"{problem}, unless {self.generator} generates it; `apiglot build --strict` checks that"
-            return create_finding(CHECK, where, advice, line=line, severity="notice")
-        return create_finding(CHECK, where, f"{problem}; {fix}", line=line)
 
-    @cached_property
-    def generator(self) -> str:
-        """The first hook or plugin that may add files, in words; "" if there is none."""
-        if self.settings.values.get("hooks"):
-            return "a hook"
-        for name, options in self.settings.index_entries("plugins").items():
-            if name is UNKNOWN:
-                return "a plugin"
-            is_disabled = isinstance(options, dict) and options.get("enabled") is False
-            # A theme's plugin can have its prefix: `material/search`.
-            if not is_disabled and str(name).rpartition("/")[2] not in _PLUGINS_WITHOUT_PAGES:
-                return f"the plugin {name}"
-        return ""
+def report_missing(where: str, line: int, problem: str, fix: str, *, unless: str) -> Finding:
+    """Return the finding for a missing file. It is a warning if `unless` names a plugin or hook that may provide it."""
+    if unless:
+        advice = f"{problem}, unless {unless} provides it; only `apiglot build --strict` can check that"
+        return create_finding(CHECK, where, advice, line=line, severity="warning")
+    return create_finding(CHECK, where, f"{problem}; {fix}", line=line)

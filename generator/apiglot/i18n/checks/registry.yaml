@@ -239,8 +239,8 @@ Links and site settings:
     severity: error
     trigger: A relative link, an entry of `nav`, or an included partial or snippet points to a missing file, or a link
       to a missing anchor of a generated page, and `validation` or `check_paths` in mkdocs.yml does not tolerate that.
-      If a plugin or hook may generate the file, this is only a notice. `apiglot build --strict` also checks those files,
-      and the anchors of your own pages.
+      `check` runs no plugins or hooks. If one of yours may provide the file, this is a warning that names it, and
+      `apiglot build --strict` decides. The build also checks the anchors of your own pages.
     fix: Correct the path, or add the file. A partial is named after the `key` of its parameter.
   link-unresolved:
     severity: warning
