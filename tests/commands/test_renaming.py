@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from pathlib import Path
 
@@ -164,4 +165,5 @@ def test_only_a_language_that_is_still_needed_leaves_a_warning(tmp_path: Path, a
     apiglot("--project", tmp_path, "sync")
 
     assert [finding.severity for finding in list_findings(tmp_path, "locale-unread")] == [severity]
+    assert re.search(r"\bpt\b", apiglot("--project", tmp_path, "check", "--only", "catalogs").stdout)
     assert (tmp_path / "locales/pt/LC_MESSAGES/light.po").is_file()

@@ -96,7 +96,7 @@ def _format_file_counts(findings: list[Finding]) -> Iterator[str]:
     """Yield the number of findings per catalog, largest first."""
     yield _format_heading(findings)
     file_names = (finding.file.rpartition("/")[2] for finding in findings)
-    counts = Counter(name.rpartition(".")[0] for name in file_names)
+    counts = Counter(name.rpartition(".")[0] or name for name in file_names)
     ranked = sorted(counts, key=lambda name: (-counts[name], name))
     parts = [f"{name} {counts[name]}" for name in ranked[:_MAX_FILES]]
     if len(ranked) > _MAX_FILES:
