@@ -45,7 +45,7 @@ _REST_MARKUP = re.compile(rf"{_MARKUP.pattern}|<[/A-Za-z]|`[`\s]+`|``")
 """The same, and any HTML tag such as `<nobr>`, or repeated backticks."""
 _SIGN_OF_MARKDOWN = re.compile(r"</(?:p|li)>|\]\((?:\.\.?/|#|mailto:)|\n\n> \*\*")
 """Shows that a Kubernetes description is Markdown or HTML: `</p>`, `[setup](../setup.md)`, or a quote in bold."""
-_PAGE_LINK = re.compile(r"\]\([\w./%-]*(?:\.md|/[\w%-]*)(?:#[^\s()]*)?\)")
+_PAGE_LINK = re.compile(r"\]\([\w./%-]*(?:\.md|\.html|/[\w%-]*)(?:#[^\s()]*)?\)")
 """The end of a link to a page, `](paging.md)` or `](/guides/paging)`. Not `](/pkg/types.go)`, or `[a-z](/[a-z]+)`."""
 _EMPTY_QUOTE_OR_RULE = re.compile(r">|([-=*_])\1{2,}")
 """An empty quoted line, `>`, or a horizontal rule such as `---`."""

@@ -60,12 +60,12 @@ def iter_link_names(target: str, prefixes: Iterable[str]) -> Iterator[str]:
         return
     # Above the top, `..` has no effect, as in a URL.
     name = _PAGE_SUFFIX.sub("", posixpath.normpath(f"/{path}").strip("/"))
-    # The home page has an empty name. `..` is relative to a page that the author had in mind, and does not mean it.
-    if name or path == "/":
-        yield name
-    for prefix in prefixes:
-        if f"{name}/".startswith(prefix):
-            yield name[len(prefix) :]
+    for prefix in ("", *prefixes):
+        rest = name.removeprefix(prefix)
+        # Every site has a home page, so `/` or `index.html` in an imported text is no sign that it means this one.
+        is_home_url = rest in {"", "index"} and not path.endswith(".md")
+        if name.startswith(prefix) and not is_home_url:
+            yield rest
 
 
 def list_page_names(src_uri: str) -> tuple[str, ...]:

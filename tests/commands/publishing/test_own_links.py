@@ -66,7 +66,7 @@ operations:
       responses: [{code: 204}]
 definitions:
 - name: Lamp
-  description: A light. See [the kind's guide](guides/paging.md).
+  description: A light. See [the kind's guide](guides/paging.html).
   fields:
   - {name: watts, type: integer, description: "See [the field's guide](guides/paging.md#cursor)."}
 """,
@@ -165,6 +165,14 @@ def test_a_page_that_the_site_lacks_is_shown_as_text_and_reported_at_its_line(sm
         (f"model/discovery.yaml:{line}", f"{target} leads nowhere, so it is shown as text")
         for line, target in enumerate(targets, 11)
     ]
+
+
+def test_only_its_file_name_leads_to_the_home_page(small: Path):
+    urls = ("/", "/#pricing", "/en/", "../index.html")
+
+    shown = render_description(small, "See [a](index.md) " + " ".join(f"[a]({url})" for url in urls))
+
+    assert shown == "See [a](../../index.md) " + " ".join(f"a (`{url}`)" for url in urls)
 
 
 def test_only_handwritten_text_gets_a_warning(project: Path):
