@@ -91,7 +91,7 @@ def translate(project: Path, translations: dict[str, str]) -> None:
         if english not in entries:
             sys.exit(f"{project.name} no longer has the message {english!r}; update {Path(__file__).name}")
         entries[english].msgstr = ukrainian
-        entries[english].fuzzy = False
+        entries[english].flags = []  # The title of a group starts as a fuzzy draft.
     for catalog in catalogs:
         catalog.save()
 
