@@ -119,8 +119,8 @@ def test_the_same_bytes_come_out_whatever_the_hash_seed(tmp_path: Path):
 def test_a_newer_format_asks_for_a_newer_program():
     header = f"format: {FORMAT + 1}\nnovelty: true\n"
 
-    assert "model/api.yaml:1#/format: the model has format 11 and this version of apiglot reads 10; upgrade apiglot" == (
-        refusal(texts_of() | {"api.yaml": header})
+    assert refusal(texts_of() | {"api.yaml": header}) == (
+        "model/api.yaml:1#/format: the model has format 11 and this version of apiglot reads 10; upgrade apiglot"
     )
 
 
