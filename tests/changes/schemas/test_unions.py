@@ -1,5 +1,7 @@
 """An object that is split into subtypes, and the reverse."""
 
+import re
+
 import pytest
 from apiglot.changes.diff import find_changes
 
@@ -14,6 +16,10 @@ TYPES = """
     Either: {oneOf: [@Whole, @Sliced]},
     Crumb: {required: [name, cut], properties: {name: STR, cut: {enum: [crumb]}}},
     Vague: {required: [name, cut], properties: {name: STR, grams: STR, cut: {enum: [vague]}}},
+    Cob: {allOf: [@Crust]},
+    Bagel: {allOf: [@Crust, {required: [hole], properties: {hole: INT}}]},
+    Bap: {allOf: [@Crust, {properties: {dust: STR}}]},
+    Crust: {FLOUR},
     Rye: {required: [flour], properties: {flour: {type: string, enum: [rye]}}},
     Wheat: {required: [flour], properties: {flour: {type: string, enum: [wheat]}}}
 """
@@ -38,6 +44,9 @@ LOAF | anyOf: [@Plain, @Base] | compatible | compatible
 LOAF | LOAF, oneOf: [properties: {a: STR}, {properties: {b: STR}, required: [b]}] | compatible | compatible
 FLOUR | oneOf: [@Rye, @Wheat] | compatible | compatible
 FLOUR | oneOf: [@Rye, @Wheat], BY flour, mapping: {rye: Rye, wheat: Wheat}} | compatible | compatible
+FLOUR | oneOf: [@Cob, @Bap], BY flour, mapping: {rye: Cob, wheat: Bap}} | compatible | compatible
+FLOUR | oneOf: [@Cob, @Bagel], BY flour, mapping: {rye: Cob, wheat: Bagel}} | breaking | compatible
+FLOUR | oneOf: [@Rye, @Wheat], BY flour, mapping: {rye: Wheat, wheat: Rye}} | breaking | compatible
 oneOf: [STR, {FLOUR}] | oneOf: [STR, @Rye, @Wheat] | compatible | compatible
 BLEND | oneOf: [@Rye, properties: {flour: {enum: [wheat]}}] | compatible | compatible
 BLEND | oneOf: [@Rye, @Wheat] | breaking | compatible
@@ -53,8 +62,7 @@ def build(loaf, direction):
     source = f"{TYPES}, Loaf: {{{loaf}}}"
     for shorthand, text in SHORTHANDS.items():
         source = source.replace(shorthand, text)
-    for name in ("Base", "Plain", "Whole", "Sliced", "Either", "Crumb", "Vague", "Rye", "Wheat", "Loaf"):
-        source = source.replace(f"@{name}", f"{{$ref: '#/components/schemas/{name}'}}")
+    source = re.sub(r"@(\w+)", r"{$ref: '#/components/schemas/\1'}", source)
     message = {"description": "OK", "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Loaf"}}}}
     operation = {} if direction == "response" else {"requestBody": message}
     operation |= {} if direction == "request" else {"responses": {"200": message}}

@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
+from apiglot.changes.schemas.discriminators import map_values
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.raw_rules import find_ambiguous_value
 from apiglot.changes.schemas.unions import (
@@ -24,6 +25,7 @@ from apiglot.changes.schemas.unions import (
     iter_cases,
     list_alternatives,
     list_values,
+    narrow_field,
 )
 from apiglot.model.types import IntOrString, Json, OneOf
 
@@ -69,12 +71,15 @@ class AlternativeMatch:
             self._sent = replace(location, direction="request")
             self._received = replace(location, direction="response")
 
-        self.lost = [option for option in self._old if not self._is_kept(option)]
+        self._refused = self._find_refused_case()
+        self.lost = [option for option in self._old if not self._is_kept(option) or self._refused]
         self.unknown = [option for option in self._new if self._old and not self._is_known(option)]
         self.ambiguous = None if self.lost else self._find_ambiguous_request()
 
     def find_closest_pair(self) -> tuple[Alternative, Alternative, Location] | None:
         """Return the most similar old and new alternative of which one breaks clients, and the direction that does."""
+        if self._refused:
+            return *self._refused, self._sent
         shared = {option.written.declared_type for option in self._old}
         shared &= {option.written.declared_type for option in self._new}
         candidates = []
@@ -90,6 +95,27 @@ class AlternativeMatch:
                 differences = self._compare(location.with_schemas(old.whole, new.whole))
                 distances.append((sum(change.effect != "compatible" for change in differences), (old, new, location)))
         return min(distances, key=lambda pair: pair[0])[1] if distances else None
+
+    def _find_refused_case(self) -> tuple[Alternative, Alternative] | None:
+        """Return old requests that a new discriminator sends to a subtype which refuses them, and that subtype.
+
+        It does not help a pet with `kind: cat` that Dog would accept it, if Cat requires a new field.
+        """
+        whole, union = self._location.context.old, self._location.context.new
+        discriminator = union.keywords.discriminator
+        is_sent = self._location.direction in ("request", "both")
+        if not (is_sent and is_split(whole, union) and discriminator and discriminator.field in whole.fields):
+            return None
+        if whole.keywords.discriminator:  # Its requests had to fit their subtypes already.
+            return None
+        targets = map_values(union)
+        for value in whole.get_child(discriminator.field).keywords.enum:
+            case = narrow_field(whole, discriminator.field, {value})
+            for new in self._new:
+                is_selected = targets.get(str(value.value)) in new.written.names[:1]
+                if is_selected and not self._is_compatible(self._sent.with_schemas(case, new.whole)):
+                    return Alternative(whole, case), new
+        return None
 
     def _is_kept(self, old: Alternative) -> bool:
         if any(old.whole.declared_type == new.whole.declared_type for new in self._new):

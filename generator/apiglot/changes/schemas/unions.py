@@ -66,14 +66,18 @@ def iter_cases(whole: SchemaNode, option: SchemaNode) -> Iterator[tuple[str, set
     """Yield each field of which an alternative allows only some values, those values, and the objects with them."""
     if not (isinstance(whole.type, Object) and isinstance(option.type, Object)):
         return
-    for name, field in whole.fields.items():
+    for name in whole.fields:
         if name in option.fields:
             all_values = list_values(whole, name)
             values = all_values & list_values(option, name)
-            enum = sorted((value for value in values if value is not None), key=str)
-            if enum and values != all_values:
-                narrowed = replace(field, enum=tuple(enum), required=None not in values)
-                yield name, values, _override_fields(whole, [narrowed])
+            if values - {None} and values != all_values:
+                yield name, values, narrow_field(whole, name, values)
+
+
+def narrow_field(whole: SchemaNode, name: str, values: set[FieldValue]) -> SchemaNode:
+    """Return the objects in which a field has one of some values."""
+    enum = sorted((value for value in values if value is not None), key=str)
+    return _override_fields(whole, [replace(whole.fields[name], enum=tuple(enum), required=None not in values)])
 
 
 def list_values(owner: SchemaNode, name: str) -> set[FieldValue]:
