@@ -88,6 +88,12 @@ def of_unions(*members: str) -> Api:
     return api(resource(definition(unions=(union,) if members else ())))
 
 
+def of_alternative(beside: tuple[Field, ...] = ()) -> Api:
+    """A union whose one object has the field `size`."""
+    union = definition(*beside, name="Shape", type=parse_type('oneOf(ref("Box"), string)'))
+    return api(common=(common(union), common(definition(field(), name="Box"))))
+
+
 def tomorrow(novelty: str) -> Api:
     return api(resource(definition(FieldOfTomorrow(name="size", type=parse_type("string"), novelty=novelty))))
 
@@ -135,6 +141,7 @@ GIVEN: dict[str, Example] = {
     "deprecation-warning-changed": of_kinds({"deprecation_warning": "a"}, {"deprecation_warning": "b"}),
     "definition-added": (api(V1), api(V1, common=(common(SHARED),))),
     "gvk-added": (api(V1, common=(common(SHARED),)), api(V1, common=(common(REGISTERED),))),
+    "field-moved": (of_alternative(beside=(field(),)), of_alternative()),
     "field-added": (api(resource(definition())), of_field()),
     "field-became-required": of_facts({}, {"required": True}),
     "type-changed": of_facts({"type": "string"}, {"type": "integer(int32)"}),

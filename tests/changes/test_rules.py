@@ -38,7 +38,9 @@ def test_every_rule_has_an_example():
 def test_the_example_of_a_rule_shows_it_and_nothing_else(rule_id: str):
     base, revision = EXAMPLES[rule_id]
 
-    shown = {change.rule for change in find_changes(base, revision) if change.level != "hidden"}
+    changes = find_changes(base, revision)
+
+    shown = {change.rule for change in changes if change.level != "hidden" or get_rule(rule_id).levels == ("hidden",)}
 
     # A mismatch between versions always comes with the change that caused it.
     assert {rule_id} | ({"conversion-changed"} if "mismatch" in rule_id else set()) == shown

@@ -288,6 +288,10 @@ rules:
       affects: requests
       sentence: '{label} is new and required: {revision}'
       trigger: the field is required
+  - id: field-moved
+    levels: [hidden]
+    sentence: '{label} moved between a union and its alternatives'
+    trigger: A field that was declared once is now in every alternative of a union, or the reverse.
   - id: field-became-required
     levels: [error, warning, info]
     affects: requests

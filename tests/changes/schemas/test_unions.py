@@ -4,6 +4,7 @@ import re
 
 import pytest
 from apiglot.changes.diff import find_changes
+from apiglot.changes.verdicts.acknowledgements import Ack, apply_acknowledgements
 
 from tests.changes.test_verdicts import parse_table, schema, worst_effect
 from tests.sources.build import api, document
@@ -99,3 +100,34 @@ def test_a_description_that_all_subtypes_changed_is_reported():
 
 def test_a_union_that_is_its_own_alternative_is_compared_to_the_end():
     assert "compatible" == worst_effect(compare("LOAF", "anyOf: [@Plain, @Loaf]", "both"))
+
+
+ACKNOWLEDGED_WITH_0_9_0 = [
+    ("LOAF", "oneOf: [@Whole, @Crumb]", "b6d66aa7fe33", ["ed86a93b9e76", "3cb3d3570285", "828b355c483f"]),
+    (
+        "properties: {grams: INT}, required: [grams], oneOf: [@Whole, @Sliced]",
+        "oneOf: [@Whole, @Sliced]",
+        "1a1eb714fe9c",
+        ["3cb3d3570285"],
+    ),
+]
+
+
+@pytest.mark.parametrize(("old", "new", "of_subtree", "of_each"), ACKNOWLEDGED_WITH_0_9_0)
+def test_entries_that_call_a_moved_field_removed_still_match(old, new, of_subtree, of_each):
+    changes = compare(old, new, "both")
+    subtree = (Ack(subtree="Loaf", fingerprint=of_subtree, reason="Split."),)
+    singles = tuple(Ack(fingerprint=fingerprint, reason="Split.") for fingerprint in of_each)
+
+    for acks in (subtree, singles):
+        result = apply_acknowledgements(changes, acks, spent=acks)
+
+        assert ((), ()) == (result.remaining, result.unused)
+
+
+def test_the_entry_of_a_moved_field_does_not_accept_a_field_that_a_subtype_lacks():
+    acks = (Ack(rule="field-removed", path="Loaf.name", reason="Split."),)
+
+    result = apply_acknowledgements(compare("LOAF", "oneOf: [@Whole, @Crumb]", "both"), acks)
+
+    assert ["Loaf", "Loaf.grams"] == [change.path for change in result.remaining]

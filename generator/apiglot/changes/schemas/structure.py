@@ -105,6 +105,9 @@ class SchemaComparer:
             if base and revision:
                 yield from self.compare_values(base, revision, location, FIELD)
             elif owners := list_field_owners(owner.context.new if base else owner.context.old, name):
+                yield location.create_change(
+                    "field-moved", base.type if base else "", revision.type if revision else ""
+                )
                 yield from self._compare_shared_field(name, owner, owners)
             elif base:
                 change = location.compare_optional("field", base.type, None)

@@ -18,6 +18,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change, fingerprint_changes, is_at_or_below, join_fingerprints
 from apiglot.changes.conditions import list_former_forms, split_condition
+from apiglot.changes.moved_fields import find_former_changes
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.replacements import join_replacements
 from apiglot.changes.rules import RULE_IDS, TEXT_RULES
@@ -126,13 +127,19 @@ def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...], spe
     if not acks:
         return AckResult(remaining=changes)
     matcher = _Matcher(changes, acks, spent)
+    before_move = find_former_changes(changes)
     # Up to 0.7, each keyword of a condition had an entry, and counted in the fingerprint of a subtree.
-    former_changes = tuple(part for change in changes for part in split_condition(change, changes))
+    former_changes = tuple(
+        part for change in changes for part in split_condition(before_move.get(change, change), changes)
+    )
     former_matcher = _Matcher(former_changes, acks, spent) if former_changes != changes else None
     remaining: list[Change] = []
     acknowledged: list[Acknowledged] = []
     for change in changes:
-        accepted_in_former_form = former_matcher.accept_former_form(change, changes) if former_matcher else None
+        accepted_in_former_form = None
+        if former_matcher:
+            forms = list_former_forms(before_move.get(change, change), changes)
+            accepted_in_former_form = former_matcher.accept_former_form(change, forms)
         outcomes = list(matcher.judge(change))
         # Both matchers always run, so that every entry that fits counts as used.
         if accepted_in_former_form and not _are_accepted(outcomes):
@@ -188,9 +195,9 @@ class _Matcher:
             rest = select_operations(change, unaccepted_requests)
             yield self._accept_exactly(rest) or self._accept_broadly(rest, change) or rest
 
-    def accept_former_form(self, change: Change, changes: Sequence[Change]) -> Acknowledged | None:
-        """Accept one of the changes if the entries cover all that an earlier release reported in its place."""
-        for parts in list_former_forms(change, changes):
+    def accept_former_form(self, change: Change, forms: Iterable[list[Change]]) -> Acknowledged | None:
+        """Accept a change if the entries cover all that an earlier release reported in its place."""
+        for parts in forms:
             outcomes = [outcome for part in parts for outcome in self.judge(part)]
             accepted = [outcome for outcome in outcomes if isinstance(outcome, Acknowledged)]
             if len(accepted) == len(outcomes):
