@@ -57,7 +57,9 @@ SECURITY_CHANGES = """
 [key: [], oauth: [a]] | [oauth: [a]] | Authentication no longer accepts apiKey header x-key
 [key: []] | [key: [], oauth: [a]] | Authentication now also accepts oauth2 password + scope a
 [] | [key: []] | The required authentication changed from anonymous to apiKey header x-key
-[key: [], oauth: []] | [key: [], moved: []] | from oauth2 password https://a.example/token to oauth2 password https://b.example/token
+[key: [], oauth: []] | [key: [], moved: []] | with oauth2 password now uses https://b.example/token instead of https://a.example/token
+[oauth: [a]] | [moved: [a, b]] | with oauth2 password now also needs scope b: the flow also moved to https://b.example/token
+[oauth: [], moved: []] | [moved: []] | Authentication no longer accepts oauth2 password https://a.example/token
 """
 
 

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from msgspec.structs import replace
+
 from apiglot.changes.change import Wording
 
 Requirement = frozenset[str]
@@ -23,12 +25,39 @@ def format_requirements(requirements: Iterable[Requirement]) -> str:
 
 def describe_difference(old: set[Requirement], new: set[Requirement]) -> Wording:
     """Return the wording of a change between two sets of alternatives."""
-    lost, gained = old - new, new - old
-    # The URLs of a flow matter only if they tell two credentials apart.
-    parts = frozenset().union(*old, *new)
-    if len(_drop_urls(parts)) == len(parts):
-        lost, gained = set(map(_drop_urls, lost)), set(map(_drop_urls, gained))
+    old_parts, new_parts = frozenset().union(*old), frozenset().union(*new)
+    # Two schemes with the same flow can be told apart only by their URLs.
+    if any(len(_drop_urls(parts)) < len(parts) for parts in (old_parts, new_parts)):
+        return _describe_alternatives(old, new)
 
+    old, new = set(map(_drop_urls, old)), set(map(_drop_urls, new))
+    moved_flows = _drop_urls(old_parts - new_parts) & _drop_urls(new_parts - old_parts)
+    if not moved_flows:
+        return _describe_alternatives(old, new)
+    flows = " or ".join(sorted(moved_flows))
+    old_urls, new_urls = _list_urls(old_parts, moved_flows), _list_urls(new_parts, moved_flows)
+    lost_urls, gained_urls = _join_differing(old_urls, new_urls), _join_differing(new_urls, old_urls)
+    if old != new:
+        return replace(_describe_alternatives(old, new), reason=f"the flow also moved to {gained_urls}")
+    sentence = "Authentication with {type} now uses {revision} instead of {base}"
+    return Wording(sentence=sentence, type=flows, base=lost_urls, revision=gained_urls)
+
+
+def _list_urls(parts: Requirement, flows: Requirement) -> list[str]:
+    urls = []
+    for part in sorted(parts):
+        if _drop_urls(frozenset({part})) <= flows:
+            urls += part.split()[2:]
+    return list(dict.fromkeys(urls))
+
+
+def _join_differing(urls: list[str], others: list[str]) -> str:
+    """Return the URLs that `others` lacks. If there are none, as when a flow only lost a URL, return all."""
+    return ", ".join([url for url in urls if url not in others] or urls) or "no URL"
+
+
+def _describe_alternatives(old: set[Requirement], new: set[Requirement]) -> Wording:
+    lost, gained = old - new, new - old
     if not (lost and gained):
         base, revision = format_requirements(lost), format_requirements(gained)
         ending = "no longer accepts {base}" if lost else "now also accepts {revision}"
