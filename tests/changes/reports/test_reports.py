@@ -270,7 +270,7 @@ def test_nothing_is_cut_for_something_less_important(limit):
     shown = [comment.count(text) for text in ("- `error", "- `warning", "# Valid before", "- `info")]
     assert len(comment) <= limit
     assert all(earlier == 20 or not later for earlier, later in itertools.pairwise(shown))
-    assert ("Left out" in comment) == (shown != [20] * 4)
+    assert ("Left out" in comment) == (shown != [20] * 4 or "acknowledgements:" not in comment)
 
 
 def test_notes_without_effect_are_a_count():

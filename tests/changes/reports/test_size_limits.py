@@ -53,17 +53,26 @@ def list_changes(rule, level, count):
 IN_ORDER = {"operation-added": "info", "field-added": "info", "description-changed": "note", "definition-added": "info"}
 
 
-@pytest.mark.parametrize("limit", range(2_000, 14_000, 1_500))
+@pytest.mark.parametrize("limit", range(1_000, 14_000, 1_000))
 def test_room_goes_to_operations_fields_texts_types_and_pages_in_turn(limit):
     changes = [change for rule in sorted(IN_ORDER) for change in list_changes(rule, IN_ORDER[rule], 20)]
     report = replace(report_added_pages(Lamp=["It gives light."] * 20), changes=tuple(changes))
 
     comment = render_markdown(report, limit=limit)
 
-    shown = [*(comment.count(f"(`{rule}` ") for rule in IN_ORDER), comment.count("It gives light.")]
+    entries = (re.findall(rf"(?m)^- [^`]*`{rule}\d+`", comment) for rule in IN_ORDER)
+    shown = [*map(len, entries), comment.count("It gives light.")]
     assert len(comment) <= limit
     assert all(earlier == 20 or not later for earlier, later in pairwise(shown))
     assert (shown[3] < 20) == bool(re.search(rf"Left out.* {20 - shown[3]} new types?, 1 added page\.", comment))
+
+
+def test_many_new_fields_are_abridged_so_that_changed_texts_fit():
+    changes = (*list_changes("field-added", "info", 100), *list_changes("description-changed", "note", 20))
+
+    comment = render_markdown(Report(base="a", revision="b", changes=changes), limit=6_000)
+
+    assert (100, 20) == (comment.count(" is new"), comment.count("The description of"))
 
 
 def test_acknowledgements_that_do_not_fit_leave_their_room_to_new_operations():

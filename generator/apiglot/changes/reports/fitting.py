@@ -29,6 +29,8 @@ class Item(NamedTuple):
     heading: str = ""
     """Printed above the first of the items that share it."""
     counterexample: str = ""
+    brief: Item | None = None
+    """A shorter form, for a report that is too long."""
 
 
 @dataclass
@@ -42,6 +44,11 @@ class Part:
     is_open: bool = False
     shown_items: int = 0
     shown_counterexamples: int = 0
+
+    def abridge(self) -> None:
+        """Replace the items that have a shorter form."""
+        self.items = [item.brief or item for item in self.items]
+        self.items.sort(key=lambda item: bool(item.heading))  # No item must seem to be under another's heading.
 
     def measure_items(self, measure: Measure) -> Iterator[int]:
         """Yield the size that each item adds."""
@@ -87,6 +94,10 @@ class Room:
         self._is_full = False
         self._missing: Counter[str] = Counter()
         self._missing_lines = 0
+
+    def can_hold(self, *parts: Part) -> bool:
+        """Return whether all items of some parts would fit."""
+        return sum(sum(part.measure_items(self._measure)) for part in parts) <= self._size
 
     def fill(self, *parts: Part) -> None:
         """Give room to the items of some parts, and then to their counterexamples."""

@@ -128,7 +128,11 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     room.fill(errors, problems, breaks, api_omissions, page_omissions, warnings)
     room.fill_or_skip(acknowledgement_offer)
     # `details` and `messages` have a few items at most, so they come before the notes, which can fill any room.
-    for part in (new_operations, infos, *details, messages, notes, accepted, removed_types, new_types):
+    news = (new_operations, infos, *details, messages, notes)
+    if not room.can_hold(*news):
+        for part in news:
+            part.abridge()
+    for part in (*news, accepted, removed_types, new_types):
         room.fill(part)
     room.share(new_pages)
 
@@ -259,12 +263,16 @@ def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> Item:
     place = where(change)
     at = f", {code_span(format_place(place))}" if place else ""
     rule, fingerprint = identify_entry(entry)
-    line = f"- {_render_sentence(entry)} (`{rule}` `{fingerprint}`{at})"
+    sentence = f"- {_render_sentence(entry)}"
+    line = f"{sentence} (`{rule}` `{fingerprint}`{at})"
     if entry.is_embedded_type:
         return Item("\n".join([line, *_render_members(entry)]), heading)
-    text = "\n".join([line, *_render_difference(*excerpt_changed_text(change))])
+    difference = list(_render_difference(*excerpt_changed_text(change)))
+    text = "\n".join([line, *difference])
     if not change.counterexample:
-        return Item(text, heading)
+        # Only a kind needs its heading, since other sentences name their place in full.
+        brief = Item("\n".join([sentence, *difference]), heading if change.gvk else "")
+        return Item(text, heading, brief=brief)
     manifest = (f"  {row}" for row in format_counterexample(change.counterexample))
     return Item(text, heading, counterexample="\n".join(["", "", "  ```yaml", *manifest, "  ```"]))
 
