@@ -60,8 +60,10 @@ class Namer:
         shown = self._replace_id(definition.display_name)
         title = page.definitions[0].short_name
         is_ambiguous = self._title_counts[index][title] > 1
-        if isinstance(page, CommonDefinition) and is_ambiguous and page.package and shown.startswith(title):
-            shown = f"{title} ({page.package}){shown.removeprefix(title)}"
+        # The pages of a type's versions have the same title, and show the version below it.
+        qualifier = (page.package or page.version) if isinstance(page, CommonDefinition) else ""
+        if is_ambiguous and qualifier and shown.startswith(title):
+            shown = f"{title} ({qualifier}){shown.removeprefix(title)}"
         return definition.short_name, shown
 
     def _replace_id(self, name: str) -> str:

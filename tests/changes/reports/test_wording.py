@@ -9,8 +9,10 @@ from apiglot.changes.reports.text import render_text, strip_styles
 from apiglot.changes.verdicts.acknowledgements import apply_acknowledgements, parse_acks
 from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.config import Diff
+from apiglot.model.api import Api
 from msgspec.structs import replace
 
+from tests.changes.builders import common, definition, field
 from tests.changes.test_verdicts import parse_table, schema
 from tests.sources.build import api, crd_data, document
 
@@ -227,3 +229,13 @@ def test_the_wording_leaves_the_fingerprints_that_0_9_0_reported():
     fingerprints = [change.fingerprint for change in find_changes(old, new) if change.level != "hidden"]
 
     assert ["cd93d4fcf55e", "7d162c8dc554", "475841e9438e", "6b657dc745ca"] == fingerprints
+
+
+def test_versions_of_a_common_type_are_told_apart():
+    def build_shades(*fields):
+        shades = {version: definition(*fields, name=f"com.example.{version}.Shade") for version in ("v1", "v2")}
+        return Api(common=tuple(common(shade, version=version) for version, shade in shades.items()))
+
+    (finding,) = list_findings(find_changes(build_shades(field("hue")), build_shades(field("hue"), field("size"))))
+
+    assert "info Shade (v1).size is new: string; the same in Shade (v2).size" == finding
