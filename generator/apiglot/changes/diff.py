@@ -36,7 +36,8 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     if base == revision:
         return
     base, revision = blank_unread_defaults(base, revision)
-    base, revision = resolve_idioms(inherit_fields(base)), resolve_idioms(inherit_fields(revision))
+    base = resolve_idioms(inherit_fields(base), moves_enums=False)
+    revision = resolve_idioms(inherit_fields(revision), moves_enums=False)
     models = ModelPair(align_alternatives(base, revision), revision)
     steps = (
         compare_resources,

@@ -51,6 +51,7 @@ def accepts(data, box):
         ("type: integer, minimum: 0, exclusive_minimum: true", 1, 0),
         ("type: '[]string', enum: [a, b]", ["a"], ["c"]),
         ("type: '[]string', enum: [{value: a, description: The first.}]", ["a"], ["c"]),
+        ("type: '[]string', enum: [a], items: {enum: [a, b]}", ["a"], ["b"]),
         ("type: Labels, items: {max_length: 1}", ["a"], ["ab"]),
         ("type: 'map[string]integer', items: {maximum: 1}", {"a": 1}, {"a": 2}),
         ("type: int-or-string", "1", True),

@@ -147,7 +147,7 @@ def _compare_parameters(
             continue
         parameter_location = location.extend(f"{parameter.location} {parameter.name}")
         if key in old and key in new:
-            yield from _compare_schemas(old[key], new[key], parameter_location, models)
+            yield from _compare_schemas(_align_default(old[key], new[key]), new[key], parameter_location, models)
         else:
             yield _compare_presence("parameter", old.get(key), new.get(key), parameter_location, models)
 
@@ -163,7 +163,7 @@ def _index_parameters(operation: Operation, index: Index, unread: UnreadParts) -
     placeholders = PLACEHOLDER.findall(operation.path)
     parameters: dict[_ParameterKey, Parameter] = {}
     for key in operation.parameters:
-        parameter = _unquote_default(unread.blank_parameter(index.parameters[key]))
+        parameter = unread.blank_parameter(index.parameters[key])
         if parameter.location == "path" and parameter.name in placeholders:
             parameters["path", placeholders.index(parameter.name)] = parameter
         elif parameter.location == "header":
@@ -173,12 +173,13 @@ def _index_parameters(operation: Operation, index: Index, unread: UnreadParts) -
     return parameters
 
 
-def _unquote_default(parameter: Parameter) -> Parameter:
-    """A parameter is sent as text, so for a boolean one, the defaults `"false"` and `false` are the same."""
-    is_unquoted_type = isinstance(parameter.type, Scalar) and parameter.type.type != "string"
-    if parameter.default is UNSET or not is_unquoted_type:
-        return parameter
-    return replace(parameter, default=unquote_scalar(parameter.default))
+def _align_default(base: Parameter, revision: Parameter) -> Parameter:
+    """Return the base with the revision's default if only quotes differ. `"false"` and `false` are sent alike."""
+    old, new = base.default, revision.default
+    if old is UNSET or new is UNSET:
+        return base
+    is_same_text = unquote_scalar(old) == new or old == unquote_scalar(new)
+    return replace(base, default=new) if is_same_text else base
 
 
 def _compare_presence(

@@ -18,8 +18,22 @@ from apiglot.changes.tables import Comparison, compare_records, flag_row, format
 from apiglot.changes.verdicts.effects import find_refused_string
 from apiglot.model.api import Keywords, Number
 from apiglot.model.types import Json
+from apiglot.model.views.idioms import move_enum_to_items
 from apiglot.text.blocks import EnumTable
 from apiglot.text.description import parse_description
+
+
+def align_list_enums(base: Any, revision: Any, location: Location) -> tuple[Any, Any]:
+    """Return two values' keywords with the enum on the items, if one REST list has it there and the other on itself."""
+
+    def is_moved(source: Keywords, target: Keywords) -> bool:
+        is_on_list = source.enum and not (source.items and source.items.enum)
+        return bool(is_on_list and not target.enum and target.items and target.items.enum)
+
+    if not (location.is_rest and (is_moved(base, revision) or is_moved(revision, base))):
+        return base, revision
+    old, new = location.context.old, location.context.new
+    return move_enum_to_items(old.type, base), move_enum_to_items(new.type, revision)
 
 
 def _compare_enums(base: Keywords, revision: Keywords, location: Location) -> Iterator[Change]:

@@ -19,7 +19,7 @@ from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
 from apiglot.changes.replacements import split_replacement
 from apiglot.changes.rules import TEXT_RULES, format_change
-from apiglot.changes.schemas.constraints import KEYWORD_COMPARISONS
+from apiglot.changes.schemas.constraints import KEYWORD_COMPARISONS, align_list_enums
 from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
 from apiglot.changes.schemas.matching import AlternativeMatch, becomes_choice
 from apiglot.changes.schemas.nodes import INTEGER_LIMITS, SchemaNode
@@ -146,6 +146,7 @@ class SchemaComparer:
         """
         old, new = location.context.old, location.context.new
         old_type, new_type = _get_written_type(base, old), _get_written_type(revision, new)
+        base, revision = align_list_enums(base, revision, location)
         in_records = doubt_unproven_breaks(
             compare_records(base, revision, location, (*KEYWORD_COMPARISONS, *rows)), location
         )
@@ -160,8 +161,7 @@ class SchemaComparer:
         confirmed = [*in_resolved, *doubt_unproven_breaks(other_attributes, location)]
         if in_records:
             # `compare_structure` leaves out notes.
-            resolved = compare_records(old.inline_keywords(), new.inline_keywords(), location, KEYWORD_COMPARISONS)
-            confirmed += [change for change in resolved if change.level == "note"]
+            confirmed += [change for change in _compare_resolved_keywords(location) if change.level == "note"]
         reported = [change for change in in_records if change in confirmed or change.rule in TEXT_RULES]
 
         unreported = [change for change in in_resolved if change not in reported]
@@ -207,11 +207,7 @@ class SchemaComparer:
 
     def compare_structure(self, location: Location) -> list[Change]:
         """Return the differences between two resolved schemas, except texts and changes of spelling."""
-        old, new = location.context.old, location.context.new
-        differences = [
-            *self._compare_types(location),
-            *compare_records(old.inline_keywords(), new.inline_keywords(), location, KEYWORD_COMPARISONS),
-        ]
+        differences = [*self._compare_types(location), *_compare_resolved_keywords(location)]
         if location.direction == "request" and becomes_choice(location):
             differences = [change for change in differences if change.rule not in _LOST_LIMITS]
         return doubt_unproven_breaks(filter(_is_structural, differences), location)
@@ -268,6 +264,12 @@ class SchemaComparer:
         if not (changes and self._explains) or changes[0].effect == "compatible":
             return changes
         return [replace(changes[0], wording=Wording(reason=_explain_mismatch(match)))]
+
+
+def _compare_resolved_keywords(location: Location) -> Iterator[Change]:
+    old, new = location.context.old, location.context.new
+    base, revision = align_list_enums(old.inline_keywords(), new.inline_keywords(), location)
+    return compare_records(base, revision, location, KEYWORD_COMPARISONS)
 
 
 def _explain_mismatch(match: AlternativeMatch) -> str:

@@ -7,7 +7,8 @@ name. This step therefore runs after those, and gives the same result for every 
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Any, TypeVar
 
 from msgspec.structs import asdict, replace
@@ -45,8 +46,12 @@ _ABOUT_CONSTANT = frozenset({"enum", "title", "description", "example", "nullabl
 _SCALAR_NAMES = {str: "string", bool: "boolean", int: "integer", float: "number"}
 
 
-def resolve_idioms(api: Api) -> Api:
-    """Return the model with its idioms resolved and its inline alternatives labelled. This is idempotent."""
+def resolve_idioms(api: Api, *, moves_enums: bool = True) -> Api:
+    """Return the model with its idioms resolved and its inline alternatives labelled. This is idempotent.
+
+    Without `moves_enums`, the enum of a list stays where it was written. The diff needs that, because the place of a
+    change is part of its fingerprint.
+    """
     rest_pages = find_rest_pages(api)
     if not rest_pages and not any(operation.is_rest for operation in api.standalone_operations):
         return api
@@ -57,11 +62,12 @@ def resolve_idioms(api: Api) -> Api:
         for definition in page.definitions[1:]:
             inline_types[definition.name] = definition
 
-    resolved_pages = {id(page): _resolve_page(page, inline_types) for page in rest_pages}
+    create_resolver = partial(_Resolver, inline_types, moves_enums=moves_enums)
+    resolved_pages = {id(page): _resolve_page(page, create_resolver) for page in rest_pages}
     common = tuple(resolved_pages.get(id(page), page) for page in api.common)
 
     # Only a page drops the types that were merged into it, so this resolver's `merged_types` are not needed.
-    resolver = _Resolver(inline_types)
+    resolver = create_resolver()
     operations = tuple(map(resolver.resolve_operation, api.standalone_operations))
     parameters = tuple(map(resolver.resolve_value, api.parameters))
     return replace(api, common=common, standalone_operations=operations, parameters=parameters)
@@ -90,13 +96,13 @@ def read_discriminator(value: Any) -> Discriminator | None:
     return None
 
 
-def _resolve_page(page: CommonDefinition, inline_types: Mapping[str, Definition]) -> CommonDefinition:
+def _resolve_page(page: CommonDefinition, create_resolver: Callable[[], _Resolver]) -> CommonDefinition:
     """Resolve the definitions of a page, and drop the inline types that were merged and are no longer used."""
     definitions = []
     merged_names: set[str] = set()
     used_names: set[str] = set()
     for original in page.definitions:
-        definition, merged_types = _resolve_definition(original, inline_types)
+        definition, merged_types = _resolve_definition(original, create_resolver())
         definitions.append(definition)
         merged_names.update(merged.name for merged in merged_types)
         used_names.update(used_types(definition))
@@ -106,11 +112,8 @@ def _resolve_page(page: CommonDefinition, inline_types: Mapping[str, Definition]
     return replace(page, definitions=label_alternatives(kept))
 
 
-def _resolve_definition(
-    definition: Definition, inline_types: Mapping[str, Definition]
-) -> tuple[Definition, list[Definition]]:
+def _resolve_definition(definition: Definition, resolver: _Resolver) -> tuple[Definition, list[Definition]]:
     """Return a resolved definition, and the inline types that were merged into it or into its fields."""
-    resolver = _Resolver(inline_types)
     fields = tuple(map(resolver.resolve_value, definition.fields))
     pattern_fields = tuple(map(resolver.resolve_value, definition.pattern_fields))
     resolved = resolver.resolve_value(definition)
@@ -130,8 +133,9 @@ class _Resolver:
             The list only grows, so each definition gets a resolver of its own.
     """
 
-    def __init__(self, inline_types: Mapping[str, Definition]) -> None:
+    def __init__(self, inline_types: Mapping[str, Definition], *, moves_enums: bool) -> None:
         self._inline_types = inline_types
+        self._moves_enums = moves_enums
         self.merged_types: list[Definition] = []
 
     def resolve_operation(self, operation: Operation) -> Operation:
@@ -171,7 +175,7 @@ class _Resolver:
         if rules is not keywords.other_rules:
             keywords = replace(keywords, other_rules=rules)
         # The meanings of values are messages, whose paths must stay.
-        if not keywords.values:
+        if self._moves_enums and not keywords.values:
             keywords = move_enum_to_items(type_, keywords)
         match type_:
             case Array(item_type) | Map(item_type):
@@ -302,7 +306,11 @@ def move_enum_to_items(type_: Type, keywords: _Keywords) -> _Keywords:
     if any(isinstance(value.value, list | dict | None) for value in keywords.enum):
         return keywords
     items = keywords.items or _NO_KEYWORDS
-    items = replace(items, enum=items.enum or keywords.enum, values=items.values or keywords.values)
+    # If the items have an enum too, a value must be in both.
+    enum = tuple(value for value in keywords.enum if not items.enum or value in items.enum)
+    if not enum:
+        return keywords
+    items = replace(items, enum=enum, values=items.values or keywords.values)
     return replace(keywords, enum=(), values=(), items=items)
 
 
