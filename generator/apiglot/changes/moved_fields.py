@@ -15,7 +15,7 @@ from apiglot.changes.change import Change, is_at_or_below
 
 def find_former_changes(changes: Sequence[Change]) -> dict[Change, Change]:
     """Map each change at or below a moved field to the removal or addition of the field, which stood for them all."""
-    former_changes = {}
+    former_changes: dict[Change, Change] = {}
     for move in changes:
         if move.rule != "field-moved":
             continue
