@@ -107,6 +107,20 @@ def test_a_key_of_json_schema_gets_advice(keys, advice):
         load_box(f"{{name: size, type: object, {keys}}}")
 
 
+@pytest.mark.parametrize(
+    ("text", "advice"),
+    [
+        ("operations: [{parameters: [limit, {name: q, in: query}]}]", "0/parameters/1: .* in parameters.yaml"),
+        ("all: {parameters: [{name: q}]}\noperations: []", "all/parameters/0: .* in parameters.yaml"),
+        ("operations: [{responses: {200: {description: OK}}}]", "0/responses: .*code: 200"),
+        ("operations: [{responses: [{status: 200}]}]", "did you mean code"),
+    ],
+)
+def test_an_operation_in_the_form_of_openapi_gets_advice(text, advice):
+    with pytest.raises(ModelError, match=advice):
+        load_model({"discovery.yaml": text})
+
+
 def test_one_error_names_the_unknown_keys_of_all_files():
     texts = {
         "discovery.yaml": "license: {name: MIT, link: x}\noperations:\n- operationId: a\n  body: {example: 1}\n",

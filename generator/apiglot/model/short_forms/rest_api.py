@@ -123,6 +123,7 @@ def expand_rest_file(
     Raises:
         ModelError: The file has a mistake.
     """
+    _refuse_openapi_forms(file)
     _spell_out_in_place(file.value)
     written = file.convert(RestFile, resolve)
     _check_schemes(file, written.security_schemes)
@@ -321,6 +322,19 @@ def _check_schemes(file: WrittenEntry, schemes: Iterable[SecurityScheme]) -> Non
         if scheme.location and scheme.location not in _KEY_LOCATIONS:
             advice = suggest_choice(scheme.location, _KEY_LOCATIONS)
             raise entry.get("in").error(f"unknown location {scheme.location!r}{advice}")
+
+
+def _refuse_openapi_forms(file: WrittenEntry) -> None:
+    """Explain the two forms that authors bring from OpenAPI. The conversion would only name the expected type."""
+    operations = file.get("operations")
+    for owner in (file.get("all"), *(operations.as_items() if isinstance(operations.value, list) else ())):
+        responses, parameters = owner.get("responses"), owner.get("parameters")
+        if isinstance(responses.value, dict):
+            raise responses.error("expected a list, found a mapping; write `[{code: 200, description: ...}]`")
+        for parameter in parameters.as_items() if isinstance(parameters.value, list) else ():
+            if isinstance(parameter.value, dict):
+                advice = "define the parameter in parameters.yaml, and list its `key` here"
+                raise parameter.error(f"expected text, found a mapping; {advice}")
 
 
 def _spell_out_in_place(data: Any) -> None:

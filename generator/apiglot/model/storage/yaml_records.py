@@ -60,6 +60,7 @@ _FOREIGN_KEYS = (
     ("writeOnly", "go_type", "did you mean write_only?"),
     ("schema", "type", "write the `type` here, as in `type: '[]string'` or `type: Book`"),
     ("example", "facts", "write `examples: [{value: ...}]`"),
+    ("status", "headers", "did you mean code?"),
     ("operationId", "webhook", "did you mean id?"),
     ("requestBody", "webhook", "did you mean body?"),
     ("tags", "webhook", "write the tag of its page as `tag`, and any further ones as `other_tags`"),
