@@ -205,3 +205,17 @@ def test_a_source_keeps_its_download_and_its_output_beside_a_hand_written_api(pr
     write(project, {"openapi.yaml": rest_document("/pets", "/hidden", "/new")})
     done("build")
     assert ["openapi-library.json"] == [path.name for path in (project / "site/uk").glob("openapi*")]
+
+
+def test_the_home_page_does_not_offer_a_few_added_operations_as_the_whole_api(tmp_path):
+    done("init", tmp_path, "--locales", "en")
+    write(tmp_path, {"pets.yaml": rest_document("/pets")})
+    write(tmp_path, {"model/discovery.yaml": "operations: [{tag: Status, method: GET, path: /status}]\n"})
+    configure(tmp_path, "sources: {shop: pets.yaml}\n")
+
+    done("sync", "--project", tmp_path)
+    done("build", "--project", tmp_path)
+
+    (added,) = (tmp_path / "site/en").glob("openapi-*.json")
+    assert ["/status"] == list(read(added)["paths"])
+    assert added.name not in (tmp_path / "site/en/index.html").read_text(encoding="utf-8")

@@ -48,7 +48,7 @@ class Download(Record, frozen=True, kw_only=True):
     """The name under which a browser saves it."""
     title: str
     page: str
-    """The `src_uri` of the page that links to it."""
+    """The `src_uri` of the page that links to it, or "" if none does."""
     content: bytes = b""
     requests: tuple[str, ...] = ()
     """The operations that the console has, such as `GET /plots`. Empty without a console, as are the next two."""

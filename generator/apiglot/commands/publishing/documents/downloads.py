@@ -87,7 +87,8 @@ class DownloadWriter:
         if written := self._project.languages.written_prose:
             stem = _spell_name(written.title)
             path = _choose_path(stem, {file.path for file in files}) if self._has_sources else "openapi.json"
-            page = overviews.get("", INDEX)
+            # On the home page, a few operations that were added to an import would pass for the whole API.
+            page = overviews.get("", "" if self._has_sources else INDEX)
             download = Download(path=path, name=f"{stem}.{locale}.json", title=written.title, page=page)
             download, notices = self._render_written(download, written, locale)
             files.append(download)
