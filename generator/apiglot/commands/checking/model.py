@@ -15,6 +15,7 @@ from apiglot.commands.importing.tracking import iter_unchecked_whole_sources, li
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.kubernetes.stages.tables import format_release, load_tables
+from apiglot.model.api import Api
 from apiglot.model.jsonschema import FOLDER as SCHEMAS
 from apiglot.model.order import used_types
 from apiglot.model.overlays.baseline import FILE as BASELINE_FILE
@@ -65,8 +66,8 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     paths = [file.path for file in (*plan.added, *plan.changed)]
     paths += plan.removed
     # Earlier releases did not store the Kubernetes release. That is no change if the model's fields tell it.
-    new_header = split_into_files(planned.api)["api"]
-    old_header = split_into_files(add_recognized_release(project.imported))["api"]
+    new_header = split_into_files(_omit_import_marks(planned.api))["api"]
+    old_header = split_into_files(_omit_import_marks(add_recognized_release(project.imported)))["api"]
     if new_header == old_header:
         paths = [path for path in paths if path != index_files(project.model_texts).get("api")]
     # The schemas for editors change with Apiglot's releases, not with the sources.
@@ -77,6 +78,11 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     is_masked_by_edits = not unedited and BASELINE_FILE in paths
     reported = changed if is_masked_by_edits else unedited
     yield from (create_finding("source-changed", where) for where in reported)
+
+
+def _omit_import_marks(api: Api) -> Api:
+    """Return a model without `keeps_zero_defaults`, which depends on the release that imported, not on the source."""
+    return replace(api, sources=tuple(replace(source, keeps_zero_defaults=False) for source in api.sources))
 
 
 def _check_types(project: ProjectState) -> Iterator[Finding]:
