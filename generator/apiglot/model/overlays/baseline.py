@@ -83,9 +83,9 @@ def _pop_children(data: dict[str, Any], section: str, parent: EntryPath) -> Iter
 
 def digest_attributes(entry: ModelEntry) -> dict[str, str]:
     """Return a short checksum for each attribute. It detects changes and is no security measure."""
-    return {
-        key: f"{zlib.crc32(msgspec.json.encode(value, order='sorted')):08x}" for key, value in entry.attributes.items()
-    }
+    # `keeps_zero_defaults` depends on the release that imports, so its checksum would make a source look changed.
+    attributes = {key: value for key, value in entry.attributes.items() if key != "keeps_zero_defaults"}
+    return {key: f"{zlib.crc32(msgspec.json.encode(value, order='sorted')):08x}" for key, value in attributes.items()}
 
 
 def parse_baseline(data: bytes | None, *, where: str) -> ImportBaseline:
