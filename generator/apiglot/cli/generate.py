@@ -56,7 +56,9 @@ class _Generate(click.Command):
     type=click.Choice(("kind", "group", "all")),
     help="How to split a Markdown export into files. Default: kind.",
 )
-@click.option("--single-file", is_flag=True, help="The same as --by all.")
+@click.option(
+    "--single-file", is_flag=True, help="The same as --by all. With --output, the format defaults to markdown."
+)
 @click.option(
     "--replace-harvested", is_flag=True, help="Let the export replace the hand-edited pages that were harvested."
 )
@@ -102,9 +104,10 @@ def generate(
     from apiglot.config import FILE_NAME, Output
     from apiglot.files.plan import relative_path
 
-    _require_export(sources, form, folder)
     if single_file:
         by = _combine_with_single_file(by)
+        form = form or ("markdown" if folder else None)  # No other format has a single file.
+    _require_export(sources, form, folder)
     _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
 
     project = run.project_or_sources(sources, locales, "", layout, source_locale, settings_file=settings_file)

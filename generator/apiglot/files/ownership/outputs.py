@@ -20,8 +20,6 @@ from apiglot.files.ownership.records import Records, Writer, format_record, read
 from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.files.plan import File, Plan, list_paths, plan_files, read_files, refuse_to_overwrite
 
-_OF_ANOTHER_OUTPUT = "belongs to another output of Apiglot; choose another folder"
-
 
 def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's files
     root: Path,
@@ -69,7 +67,9 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     existing = read_files(root, stale | (desired.keys() - case_renames))
     # The folders of two outputs can be nested, and neither may take the other's files.
     of_other_outputs = _find_in_any_record(root, existing.keys() - recorded)
-    refuse_to_overwrite(of_other_outputs & desired.keys(), _OF_ANOTHER_OUTPUT)
+    refuse_to_overwrite(
+        of_other_outputs & desired.keys(), "belongs to another output of Apiglot; choose another folder"
+    )
 
     def is_owned(path: str, content: bytes) -> bool:
         if path in of_other_outputs or path in given_up:
@@ -118,7 +118,7 @@ def plan_single_file(
         writers = {listing.writer for listing in Records().find_listings(folder.resolve() / name)}
         # A forwarding page only stands in for the old page, whose place the export now takes.
         if writers - {"forwarding"} and name not in recorded:
-            refuse_to_overwrite([name], _OF_ANOTHER_OUTPUT)
+            refuse_to_overwrite([name], "belongs to another output of Apiglot; choose another name")
     plan = plan_files({name: content}, existing, taken_in=taken_in)
     if plan.changed and name not in taken_in and not is_generated_page(existing[name]):
         refuse_to_overwrite([name])

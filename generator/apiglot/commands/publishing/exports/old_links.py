@@ -25,7 +25,7 @@ from apiglot.config import Output
 from apiglot.document.structure.forwarding import ForwardingPage, build_forwarding_pages
 from apiglot.files.ownership import is_generated_page, plan_output, read_record
 from apiglot.files.ownership.records import record_name
-from apiglot.files.plan import Plan, locate_errors_in, read_files, relative_path
+from apiglot.files.plan import Plan, locate_errors_in, read_files, refuse_to_overwrite, relative_path
 from apiglot.workspace.docs_folders import find_docs_folder, is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
@@ -116,6 +116,18 @@ def _advise_replacing(file: str, *, has_carrier: bool) -> str:
         return "delete it and export again"
     marks = "`generated_by: apiglot`" if has_carrier else "`generated_by: apiglot`, `forwards_anchors: true`"
     return f"to replace only its text, add {marks} and `{KEEP_FRONT_MATTER}` to its YAML front matter, and export again"
+
+
+def refuse_to_overwrite_old_page(project: ProjectState, folder: Path, name: str) -> None:
+    """Say how to go on if an adopted page still has the name of a single file. It can have text that nothing else has.
+
+    Raises:
+        OutputError: The page is still there.
+    """
+    src_uri = (folder.resolve() / name).relative_to(find_docs_folder(folder, project)).as_posix()
+    if src_uri in project.adoption.pages:
+        reason = "is the adopted page; delete it and export again, and the new file will have its anchors"
+        refuse_to_overwrite(find_hand_edited(folder, [name]), reason)
 
 
 def add_old_anchors(project: ProjectState, output: Output, locale: str, files: dict[str, str]) -> None:

@@ -11,7 +11,7 @@ from pathlib import Path
 from apiglot.commands.publishing.exports.destinations import find_destination
 from apiglot.commands.publishing.exports.hand_edited import find_hand_edited, keep_front_matter, plan_removals
 from apiglot.commands.publishing.exports.layouts import ExportLayout, lay_out_export
-from apiglot.commands.publishing.exports.old_links import add_old_anchors, plan_old_links
+from apiglot.commands.publishing.exports.old_links import add_old_anchors, plan_old_links, refuse_to_overwrite_old_page
 from apiglot.commands.publishing.unlisted_pages import (
     find_unlisted_exports,
 )
@@ -106,7 +106,7 @@ def _plan_each_export(
             replaceable = _find_replaceable(root, files, harvested, replace_harvested=replace_harvested)
             if name:
                 siblings = [other.name for other in destinations.values() if other.name and other.folder == folder]
-                plan = plan_single_file(root, name, files[name], siblings=siblings, taken_in=replaceable)
+                plan = _plan_named_file(project, root / name, files[name], siblings, replaceable)
             else:
                 plan = _plan_folder(project, output, root, files, replaceable)
                 if harvested and replace_harvested:
@@ -124,6 +124,15 @@ def render_export(project: ProjectState, document: Document, output: Output, lay
     return export_files(
         output.format, document, output.by, jinja, locations=layout.locations, attributions=attributions
     )
+
+
+def _plan_named_file(
+    project: ProjectState, file: Path, content: str, siblings: Collection[str], replaceable: Collection[str]
+) -> Plan:
+    """Plan a single file whose name the user chose. `siblings` are the other such files of its folder."""
+    if file.name not in replaceable:
+        refuse_to_overwrite_old_page(project, file.parent, file.name)
+    return plan_single_file(file.parent, file.name, content, siblings=siblings, taken_in=replaceable)
 
 
 def _plan_folder(
