@@ -1,4 +1,4 @@
-"""The descriptions of an export are in view in other people's themes, on a laptop and on a phone."""
+"""An export reads well in other people's themes, on a laptop and on a phone."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from apiglot import Output, Project
 from playwright.sync_api import Browser
 
 from tests.browser.chromium import serving
+from tests.commands.publishing.exports.test_rest_exports import KILNS
 from tests.host_engines import build_docsy, build_sphinx
 from tests.operator_sources import crd, embed, obj, text, write_sources
 from tests.small_sources import write
@@ -72,3 +73,25 @@ def test_the_descriptions_are_in_view(browser: Browser, page_url: str, layout: s
     assert len(cells) >= 4
     assert min(cell["inView"] for cell in cells) >= least
     assert min(cell["inView"] / cell["width"] for cell in cells) >= share
+
+
+def test_docsy_shows_each_entry_of_a_rest_index_once(browser: Browser, tmp_path: Path):
+    write(tmp_path, {"kilns.yaml": KILNS, "content/docs/listed/guide.md": "---\ntitle: Guide\nweight: 99\n---\n"})
+    project = Project.from_sources(tmp_path / "kilns.yaml")
+    for name in ("listed", "unlisted"):
+        project.generate(output=Output(format="hugo", folder=str(tmp_path / "content/docs" / name)))
+    index = tmp_path / "content/docs/unlisted/_index.md"
+    index.write_text(index.read_text(encoding="utf-8").replace("---\n", "---\nno_list: true\n", 1), encoding="utf-8")
+    site = build_docsy(tmp_path)
+    (site / "404.html").touch()
+
+    entries = {}
+    with serving(site) as address, browser.new_context() as context:
+        context.route(lambda url: not url.startswith("http://127.0.0.1:"), lambda route: route.abort())
+        page = context.new_page()
+        for name in ("listed", "unlisted"):
+            page.goto(f"{address}docs/{name}/")
+            entries[name] = sorted(page.locator(".td-content a:visible").all_inner_texts())
+
+    assert ["Accounts", "Common definitions", "Firings", "Guide", "Kilns", "Shelves"] == entries["listed"]
+    assert ["Accounts", "Common definitions", "Firings", "Kilns", "Shelves"] == entries["unlisted"]
