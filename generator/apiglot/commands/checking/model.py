@@ -16,6 +16,7 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.kubernetes.stages.tables import format_release, load_tables
 from apiglot.model.api import Api
+from apiglot.model.import_gaps import ImportGaps, blank_zero_defaults
 from apiglot.model.jsonschema import FOLDER as SCHEMAS
 from apiglot.model.order import used_types
 from apiglot.model.overlays.baseline import FILE as BASELINE_FILE
@@ -70,6 +71,8 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     old_header = split_into_files(_omit_import_marks(add_recognized_release(project.imported)))["api"]
     if new_header == old_header:
         paths = [path for path in paths if path != index_files(project.model_texts).get("api")]
+    with_found_defaults = _list_files_with_found_defaults(project, planned.api)
+    paths = [path for path in paths if path not in with_found_defaults]
     # The schemas for editors change with Apiglot's releases, not with the sources.
     not_from_sources = (BASELINE_FILE, BACKUP_FOLDER, OVERLAYS, SCHEMAS)
     changed = [f"{folder}/{path}" for path in paths if not path.startswith(not_from_sources)]
@@ -78,6 +81,16 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     is_masked_by_edits = not unedited and BASELINE_FILE in paths
     reported = changed if is_masked_by_edits else unedited
     yield from (create_finding("source-changed", where) for where in reported)
+
+
+def _list_files_with_found_defaults(project: ProjectState, imported: Api) -> set[str]:
+    """Return the model files in which an import changes only the defaults that an earlier release dropped."""
+    sources = ImportGaps(project.imported).without_zero_defaults - ImportGaps(imported).without_zero_defaults
+    if not sources:
+        return set()
+    old, new = (split_into_files(blank_zero_defaults(api, sources)) for api in (project.imported, imported))
+    paths = index_files(project.model_texts)
+    return {path for stem, path in paths.items() if stem in old and old[stem] == new.get(stem)}
 
 
 def _omit_import_marks(api: Api) -> Api:
