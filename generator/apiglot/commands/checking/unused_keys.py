@@ -27,7 +27,11 @@ _Unused = tuple[WrittenEntry, str]
 """A key, and what is wrong with it."""
 _NEEDED = ("id", "kinds")
 """No page prints them, but they identify an operation and a kind's type."""
-_REST_KEYS = {Operation: (*REST_ONLY, "tag"), Body: ("content", "encoding"), Response: ("content",)}
+_REST_KEYS: dict[type, tuple[str, ...]] = {
+    Operation: (*REST_ONLY, "tag"),
+    Body: ("content", "encoding"),
+    Response: ("content",),
+}
 _SERVER_MEDIA_TYPES = ("application/json", "application/yaml", "application/cbor", "application/vnd.kubernetes.", "*/*")
 """Every API server produces these. Stating them lets `check` compare an operation with its source."""
 _ONLY_IN_BODIES = "only a body can be written in XML"
