@@ -17,6 +17,13 @@ def test_one_wrapped_string_among_long_ones_does_not_make_a_file_wrapped():
     assert ['msgid ""', '"Two "', '"lines."'] == Wrapping(text).format_string("msgid", "Two lines.")
 
 
+def test_a_line_break_after_a_backslash_and_an_n_does_not_make_a_file_wrapped():
+    """Weblate breaks the line there even with wrapping off. A string that `sync` then wrapped would fail `check`."""
+    text = 'msgid "A path."\nmsgstr ""\n"C:\\\\n"\n"ew"\n'
+
+    assert [f'msgid "{LONG}"'] == Wrapping(text).format_string("msgid", LONG)
+
+
 @given(TEXTS.map("".join))
 @settings(max_examples=100, deadline=None, derandomize=True)
 def test_a_wrapped_string_reads_back_unchanged(text):

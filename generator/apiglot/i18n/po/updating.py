@@ -169,7 +169,7 @@ class Wrapping:
             # A short string looks the same in both styles, and counts for neither.
             if lines != format_string(keyword, value):
                 self._lines[keyword, value] = lines
-                if len(lines) > 1:
+                if is_wrapped(match[0].encode(errors="replace"), with_header=True):
                     wrapped += 1
             elif _would_wrap(keyword, value, lines):
                 self._lines[keyword, value] = lines
