@@ -32,6 +32,11 @@ def describe(**operation):
         ),
         ({"description": "Deprecated. Use B.", "operationId": "lend"}, "Lend", "Deprecated. Use B."),
         ({"description": "**Note:** Be quick.\n\nLend it."}, "POST /loans", "Note: Be quick. Lend it."),
+        (
+            {"externalDocs": {"url": "https://example.com/", "description": "Rules"}, "operationId": "lend"},
+            "Lend",
+            "More info: Rules",
+        ),
         ({"description": "Note a loan."}, "Note a loan", ""),
         ({"description": "Deprecated tools are listed."}, "Deprecated tools are listed", ""),
         ({"operationId": "lendToolByID"}, "Lend tool by ID", ""),
@@ -170,3 +175,12 @@ def test_the_download_takes_the_text_of_a_link_from_the_message_of_the_pages(tmp
 
     assert copy["tags"][0]["externalDocs"] == {"description": "Як тримати курей", "url": "https://example.com/hens"}
     assert copy["externalDocs"]["description"] == "The handbook of the farm."
+
+
+@pytest.mark.slow
+def test_the_download_translates_a_link_with_brackets_and_a_relative_url(tmp_path):
+    create_project(tmp_path, describe() | {"externalDocs": {"url": "/rules", "description": "Rules [beta]"}})
+
+    project = translate(tmp_path, {"More info: [Rules [beta]](/rules)": "Див. [Правила [бета]](/rules)"})
+
+    assert read_copy(project, "uk")["externalDocs"]["description"] == "Правила [бета]"

@@ -28,8 +28,8 @@ _WORD_BREAK = re.compile(r"[\W_]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]
 """The gap between the words of `list_pets`, `listPets` or `HTTPProxy`. `IDs` stays one word."""
 _DIGEST = re.compile(r"[0-9a-fA-F-]{16,}|[\d\W_]*")
 """An ID without words, as some generators write it: `3f2a9c0d1b7e4a65`, `42`."""
-_NOTICE = re.compile(r"\W*(?:caution|deprecated|important|note|warning)\s*(?:[:.!]|\Z)", re.IGNORECASE)
-"""The start of a sentence that does not say what an operation does, such as `Deprecated: use v2.`"""
+_NOTICE = re.compile(r"\W*(?:caution|deprecated|important|more info|note|warning)\s*(?:[:.!]|\Z)", re.IGNORECASE)
+"""The start of a sentence that does not say what an operation does: `Deprecated: use v2.`, or its `externalDocs`."""
 
 
 class OperationTitle(NamedTuple):

@@ -33,7 +33,6 @@ from apiglot.sources.schemas.keywords import read_external_docs
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.description import parse_description
-from apiglot.text.inline import parse_spans
 from apiglot.text.lines import normalize_text
 from apiglot.text.stand_ins import restore_signs
 from apiglot.text.translated.escaping import escape_markup
@@ -143,10 +142,11 @@ class SourceTranslation:
         sentence = read_external_docs({"url": url, "description": prose.source_text})
         for text in iter_texts(parse_description(copy_syntax(prose.source_text, sentence)).blocks):
             translation = self._translations.lookup(text)
-            # A translator can change the URL, so it does not identify the link.
-            titles = [span.text for span in parse_spans(translation.text) if span.href and not span.is_bare_url]
-            if translation.origin and len(titles) == 1:
-                return replace(translation, text=restore_signs(titles[0]))
+            # The URL can be relative, which is no link for `parse_spans`, and a translator can change it.
+            before_url, *urls = translation.text.split("](")
+            _, _, title = before_url.partition("[")
+            if translation.origin and title and len(urls) == 1:
+                return replace(translation, text=restore_signs(title))
         return None
 
     def _declare_tags(self, document: ProseDocument, tags: list[dict[str, str]]) -> None:
