@@ -268,14 +268,18 @@ def test_a_language_is_offered_once_enough_of_it_is_translated(imported: Path, a
     settings = imported / "apiglot.yml"
     text = settings.read_text(encoding="utf-8")
     settings.write_text(text.replace("[en, uk]", "[en, {code: uk, offered_from: 50}]"), encoding="utf-8")
-    assert 0 == apiglot("build", "--project", imported).exit_code
+    result = apiglot("build", "--strict", "--project", imported)
+    assert 0 == result.exit_code
+    assert "uk is below its `min_coverage`" in result.output
     home = imported / "site/en/index.html"
     assert (imported / "site/uk/index.html").is_file()
     assert 'hreflang="uk"' not in home.read_text(encoding="utf-8")
     assert 'hreflang="uk"' not in (imported / "site/index.html").read_text(encoding="utf-8")
 
     translate_everything(imported)
-    assert 0 == apiglot("build", "--project", imported).exit_code
+    result = apiglot("build", "--project", imported)
+    assert 0 == result.exit_code
+    assert "min_coverage" not in result.output
     assert 'hreflang="uk"' in home.read_text(encoding="utf-8")
     assert 'hreflang="uk"' in (imported / "site/index.html").read_text(encoding="utf-8")
 

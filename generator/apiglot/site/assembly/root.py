@@ -49,7 +49,11 @@ def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tu
     if locales:
         for url in site.root_redirects:
             _write_root_redirect(staged, url, locales[0], site)
-    return write_sitemaps(staged, locales, site, hidden)
+    notices = tuple(
+        f"{locale} is below its `min_coverage`, so visitors are not offered it; see `apiglot stats --locale {locale}`"
+        for locale in sorted(hidden)
+    )
+    return notices + write_sitemaps(staged, locales, site, hidden)
 
 
 def _write_locale_redirects(folder: Path, built: BuiltLocale, site: Site) -> None:
