@@ -75,7 +75,7 @@ def init(
             run.info(line)
         change_folder = "" if folder.resolve() == Path.cwd() else f"cd {shlex.quote(str(folder))} && "
         if not sources:
-            step = f"list `sources` in apiglot.yml or write files in model/, then {change_folder}apiglot sync"
+            step = f"write files in model/ or list `sources` in apiglot.yml, then {change_folder}apiglot sync"
             run.info(f"next: {step}")
         elif no_site:
             run.info(f"next: list an export under `outputs` in {folder / 'apiglot.yml'}, or add the plugin to a site")
