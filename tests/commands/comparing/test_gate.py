@@ -6,6 +6,7 @@ import shutil
 import pytest
 
 from tests.commands.conftest import git
+from tests.rest.pages import OK, describe_api
 from tests.sources.build import crd_data
 
 
@@ -102,6 +103,29 @@ def test_a_manual_edit_passes_but_does_not_hide_a_changed_source(top, apiglot):
 
     write_crd(top / "crds/widget.json", "size")
 
+    assert (1, ["source-changed"]) == check(apiglot)
+
+
+def write_rest_api(path, **defaults):
+    fields = {name: {"type": "boolean", "description": f"Whether it is {name}."} for name in ("glazed", "fired")}
+    for name, default in defaults.items():
+        fields[name]["default"] = default
+    pot = {"type": "object", "required": list(fields), "properties": fields}
+    path.write_text(json.dumps(describe_api({"/pots": {"get": {"responses": OK}}}, {"Pot": pot})), encoding="utf-8")
+
+
+@pytest.mark.parametrize("edited", ["nothing", "glazed", "fired"])
+def test_a_default_that_an_earlier_release_dropped_is_no_changed_source(top, apiglot, edited):
+    write_rest_api(top / "pots.json")
+    apiglot("import", "../pots.json")
+    header, model = top / "api/model/api.yaml", top / "api/model/definitions/pot.yaml"
+    header.write_text(header.read_text().replace("  keeps_zero_defaults: true\n", ""))
+    model.write_text(model.read_text().replace(f"it is {edited}", f"it was {edited}"))
+
+    write_rest_api(top / "pots.json", glazed=False)
+    assert (0, []) == check(apiglot)
+
+    write_rest_api(top / "pots.json", glazed=True)
     assert (1, ["source-changed"]) == check(apiglot)
 
 

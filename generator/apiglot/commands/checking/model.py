@@ -9,14 +9,13 @@ from difflib import get_close_matches
 from msgspec.structs import replace
 
 from apiglot.commands.checking.drift import report_drift
+from apiglot.commands.checking.found_defaults import iter_files_with_found_defaults, omit_import_marks
 from apiglot.commands.checking.handwritten import check_handwritten_files
 from apiglot.commands.importing.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
 from apiglot.commands.importing.tracking import iter_unchecked_whole_sources, list_missing_sources, list_tracked_sources
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.kubernetes.stages.tables import format_release, load_tables
-from apiglot.model.api import Api
-from apiglot.model.import_gaps import ImportGaps, blank_zero_defaults
 from apiglot.model.jsonschema import FOLDER as SCHEMAS
 from apiglot.model.order import used_types
 from apiglot.model.overlays.baseline import FILE as BASELINE_FILE
@@ -67,11 +66,11 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     paths = [file.path for file in (*plan.added, *plan.changed)]
     paths += plan.removed
     # Earlier releases did not store the Kubernetes release. That is no change if the model's fields tell it.
-    new_header = split_into_files(_omit_import_marks(planned.api))["api"]
-    old_header = split_into_files(_omit_import_marks(add_recognized_release(project.imported)))["api"]
+    new_header = split_into_files(omit_import_marks(planned.api))["api"]
+    old_header = split_into_files(omit_import_marks(add_recognized_release(project.imported)))["api"]
     if new_header == old_header:
         paths = [path for path in paths if path != index_files(project.model_texts).get("api")]
-    with_found_defaults = _list_files_with_found_defaults(project, planned.api)
+    with_found_defaults = set(iter_files_with_found_defaults(project, planned.api, planned.files.get(BASELINE_FILE)))
     paths = [path for path in paths if path not in with_found_defaults]
     # The schemas for editors change with Apiglot's releases, not with the sources.
     not_from_sources = (BASELINE_FILE, BACKUP_FOLDER, OVERLAYS, SCHEMAS)
@@ -81,21 +80,6 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     is_masked_by_edits = not unedited and BASELINE_FILE in paths
     reported = changed if is_masked_by_edits else unedited
     yield from (create_finding("source-changed", where) for where in reported)
-
-
-def _list_files_with_found_defaults(project: ProjectState, imported: Api) -> set[str]:
-    """Return the model files in which an import changes only the defaults that an earlier release dropped."""
-    sources = ImportGaps(project.imported).without_zero_defaults - ImportGaps(imported).without_zero_defaults
-    if not sources:
-        return set()
-    old, new = (split_into_files(blank_zero_defaults(api, sources)) for api in (project.imported, imported))
-    paths = index_files(project.model_texts)
-    return {path for stem, path in paths.items() if stem in old and old[stem] == new.get(stem)}
-
-
-def _omit_import_marks(api: Api) -> Api:
-    """Return a model without `keeps_zero_defaults`, which depends on the release that imported, not on the source."""
-    return replace(api, sources=tuple(replace(source, keeps_zero_defaults=False) for source in api.sources))
 
 
 def _check_types(project: ProjectState) -> Iterator[Finding]:
