@@ -18,6 +18,8 @@ from apiglot.record import Record
 
 _REVIEW_GROUPS = ("authentication.k8s.io", "authorization.k8s.io")
 """Their kinds cannot be listed, so kinds.yaml lacks them."""
+_UNLISTED_KINDS = ("Binding", "autoscaling/Scale", "policy/Eviction")
+"""The other built-in kinds that cannot be listed."""
 
 
 class KnownKind(Record, frozen=True, kw_only=True):
@@ -37,7 +39,8 @@ def is_custom_resource(resource: Resource) -> bool:
     """
     if resource.source or resource.storage is not None:
         return resource.storage is not None
-    is_known = f"{resource.group}/{resource.kind}".lstrip("/") in _load_kinds() or resource.group in _REVIEW_GROUPS
+    key = f"{resource.group}/{resource.kind}".lstrip("/")
+    is_known = key in _load_kinds() or key in _UNLISTED_KINDS or resource.group in _REVIEW_GROUPS
     return not (is_known or is_built_in(resource.definitions[0].name))
 
 

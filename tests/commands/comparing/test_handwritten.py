@@ -11,6 +11,7 @@ import pytest
 import yaml
 from apiglot.changes.diff import find_changes
 from apiglot.commands.checking.model import check_sources
+from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.model.overlays.overlay import apply_overlays
 from apiglot.model.storage.files import format_file, load_model, split_into_files
 from apiglot.project import Project
@@ -186,6 +187,18 @@ def test_an_operation_that_was_taken_over_may_name_the_schemes_of_its_document(t
     assert [] == check_behind(tmp_path, written, document)
 
 
+@pytest.mark.parametrize(
+    ("written", "severity"), [("https://shop.example", "warning"), ("http://localhost:9000", "error")]
+)
+def test_a_source_that_names_only_localhost_does_not_remove_a_public_server(tmp_path, written, severity):
+    document = build_document(["hall"])
+    files = write_by_hand(document | {"servers": [{"url": written}]})
+
+    findings = check_behind(tmp_path, files, document | {"servers": [{"url": "http://localhost:8000"}]})
+
+    assert [severity] == [finding.severity for finding in findings if "was removed" in finding.advice]
+
+
 def test_the_schemes_of_a_model_count_before_its_overlays_are_applied():
     base, revision = (load_model(write_by_hand(document)) for document in plant("security scheme"))
 
@@ -231,18 +244,24 @@ def test_only_a_built_in_kind_can_have_had_an_unpublished_enum(group, kind, rule
     assert [rule] == [change.rule for change in find_changes(load([]), load(["E14"]), search=False)]
 
 
-@pytest.mark.parametrize("source", ["crds/both.yaml", "crds"])
+def test_a_built_in_kind_that_cannot_be_listed_is_no_custom_resource():
+    text = LAMP.replace("group: light.example.com\n", "").replace("Lamp", "Binding")
+
+    assert not is_custom_resource(load_model({"core/binding-v1.yaml": text}).resources[0])
+
+
+@pytest.mark.parametrize("source", ["crds/both.yaml", "crds", "crds/both.yaml --source lamps", "crds --source lamps"])
 def test_a_selection_is_not_compared_only_if_its_document_changed(tmp_path, source):
     lamp = yaml.safe_dump(build_crd(["hall"]))
     both = f"{lamp}---\n{lamp.replace('snapshot.storage.k8s.io', 'example.com')}"
     write(tmp_path, {"crds/both.yaml": both, "site/apiglot.yml": "locales: [en]\n"})
     site = tmp_path / "site"
-    run(site, f"import ../{source} --only example.com")
     git(tmp_path, "init", "-q")
+    run(site, f"import ../{source} --only example.com")
     git(tmp_path, "add", ".")
     git(tmp_path, "commit", "-qm", "Import one kind")
 
-    write(tmp_path, {"README.md": "Another file."})
+    write(tmp_path, {"crds/README.md": "No part of the source.", "other.yaml": "{}"})
     assert "Not compared" not in run(site, "diff HEAD --api-only")
     write(tmp_path, {"crds/both.yaml": both.replace("socket", "plug")})
     assert "`--only` is not tracked" in run(site, "diff HEAD --api-only")
@@ -250,6 +269,22 @@ def test_a_selection_is_not_compared_only_if_its_document_changed(tmp_path, sour
     git(tmp_path, "commit", "--allow-empty", "-qm", "Change nothing")
     assert "Not compared" in run(site, "diff HEAD~2 HEAD~1 --api-only")
     assert "Not compared" not in run(site, "diff HEAD~1 --api-only")
+
+
+def test_a_named_selection_follows_its_latest_document(tmp_path):
+    lamp = yaml.safe_dump(build_crd(["hall"]))
+    both = f"{lamp}---\n{lamp.replace('snapshot.storage.k8s.io', 'example.com')}"
+    write(tmp_path, {"old.yaml": both, "new.yaml": both, "apiglot.yml": "locales: [en]\n"})
+    for name in ("old.yaml", "new.yaml"):
+        run(tmp_path, f"import {name} --source lamps --only example.com")
+    git(tmp_path, "init", "-q")
+    git(tmp_path, "add", ".")
+    git(tmp_path, "commit", "-qm", "Import one kind")
+
+    (tmp_path / "old.yaml").unlink()
+    assert "Not compared" not in run(tmp_path, "diff HEAD --api-only")
+    run(tmp_path, "import new.yaml --source lamps")
+    assert json.loads((tmp_path / "model/.sources.json").read_text())["format"] == 1
 
 
 def test_what_an_import_of_format_1_lacks_is_reported_as_not_compared(tmp_path):

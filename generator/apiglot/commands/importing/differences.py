@@ -25,12 +25,13 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
-from apiglot.model.api import Api, CommonDefinition, Page, Parameter, Resource, Source
+from apiglot.model.api import Api, CommonDefinition, Operation, Page, Parameter, Resource, Source
 from apiglot.model.handwritten import match_types, rename_types
 from apiglot.model.merging import MergedModel
 from apiglot.model.paths import Stems
 from apiglot.model.storage.comments import index_entries
 from apiglot.model.storage.files import OPERATION_SETS, index_files
+from apiglot.model.views.servers import is_loopback
 from apiglot.output import format_count, format_list, sanitize_line
 from apiglot.sources import Selector
 from apiglot.workspace.state import ProjectState
@@ -137,6 +138,7 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
     written_operations = tuple(
         operation for operation in handwritten.standalone_operations if operation.request in compared_requests
     )
+    operations = _drop_local_servers(operations, written_operations)
 
     # An author need not say which version is stored. Both sides of a CRD still have to count as a custom resource.
     without_storage = {page.gvk for page in handwritten.resources if page.storage is None}
@@ -168,6 +170,16 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
     written = replace(written, sources=documents, own_source=_find_own_source(model))
     source = replace(source, sources=documents)
     return _add_rest_users(written, imported), _add_rest_users(source, imported)
+
+
+def _drop_local_servers(operations: tuple[Operation, ...], written: tuple[Operation, ...]) -> tuple[Operation, ...]:
+    """A generated document often names only `localhost`, which says nothing about the public server of an author."""
+    public = {operation.request for operation in written if not all(map(is_loopback, operation.servers))}
+    result = []
+    for operation in operations:
+        says_nothing = operation.request in public and all(map(is_loopback, operation.servers))
+        result.append(replace(operation, servers=()) if says_nothing else operation)
+    return tuple(result)
 
 
 def _find_own_source(model: Api) -> Source:

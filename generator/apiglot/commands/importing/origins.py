@@ -23,8 +23,8 @@ from apiglot.workspace.source_files import STDIN
 from apiglot.workspace.state import ProjectState
 
 FILE = ".sources.json"
-FORMAT = 2
-"""Format 2 adds `shadowed`. A file without that key is still written as format 1."""
+FORMAT = 3
+"""Format 2 adds `shadowed`, and format 3 `selected_from`. A file is written in the lowest format that has its keys."""
 _ABOUT = "Written by `apiglot import` to recognize its sources. Commit this file, but do not edit it."
 
 
@@ -39,6 +39,8 @@ class LastImport(Record, frozen=True, kw_only=True):
     """Where to read the whole source again, relative to the project. Only paths in the repository are recorded."""
     shadowed: tuple[str, ...] = ()
     """The hand-written kinds and operations that the source has too, or had until it removed them."""
+    selected_from: tuple[str, ...] = ()
+    """The paths in the repository of which `--only` selected a part, for a named source, which has no `location`."""
 
 
 class _OriginsFile(Record, frozen=True, kw_only=True):
@@ -70,14 +72,19 @@ def read_origins(project: ProjectState) -> dict[str, LastImport]:
         raise ModelError(message, where=where) from None
 
 
-def format_origins(
+def format_origins(  # noqa: PLR0913 - the record has a key for each
     origins: Mapping[str, LastImport],
     documents: Sequence[InputFile],
     result: ImportResult,
     api: Api,
     paths: Mapping[str, tuple[str, ...]],
+    *,
+    selections: Mapping[str, tuple[str, ...]],
 ) -> str:
-    """Return the file's content after an import that gave the model `api` and changed the `paths` of some sources."""
+    """Return the file's content after an import that gave the model `api` and changed the `paths` of some sources.
+
+    `selections` has the paths of the sources that were imported with `--only`.
+    """
     updated = dict(origins)
     for name in {document.source for document in documents}:
         members = [document for document in documents if document.source == name]
@@ -91,15 +98,23 @@ def format_origins(
         if is_read_again:
             location = previous.location
             files = files or previous.files
-        updated[name] = replace(previous, location=location, files=files)
+        is_tracked = paths.get(name, previous.paths)
+        selected_from = () if location or is_tracked else selections.get(name, ())
+        updated[name] = replace(previous, location=location, files=files, selected_from=selected_from)
     for name in paths.keys() & updated.keys():
         updated[name] = replace(updated[name], paths=paths[name])
     in_model = {source.name for source in api.sources}
     # A source of which everything is hand-written may not be in the model.
     sources = {name: origin for name, origin in updated.items() if name in in_model or origin.shadowed}
-    number = FORMAT if any(origin.shadowed for origin in sources.values()) else 1
+    number = max(map(_find_lowest_format, sources.values()), default=1)
     encoded = msgspec.json.encode(_OriginsFile(about=_ABOUT, format=number, sources=sources), order="sorted")
     return msgspec.json.format(encoded, indent=1).decode() + "\n"
+
+
+def _find_lowest_format(origin: LastImport) -> int:
+    if origin.selected_from:
+        return 3
+    return 2 if origin.shadowed else 1
 
 
 def _checksum(location: str) -> str:

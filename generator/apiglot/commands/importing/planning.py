@@ -312,7 +312,9 @@ def _supplies_nothing(merged: MergedModel, current: Api) -> bool:
 def _plan_origins(project: ProjectState, request: ImportRequest, sources: _Sources, api: Api) -> tuple[File, ...]:
     """Return the record of origins if it changes. It is no change of the model, so `import --check` ignores it."""
     tracked = _choose_tracked_paths(project, request, sources.documents, sources.result)
-    content = origins.format_origins(sources.known, sources.documents, sources.result, api, tracked).encode()
+    selections = tracking.find_trackable_paths(project, request.sources, sources.documents) if request.only else {}
+    text = origins.format_origins(sources.known, sources.documents, sources.result, api, tracked, selections=selections)
+    content = text.encode()
     if is_same_json(project.model_files.get(origins.FILE, b""), content):
         return ()
     return (File(path=origins.FILE, content=content),)

@@ -55,7 +55,7 @@ def add_scheme(url: str) -> str:
     """Complete a URL that starts with `//`: with HTTP for the reader's own machine, and otherwise with HTTPS."""
     if not url.startswith("//"):
         return url
-    return f"http:{url}" if _is_loopback(url) else f"https:{url}"
+    return f"http:{url}" if is_loopback(url) else f"https:{url}"
 
 
 def order_urls(urls: Iterable[str]) -> tuple[str, ...]:
@@ -104,7 +104,8 @@ def _strip_scheme(url: str) -> str:
     return url.removeprefix("https:").removeprefix("http:").rstrip("/")
 
 
-def _is_loopback(url: str) -> bool:
+def is_loopback(url: str) -> bool:
+    """Return whether a URL names the machine on which it is opened."""
     try:
         host = urlsplit(url).hostname or ""
         if host.rpartition(".")[2] == "localhost":

@@ -28,6 +28,7 @@ from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.model.api import Omission
+from apiglot.workspace.source_files import SUFFIXES
 from apiglot.workspace.state import ProjectState
 
 _CHANGED = "source-changed"
@@ -82,10 +83,15 @@ def add_changed_snapshots(revision: Side, base: Side, project: ProjectState) -> 
 
     new_tree = revision.inputs.tree if revision.inputs else None
     files = old_tree.revision.list_changed_files(new_tree.revision if isinstance(new_tree, CommitTree) else None)
-    # A source can be a folder. The project has only a checksum of its path.
-    paths = {path for file in map(PurePosixPath, files) for path in (file, *file.parents)}
+    paths: set[PurePosixPath] = set()
+    for file in map(PurePosixPath, files):
+        paths.add(file)
+        if file.suffix.lower() in SUFFIXES:  # Such a file is also part of a source that is a folder.
+            paths.update(file.parents)
     root = project.root.resolve()
-    changed = {find_source_at(relative_path(old_tree.working.top / path, root), origins) for path in paths}
+    locations = {relative_path(old_tree.working.top / path, root) for path in paths}
+    changed = {find_source_at(location, origins) for location in locations}
+    changed.update(name for name, origin in origins.items() if locations.intersection(origin.selected_from))
     explanation = "it changed, and a selection with `--only` is not tracked; import it again, unless you just have"
     omissions = (
         Omission(reason=_UNCHECKED, what=f"changes to {name} since its import", explanation=explanation)
