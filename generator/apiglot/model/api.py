@@ -772,17 +772,18 @@ class Api(Record, frozen=True, kw_only=True):
     @property
     def may_have_first_import(self) -> bool:
         """Whether some REST operations may be from an import of format 1, which did not record their source."""
-        return bool(self.list_first_sources())
+        has_unattributed = any(operation.is_rest and not operation.source for operation in self.standalone_operations)
+        return has_unattributed and bool(self.list_first_sources())
 
     def list_first_sources(self) -> list[str]:
-        """Return the names of the documents from which an import of format 1 may have taken the REST operations.
+        """Return the names of the documents from which an import of format 1 may have taken the operations.
 
         Those operations have no source, like hand-written ones. But no operation names their document, of which only
         the title and version were stored, and nothing describes them as a hand-written API.
         """
         operations = self.standalone_operations
         is_described = self.own_source or any(not source.name and source.tags for source in self.sources)
-        if is_described or not any(operation.is_rest and not operation.source for operation in operations):
+        if is_described or all(operation.source for operation in operations):
             return []
         named = {"", *(operation.source for operation in operations)}
         documents = (source for source in self.sources if source.format != "crd" and source.name not in named)

@@ -35,7 +35,9 @@ class ImportGaps:
         first_sources = api.list_first_sources()
         self._has_first_import = bool(first_sources)
         self._by_source = {source.name: _list_gaps(source, api) for source in api.sources if source.name}
-        self._by_source |= dict.fromkeys(first_sources, _OF_FIRST_IMPORT)
+        self._has_first_rest_import = api.may_have_first_import
+        if self._has_first_rest_import:
+            self._by_source |= dict.fromkeys(first_sources, _OF_FIRST_IMPORT)
         with_kinds = {resource.source for resource in api.resources}
         documents = (source for source in api.sources if source.name and source.format != "crd")
         unmarked = {source.name for source in documents if not source.keeps_zero_defaults}
@@ -57,13 +59,15 @@ class ImportGaps:
 
     def list_unrecorded(self, other: Api) -> Iterator[Omission]:
         """Yield the gaps that limit a comparison with another model, and that no source lists in `left_out`."""
-        if self._has_first_import:
+        rest_requests = (operation.request for operation in other.standalone_operations if operation.is_rest)
+        gaps = {gap for request in rest_requests for gap in self._of_requests.get(request, ())}
+        # Release 0.1.0 stored no tags, so only the other side can show that its operations are REST.
+        if self._has_first_rest_import or REQUEST_DETAILS in gaps:
             explanation = (
                 "not stored by the Apiglot release that imported this model; run `apiglot sync` with its sources"
             )
             yield Omission(reason="old-import", what=REQUEST_DETAILS, explanation=explanation)
-        rest_requests = (operation.request for operation in other.standalone_operations if operation.is_rest)
-        if any(REST_ATTRIBUTES in self._of_requests.get(request, ()) for request in rest_requests):
+        if REST_ATTRIBUTES in gaps:
             explanation = "not stored for the operations that this import took for those of Kubernetes"
             yield Omission(reason="old-import", what=REST_ATTRIBUTES, explanation=explanation)
         if self.without_zero_defaults:

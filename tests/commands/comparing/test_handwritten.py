@@ -287,9 +287,10 @@ def test_a_named_selection_follows_its_latest_document(tmp_path):
     assert json.loads((tmp_path / "model/.sources.json").read_text())["format"] == 1
 
 
-def test_what_an_import_of_format_1_lacks_is_reported_as_not_compared(tmp_path):
+@pytest.mark.parametrize("tag", ["tag: Boxes, ", ""], ids=["with tags", "as 0.1.0 wrote it"])
+def test_what_an_import_of_format_1_lacks_is_reported_as_not_compared(tmp_path, tag):
     header = "format: 1\nsources: [{name: api.json, format: openapi-v3, title: Shop}]"
-    operation = "{id: hall, tag: Boxes, method: POST, path: /hall, responses: [{code: '204'}]}"
+    operation = f"{{id: hall, {tag}method: POST, path: /hall, responses: [{{code: '204'}}]}}"
     document = build_document(["hall"])
     document["paths"]["/hall"]["post"] = {"tags": ["Boxes"], "security": [{"key": []}], "responses": {"204": {}}}
     old = {"old/api.yaml": header, "old/discovery.yaml": f"operations: [{operation}]"}
