@@ -37,6 +37,7 @@ DESCRIBED = ON_LIST | {"x-enumDescriptions": {"x": "The first."}}
     [
         (ON_LIST, ON_ITEMS),
         (DESCRIBED, ON_ITEMS),
+        (ON_ITEMS, ON_ITEMS | {"enum": ["x", "y"]}),
         (ON_LIST, DESCRIBED),
         (ON_LIST, list_of(enum=["x", "y", None], nullable=True)),
     ],

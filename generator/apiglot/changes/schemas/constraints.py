@@ -27,7 +27,8 @@ def align_list_enums(base: Any, revision: Any, location: Location) -> tuple[Any,
     """Return two values' keywords with the enum on the items, if one REST list has it there and the other on itself."""
 
     def is_moved(source: Keywords, target: Keywords) -> bool:
-        is_on_list = source.enum and not (source.items and source.items.enum)
+        item_enum = source.items.enum if source.items else ()
+        is_on_list = source.enum and item_enum in ((), source.enum)  # Some documents repeat it in both places.
         return bool(is_on_list and not target.enum and target.items and target.items.enum)
 
     if not (location.is_rest and (is_moved(base, revision) or is_moved(revision, base))):
