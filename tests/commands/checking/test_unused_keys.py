@@ -132,6 +132,7 @@ WITHOUT_EFFECT = {
     "OperationTemplate.method": "The action implies it, and any other method is refused.",
     "Facts.any_of": "It needs alternatives that a value can match together.",
     "Encoding.allow_reserved": "It needs an example with a reserved character.",
+    "Parameter.allow_reserved": "Without an example, only the OpenAPI document shows it.",
 }
 """The keys that need no effect on these models, by `key` or `Record.key`."""
 
@@ -356,3 +357,12 @@ def test_a_zero_default_of_a_hand_written_rest_type_is_no_zero_value_of_go(tmp_p
     pages = render(open_project(tmp_path, files | {"definitions/box.yaml": box}))
 
     assert "default: `false`" in pages
+
+
+def test_a_key_that_only_the_openapi_document_shows_is_used(tmp_path):
+    files = {
+        "discovery.yaml": "operations: [{tag: Files, method: GET, path: /files, parameters: [path]}]",
+        "parameters.yaml": "parameters: [{key: path, name: path, in: query, type: string, allow_reserved: true}]",
+    }
+
+    assert "key-unused" not in {check for check, _ in list_warnings(open_project(tmp_path, files))}

@@ -97,6 +97,8 @@ def _explain(key: str, record: Record) -> str:
         return ""  # `_explain_unused_in_kind` looks at the value.
     if isinstance(record, Parameter) and key == "xml":
         return _ONLY_IN_BODIES
+    if isinstance(record, Parameter) and key == "allow_reserved" and record.location == "query":
+        return ""  # The OpenAPI document states it, even if no sample shows it.
     if isinstance(record, MediaType) and key == "facts" and not record.type:
         return "it needs `type`"
     return explain_unused(key, record)
