@@ -1,6 +1,8 @@
 """Weblate and the CI workflow take turns writing the same PO files."""
 
+import re
 import secrets
+import subprocess
 from contextlib import closing
 from http.client import HTTPConnection
 from urllib.parse import urlsplit
@@ -228,3 +230,22 @@ def test_the_exported_glossary_has_usable_entries(weblate):
     units = weblate("GET", f"translations/{SLUG}/terms/uk/units/?q=source:=node")["results"]
 
     assert ["вузол"] in [unit["target"] for unit in units]
+
+
+def test_the_default_wrapping_fails_check_until_its_advice_is_followed(weblate, project):
+    weblate("PATCH", COMPONENT, file_format_params={"po_line_wrap": 77})
+    translate(weblate, "uk", TEXTS["watts"], "Потужність.")
+    synchronize(weblate, project)
+    run_workflow(project)
+
+    report = run(project, "check", code=1)
+
+    assert "error catalog-wrapped (1)" in report
+    weblate("PATCH", COMPONENT, file_format_params={"po_line_wrap": 65535})
+    subprocess.run(re.search("`(msgcat .*)`", report)[1].split(), cwd=project, check=True)
+    run_workflow(project)
+    synchronize(weblate, project)
+    translate(weblate, "uk", TEXTS["watts"], "Потужність лампочки, " * 5 + "\nу ватах.")
+    synchronize(weblate, project)
+    run_workflow(project)
+    assert "catalog-wrapped" not in run(project, "check")
