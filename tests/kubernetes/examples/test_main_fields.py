@@ -37,6 +37,7 @@ def test_a_minor_field_appears_only_if_there_is_no_other(minor):
     [
         field("suspend", "boolean", default=Json(value=False)),
         field("enableInsecureTLS", "boolean"),
+        field("mode", default=Json("Anonymous")),
         field("hostNetwork", "boolean"),
         field("enableReaper", "boolean", description="Deletes the volumes."),
         field("force_drop_db"),

@@ -33,7 +33,7 @@ _MINOR_WORDS = frozenset(
 )
 """Words of the tuning and pod settings that many kinds have beside their own fields."""
 _RISKY_STEMS = tuple(
-    """abort absent anonymous bypass cancel clean debug delet destroy disabl drain drop dry evict force halt hibernat
+    """abort absent anonym bypass cancel clean debug delet destroy disabl drain drop dry evict force halt hibernat
     hold ignor insecure maintenance passw paus permissive plaintext privileg prun purg remov reset shutdown skip stop
     suspen unauth unconfined unencrypted unmanaged unsafe unsupported wipe""".split()
 )
