@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -101,6 +102,7 @@ class _SnippetReader:
         self._root = project.root
         self._docs = project.root / project.config.paths.docs
         self._files = files
+        self._other_locales = set(project.config.locale_codes) - {files.locale}
         self._options = options
         self._errors: dict[tuple[str, tuple[str, ...]], str] = {}
 
@@ -108,8 +110,7 @@ class _SnippetReader:
         """Return the problem and its fix if an include of a page fails."""
         path, _, selection = name.partition(":")
         names_section = selection[:1].isalpha()
-        # Most includes are those of generated pages, and need no further reading.
-        if not names_section and b"8<" not in self._files.contents.get(path, b"8<"):
+        if not names_section and self._is_plain_file(path):
             return None
         if self._files.will_be_removed(path):
             return _describe_missing_file(path, path)
@@ -123,6 +124,16 @@ class _SnippetReader:
         if is_download or self._files.will_be_generated(missing["path"]):
             return None
         return _describe_missing_file(missing["path"], name)
+
+    def _is_plain_file(self, path: str) -> bool:
+        """Return whether a file of a locale exists and includes nothing, as most do. Those need no extension."""
+        content = self._files.contents.get(path)
+        locale, *names = path.split("/")
+        # A translated page can include a file of the source language.
+        if locale in self._other_locales and ".." not in names:
+            with suppress(OSError, ValueError):
+                content = (self._docs / path).read_bytes()
+        return content is not None and b"8<" not in content
 
     def _list_folders(self, page: str) -> tuple[str, ...]:
         """Return the search path. The build runs in the project's folder, and looks beside the locales first."""
