@@ -80,8 +80,8 @@ class ModelState:
         """Whether the file of a shared type lacks the line `source:`. This does not parse the model."""
         if self.reads_sources_directly:
             return False
-        texts = (text for path, text in self.model_texts.items() if path.startswith("definitions/"))
-        return any("\nsource:" not in text for text in texts)
+        contents = (content for path, content in self.model_files.items() if path.startswith("definitions/"))
+        return any(b"\nsource:" not in content for content in contents)
 
     def read_source_files(self) -> tuple[InputFile, ...]:
         """Read the files that the model was imported from. Only a `Project` can; a side of a diff has none.
