@@ -61,7 +61,7 @@ def test_the_settings_show_where_the_url_of_the_repository_goes(operator):
 
     settings.write_text(settings.read_text(encoding="utf-8").replace("# repo_url:", "repo_url:"), encoding="utf-8")
 
-    assert Project.load("api").config.repo_url == "https://github.com/OWNER/REPOSITORY"
+    assert Project.load("api").config.repo_url == "https://github.com/example/lamps"
 
 
 def test_committed_pages_are_written_at_once(operator):
