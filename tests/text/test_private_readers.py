@@ -27,6 +27,7 @@ ALLOWED = {
         "writers/schemas/json_schema.py:_BLOCK_SEPARATOR",
         "writers/markdown.py:_FENCES",
         "writers/pages/plain_markdown.py:_CODE",
+        "writers/pages/plain_markdown.py:_DEFERRED_LINK",
         "writers/pages/plain_markdown.py:_FENCE",
         "writers/pages/plain_markdown.py:_SPANS",
         "writers/exports/sphinx.py:_FENCE",

@@ -85,6 +85,7 @@ SPEC = definition(
         go_type="Wattage",
         validations=(RULE,),
     ),
+    field("spout", deprecated=True, sunset="2031-06-01"),
     field("label", min_length=4, max_length=61, pattern="^kx+$", read_only=True, deprecated=True, since="2.0"),
     field(
         "lid", "g.v1.Lid", description="Keeps the steam in.", badges=BadgeOverrides(stage="alpha", feature_gate="Lids")

@@ -142,6 +142,7 @@ RESTATED = [
     "Connection.accepted",
     "Connection.bodies",
     "Connection.variable_examples",
+    "Connection.encoding_note",
     "Topic.connection",
     "Topic.variables",
     "Sample.sent",
@@ -160,8 +161,8 @@ RESTATED = [
     "TypeText.is_empty_object",
 ]
 """Attributes that repeat another attribute or page in a different form. Facts at a path have their own tests."""
-ONLY_COMPARED = ["sunset", "internal"]
-"""Schema keywords that no page shows. Only `apiglot diff` uses a sunset date, or sees an internal part."""
+ONLY_COMPARED = ["internal"]
+"""Schema keywords that no page shows. Only `apiglot diff` sees an internal part."""
 
 
 def content_attributes(node):

@@ -10,14 +10,14 @@ from tests.document.builders import api, operation, pages, parameter, resource
 from tests.writers.fixture import document_of, render, to_html
 
 
-def test_the_main_wording_is_followed_by_the_most_used_ones():
+def test_the_most_used_wording_comes_first():
     keys = {"Ash": "limit", "Elm": "limit-a", "Fir": "limit-b", "Oak": "limit-b"}
     kinds = [resource(kind, operations=(operation("list", "GET", f"/{kind}", key),)) for kind, key in keys.items()]
     parameters = tuple(parameter("limit", key, description=key) for key in sorted(set(keys.values())))
 
     (limit,) = pages(api(*kinds, parameters=parameters))[PARAMETERS].entries
 
-    assert [each.entry.anchor for each in limit.wordings] == ["limit", "limit-b", "limit-a"]
+    assert [each.entry.anchor for each in limit.wordings] == ["limit-b", "limit", "limit-a"]
 
 
 def test_the_template_of_0_8_still_shows_the_wording_of_a_single_operation():

@@ -48,6 +48,7 @@ def test_a_review_that_is_only_created_has_no_name():
         "Review",
         definition("g.v1.Review", field("metadata", "m.ObjectMeta"), field("user", required=True)),
         operations=(operation("post", "POST", "/apis/g.example.org/v1/reviews"),),
+        source="aggregated.json",
     )
 
     assert "metadata" not in yaml.safe_load(example_of(review))
