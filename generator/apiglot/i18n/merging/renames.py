@@ -13,14 +13,13 @@ from typing import NamedTuple
 from urllib.parse import unquote
 
 from apiglot.i18n.po.entries import MessageKey
+from apiglot.text.plurals import fold_plural
 
 PlacedText = tuple[str, MessageKey]
 """The path of a description, and one of its messages."""
 
 _WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+|[^\W\d_A-Za-z]+")
 """A word or a part of a name: `CSI` and `Driver` in `CSIDriver`, or `page` and `size` in `page_size`."""
-_ENDING = re.compile(r"(?<=..)(?:ies|es|[sey])$")
-"""What differs between a singular and its plural: `lamp` and `lamps`, `policy` and `policies`."""
 _MAX_CANDIDATES = 50
 """More texts than this can be alike only if they have hardly any words but names. Comparing them all is quadratic."""
 
@@ -76,6 +75,6 @@ def _collect_names(texts: Iterable[_Text]) -> frozenset[str]:
 
 
 def _split_words(text: str) -> frozenset[str]:
-    words = {_ENDING.sub("", word.lower()) for word in _WORD.findall(text)}
+    words = {fold_plural(word.lower()) for word in _WORD.findall(text)}
     # The article follows the name: "a Lamp", but "an Orb".
     return frozenset("a" if word == "an" else word for word in words)
