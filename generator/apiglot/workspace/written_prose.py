@@ -1,6 +1,6 @@
 """The OpenAPI document of a project's hand-written REST API, as a source that can be translated like any other.
 
-The document is written from the model that pages show. So it has the overlays' corrections, lacks the hidden and
+The document is written from the model that pages show. So it has the overlays' corrections, and lacks the hidden and
 internal parts. Of its texts, only the title of the API has no message for the pages.
 """
 

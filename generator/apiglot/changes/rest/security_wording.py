@@ -53,7 +53,8 @@ def _list_urls(parts: Requirement, flows: Requirement) -> list[str]:
 
 def _join_differing(urls: list[str], others: list[str]) -> str:
     """Return the URLs that `others` lacks. If there are none, as when a flow only lost a URL, return all."""
-    return ", ".join([url for url in urls if url not in others] or urls) or "no URL"
+    differing = [url for url in urls if url not in others]
+    return ", ".join(differing or urls) or "no URL"
 
 
 def _describe_alternatives(old: set[Requirement], new: set[Requirement]) -> Wording:

@@ -24,7 +24,7 @@ from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import Api, Body, Example, Keywords, Operation, Response
 from apiglot.model.paths import Stems
-from apiglot.model.rest import find_rest_pages, has_rest_content
+from apiglot.model.rest import find_rest_pages, has_rest_content, list_handwritten_operations
 from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Type
@@ -164,7 +164,7 @@ def _iter_written_schemas(api: Api, stems: Stems) -> Iterator[_WrittenValue]:
             for field in owner.fields:
                 subject, entries = f"{owner.display_name}.{field.name}", (type_entry, ("name", field.name))
                 yield _WrittenValue(subject, field.type, field, (), stems.of(page), entries)
-    operations = [operation for operation in api.standalone_operations if operation.is_rest and not operation.source]
+    operations = list_handwritten_operations(api)
     keys = {key for operation in operations for key in operation.parameters}
     for parameter in api.parameters:
         if parameter.key in keys:

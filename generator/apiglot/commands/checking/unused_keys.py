@@ -75,16 +75,15 @@ def _check_record(
     for key, entry in written.as_mapping().items():
         if not entry.value or key in _NEEDED:
             continue
-        if reason := (in_kind and _explain_unused_in_kind(key, entry, type(record))) or _explain(key, record):
+        reason_in_kind = _explain_unused_in_kind(key, entry, type(record)) if in_kind else ""
+        if reason := reason_in_kind or _explain(key, record):
             yield entry, f"has no effect: {reason}"
         elif key == "badges":
             yield from _check_badges(entry, type(record))
         elif key == "bases" and isinstance(record, Definition):
             if missing := [field.name for field in list_missing_fields(record, definitions)]:
-                yield (
-                    entry,
-                    f"adds no fields to the page; list {format_list(missing, _NAMED_FIELDS)} under `fields` too",
-                )
+                names = format_list(missing, _NAMED_FIELDS)
+                yield entry, f"adds no fields to the page; list {names} under `fields` too"
         else:
             for child_entry, child in _pair_children(entry, getattr(record, key, None)):
                 yield from _check_record(child_entry, child, definitions, in_kind=in_kind)
@@ -139,10 +138,10 @@ def _pair_children(entry: WrittenEntry, value: Any) -> Iterator[tuple[WrittenEnt
     elif isinstance(entry.value, list) and isinstance(value, tuple):
         # Reading sorts some lists, and adds implied entries.
         records = {_name_record(record): record for record in value}
-        by_short_name = {name.rpartition(".")[2]: record for name, record in records.items()}
+        if entry.pointer == "/definitions":  # A file can name a type without its package.
+            records = {name.rpartition(".")[2]: record for name, record in records.items()} | records
         for item in entry.as_items():
-            name = _read_name(item)
-            if record := records.get(name) or (by_short_name.get(name) if entry.pointer == "/definitions" else None):
+            if record := records.get(_read_name(item)):
                 yield item, record
 
 
