@@ -166,7 +166,8 @@ def _of_properties(schema: dict[str, Any], path: str) -> Iterator[Stated]:
         place = f"{anchor(path)}-{anchor(name)}"
         section = f"{path}.{name.replace(chr(92), chr(92) * 2).replace('.', chr(92) + '.')}"
         yield Stated(place, "name", name)
-        if name in required:
+        # The server fills in a default before it looks for required fields.
+        if name in required and "default" not in value:
             yield Stated(place, "required", "**required**")
         chain = list(_chain(value))
         for inner in chain:
