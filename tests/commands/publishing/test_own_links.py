@@ -305,7 +305,7 @@ def test_an_embedded_reference_shows_the_link_as_text(shop: Path):
     build(load_config(str(folder / "host/mkdocs.yml")))
 
     html = (folder / "host/site/index.html").read_text(encoding="utf-8")
-    assert "See the kind's guide (<code>guides/paging.md</code>)" in html
+    assert "See the kind's guide (<code>guides/paging.html</code>)" in html
     assert "data-page" not in html
 
 

@@ -1,5 +1,6 @@
 """Translators only save PO files, pull requests run the generated workflow, and nobody runs a command after a merge."""
 
+import os
 import re
 import shutil
 import subprocess
@@ -340,7 +341,7 @@ def test_a_correction_that_stays_fuzzy_gets_a_comment(team):
     assert NO_NEWS not in comment
 
 
-def test_the_recipes_for_github_pages_and_gitlab_check_a_merge(team):
+def test_the_recipes_for_github_pages_and_gitlab_check_a_merge(team, tmp_path, monkeypatch):
     guides = Path(__file__).parents[3] / "docs/en/guides"
     recipes = re.findall(
         r"```yaml.*\n([^`]*)```", "".join(path.read_text() for path in sorted(guides.glob("[cp]*.md")))
@@ -354,6 +355,7 @@ def test_the_recipes_for_github_pages_and_gitlab_check_a_merge(team):
     team.reword(FUSE, NO_FUSE)
     team.git("merge --no-edit late")
 
+    monkeypatch.setenv("PATH", str(tmp_path / "bin"), prepend=os.pathsep)
     _install, *script = gitlab["script"]
     result = subprocess.run(
         ["sh", "-ec", "\n".join(script)], cwd=team.project, capture_output=True, text=True, check=False
