@@ -170,8 +170,7 @@ def test_a_translated_document_goes_through_the_catalogs(run):
     assert "parent" not in harvest.output
     assert yaml.safe_load(translated) == yaml.safe_load(Path("out/uk.yaml").read_text(encoding="utf-8"))
     pages = "".join(file.read_text(encoding="utf-8") for file in Path("md").rglob("*.md"))
-    # Only a site has groups of tags.
-    assert ["Pottery studio"] == [english for english, ukrainian in WORDS.items() if ukrainian not in pages]
+    assert [] == [english for english, ukrainian in WORDS.items() if ukrainian not in pages]
     messages = [entry for file in Path("locales").glob("*.pot") for entry in polib.pofile(str(file))]
     assert not [entry for entry in messages if entry.msgid in WORDS and "document." in str(entry.occurrences)]
 

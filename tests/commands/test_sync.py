@@ -106,13 +106,13 @@ def test_a_recorded_release_adds_only_since_to_a_short_file(start):
 @pytest.mark.parametrize(
     ("old", "new", "warning"),
     [
-        ("PUT", "PTU", "17: unknown method 'PTU'; did you mean PUT?"),
-        ("PUT", "put", "17: unknown method 'put'; did you mean PUT?"),
-        ("PUT", "PUT\n  action: update", "18: unknown action 'update'; did you mean put?"),
-        ("PUT", "POST\n  action: put", "17: the method POST contradicts the action 'put'"),
-        ("{isbn}", "{isnb}", "18: {isnb} in the path is not a parameter of this operation; did you mean {isbn}?"),
-        ("[isbn]", "[]", "18: {isbn} in the path is not a parameter of this operation; add one"),
-        ("/{isbn}", "", "19: the path has no {isbn}"),
+        ("PUT", "PTU", "21: unknown method 'PTU'; did you mean PUT?"),
+        ("PUT", "put", "21: unknown method 'put'; did you mean PUT?"),
+        ("PUT", "PUT\n  action: update", "22: unknown action 'update'; did you mean put?"),
+        ("PUT", "POST\n  action: put", "21: the method POST contradicts the action 'put'"),
+        ("{isbn}", "{isnb}", "22: {isnb} in the path is not a parameter of this operation; did you mean {isbn}?"),
+        ("[isbn]", "[]", "22: {isbn} in the path is not a parameter of this operation; add one"),
+        ("/{isbn}", "", "23: the path has no {isbn}"),
     ],
 )
 def test_a_mistake_in_a_listed_operation_is_a_warning(start, old, new, warning):

@@ -7,6 +7,7 @@ import shutil
 
 import polib
 import pytest
+from apiglot.model.views.corrections import correct_paragraph
 
 from tests.compat.freeze import CORRECTED, HERE, SHARED
 from tests.compat.test_releases import run
@@ -41,7 +42,7 @@ def test_reviewed_copies_of_built_in_translations_stay_as_they_were_approved(upg
 
 @pytest.mark.slow
 def test_unedited_copies_stay_drafts(upgraded):
-    copies = {entry.msgid for entry in polib.pofile(str(FROZEN / COMMON)).fuzzy_entries()}
+    copies = {correct_paragraph(entry.msgid) for entry in polib.pofile(str(FROZEN / COMMON)).fuzzy_entries()}
 
     assert copies
     assert copies == {entry.msgid for entry in polib.pofile(str(upgraded / COMMON)).fuzzy_entries()}

@@ -77,7 +77,7 @@ def test_the_console_comes_and_goes_with_its_setting(folder):
         ("console: missing.js", {}, r"[/\\]missing.js is not a readable file; run `npm install"),
         ("console: api.yaml", {}, "is not Scalar's standalone script"),
         ("console: scalar.js\ndownload: false", {}, "remove `download: false`"),
-        ("console: scalar.js\nhide: [POST /plots]", {}, "needs an OpenAPI document with REST operations"),
+        ("console: scalar.js\nhide: [POST /plots]", {}, "needs REST operations"),
         ("console: scalar.js", {"api.yaml": describe_api({"/beds": PLANT})}, "needs the download of .*apiglot sync"),
         ("console: scalar.js", {"docs/uk/console.md": "# Mine"}, "needs the URL uk/console/"),
     ],

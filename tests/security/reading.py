@@ -29,7 +29,7 @@ ATTRIBUTES = frozenset(
     required checked data-md-type data-locale data-nearest data-path aria-level
     data-copied data-type-label data-failed data-method data-more data-example data-manifest data-path-badges
     data-path-notes data-schema data-value data-minimal data-conditional data-described
-    data-alternatives data-body data-draft data-headers data-media data-none
+    data-alternatives data-body data-draft data-encoding data-headers data-media data-none
     data-anonymous data-connection data-credential data-generated data-invalid data-other data-request data-server
     data-scheme data-variables
     data-comma data-original data-originals data-search-exclude

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from pathlib import Path
 
@@ -51,6 +52,8 @@ def render(output: Output, file: Path) -> list[str]:
     if output.syntax == "html":
         return [file.read_text(encoding="utf-8")] if file.suffix == ".html" else []
     text = file.read_text(encoding="utf-8")
+    if str(output) == "hugo":  # Hugo resolves a link's shortcode before it reads the Markdown.
+        text = re.sub(r'href="\{\{< ref "([^"]*)" >\}\}', r'href="\1', text)
     if output.syntax == "commonmark":
         return [COMMONMARK.render(text.split("---\n", 2)[2] if text.startswith("---\n") else text)]
     if output.syntax == "python-markdown":

@@ -130,7 +130,7 @@ def test_the_rest_api_of_the_guide_is_short_ordered_and_authenticated(start):
 
 @pytest.mark.parametrize(
     ("old", "new", "line"),
-    [("security: [token]", "security: [tokn]", 7), ("id: storeBook", "id: storeBook\n  security: [tokn]", 16)],
+    [("security: [token]", "security: [tokn]", 11), ("id: storeBook", "id: storeBook\n  security: [tokn]", 20)],
 )
 def test_an_undefined_scheme_is_reported_once_at_its_line(start, old, new, line):
     library = start(REST | {DISCOVERY: REST[DISCOVERY].replace(old, new)})
