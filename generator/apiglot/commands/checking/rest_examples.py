@@ -140,9 +140,7 @@ def _find_unknown_fields(api: Api, stems: Stems) -> Iterator[_Mismatch]:
 
 
 def _iter_written_payloads(api: Api) -> Iterator[_WrittenValue]:
-    for operation in api.standalone_operations:
-        if not operation.is_rest or operation.source:
-            continue
+    for operation in list_handwritten_operations(api):
         payloads: list[Body | Response] = [operation.body] if operation.body else []
         payloads += operation.responses
         for payload in payloads:
