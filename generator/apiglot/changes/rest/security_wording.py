@@ -71,7 +71,9 @@ def _describe_edit(lost: set[Requirement], gained: set[Requirement]) -> Wording 
     removed = frozenset.union(*lost) - frozenset.union(*gained)
     added = frozenset.union(*gained) - frozenset.union(*lost)
     kept = {needed - removed for needed in lost}
-    is_same_edit = {needed | removed for needed in kept} == lost and {needed | added for needed in kept} == gained
+    before = {needed | removed for needed in kept}
+    after = {needed | added for needed in kept}
+    is_same_edit = before == lost and after == gained
     credentials = {frozenset(part for part in needed if not part.startswith(SCOPE)) for needed in kept}
     if not is_same_edit or not all(credentials):
         return None

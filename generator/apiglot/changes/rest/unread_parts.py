@@ -37,9 +37,9 @@ class UnreadParts:
         new_gaps = models.revision.gaps.of_operation(revision)
         # Two models with the same gap have nothing there that could differ.
         self._lacks_details = (REQUEST_DETAILS in self._old_gaps) != (REQUEST_DETAILS in new_gaps)
-        self._lacks_rest_attributes = (REST_ATTRIBUTES in self._old_gaps and revision.is_rest) or (
-            REST_ATTRIBUTES in new_gaps and base.is_rest
-        )
+        only_revision_is_rest = REST_ATTRIBUTES in self._old_gaps and revision.is_rest
+        only_base_is_rest = REST_ATTRIBUTES in new_gaps and base.is_rest
+        self._lacks_rest_attributes = only_revision_is_rest or only_base_is_rest
         # A keyword that one import found misplaced also explains the other's omission.
         misplaced = models.find_misplaced_keywords({base.source, revision.source})
         self.keywords = SERIALIZATION_KEYWORDS.intersection(self._old_gaps | new_gaps) - misplaced

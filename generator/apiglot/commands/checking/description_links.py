@@ -115,9 +115,10 @@ def _iter_links(file: str, text: str, selected: Container[str] | None) -> Iterat
         first, last = value.start_mark.line, value.end_mark.line
         for target in _list_targets(value.value):
             own_lines = enumerate(lines[first : last + 1], first + 1)
+            numbers = [number for number, line in own_lines if _has_target(line, target)]
             # An escape sequence can hide the target.
-            numbers = [number for number, line in own_lines if _has_target(line, target)] or [first + 1]
-            yield from (_WrittenLink(file, number, target) for number in numbers)
+            for number in numbers or [first + 1]:
+                yield _WrittenLink(file, number, target)
 
 
 def _list_scalars(text: str) -> list[Any]:
