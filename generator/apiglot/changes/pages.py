@@ -214,6 +214,8 @@ def _hash_parts(*parts: str) -> str:
 
 STILL_FUZZY = "still-fuzzy"
 """The `reason` of corrections that readers do not see, because their entries still have the fuzzy flag."""
+COPY_UNCHANGED = "copy-unchanged"
+"""The `reason` of translated copies of a hand-written page that did not change with it."""
 
 
 class SkippedInput(Record, frozen=True, kw_only=True):
@@ -245,9 +247,9 @@ class PageDiff(Record, frozen=True, kw_only=True):
 
     @property
     def has_news(self) -> bool:
-        """Whether a pull request needs a comment about its pages. A translator has to learn of a forgotten flag."""
-        is_still_fuzzy = any(skipped.reason == STILL_FUZZY for skipped in self.not_compared)
-        return bool(self.pages or self.translations or self.problems or is_still_fuzzy)
+        """Whether a pull request needs a comment about its pages, or about a forgotten flag or copy."""
+        needs_translator = any(skipped.reason in {STILL_FUZZY, COPY_UNCHANGED} for skipped in self.not_compared)
+        return bool(self.pages or self.translations or self.problems or needs_translator)
 
     @property
     def open_problems(self) -> tuple[PageProblem, ...]:

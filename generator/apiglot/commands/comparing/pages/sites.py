@@ -130,7 +130,7 @@ class OwnSite:
 
     def list_mixed_pages(self, locale: str) -> Iterator[MixedPage]:
         """Yield the pages that list the kinds, which by default is the home page."""
-        for src_uri, content in self._list_pages(locale).items():
+        for src_uri, content in self.list_pages(locale).items():
             _, meta = _parse_page(content)
             if meta.get("groups"):
                 location, title = self.locate(locale, src_uri), read_title(content, src_uri)
@@ -138,7 +138,7 @@ class OwnSite:
 
     def list_including_pages(self, locale: str) -> Iterator[IncludingPage]:
         """Yield the hand-written pages that include a file, with the files that those include in turn."""
-        for src_uri, content in self._list_pages(locale).items():
+        for src_uri, content in self.list_pages(locale).items():
             if b"8<" not in content:  # `--8<--` is the include marker of pymdownx.snippets.
                 continue
             if paths := self._collect_includes(content):
@@ -154,7 +154,8 @@ class OwnSite:
                 pending.append(self._side.handwritten.get(path) or self._side.generated.get(path, b""))
         return frozenset(paths)
 
-    def _list_pages(self, locale: str) -> Mapping[str, bytes]:
+    def list_pages(self, locale: str) -> Mapping[str, bytes]:
+        """Return the published hand-written pages in the folder of a locale, by `src_uri`."""
         if not self._side.inputs.is_project:
             return _HOME
         files = self._side.handwritten.items() if self._side.config.site else ()
@@ -165,7 +166,7 @@ class OwnSite:
 
     def _iter_handwritten_urls(self, locale: str) -> Iterator[str]:
         """Yield the URL of each hand-written page, and those that its front matter redirects to it."""
-        for path, content in self._list_pages(locale).items():
+        for path, content in self.list_pages(locale).items():
             yield folder_uri(path) if path.endswith(".md") else path.removesuffix("index.html")
             # The build reports an invalid entry.
             with suppress(PluginError):

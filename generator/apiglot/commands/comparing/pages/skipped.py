@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from apiglot.changes.pages import SkippedInput
+from apiglot.commands.comparing.pages.copies import list_unchanged_copies
 from apiglot.commands.comparing.pages.hand_edits import list_changed_files
-from apiglot.commands.comparing.pages.sites import ComparedSite
+from apiglot.commands.comparing.pages.sites import ComparedSite, OwnSite
 from apiglot.commands.comparing.pages.snapshots import OTHER_TEMPLATES, Snapshot
 from apiglot.config import ConfigFile
 from apiglot.output import format_list
@@ -31,6 +32,9 @@ def list_skipped(
     if pages := _list_differences(old_site.files, new_site.files):
         explanation = "changed, but only the URLs and the generated parts of hand-written pages are compared"
         yield _skip("handwritten", pages, explanation)
+    # The pages of a host site are its own business.
+    if isinstance(old_site, OwnSite) and isinstance(new_site, OwnSite):
+        yield from list_unchanged_copies(old_site, new_site, revision.config)
 
     old, new = _read_site_settings(base.config), _read_site_settings(revision.config)
     settings = [name for name in new if old[name] != new[name]]

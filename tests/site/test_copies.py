@@ -1,0 +1,80 @@
+"""The checksum of an original, and the state of its translated copies."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from apiglot.commands.starting.scaffold import NewProject, project_files
+from apiglot.site.copies import (
+    compare_copies,
+    compute_checksum,
+    is_starting_home_page,
+    read_checksum,
+    read_front_matter,
+)
+
+from tests.site.projects import write_files
+
+ORIGINAL = "---\ntitle: Loans\n---\n\n# Loans\n\n    days: 10\n"
+CHECKSUM = "vb0322562"
+
+
+@pytest.mark.parametrize(
+    "page",
+    [
+        ORIGINAL,
+        ORIGINAL.replace("\n", "\r\n"),
+        ORIGINAL.replace("\n", "\r"),
+        ORIGINAL.replace("\n", " \n"),
+        ORIGINAL.rstrip(),
+        f"\ufeff{ORIGINAL}\n\n",
+        ORIGINAL.replace("title: Loans", 'redirect_from: [old.md]\ntitle: "Loans"'),
+    ],
+)
+def test_the_stored_checksum_holds_however_the_original_is_saved(page: str):
+    assert CHECKSUM == compute_checksum(page.encode())
+
+
+@pytest.mark.parametrize(
+    ("old", "new"), [("10", "30"), ("title: Loans", "title: Fees"), ("title:", "description:"), ("    days", "days")]
+)
+def test_a_change_that_readers_see_changes_the_checksum(old: str, new: str):
+    assert CHECKSUM != compute_checksum(ORIGINAL.replace(old, new).encode())
+
+
+@pytest.mark.parametrize(
+    ("copy", "expected"),
+    [
+        ("---\ntranslated_from: v01234567\n---\n", "v01234567"),
+        ("\ufeff---\r\ntranslated_from: 'v1234e567'  # checked\r\n---", "v1234e567"),
+        ('---\ntranslated_from: " V1A2B3C4D"\n---\n', "v1a2b3c4d"),
+        ("translated_from: v1a2b3c4d\n\n# Title\n", "v1a2b3c4d"),
+        ("---\ntranslated_from: 01234567\n---\n", ""),
+        ("---\ntranslated_from: [English]\n---\n", ""),
+        ("# Title\n\ntranslated_from: v1a2b3c4d\n", ""),
+    ],
+)
+def test_a_checksum_is_read_as_people_type_it(copy: str, expected: str):
+    assert expected == read_checksum(read_front_matter(copy.encode()))
+
+
+@pytest.mark.parametrize("locale", ["en", "uk", "ja", "it"])
+def test_a_home_page_is_apiglots_until_someone_edits_its_text(locale: str):
+    page = dict(project_files(NewProject(locales=(locale,), title="Lamps: API")))[f"docs/{locale}/index.md"]
+
+    assert is_starting_home_page("index.md", page.replace("\n", "\r\n").encode(), locale)
+    assert not is_starting_home_page("index.md", f"{page}\nWelcome.\n".encode(), locale)
+    assert not is_starting_home_page("index.md", page.replace("\n{ .", " Welcome.\n{ .").encode(), locale)
+
+
+def test_each_original_has_a_state_unless_its_copy_is_a_link(tmp_path: Path):
+    copies = {"a.md": f"translated_from: {CHECKSUM}\n", "b.md": "translated_from: v00000000\n", "c.md": "# Позики\n"}
+    write_files(tmp_path / "en", dict.fromkeys((*copies, "d.md", "e.md"), ORIGINAL))
+    write_files(tmp_path / "uk", {**copies, "only-uk.md": "# Лише тут\n"})
+    (tmp_path / "uk/e.md").symlink_to("../en/e.md")
+    english, ukrainian = ({file.name: file for file in (tmp_path / code).iterdir()} for code in ("en", "uk"))
+
+    states = {copy.src_uri: copy.state for copy in compare_copies(english, ukrainian, "en", "uk")}
+
+    assert {"a.md": "current", "b.md": "behind", "c.md": "unknown", "d.md": "untranslated"} == states
