@@ -1,6 +1,7 @@
 """Up to 0.9.0, the built-in `fieldManager` named a false media type. Its translations are corrected in their state."""
 
 import json
+import re
 import shutil
 from subprocess import CalledProcessError
 
@@ -27,6 +28,8 @@ OLD = (
 OURS = "Наш текст: для `application/apply-patch` треба, для `JsonPatch`, `MergePatch` і `StrategicMergePatch` ні."
 CATALOG = "locales/uk/LC_MESSAGES/common.po"
 PARTIAL = "docs/uk/_partials/fieldManager.patch.md"
+WITH_OLD_MEDIA_TYPE = [name for name in RELEASES if re.match(r"0\.[1-57-9]\.", name)]
+"""The releases up to 0.9.0, except for 0.6.0, whose project has no kind."""
 
 
 def correct(text):
@@ -80,7 +83,7 @@ def read_entries(path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", [name for name in RELEASES if name != "0.6.0"])  # That project has no kind.
+@pytest.mark.parametrize("release", WITH_OLD_MEDIA_TYPE)
 @pytest.mark.ci_cases(release=["0.1.0-first", "0.5.0"])
 def test_the_project_of_each_release_gets_the_right_media_type(release, tmp_path):
     project = shutil.copytree(HERE / "releases" / release / "project", tmp_path / "project")

@@ -87,6 +87,7 @@ def test_the_cases_cover_every_key_of_a_release(release):
     accepted = read_schemas(release)
     structure = {"group", "version", "kind", *CHILDREN[""], *CHILDREN["definitions"]}
     structure.update(*IDENTITY.values())
+    structure.add("write_only")  # This short form is only for model files.
 
     assert accepted["overlay.json"] <= {"texts", "examples", "example", "links", "badges", "patch", "based_on"}
     if "patch" in accepted["overlay.json"]:

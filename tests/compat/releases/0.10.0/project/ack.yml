@@ -1,0 +1,2 @@
+acknowledgements:
+- {fingerprint: "01520156d3e4", reason: Intended.}

@@ -1,0 +1,95 @@
+"""Each thing that 0.10.0 was the first to store keeps its meaning, and an upgrade disturbs no open work."""
+
+import json
+import shutil
+
+import pytest
+from apiglot.files.plan import read_tree
+
+from tests.commands.conftest import git
+from tests.compat.editing import replace_text
+from tests.compat.freeze import HERE, list_anchors, list_urls
+from tests.compat.project_0_10 import GO_COMMENT, TITLE_FROM_ID
+from tests.compat.test_format_7 import find_article, read_article
+from tests.compat.test_format_9 import commit
+from tests.compat.test_releases import follow_redirect, run
+
+pytestmark = pytest.mark.slow
+
+FROZEN = HERE / "releases/0.10.0/project"
+URLS = json.loads((FROZEN.parent / "interface.json").read_bytes())["urls"]
+
+
+@pytest.fixture(scope="module", params=[(), ("sync", "check")], ids=["as stored", "upgraded"])
+def built(request, tmp_path_factory):
+    project = shutil.copytree(FROZEN, tmp_path_factory.mktemp("pottery") / "project")
+    for command in (*request.param, "build --strict"):
+        run(project, command)
+    return project
+
+
+@pytest.fixture
+def repository(tmp_path):
+    project = shutil.copytree(FROZEN, tmp_path / "project")
+    git(project, "init", "-qb", "main")
+    commit(project)
+    return project
+
+
+def test_urls_and_anchors_are_kept(built):
+    for url, anchors in URLS.items():
+        assert (built / "site" / url).is_file(), url
+        if anchors:
+            assert set(anchors.split()) <= set(list_anchors(follow_redirect(built / "site" / url))), url
+
+
+def test_an_upgrade_publishes_no_untranslated_guide_in_another_language(built):
+    assert "en/guides/cooling/index.html" in URLS
+    assert list_urls(built / "site").keys() == URLS.keys()
+
+
+def test_a_title_from_an_id_and_a_link_to_a_guide_stay_translated(built):
+    article = find_article(built, "operations/firings")
+    (title,) = TITLE_FROM_ID.values()
+
+    assert title in article.text_content()
+    assert article.xpath(".//a[text()='правила безпеки']/@href") == ["../../../guides/safety/"]
+
+
+def test_the_adopted_comment_of_a_go_type_stays_translated(built):
+    (comment,) = GO_COMMENT.values()
+
+    assert comment in read_article(built, "studio/kiln-v1")
+
+
+def test_the_download_has_the_keys_of_the_api(built):
+    (path,) = built.glob("site/uk/**/openapi*.json")
+    document = json.loads(path.read_bytes())
+
+    assert document["info"]["version"] == "2.0"
+    assert document["info"]["license"] == {"name": "MIT License", "identifier": "MIT"}
+    assert document["info"]["contact"] == {"name": "The studio", "email": "studio@example.com"}
+    assert document["info"]["termsOfService"] == "https://example.com/terms"
+    assert document["x-tagGroups"] == [{"name": "Studio", "tags": ["firings"]}]
+    assert document["components"]["schemas"]["Firing"]["properties"]["pin"]["writeOnly"] is True
+
+
+def test_catalogs_and_translated_guides_are_not_rewritten(built):
+    for folder in ("locales", "docs/uk/guides"):
+        assert read_tree(built / folder) == read_tree(FROZEN / folder)
+
+
+def test_the_pull_request_that_only_upgrades_passes(repository):
+    run(repository, "check")
+    run(repository, "sync")
+    run(repository, "check")
+
+    report = json.loads(run(repository, "diff main --format json"))
+
+    assert [] == report["changes"]
+
+
+def test_the_diff_names_a_changed_document_of_which_only_a_part_was_imported(repository):
+    replace_text(repository / "tools.yaml", "scope: Cluster", "scope: Namespaced")
+
+    assert "changes to wheels since its import" in run(repository, "diff main")
