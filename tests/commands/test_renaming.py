@@ -91,6 +91,18 @@ def test_similar_texts_of_other_fields_are_not_paired():
     assert list(pair_renamed(removed, added)) == []
 
 
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [("The Lamp without spec.", "The Light without."), ("The Lamp without.", "The Light without spec.")],
+    ids=["loses", "gains"],
+)
+def test_a_text_that_also_loses_or_gains_the_name_of_an_unchanged_field_is_not_paired(old: str, new: str):
+    removed = [("Lamp/watts", ("", old)), ("Lamp/spec", ("", "Settings"))]
+    added = [("Light/watts", ("", new)), ("Light/spec", ("", "Options"))]
+
+    assert list(pair_renamed(removed, added)) == []
+
+
 def test_each_field_of_a_renamed_kind_keeps_its_own_text():
     def list_texts(kind: str) -> list[tuple[str, tuple[str, str]]]:
         return [(f"{kind}/{field}", ("", f"The {field} of the {kind}.")) for field in ("spec", "status")]
