@@ -12,7 +12,7 @@ import hypothesis
 import pytest
 from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 
-from tests.data_folder import DATA, NO_DATA, find_missing_downloads
+from tests.data_folder import NO_DATA, copy_required_data
 from tests.lagging_labels import LOCALES, list_missing_labels
 from tests.repetitions import mark_repetitions
 from tests.sample_project import write_sample_project
@@ -129,13 +129,9 @@ def root() -> Path:
 
 
 @pytest.fixture(scope="session")
-def data() -> Path:
-    """The folder of real documents. Use `require_data` for one that `make data` cannot download."""
-    if not DATA.is_dir():
-        pytest.skip(f"{NO_DATA} in {DATA}; run `make data`")
-    if missing := find_missing_downloads(DATA):
-        pytest.skip(f"{NO_DATA}: the download in {DATA} lacks {missing[0]}; run `make data`")
-    return DATA
+def data(once: Once) -> Path:
+    """A folder with exactly the required files of tools/data.toml. Use `require_data` for any other document."""
+    return once("data", copy_required_data)[0]
 
 
 @pytest.fixture(scope="session")

@@ -17,8 +17,12 @@ def documents(data: Path, name: str) -> list[Path]:
     """What a site is made of."""
     if name in ("whole", "workloads"):
         return [data / "openapi/kubernetes-1.36-swagger.json"]
-    # Two files have one kind in two stages, of which a project can hold one.
-    return [path for path in sorted((data / "crds").glob("*.yaml")) if "experimental" not in path.stem]
+    return [path for path in sorted((data / "crds").glob("*.yaml")) if is_in_custom_site(path)]
+
+
+def is_in_custom_site(crd: Path) -> bool:
+    """Two real files have one kind in two stages, of which a project can hold one."""
+    return "experimental" not in crd.stem
 
 
 def built(once: Once, data: Path, name: str) -> Path:

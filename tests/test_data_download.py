@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import os
 import signal
 import subprocess
 import sys
@@ -13,7 +14,7 @@ from urllib.parse import unquote
 
 import pytest
 
-from tests.data_folder import find_missing_downloads
+from tests.data_folder import find_missing_downloads, require_data
 from tools.data import RECORD, main
 from tools.data_manifest import read_manifest
 
@@ -239,8 +240,29 @@ def test_the_manifest_of_this_repository_is_well_formed():
     assert "openapi/kubernetes-1.36-swagger.json" in {file.name for file in read_manifest()}
 
 
-def test_the_data_folder_has_the_bytes_that_the_manifest_names(data):
-    present = [file for file in read_manifest() if (data / file.name).is_file()]
-    checksums = {file.name: hashlib.sha256((data / file.name).read_bytes()).hexdigest() for file in present}
+@pytest.mark.data
+@pytest.mark.parametrize("optional", [False, True], ids=["required", "optional"])
+def test_the_data_folder_has_the_bytes_that_the_manifest_names(optional):
+    files = [file for file in read_manifest() if file.optional == optional]
+    checksums = {file.name: hashlib.sha256(require_data(file.name).read_bytes()).hexdigest() for file in files}
 
-    assert checksums == {file.name: file.sha256 for file in present}
+    assert checksums == {file.name: file.sha256 for file in files}
+
+
+def test_the_data_fixture_has_only_the_files_that_every_download_has(data):
+    names = {path.relative_to(data).as_posix() for path in data.rglob("*") if path.is_file()}
+
+    assert names == {file.name for file in read_manifest() if not file.optional}
+
+
+@pytest.mark.slow
+def test_a_folder_without_the_documents_gives_skips_that_say_why(root, tmp_path):
+    tests = "every_download_has or (real_document_survives and adyen) or (has_the_bytes and required)"
+    command = [sys.executable, "-m", "pytest", "-rs", "-k", tests, __file__, "tests/writers/openapi/test_round_trip.py"]
+    environment = {**os.environ, "APIGLOT_DATA": str(tmp_path)}
+
+    result = subprocess.run(command, cwd=root, env=environment, capture_output=True, text=True, check=True)
+
+    assert "3 skipped" in result.stdout
+    assert f"{tmp_path} lacks {read_manifest()[0].name}; run `make data`" in result.stdout
+    assert "`make data` cannot download corpus/guru-adyen-com.json" in result.stdout

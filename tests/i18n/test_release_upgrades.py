@@ -16,6 +16,7 @@ from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.po.files import format_po
 from msgspec.structs import replace
 
+from tests.data_folder import require_data
 from tests.i18n.builders import LAYOUT
 from tests.i18n.projects import configure, invoke, run
 from tests.sources.real import kubernetes_releases
@@ -77,8 +78,9 @@ def count_words(entries):
     "test_regrouped_paragraphs_keep_their_translations_as_outdated",
     "test_the_most_similar_version_supplies_the_outdated_translation",
 )
-def test_a_reviewed_translation_survives_every_release(data, tmp_path):
-    releases = {release: data / path for release, path in kubernetes_releases().items()}
+@pytest.mark.usefixtures("data")
+def test_a_reviewed_translation_survives_every_release(tmp_path):
+    releases = {release: require_data(path) for release, path in kubernetes_releases().items()}
     project = tmp_path / "project"
     invoke("init", project, "--locales", "en,uk", "--no-site")
     configure(project, translations={"built_in": False})
@@ -111,8 +113,9 @@ def has_lost_translation(entry, entries, before, now):
 
 @pytest.mark.slow
 @pytest.mark.repeats("test_built_in_sentences_are_reused_from_the_middle_of_a_passage")
-def test_most_of_the_newest_release_has_a_starting_point_without_its_own_built_in_text(data, tmp_path):
-    documents = [data / path for path in kubernetes_releases().values()]
+@pytest.mark.usefixtures("data")
+def test_most_of_the_newest_release_has_a_starting_point_without_its_own_built_in_text(tmp_path):
+    documents = [require_data(path) for path in kubernetes_releases().values()]
     settings = {"locales": ["en", "uk"]}
     *earlier, newest = (Project.from_sources(document, settings=settings).languages for document in documents)
     known = {key[1]: text for languages in earlier for key, text in languages.built_in("uk").items()}

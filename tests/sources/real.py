@@ -7,7 +7,7 @@ from pathlib import Path
 
 from apiglot.sources import ImportResult, InputFile, import_documents
 
-from tests.data_folder import DATA, require_data
+from tests.data_folder import list_data, require_data
 
 
 def document(relative: str) -> InputFile:
@@ -18,8 +18,8 @@ def document(relative: str) -> InputFile:
 
 def kubernetes_releases() -> dict[str, str]:
     """The path of each Kubernetes document in the data folder, by release and oldest first."""
-    paths = sorted(DATA.glob("*/kubernetes-1.*-swagger.json"), key=lambda path: path.name)
-    return {path.name.split("-")[1]: path.relative_to(DATA).as_posix() for path in paths}
+    releases = {Path(name).name.split("-")[1]: name for name in list_data("*/kubernetes-1.*-swagger.json")}
+    return dict(sorted(releases.items()))
 
 
 def require_release(release: str) -> Path:

@@ -14,15 +14,16 @@ from apiglot.files.plan import read_tree
 from tests.commands.conftest import Apiglot
 from tests.commands.crd_accounting import Version, letters, places, shown, squeezed, statements, versions
 from tests.conftest import Golden
-from tests.data_folder import DATA
-from tests.real_sites import built, documents
+from tests.data_folder import list_data, require_data
+from tests.real_sites import built, is_in_custom_site
 from tests.shared_folders import Once
 from tests.small_sources import use_full_layout
 
 ROOT = Path(__file__).parents[3]
 EXAMPLE = ROOT / "tests" / "specs" / "greenhouse.yaml"
-FILES = [EXAMPLE, EXAMPLE.with_name("crd-list.yaml"), *sorted((DATA / "crds").glob("*.yaml"))]
-SEPARATE_FILES = [path for path in FILES if path not in documents(DATA, "custom")]
+OWN_FILES = [EXAMPLE, EXAMPLE.with_name("crd-list.yaml")]
+FILES = [*OWN_FILES, *map(Path, list_data("crds/*.yaml"))]
+SEPARATE_FILES = [path for path in FILES if path in OWN_FILES or not is_in_custom_site(path)]
 """Our own files and one real one. Each has a small project, whereas the others share a site that is slow to build."""
 LOCALES = ("en", "uk", "ko")
 _ONE_VALUE = ("apiVersion", "kind")
@@ -45,14 +46,16 @@ def build_project(folder: Path, sources: list[Path], apiglot: Apiglot) -> Path:
 @pytest.fixture(scope="module", params=FILES, ids=[path.stem for path in FILES])
 def source(request: pytest.FixtureRequest) -> Path:
     """A file of CRDs."""
-    return request.param
+    return request.param if request.param in OWN_FILES else require_data(request.param.as_posix())
 
 
 @pytest.fixture(scope="module")
-def reference(source: Path, once: Once, tmp_path_factory: pytest.TempPathFactory, apiglot: Apiglot) -> Path:
+def reference(
+    source: Path, request: pytest.FixtureRequest, once: Once, tmp_path_factory: pytest.TempPathFactory, apiglot: Apiglot
+) -> Path:
     """A project that has the reference of a file."""
-    if source in documents(DATA, "custom"):
-        return built(once, DATA, "custom")
+    if source not in OWN_FILES and is_in_custom_site(source):
+        return built(once, request.getfixturevalue("data"), "custom")
     return build_project(tmp_path_factory.mktemp("crd") / "project", [source], apiglot)
 
 

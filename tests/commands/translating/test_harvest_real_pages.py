@@ -66,25 +66,22 @@ def pieces(text: str) -> tuple[str, ...]:
     return tuple(filter(None, map(letters, APART.split(text))))
 
 
-def page(data: Path, locale: str, name: str) -> tuple[str, str]:
+def page(locale: str, name: str) -> tuple[str, str]:
     """The text of a page, and how the full names of its types begin."""
-    folder = data / "localized"
-    path = folder / name if name.endswith(".txt") else folder / locale / name
+    path = require_data(f"localized/{name}" if name.endswith(".txt") else f"localized/{locale}/{name}")
     text = path.read_text(encoding="utf-8")
     host, *rest = re.findall(r'import:? "([^"]+)"', text)[0].split("/")
     return text, ".".join([*reversed(host.split(".")), *rest, ""])
 
 
 @pytest.mark.parametrize("locale", PAGES)
-def test_no_translation_stands_under_a_wrong_message(
-    kubernetes: Path, data: Path, documents: tuple[Document, ...], locale: str
-):
+def test_no_translation_stands_under_a_wrong_message(kubernetes: Path, documents: tuple[Document, ...], locale: str):
     english: dict[str, list[tuple[str, str]]] = {}
     checked, wrong = 0, []
     for entry in proposals(kubernetes, locale):
         (source,) = re.findall(r"^Proposed from (.*) as a draft\.", entry.tcomment, re.MULTILINE)
         if source not in english:
-            text, package = page(data, locale, source)
+            text, package = page(locale, source)
             found = [
                 (letters(row.text), [letters(each.english(row, package)) for each in documents]) for row in rows(text)
             ]
@@ -103,10 +100,10 @@ def test_no_translation_stands_under_a_wrong_message(
 
 @pytest.mark.parametrize("locale", PAGES)
 def test_nearly_every_text_of_a_page_is_imported_or_reported(
-    kubernetes: Path, data: Path, documents: tuple[Document, ...], locale: str
+    kubernetes: Path, documents: tuple[Document, ...], locale: str
 ):
     for told in report(kubernetes, locale)["pages"]:
-        text, package = page(data, locale, told["page"])
+        text, package = page(locale, told["page"])
         standing = {
             ("", row.name) if "/" in row.subject else (row.subject, row.name)
             for row in rows(text)

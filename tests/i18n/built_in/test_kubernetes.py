@@ -17,6 +17,7 @@ from apiglot.i18n.po.entries import PoEntry
 from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
+from tests.data_folder import require_data
 from tests.i18n.builders import message
 from tests.i18n.projects import invoke, run, write_crd
 from tests.sources.real import kubernetes_releases, require_release
@@ -66,13 +67,13 @@ def test_no_page_has_english_left(load_release, release, locale):
     assert {title.key for title in languages.titles} - languages.built_in(locale).keys() == set()
 
 
-@pytest.mark.usefixtures("all_labels")
+@pytest.mark.usefixtures("all_labels", "data")
 @pytest.mark.repeats("test_no_page_has_english_left", "test_the_parameters_of_a_crd_are_translated_from_the_start")
-def test_stats_of_a_project_say_100_percent_at_each_release(data, tmp_path):
+def test_stats_of_a_project_say_100_percent_at_each_release(tmp_path):
     invoke("init", tmp_path, "--locales", "en,uk,ko")
 
     for release, path in kubernetes_releases().items():
-        run(tmp_path, "import", data / path)
+        run(tmp_path, "import", require_data(path))
 
         for locale in json.loads(run(tmp_path, "stats", "--format", "json"))["locales"]:
             total = locale["total"]

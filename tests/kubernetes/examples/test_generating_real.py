@@ -13,10 +13,10 @@ from apiglot.kubernetes.examples.generating import generate_example
 from apiglot.model.api import Resource
 from jsonschema import Draft4Validator
 
-from tests.data_folder import DATA
+from tests.data_folder import list_data
 from tests.sources.real import document, imported, kubernetes_releases
 
-CRDS = sorted(f"crds/{path.name}" for path in (DATA / "crds").glob("*.yaml"))
+CRDS = list_data("crds/*.yaml")
 
 
 def examples(relative: str) -> Iterator[tuple[Resource, Any]]:

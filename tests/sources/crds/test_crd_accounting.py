@@ -12,12 +12,12 @@ import yaml
 from apiglot.model.api import Definition, Keywords, RequiredSet
 from msgspec import UNSET
 
-from tests.data_folder import DATA, NO_DATA
+from tests.data_folder import list_data, require_data
 from tests.sources.accounting import words
 from tests.sources.real import imported
 
 pytestmark = pytest.mark.data
-FILES = sorted(path.name for path in (DATA / "crds").glob("*.yaml")) or ["none"]
+FILES = list_data("crds/*.yaml") or ["crds"]
 
 STRUCTURE = {"properties", "items", "additionalProperties", "type", "format", "required", "description"}
 NAMES = {
@@ -50,7 +50,7 @@ Loader.add_constructor("tag:yaml.org,2002:value", lambda _, node: node.value)
 
 
 def versions(name: str) -> Iterator[tuple[str, str, dict[str, Any], bool]]:
-    for crd in yaml.load_all((DATA / "crds" / name).read_bytes(), Loader):
+    for crd in yaml.load_all(require_data(name).read_bytes(), Loader):
         for version in crd["spec"]["versions"] if crd else ():
             kind = crd["spec"]["names"]["kind"]
             yield kind, version["name"], version["schema"]["openAPIV3Schema"], version["served"]
@@ -128,9 +128,7 @@ def descriptions(facts: Keywords | None) -> list[str]:
 
 @pytest.mark.parametrize("name", FILES)
 def test_every_property_keyword_and_text_has_a_place(name: str):
-    if name == "none":
-        pytest.skip(f"{NO_DATA} in {DATA}; run `make data`")
-    api = imported(f"crds/{name}").api
+    api = imported(name).api
     pages = {(r.kind, r.version): {d.short_name: d for d in r.definitions} for r in api.resources}
 
     for kind, version, schema, served in versions(name):

@@ -5,6 +5,7 @@ import json
 import pytest
 from openapi_spec_validator import OpenAPIV31SpecValidator
 
+from tests.data_folder import require_data
 from tests.security.hostile import done
 from tests.writers.openapi.takeover import take_over
 
@@ -84,5 +85,5 @@ def test_a_slip_that_validators_refuse_is_corrected_without_a_breaking_change(tm
 
 @pytest.mark.data
 @pytest.mark.parametrize("name", CORPUS)
-def test_a_real_document_survives(data, tmp_path, name):
-    assert CORPUS[name] == list_differences(data / f"corpus/{name}.json", tmp_path)
+def test_a_real_document_survives(tmp_path, name):
+    assert CORPUS[name] == list_differences(require_data(f"corpus/{name}.json"), tmp_path)
