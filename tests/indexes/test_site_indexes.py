@@ -11,7 +11,7 @@ import pytest
 import yaml
 from apiglot import Project
 from apiglot.cli import main
-from apiglot.commands.checking.mkdocs_config import check_mkdocs_config
+from apiglot.commands.checking.site.mkdocs_config import check_mkdocs_config
 from apiglot.commands.publishing.building import index_project
 from apiglot.commands.publishing.previewing import Regeneration
 from apiglot.document.nodes import (

@@ -884,7 +884,7 @@ class ProjectCommands(ProjectState):
 
     def _scaffold_locales(self) -> None:
         """Create the home page and the glossary of newly added locales."""
-        from apiglot.commands.checking.mkdocs_config import check_mkdocs_config, is_new_locale
+        from apiglot.commands.checking.site.mkdocs_config import check_mkdocs_config, is_new_locale
 
         # The scaffold loads the MkDocs theme, so import it only if a file is missing.
         if any(check_mkdocs_config(self)) or any(is_new_locale(self, code) for code in self.languages.targets):

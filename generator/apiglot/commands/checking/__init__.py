@@ -5,5 +5,6 @@ i18n/checks/registry.yaml, and plant its fault in tests/commands/checking/test_e
 
 Two modules are not part of `check`, but serve the commands that publish: source_status.py warns that the model is
 behind its sources, and console.py checks the inputs of the API console.
-generation.py has the checks that `generate` runs too. cached_results.py lets a check skip the texts that it has seen.
+site/ has the checks of the site. generation.py has those that `generate` runs too.
+cached_results.py lets a check skip the texts that it has seen.
 """

@@ -13,7 +13,7 @@ from pathlib import Path
 import msgspec
 
 from apiglot.bundled import bundled_path, read_project_url
-from apiglot.commands.checking.mkdocs_config import has_home_page, is_new_locale, needs_locale_configs
+from apiglot.commands.checking.site.mkdocs_config import has_home_page, is_new_locale, needs_locale_configs
 from apiglot.commands.checking.templates import list_builtin_templates
 from apiglot.commands.starting.install_source import InstallSource, find_install_source
 from apiglot.commands.starting.scaffold import (

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
-from apiglot.commands.checking.site_files import LocaleFiles, report_missing
-from apiglot.commands.checking.site_plugins import Reach
+from apiglot.commands.checking.site.files import LocaleFiles, report_missing
+from apiglot.commands.checking.site.plugins import Reach
 from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding
 from apiglot.workspace.state import ProjectState

@@ -16,11 +16,11 @@ from markdown import Markdown
 from markdown.extensions.toc import slugify
 
 from apiglot.commands.checking.cached_results import CachedResults
-from apiglot.commands.checking.description_links import check_description_links
-from apiglot.commands.checking.includes import check_includes
-from apiglot.commands.checking.navigation import check_nav
-from apiglot.commands.checking.site_files import CHECK, LocaleFiles, report_missing
-from apiglot.commands.checking.site_plugins import Reach
+from apiglot.commands.checking.site.description_links import check_description_links
+from apiglot.commands.checking.site.files import CHECK, LocaleFiles, report_missing
+from apiglot.commands.checking.site.includes import check_includes
+from apiglot.commands.checking.site.navigation import check_nav
+from apiglot.commands.checking.site.plugins import Reach
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cache, cached_property
 
-from apiglot.commands.checking.site_plugins import SitePlugins
+from apiglot.commands.checking.site.plugins import SitePlugins
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.files.plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding

@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 
 from markdown import Markdown
 
-from apiglot.commands.checking.site_files import LocaleFiles, report_missing
-from apiglot.commands.checking.site_plugins import Reach
+from apiglot.commands.checking.site.files import LocaleFiles, report_missing
+from apiglot.commands.checking.site.plugins import Reach
 from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding
 from apiglot.mkdocs_helpers import get_data
