@@ -291,6 +291,9 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     translate_uri: str = ""
     """The URL for translating a message; overrides `edit_uri`. Use `{path}` and `{line}` for a PO file, or `{locale}`,
     `{domain}` and `{text}` for Weblate."""
+    page_fallback: bool = False
+    """Give each language the pages, images and other files that it lacks from the folder of the source language. `init`
+    turns this on."""
     schemas: bool = False
     """Publish JSON Schemas with each locale, for editors and manifest validation."""
     download: bool = True

@@ -13,13 +13,13 @@ from apiglot.files.state_folder import STATE_DIR, locate_state
 from apiglot.fragments.theme_strings import language_name
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
+from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.record import Record
 from apiglot.writers import markdown
 from apiglot.writers.pages.common_helpers import format_attributes, format_heading
 from apiglot.writers.template_i18n import unescaped
 from apiglot.writers.templates import render_template
 
-COVERAGE_PAGE = "coverage.md"
 COVERAGE_TEMPLATE = "coverage.md.j2"
 FOLDER = f"{STATE_DIR}/progress"
 

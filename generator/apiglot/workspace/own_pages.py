@@ -11,7 +11,8 @@ from apiglot.config import ConfigFile
 from apiglot.document.own_pages import OwnPages, iter_link_names, list_page_names
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
-from apiglot.workspace.site_settings import SiteSettings, read_site_settings
+from apiglot.listing.settings import SiteSettings
+from apiglot.workspace.site_settings import read_site_settings
 from apiglot.writers.pages.snippets import is_partial
 
 

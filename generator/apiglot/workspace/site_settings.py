@@ -6,8 +6,6 @@ of `!ENV` or `!!python/name` is `UNKNOWN`. The files combine as in site/locale/c
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from functools import cached_property
 from pathlib import Path
 from typing import Any
 
@@ -15,19 +13,11 @@ import yaml
 
 from apiglot.errors import ConfigError
 from apiglot.files.plan import relative_path
+from apiglot.listing.settings import UNKNOWN, RelativePath, SiteSettings
 
-UNKNOWN: Any = object()
-"""A value that only the build knows."""
 _SHARED_FILE = "mkdocs.yml"
-_EXCLUDED_BY_DEFAULT = (".*", "/templates/")
 _UNKNOWN_PARENT = dict.fromkeys(("hooks", "validation", "markdown_extensions"), UNKNOWN)
 """Stands for the file of `INHERIT: !ENV NAME`."""
-
-
-class RelativePath(str):
-    """The value of `!relative $config_dir/docs`, without the tag."""
-
-    __slots__ = ()
 
 
 class _Loader(yaml.SafeLoader):
@@ -36,53 +26,6 @@ class _Loader(yaml.SafeLoader):
 
 
 _Loader.add_constructor(None, _Loader.construct_tagged)
-
-
-class SiteSettings:
-    """The settings of one locale.
-
-    Attributes:
-        values: The settings by name.
-        files: The file that each of them was last set in.
-    """
-
-    def __init__(self, values: Mapping[str, Any], files: Mapping[str, Path] | None = None) -> None:
-        self.values = values
-        self.files = files or {}
-
-    def is_published(self, src_uri: str) -> bool:
-        """Return False for a file of the locale's folder that `exclude_docs` or `draft_docs` leaves out of the site."""
-        return not self._excluded.match_file(src_uri)
-
-    @cached_property
-    def _excluded(self) -> Any:
-        from apiglot.mkdocs_helpers import PathSpec  # noqa: PLC0415 - it loads MkDocs
-
-        configured = (self.values.get(name) for name in ("exclude_docs", "draft_docs"))
-        patterns = (*_EXCLUDED_BY_DEFAULT, *(value for value in configured if isinstance(value, str)))
-        return PathSpec().run_validation("\n".join(patterns))
-
-    def find_level(self, subject: str, rule: str, default: str) -> object:
-        """Return the level of a rule of `validation`, such as `warn`. `subject` is `nav` or `links`."""
-        validation = self.values.get("validation")
-        if not isinstance(validation, dict):
-            return UNKNOWN if validation is UNKNOWN else default
-        of_subject = validation.get(subject) or {}
-        if not isinstance(of_subject, dict):
-            return UNKNOWN
-        # MkDocs applies a rule directly below `validation` to both subjects.
-        return of_subject.get(rule) or validation.get(rule) or default
-
-    def index_entries(self, setting: str) -> dict[Any, Any]:
-        """Return the options of each of the `plugins` or `markdown_extensions`, which can be a list or a mapping."""
-        value = self.values.get(setting) or []
-        entries = {}
-        for item in value if isinstance(value, list) else [value]:
-            if isinstance(item, dict):
-                entries.update(item)
-            else:
-                entries[item if isinstance(item, str) else UNKNOWN] = None
-        return entries
 
 
 def read_site_settings(root: Path, locale: str) -> SiteSettings:

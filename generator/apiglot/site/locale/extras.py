@@ -27,11 +27,11 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.indexes.records import PageIndex
 from apiglot.indexes.urls import relative_url
+from apiglot.listing.files import COVERAGE_PAGE
+from apiglot.listing.former_urls import read_former_urls
 from apiglot.mkdocs_helpers import get_relative_url
-from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.files import write_file
 from apiglot.site.locale.downloads import list_downloads
-from apiglot.site.locale.former_urls import read_former_urls
 from apiglot.site.locale.navigation import iter_pages
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
 from apiglot.site.locale.private_api import create_theme_context

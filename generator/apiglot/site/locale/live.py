@@ -18,8 +18,8 @@ from mkdocs.structure.pages import Page
 from msgspec.structs import replace
 
 from apiglot.indexes.records import Indexes, decode_indexes
+from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.mkdocs_helpers import PluginCollection, build
-from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.locale.downloads import announce_downloads
 from apiglot.site.locale.home import find_included_overview, home_variables
 from apiglot.site.locale.private_api import read_page, write_page

@@ -22,8 +22,8 @@ from apiglot.document.structure.sitemap import DEFINITIONS
 from apiglot.fragments.theme_strings import HOME, Translator
 from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
+from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.model.suggestions import suggest_name
-from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.locale.home import INTRODUCTION
 
 _log = get_plugin_logger(__name__)

@@ -47,7 +47,8 @@ from apiglot.fragments.tree import (
 )
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.records import Indexes, PageIndex
-from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
+from apiglot.listing.files import COVERAGE_PAGE
+from apiglot.site.coverage import find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
 from apiglot.site.locale.console_links import add_console_links
 from apiglot.site.locale.downloads import add_download_links

@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.indexes.records import PageIndex, SearchEntry, SearchPage
 from apiglot.indexes.search_files import WORKER, build_search_files
-from apiglot.site.coverage import COVERAGE_PAGE
+from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.site.files import write_file
 from apiglot.site.locale.html_index import index_html
 from apiglot.site.locale.private_api import disable_theme_indexing, is_theme_search_file, replace_search_worker

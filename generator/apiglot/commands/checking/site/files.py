@@ -9,8 +9,8 @@ from apiglot.commands.checking.site.plugins import SitePlugins
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.files.plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.site.coverage import COVERAGE_PAGE
-from apiglot.workspace.site_settings import SiteSettings
+from apiglot.listing.files import COVERAGE_PAGE
+from apiglot.listing.settings import SiteSettings
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import is_partial
 

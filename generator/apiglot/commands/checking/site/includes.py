@@ -18,8 +18,8 @@ from apiglot.commands.checking.site.files import LocaleFiles, report_missing
 from apiglot.commands.checking.site.plugins import Reach
 from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding
+from apiglot.listing.settings import UNKNOWN, RelativePath
 from apiglot.mkdocs_helpers import get_data
-from apiglot.workspace.site_settings import UNKNOWN, RelativePath
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import is_partial
 

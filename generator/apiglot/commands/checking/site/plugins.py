@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from enum import IntEnum
 from pathlib import Path, PurePosixPath
 
-from apiglot.workspace.site_settings import UNKNOWN, SiteSettings
+from apiglot.listing.settings import UNKNOWN, SiteSettings
 
 
 class Reach(IntEnum):

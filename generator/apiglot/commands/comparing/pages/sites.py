@@ -15,8 +15,8 @@ from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.commands.comparing.sides.site_config import list_redirected_pages, read_site_url
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.document.structure.sitemap import folder_uri
+from apiglot.listing.former_urls import resolve_former_urls
 from apiglot.mkdocs_helpers import PathSpec, get_data
-from apiglot.site.locale.former_urls import resolve_former_urls
 
 PAGE_SUFFIXES = (".md", ".html")
 _HOME = {"index.md": b"---\ntitle: Home\ngroups: true\n---\n"}

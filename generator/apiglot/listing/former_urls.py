@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Mapping
+from typing import TYPE_CHECKING
 
 from mkdocs.exceptions import PluginError
-from mkdocs.structure.pages import Page
 
 from apiglot.document.structure.sitemap import folder_uri
+
+if TYPE_CHECKING:
+    from mkdocs.structure.pages import Page
 
 
 def read_former_urls(page: Page) -> tuple[str, ...]:

@@ -1,0 +1,9 @@
+"""Decide which files each language publishes. The build, its cache, the preview, `check` and `diff` all ask here.
+
+A language's site is its own folder. With `page_fallback`, that is laid over what the source language publishes.
+
+files.py        `list_locale_files`, which takes the folders and their settings
+settings.py     a language's MkDocs settings, as the build has evaluated them or as plain data
+plugins.py      what plugins withhold, and whether two languages' plugins let them share files
+former_urls.py  the URLs that a page claims with `redirect_from`
+"""
