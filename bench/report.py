@@ -9,6 +9,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from statistics import median
 
+from bench.measure import Run
+
 
 @dataclass(frozen=True)
 class Figure:
@@ -26,6 +28,18 @@ def compare(name: str, pairs: Sequence[Sequence[float]], target: float | None, u
     ours, theirs = (median(side) for side in zip(*pairs, strict=True))
     detail = f"{ours:.2f} / {theirs:.2f} {unit}, n={len(pairs)}"
     return Figure(name, median(first / second for first, second in pairs), target, detail=detail)
+
+
+def compare_scaled(name: str, runs: Sequence[Sequence[Run]], sizes: Sequence[int] = ()) -> Figure:
+    """Return the largest ratio of time, memory and written bytes between an input and one of a tenth of its size."""
+    ratios = {
+        "time": median(large.cpu_seconds / usual.cpu_seconds for large, usual in runs),
+        "largest process": median(large.peak_bytes / usual.peak_bytes for large, usual in runs),
+    }
+    if sizes:
+        ratios["bytes"] = sizes[0] / sizes[1]
+    detail = ", ".join(f"{quantity} {ratio:.2f}" for quantity, ratio in ratios.items())
+    return Figure(name, max(ratios.values()), 10, detail=f"{detail}, n={len(runs)}")
 
 
 def format_report(figures: Sequence[Figure]) -> str:

@@ -11,8 +11,9 @@ from bench import scaled
 from bench.edits import find_edits
 from bench.large_rest import measure_github, measure_opening, measure_tag_opening
 from bench.measure import BenchError, run
-from bench.project import LOCALES, PREVIOUS_VERSION, REPOSITORY, BenchProject, Workspace, copy_repository
-from bench.report import Figure, compare
+from bench.own_pages import measure_fallback, measure_own_pages
+from bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
+from bench.report import Figure, compare, compare_scaled
 from bench.sizes import measure_sizes
 from bench.tags import measure_tag_search
 
@@ -146,20 +147,20 @@ def measure_model_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 
 
 def measure_sync_and_check(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `sync` and `check` of this repository's site after one sentence changed, against the previous release."""
-    sides = ((workspace.apiglot, REPOSITORY), (workspace.apiglot_previous, workspace.previous_checkout))
+    """Time `sync` and `check` of the previous release's site after one sentence changed, against that release."""
+    programs = (workspace.apiglot, workspace.apiglot_previous)
     pairs = []
     for _ in range(rounds):
-        projects = [_prepare_edited_site(workspace, program, checkout) for program, checkout in sides]
+        projects = [_prepare_edited_site(workspace, program) for program in programs]
         pairs.append([_time_sync_and_check(project) for project in projects])
     name = f"Sync and check after one sentence of the model changed, relative to {PREVIOUS_VERSION}"
     yield compare(name, pairs, 1.05)
 
 
-def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...], checkout: Path) -> BenchProject:
-    """Return a copy of a checkout's site, whose author has run both commands and then reworded a sentence."""
+def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...]) -> BenchProject:
+    """Return a copy of the previous release's site, whose author has run both commands and then reworded a sentence."""
     project = workspace.new_project(program)
-    copy_repository(project.root, checkout)
+    copy_repository(project.root, workspace.previous_checkout)
     _time_sync_and_check(project)
     _reword_sentence(project)
     return project
@@ -208,19 +209,19 @@ def measure_crds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare 200 CRDs with 20."""
     source = _require(workspace.data / "crds/cert-manager_certificates.yaml").read_text("utf-8")
     large, usual = ([scaled.write_crds(workspace.folder, count, source)] for count in (200, 20))
-    yield from _compare_builds("200 CRDs relative to 20", workspace, rounds, large, usual)
+    yield _compare_builds("200 CRDs relative to 20", workspace, rounds, large, usual)
 
 
 def measure_types(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare a REST API of 1,000 types with one of 100."""
     large, usual = ([scaled.write_rest_api(workspace.folder, types=count, operations=20)] for count in (1000, 100))
-    yield from _compare_builds("1,000 REST types relative to 100", workspace, rounds, large, usual)
+    yield _compare_builds("1,000 REST types relative to 100", workspace, rounds, large, usual)
 
 
 def measure_operations(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare a REST API of 1,000 operations with one of 100."""
     large, usual = ([scaled.write_rest_api(workspace.folder, types=20, operations=count)] for count in (1000, 100))
-    yield from _compare_builds("1,000 operations relative to 100", workspace, rounds, large, usual)
+    yield _compare_builds("1,000 operations relative to 100", workspace, rounds, large, usual)
 
 
 def measure_written_openapi(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -231,24 +232,22 @@ def measure_written_openapi(workspace: Workspace, rounds: int) -> Iterator[Figur
         for project, count in zip(projects, (1000, 100), strict=True):
             scaled.write_rest_model(project.root, count)
         runs.append([project.run("generate", "--format", "source", "--output", "openapi.yaml") for project in projects])
-    name = "OpenAPI of 1,000 hand-written operations relative to 100"
-    yield compare(f"{name}, time", [[each.cpu_seconds for each in pair] for pair in runs], 10)
-    yield compare(f"{name}, largest process", [[each.peak_bytes / _MIB for each in pair] for pair in runs], 10, "MiB")
+    yield compare_scaled("OpenAPI of 1,000 hand-written operations relative to 100", runs)
 
 
 def measure_locales(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare a site of one CRD in 20 locales with the same in two."""
     crd = _require(workspace.data / "crds/cert-manager_certificates.yaml")
     large, usual = ([crd, *(f"--locale={code}" for code in scaled.LOCALES[: count - 1])] for count in (20, 2))
-    yield from _compare_builds("20 locales relative to 2", workspace, rounds, large, usual)
+    yield _compare_builds("20 locales relative to 2", workspace, rounds, large, usual)
 
 
 def measure_descriptions(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare a description that has ten times the blocks, or ten times the nesting, with a usual one."""
     large, usual = ([scaled.write_long_description(workspace.folder, blocks)] for blocks in (2000, 200))
-    yield from _compare_builds("A description of 2,000 blocks relative to 200", workspace, rounds, large, usual)
+    yield _compare_builds("A description of 2,000 blocks relative to 200", workspace, rounds, large, usual)
     large, usual = ([scaled.write_deep_description(workspace.folder, depth)] for depth in (20, 2))
-    yield from _compare_builds("Lists of 20 levels relative to 2", workspace, rounds, large, usual)
+    yield _compare_builds("Lists of 20 levels relative to 2", workspace, rounds, large, usual)
 
 
 def measure_diff_scale(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -257,7 +256,7 @@ def measure_diff_scale(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     for subject, write, count in (("enum values", scaled.write_enums, 1000), ("CEL rules", scaled.write_rules, 100)):
         commands = [("diff", *write(workspace.folder, size), *options) for size in (10 * count, count)]
         name = f"Diff of {10 * count:,} {subject} relative to {count:,}"
-        yield from _compare_commands(name, "report", workspace, rounds, commands)
+        yield _compare_commands(name, workspace, rounds, commands)
 
 
 def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
@@ -282,21 +281,16 @@ def measure_tests(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     yield compare("`make test-quick`, relative to `make test`", pairs, 0.33)
 
 
-def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequence[object]) -> Iterator[Figure]:
+def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequence[object]) -> Figure:
     """Compare two builds, given by their arguments. The first is 10 times as large."""
-    return _compare_commands(name, "site", workspace, rounds, [("build", *side) for side in sides])
+    return _compare_commands(name, workspace, rounds, [("build", *side) for side in sides])
 
 
-def _compare_commands(
-    name: str, output: str, workspace: Workspace, rounds: int, commands: Sequence[Sequence[object]]
-) -> Iterator[Figure]:
+def _compare_commands(name: str, workspace: Workspace, rounds: int, commands: Sequence[Sequence[object]]) -> Figure:
     """Compare the time, memory and written bytes of two commands, each in an empty folder."""
     projects = [[workspace.new_project(workspace.apiglot) for _ in commands] for _ in range(rounds)]
     runs = [[project.run(*command) for project, command in zip(pair, commands, strict=True)] for pair in projects]
-    yield compare(f"{name}, time", [[each.cpu_seconds for each in pair] for pair in runs], 10)
-    yield compare(f"{name}, largest process", [[each.peak_bytes / _MIB for each in pair] for pair in runs], 10, "MiB")
-    sizes = [project.measure_files() / _MIB for project in projects[0]]
-    yield compare(f"{name}, size of the {output}", [sizes], 10, "MiB")
+    return compare_scaled(name, runs, [project.measure_files() for project in projects[0]])
 
 
 def _commit(project: BenchProject) -> None:
@@ -323,6 +317,8 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "whole": measure_whole_api,
     "model-edit": measure_model_edit,
     "sync-check": measure_sync_and_check,
+    "fallback": measure_fallback,
+    "own-pages": measure_own_pages,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,

@@ -72,6 +72,18 @@ def write_rest_model(folder: Path, operations: int) -> None:
         (folder / f"model/{stem}.yaml").write_text(json.dumps(content), "utf-8")  # JSON is also YAML.
 
 
+def write_guides(docs: Path, count: int) -> None:
+    """Write English guides that link to each other, in folders of ten, and a Ukrainian copy of every fifth."""
+    for number in range(count):
+        following = (number + 1) % count
+        link = f"[the next guide](../topic{following // _GROUP_SIZE}/guide{following}.md)"
+        sections = [f"## Step {step}\n\nDo step {step} of guide {number}, then read {link}." for step in range(_FIELDS)]
+        for locale in ("en", "uk") if number % 5 == 0 else ("en",):
+            path = docs / locale / f"topic{number // _GROUP_SIZE}/guide{number}.md"
+            path.parent.mkdir(exist_ok=True)
+            path.write_text("\n\n".join((f"# Guide {number} ({locale})", *sections)), "utf-8")
+
+
 def write_settings_api(folder: Path, operations: int) -> Path:
     """Write an OpenAPI document whose operations share one page and have four code blocks each."""
 

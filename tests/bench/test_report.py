@@ -5,14 +5,22 @@ import sys
 
 import pytest
 
-from bench.measure import BenchError, run
-from bench.report import Figure, compare, format_report, update_guide
+from bench.measure import BenchError, Run, run
+from bench.report import Figure, compare, compare_scaled, format_report, update_guide
 from bench.sizes import measure_sizes
 from tests.site.projects import write_files
 
 
 def test_ratio_is_the_median_of_the_ratios_within_rounds():
     assert 0.5 == compare("Build", [(1, 2), (10, 20), (9, 3)], 1).value
+
+
+def test_a_scaled_input_has_one_row_that_is_judged_by_its_largest_ratio():
+    runs = [[Run(cpu_seconds=8, peak_bytes=33), Run(cpu_seconds=2, peak_bytes=3)]]
+
+    table = format_report([compare_scaled("Many", runs, [90, 10])])
+
+    assert table.endswith("| Many | 11.00 | 10 | no | time 4.00, largest process 11.00, bytes 9.00, n=1 |")
 
 
 def test_table_says_whether_each_target_is_met():
