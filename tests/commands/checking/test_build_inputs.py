@@ -62,6 +62,9 @@ CASES = {
     "partial that the build writes": Case(page='`limit`\n--8<-- "en/_partials/limit.md"\n'),
     "block": Case(page="-8<-\nen/index.md\n; off.md\ngone.md\n-8<-\n", error="docs/en/a.md:4"),
     "nested": Case(page='--8<-- "b.txt"\n', files={"docs/b.txt": GONE}, error="docs/en/a.md:1"),
+    "nested in a file of the locale": Case(
+        page='--8<-- "en/b.txt"\n', files={"docs/en/b.txt": GONE}, error="docs/en/a.md:1"
+    ),
     "nested, outside the range": Case(page='--8<-- "b.txt:1:1"\n', files={"docs/b.txt": f"Text.\n{GONE}"}),
     "section": Case(page='--8<-- "en/index.md:part"\n', error="docs/en/a.md:1"),
     "escaped": Case(page=f"```\n;{GONE}```\n"),
