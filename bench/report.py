@@ -7,9 +7,12 @@ import platform
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
+from importlib.metadata import version
 from statistics import median
 
 from bench.measure import Run
+
+_RELEASE = version("apiglot")
 
 
 @dataclass(frozen=True)
@@ -44,7 +47,7 @@ def compare_scaled(name: str, runs: Sequence[Sequence[Run]], sizes: Sequence[int
 
 def format_report(figures: Sequence[Figure]) -> str:
     """Return the machine and a table of the figures."""
-    header = ("| Measurement | Result | Target | Met | Detail |", "|---|---:|---:|---|---|")
+    header = ("| Measurement | Result | Target | Met | Detail | Release |", "|---|---:|---:|---|---|---|")
     return "\n".join((_describe_machine(), "", *header, *map(_format_row, figures)))
 
 
@@ -74,6 +77,6 @@ def _format_row(figure: Figure) -> str:
     unit = f"\N{NO-BREAK SPACE}{figure.unit}" if figure.unit else ""
     value = f"{figure.value:.{1 if unit else 2}f}{unit}"
     if figure.target is None:
-        return f"| {figure.name} | {value} | none | | {figure.detail} |"
+        return f"| {figure.name} | {value} | none | | {figure.detail} | {_RELEASE} |"
     met = "yes" if figure.value <= figure.target else "no"
-    return f"| {figure.name} | {value} | {figure.target:g}{unit} | {met} | {figure.detail} |"
+    return f"| {figure.name} | {value} | {figure.target:g}{unit} | {met} | {figure.detail} | {_RELEASE} |"

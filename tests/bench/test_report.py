@@ -2,6 +2,7 @@
 
 import subprocess
 import sys
+from importlib.metadata import version
 
 import pytest
 
@@ -20,7 +21,7 @@ def test_a_scaled_input_has_one_row_that_is_judged_by_its_largest_ratio():
 
     table = format_report([compare_scaled("Many", runs, [90, 10])])
 
-    assert table.endswith("| Many | 11.00 | 10 | no | time 4.00, largest process 11.00, bytes 9.00, n=1 |")
+    assert "| Many | 11.00 | 10 | no | time 4.00, largest process 11.00, bytes 9.00, n=1 |" in table
 
 
 def test_table_says_whether_each_target_is_met():
@@ -37,7 +38,8 @@ def test_a_figure_without_a_target_is_neither_met_nor_missed():
 def test_measured_rows_replace_or_follow_those_of_the_guide():
     guide = update_guide("Machine: old\n| A | 9 |\n| B | 9 |\n", [Figure("A", 1, 2), Figure("C", 1, 2)])
 
-    assert ["| A | 1.00 | 2 | yes |  |", "| B | 9 |", "| C | 1.00 | 2 | yes |  |"] == guide.splitlines()[1:]
+    measured = f"1.00 | 2 | yes |  | {version('apiglot')} |"
+    assert [f"| A | {measured}", "| B | 9 |", f"| C | {measured}"] == guide.splitlines()[1:]
     assert "cores" in guide
 
 
