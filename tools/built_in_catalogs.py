@@ -22,6 +22,7 @@ _MODULES = (
     "generator/apiglot/document/phrases.py",
     "generator/apiglot/document/console_phrases.py",
     "generator/apiglot/fragments/theme_strings.py",
+    "generator/apiglot/listing/copy_labels.py",
 )
 
 

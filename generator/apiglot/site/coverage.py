@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
+from urllib.parse import quote
 
 import msgspec
 from jinja2 import Environment
@@ -13,6 +15,8 @@ from apiglot.files.state_folder import STATE_DIR, locate_state
 from apiglot.fragments.theme_strings import language_name
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
+from apiglot.listing import copy_labels
+from apiglot.listing.copies import PageCopy
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.record import Record
 from apiglot.writers import markdown
@@ -33,6 +37,16 @@ class Progress(Record, frozen=True, kw_only=True):
     kinds: dict[str, str] = msgspec.field(default_factory=dict)
     """The `src_uri` of each kind's page, by the kind's name in `stats`."""
     is_english_source: bool = True
+
+
+class LocalePages(Record, frozen=True, kw_only=True):
+    """The hand-written pages in one language, for the coverage page."""
+
+    locale: str
+    pages: tuple[PageCopy, ...]
+    """Those that need a translator come first."""
+    linked: frozenset[str]
+    """The `src_uri` of those that the site with the coverage page has too."""
 
 
 def progress_path(locale: str) -> str:
@@ -70,7 +84,7 @@ def find_hidden_locales(project: Path) -> frozenset[str]:
     return frozenset(locale.code for locale in targets if percent.get(locale.code, 100) < locale.offered_from)
 
 
-def render_coverage_page(progress: Progress, jinja: Environment) -> str:
+def render_coverage_page(progress: Progress, jinja: Environment, own_pages: Sequence[LocalePages] = ()) -> str:
     """Return the page's Markdown, or an empty string if the project has no translations.
 
     Raises:
@@ -87,6 +101,8 @@ def render_coverage_page(progress: Progress, jinja: Environment) -> str:
         is_english_source=progress.is_english_source,
         catalogs=_list_rows([stats.domains for stats in progress.stats], {}),
         kinds=_list_rows([stats.kinds for stats in progress.stats], progress.kinds),
+        own_pages=own_pages,
+        labels=copy_labels,
     )
 
 
@@ -115,6 +131,11 @@ class _CoverageMarkdown:
     @staticmethod
     def front_matter(title: str, description: str) -> str:
         return markdown.front_matter({"title": unescaped(title), "description": unescaped(description)})
+
+    @staticmethod
+    def page_link(src_uri: str, is_linked: bool) -> str:  # noqa: FBT001 - a template calls it
+        # A file name can have `#`, `?` or `:`, which would end the path of a link.
+        return markdown.code_span(src_uri, quote(src_uri) if is_linked else "")
 
     @staticmethod
     def language(locale: str) -> str:

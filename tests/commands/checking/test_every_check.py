@@ -39,6 +39,7 @@ TESTED_ELSEWHERE = {
     "operation-invalid",
     "overlay-conflict",
     "overlay-outdated",
+    "page-behind",
     "source-differs",
     "source-unchecked",
     "tag-unused",

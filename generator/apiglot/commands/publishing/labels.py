@@ -20,6 +20,7 @@ from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.review.priorities import is_theme_string
+from apiglot.listing import copy_labels
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
@@ -139,6 +140,10 @@ def _list_status_labels(project: ProjectState) -> Iterator[MessageKey]:
             yield from ((phrase.context, phrase.msgid) for phrase in (DRAFT, DRAFT_SOURCE, DRAFT_ORIGINAL))
     if any(load_attributions(locale, project.root) for locale in project.languages.targets):
         yield "", ADAPTED_FROM
+    if project.config.site:
+        yield "", copy_labels.ORIGINAL_CHANGED
+        if project.config.page_fallback:
+            yield from copy_labels.ON_STATUS_PAGE
 
 
 def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:

@@ -247,6 +247,12 @@ Links and site settings:
     trigger: A relative [link in a hand-written description](model.md#links) or overlay leads to no page, operation, tag
       or type, so it is shown as text. Or the linked page lacks the anchor in some language.
     fix: Correct the link, or add the page. Give a linked heading the same `{#anchor}` in every language.
+  page-behind:
+    severity: warning
+    trigger: A [translated page](navigation.md#translate) has `translated_from` in its front matter, and its original has
+      changed since or is not published, or the value is not a checksum. A page without that key is not reported.
+    fix: Update the translation, then paste the reported line into its front matter. If the original was moved or
+      deleted, do the same with the translation.
   mkdocs-config-invalid:
     severity: error
     trigger: mkdocs.yml, a locale's `mkdocs.<locale>.yml` or a file that they inherit from is not valid YAML, or

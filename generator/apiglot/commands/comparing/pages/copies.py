@@ -9,10 +9,11 @@ from typing import NamedTuple
 from apiglot.changes.pages import COPY_UNCHANGED, SkippedInput
 from apiglot.commands.comparing.pages.sites import OwnSite
 from apiglot.config import ConfigFile
-from apiglot.site.copies import (
+from apiglot.listing.copies import (
     compute_checksum,
     format_checksum_line,
     is_starting_home_page,
+    list_copy_locales,
     read_checksum,
     read_front_matter,
 )
@@ -31,9 +32,7 @@ def list_unchanged_copies(old: OwnSite, new: OwnSite, config: ConfigFile) -> Ite
     originals = _Pages(old.list_pages(source), new.list_pages(source))
     locales_by_page = defaultdict(list)
     pages_with_checksums = set()
-    for locale in new.locales:
-        if locale == source:
-            continue
+    for locale in list_copy_locales(config):
         copies = _Pages(old.list_pages(locale), new.list_pages(locale))
         for src_uri, copy in copies.after.items():
             if _is_translation(src_uri, copy, locale) and _is_left_behind(src_uri, originals, copies):

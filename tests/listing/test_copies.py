@@ -6,13 +6,15 @@ from pathlib import Path
 
 import pytest
 from apiglot.commands.starting.scaffold import NewProject, project_files
-from apiglot.site.copies import (
+from apiglot.config import parse_config
+from apiglot.listing.copies import (
     compare_copies,
     compute_checksum,
     is_starting_home_page,
     read_checksum,
     read_front_matter,
 )
+from apiglot.workspace.locale_files import read_folder
 
 from tests.site.projects import write_files
 
@@ -68,13 +70,15 @@ def test_a_home_page_is_apiglots_until_someone_edits_its_text(locale: str):
     assert not is_starting_home_page("index.md", page.replace("\n{ .", " Welcome.\n{ .").encode(), locale)
 
 
-def test_each_original_has_a_state_unless_its_copy_is_a_link(tmp_path: Path):
+def test_each_published_original_has_a_state_unless_its_copy_is_a_link(tmp_path: Path):
     copies = {"a.md": f"translated_from: {CHECKSUM}\n", "b.md": "translated_from: v00000000\n", "c.md": "# Позики\n"}
-    write_files(tmp_path / "en", dict.fromkeys((*copies, "d.md", "e.md"), ORIGINAL))
-    write_files(tmp_path / "uk", {**copies, "only-uk.md": "# Лише тут\n"})
-    (tmp_path / "uk/e.md").symlink_to("../en/e.md")
-    english, ukrainian = ({file.name: file for file in (tmp_path / code).iterdir()} for code in ("en", "uk"))
+    write_files(tmp_path / "docs/en", dict.fromkeys((*copies, "d.md", "link.md", "draft.md", "en-only.md"), ORIGINAL))
+    write_files(tmp_path / "docs/uk", {**copies, "uk-only.md": "# Лише тут\n"})
+    write_files(tmp_path, {"mkdocs.yml": "draft_docs: draft.md\n", "mkdocs.uk.yml": "exclude_docs: en-only.md\n"})
+    (tmp_path / "docs/uk/link.md").symlink_to("../en/link.md")
+    config = parse_config("locales: [en, uk]\npage_fallback: true\n")
+    own, source = (read_folder(tmp_path, config, code) for code in ("uk", "en"))
 
-    states = {copy.src_uri: copy.state for copy in compare_copies(english, ukrainian, "en", "uk")}
+    states = {copy.src_uri: copy.state for copy in compare_copies(tmp_path, config, "uk", own, source)}
 
     assert {"a.md": "current", "b.md": "behind", "c.md": "unknown", "d.md": "untranslated"} == states

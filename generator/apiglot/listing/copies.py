@@ -8,19 +8,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from functools import cache
 from hashlib import sha256
 from pathlib import Path
 from typing import Any, Literal
 
-from apiglot.bundled import bundled_path
-from apiglot.fragments.theme_strings import load_ui_translations
-from apiglot.mkdocs_helpers import get_data
+from apiglot.config import PSEUDO_LOCALE, ConfigFile
+from apiglot.files.ownership.signatures import is_generated_page
+from apiglot.i18n.built_in.labels import find_built_in_label
+from apiglot.listing.files import Folder, find_lender, is_page, list_locale_files, split_page
 from apiglot.record import Record
-from apiglot.site.cache import read_file
 
 CHECKSUM_KEY = "translated_from"
-HOME_PAGE = "index.md"
 _CHECKSUM = re.compile(r"v[0-9a-f]{8}")
 """`v1a2b3c4d`. Without the letter, YAML would read a checksum such as `01234567` as a number."""
 _TEXT_KEYS = ("title", "description")
@@ -76,39 +74,55 @@ def read_front_matter(page: bytes) -> dict[str, Any]:
 
 def is_starting_home_page(src_uri: str, page: bytes, locale: str) -> bool:
     """Return whether a page is the home page that `init` or `sync` wrote, with any title."""
-    if src_uri != HOME_PAGE:
+    if src_uri != "index.md":
         return False
     body, meta = _parse_page(page)
     match = _STARTING_HOME_PAGE.fullmatch(body)
     if not match or meta.keys() != {"title", "groups"}:
         return False
     # The page is English if the release that wrote it had no labels in its language.
-    return match["summary"] in {_STARTING_SUMMARY, _translate_starting_summary(locale)}
+    return match["summary"] in {_STARTING_SUMMARY, find_built_in_label(locale, ("", _STARTING_SUMMARY))}
 
 
-def compare_copies(
-    originals: Mapping[str, Path], copies: Mapping[str, Path], source_locale: str, locale: str
-) -> Iterator[PageCopy]:
-    """Yield the state of each original in one language, sorted by path.
+def list_copy_locales(config: ConfigFile) -> list[str]:
+    """Return the locales in which people translate the hand-written pages of the source language."""
+    if not config.site or config.source_locale not in config.locale_codes:
+        return []
+    return [code for code in config.locale_codes if code not in {config.source_locale, PSEUDO_LOCALE}]
+
+
+def list_written_pages(folder: Folder) -> dict[str, bytes]:
+    """Return the published pages that Apiglot does not generate, sorted by `src_uri`."""
+    pages = {name: folder.read(name) for name in sorted(folder.published) if is_page(name)}
+    return {name: page for name, page in pages.items() if not is_generated_page(page)}
+
+
+def compare_copies(root: Path, config: ConfigFile, locale: str, own: Folder, source: Folder) -> Iterator[PageCopy]:
+    """Yield the state of each published original in one language. Only `page_fallback` has untranslated pages.
 
     A copy that is a link to its original needs no translator, and neither does a home page that Apiglot wrote.
 
     Args:
-        originals: The hand-written pages that the source language publishes, by `src_uri`.
-        copies: Those in the folder of `locale`.
-        source_locale: The language of the originals.
+        root: The project.
+        config: Its settings.
         locale: The language of the copies.
+        own: Its folder.
+        source: The folder of the source language.
     """
-    for src_uri, file in sorted(originals.items()):
-        original = read_file(file) or b""
-        state: CopyState = "untranslated"
+    borrowed = list_locale_files(own, source if find_lender(config, locale) else None).borrowed
+    docs = root / config.paths.docs
+    for src_uri, original in list_written_pages(source).items():
         checksum = compute_checksum(original)
-        if src_uri in copies:
-            copy = read_file(copies[src_uri]) or b""
-            if copies[src_uri].resolve() == file.resolve() or is_starting_home_page(src_uri, copy, locale):
+        state: CopyState = "untranslated"
+        if src_uri in own.published:
+            copy = own.read(src_uri)
+            is_link = (docs / locale / src_uri).resolve() == (docs / config.source_locale / src_uri).resolve()
+            if is_link or is_starting_home_page(src_uri, copy, locale):
                 continue
             state = _judge(read_checksum(read_front_matter(copy)), checksum)
-        if state == "behind" or not is_starting_home_page(src_uri, original, source_locale):
+        elif src_uri not in borrowed:
+            continue
+        if state == "behind" or not is_starting_home_page(src_uri, original, config.source_locale):
             yield PageCopy(src_uri=src_uri, state=state, checksum=checksum)
 
 
@@ -120,11 +134,5 @@ def _judge(recorded: str, current: str) -> CopyState:
 
 def _parse_page(page: bytes) -> tuple[str, dict[str, Any]]:
     """Return the body without trailing white space, and the front matter."""
-    lines = re.split(r"\r\n|\r|\n", page.decode("utf-8-sig", errors="replace"))
-    body, meta = get_data("".join(line.rstrip(" \t") + "\n" for line in lines))
+    body, meta = split_page(b"".join(line.rstrip(b" \t") + b"\n" for line in page.splitlines()))
     return body.strip("\n"), meta
-
-
-@cache
-def _translate_starting_summary(locale: str) -> str:
-    return load_ui_translations(locale, bundled_path()).ui(_STARTING_SUMMARY)

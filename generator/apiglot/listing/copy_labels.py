@@ -1,0 +1,44 @@
+"""The UI strings about translated copies of hand-written pages.
+
+They are apart from the theme's strings, which count towards coverage: a project that has no such pages must not fall
+below its `min_coverage` for lack of their translations.
+"""
+
+N_ = str
+"""Marks a string for extraction."""
+
+
+def NP_(context: str, msgid: str) -> tuple[str, str]:  # noqa: N802 - gettext's name
+    """Mark a string with a context. Without one, a text of the API such as "State" would share its entry."""
+    return context, msgid
+
+
+# Translators: a notice on a translated guide; a link to the original follows
+ORIGINAL_CHANGED = N_("The original has changed since this page was translated.")
+
+# Translators: a heading above a table with a row for each hand-written page, such as a guide
+HEADING = NP_("translation status", "By page")
+# Translators: "front matter" is the block of YAML at the top of a Markdown file
+INTRODUCTION = NP_(
+    "translation status",
+    "These pages are translated as Markdown files, and do not count towards the percentages. "
+    "Once a translation agrees with its original, paste the line from the table into its front matter.",
+)
+# Translators: heading of a column: the file of a hand-written page
+PAGE = NP_("translation status", "Page")
+# Translators: heading of a column: whether a page is translated and up to date
+STATE = NP_("translation status", "State")
+# Translators: heading of a column: a line of YAML that a translator copies into a page
+LINE = NP_("translation status", "Line to paste")
+STATES = {
+    # Translators: the state of a translated page whose original has changed since
+    "behind": NP_("translation status", "Original changed"),
+    # Translators: the state of a page that has no translation
+    "untranslated": NP_("translation status", "Not translated"),
+    # Translators: the state of a translated page that does not record which original it was made from
+    "unknown": NP_("translation status", "No checksum"),
+    # Translators: the state of a translated page whose original has not changed since
+    "current": NP_("translation status", "Up to date"),
+}
+"""In the order of the table."""
+ON_STATUS_PAGE = (HEADING, INTRODUCTION, PAGE, STATE, LINE, *STATES.values())
