@@ -40,7 +40,17 @@ def describe(**operation):
         ({"description": "Note a loan."}, "Note a loan", ""),
         ({"description": "Deprecated tools are listed."}, "Deprecated tools are listed", ""),
         ({"operationId": "lendToolByID"}, "Lend tool by ID", ""),
-        ({"operationId": "LoansController_lend-v2"}, "Loans controller lend v2", ""),
+        ({"operationId": "LoansController_lend-v2"}, "Lend v2", ""),
+        ({"operationId": "ToolLoanService_LendTool"}, "Lend tool", ""),
+        ({"operationId": "LoanController.lend"}, "Lend", ""),
+        ({"operationId": "Shop_lendTool"}, "Lend tool", ""),
+        ({"operationId": "shop_lend"}, "Shop lend", ""),
+        ({"operationId": "lend_tool"}, "Lend tool", ""),
+        ({"operationId": "Lend_Tool"}, "Lend tool", ""),
+        ({"operationId": "ShopLend"}, "Shop lend", ""),
+        ({"operationId": "Service_tool"}, "Service tool", ""),
+        ({"operationId": "BookService_1"}, "Book service 1", ""),
+        ({"operationId": "BookService_v2"}, "Book service v2", ""),
         ({"operationId": "5d41402abc4b2a76b9719d911017c592"}, "POST /loans", ""),
         ({}, "POST /loans", ""),
     ],
@@ -80,6 +90,10 @@ def test_the_title_is_the_start_of_the_translation_and_needs_no_message_of_its_o
         ({"operationId": "loans_list"}, {"operationId": "loans_create"}, ["Loans list", "Loans create"]),
         ({"operationId": "loans_list"}, {}, ["Loans list", "POST /loans"]),
         ({"operationId": "my_loans"}, {"operationId": "myLoans"}, ["GET /loans", "POST /loans"]),
+        ({"operationId": "Shop_list"}, {"operationId": "LoanService_Lend"}, ["List", "Lend"]),
+        ({"operationId": "Shop_all"}, {"operationId": "LoanService_All"}, ["Shop all", "Loan service all"]),
+        ({"operationId": "Shop_lend"}, {"operationId": "lend"}, ["Shop lend", "Lend"]),
+        ({"operationId": "Shop_manageLoans"}, {"summary": "Manage loans"}, ["Shop manage loans", "Manage loans"]),
         ({"summary": "Manage loans"}, {"operationId": "lend"}, ["Manage loans", "Lend"]),
         ({"summary": "Loans"}, {"summary": "Loans"}, ["Loans", "Loans"]),
         ({}, {"tags": ["Other"]}, ["Manage loans"]),
@@ -116,6 +130,25 @@ def test_the_words_of_an_id_are_a_message_if_they_are_shown(tmp_path):
     assert "[Створити позику]" in read_page(tmp_path, "operations/shed")
     entries = polib.pofile(str(tmp_path / "locales/common.pot"))
     assert [entry.msgid for entry in entries if entry.msgctxt] == ["Loans list", "Loans create"]
+
+
+@pytest.mark.slow
+def test_a_title_without_its_class_name_keeps_the_message_of_the_whole_id(tmp_path):
+    document = describe_loans(operationId="LoansController_create", tags=["Shop", "Shed"])
+    document["paths"]["/loans"]["get"] |= {"operationId": "LoansController_findAll", "tags": ["Shop", "Shed"]}
+    create_project(tmp_path, document)
+
+    translate(tmp_path, {"Loans controller create": "Створити позику"}).generate()
+
+    assert "## Create {#post-loans " in read_page(tmp_path, "operations/shop", "en")
+    assert "## Створити позику {#post-loans " in read_page(tmp_path, "operations/shop")
+    assert "## Find all {#get-loans " in read_page(tmp_path, "operations/shop")
+    assert "[Find all]" in read_page(tmp_path, "operations/shed")
+    entries = polib.pofile(str(tmp_path / "locales/common.pot"))
+    assert {entry.msgid for entry in entries if entry.msgctxt} == {
+        "Loans controller find all",
+        "Loans controller create",
+    }
 
 
 @pytest.mark.slow

@@ -354,7 +354,12 @@ class Document:
             # A title has no room for the further blocks of a whole translation, so look up the summary alone.
             translated_summary = map_texts(node.summary, self.locale.translate)
         summary: Any = translated_summary[0]
-        return self._show_as_title(node, summary, plain_text(summary.text))
+        changes = self._show_as_title(node, summary, plain_text(summary.text))
+        is_as_written = not summary.origin and [summary.text] == list(iter_texts(node.summary))
+        if is_as_written:
+            # The outline's title can be shorter than its message: one from an ID lacks the name of the class.
+            del changes["title"]
+        return changes
 
     def _title_from_opening(self, node: OperationSection) -> _Changes:
         """Return the attributes of an operation whose title is the first sentence of a translated text."""

@@ -2,13 +2,16 @@
 
 A summary or a sentence follows the translation of the author's text. The words of an ID are a message of their own,
 such as "Hens list" for `hens_list`. Pages and catalogs share this choice, so only a shown title is a message.
+
+An ID can start with the name of a class. For `HensController_list`, an untranslated page shows "List", but the message
+stays "Hens controller list". A shorter msgid would change, and lose its translation, whenever another title repeats it.
 """
 
 from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from apiglot.i18n.extraction.texts import Described, TextPath, TextPlaces
@@ -26,6 +29,12 @@ _NUMBER = re.compile(r"\s*(\w+[.)]) ")
 """The list marker in `1. List the trips`."""
 _WORD_BREAK = re.compile(r"[\W_]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})")
 """The gap between the words of `list_pets`, `listPets` or `HTTPProxy`. `IDs` stays one word."""
+_QUALIFIED_ID = re.compile(r"(?P<prefix>[^\W_]+)[_.-]+(?P<method>.+)")
+"""The ID `HensController_findAll` of NestJS, `HenService_ListHens` of grpc-gateway, or `HenController.find`."""
+_CLASS_NAME = re.compile(r".+(?:Controller|Service)")
+"""`HensController`. In `Service_status`, the word is an ordinary noun."""
+_COUNTER = re.compile(r"[vV]?[\d_]+")
+"""The end of `DeleteService_1` or `GetService_v2`, which is not the name of a method."""
 _DIGEST = re.compile(r"[0-9a-fA-F-]{16,}|[\d\W_]*")
 """An ID without words, as some generators write it: `3f2a9c0d1b7e4a65`, `42`."""
 _NOTICE = re.compile(r"\W*(?:caution|deprecated|important|more info|note|warning)\s*(?:[:.!]|\Z)", re.IGNORECASE)
@@ -36,7 +45,7 @@ class OperationTitle(NamedTuple):
     """A title that an operation can have."""
 
     text: str
-    """The title as plain text, without `number`."""
+    """The untranslated title as plain text, without `number`."""
     blocks: tuple[Block, ...] = ()
     """The message that it shows. The title `GET /pets` has none."""
     source: str = ""
@@ -52,20 +61,32 @@ def choose_titles(api: Api) -> dict[str, OperationTitle]:
     A derived title that repeats on a page gives way to the next candidate. For example, drf-spectacular gives all six
     operations of a view the same description, so they are titled by their IDs.
     """
+    operations = [operation for operation in api.standalone_operations if operation.is_rest]
     candidates: dict[str, list[OperationTitle]] = {}
     pages: defaultdict[str, set[str]] = defaultdict(set)
-    for operation in api.standalone_operations:
-        if not operation.is_rest:
-            continue
+    for operation in operations:
         written = read_summary(operation)
         candidates[operation.request] = [written] if written else list(_derive_titles(operation))
         for stem, _ in iter_tag_stems(operation):
             pages[stem].add(operation.request)
+    _drop_repeated(pages.values(), candidates)
+
+    # Titles are shortened only once all are chosen, so that a short one never displaces another's message.
+    for operation in operations:
+        titles = candidates[operation.request]
+        del titles[1:]
+        if titles[0].is_from_id and (method := _strip_class_name(operation)):
+            titles.insert(0, titles[0]._replace(text=str(_spell_id(method))))
+    _drop_repeated(pages.values(), candidates)
+    return {request: titles[0] for request, titles in candidates.items()}
+
+
+def _drop_repeated(pages: Collection[set[str]], candidates: Mapping[str, list[OperationTitle]]) -> None:
+    """Remove first candidates until none repeats on a page, or no other is left."""
     # The next candidate can repeat too, also on the page of the operation's other tag.
-    while repeated := set(_iter_repeated(pages.values(), candidates)):
+    while repeated := set(_iter_repeated(pages, candidates)):
         for request in repeated:
             del candidates[request][0]
-    return {request: titles[0] for request, titles in candidates.items()}
 
 
 def _iter_repeated(pages: Iterable[set[str]], candidates: Mapping[str, Sequence[OperationTitle]]) -> Iterator[str]:
@@ -121,6 +142,18 @@ def _derive_titles(operation: Operation) -> Iterator[OperationTitle]:
         words = _spell_id(operation.id)
         yield OperationTitle(str(words), parse_description(words).blocks, is_from_id=True)
     yield OperationTitle(f"{operation.method} {operation.path}")
+
+
+def _strip_class_name(operation: Operation) -> str:
+    """Return `findAll` for the ID `HensController_findAll`, or for `Hens_findAll` with the tag `hens`; otherwise ""."""
+    parts = _QUALIFIED_ID.fullmatch(operation.id)
+    if not parts or not operation.id[0].isupper():
+        return ""
+    prefix, method = parts["prefix"], parts["method"]
+    # The class `HenHouses` has the tag `hen-houses` or `Hen houses`.
+    is_tag = prefix.casefold() == "".join(filter(str.isalnum, operation.tag)).casefold()
+    has_words = not (_COUNTER.fullmatch(method) or _DIGEST.fullmatch(method))
+    return method if has_words and (is_tag or _CLASS_NAME.fullmatch(prefix)) else ""
 
 
 def _spell_id(operation_id: str) -> str:
