@@ -7,7 +7,9 @@ of the imported documents alone.
 from __future__ import annotations
 
 import shlex
+from collections import Counter
 from collections.abc import Collection, Iterator
+from itertools import chain
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -21,6 +23,7 @@ from apiglot.model.handwritten import match_types
 from apiglot.model.merging import MergedModel
 from apiglot.model.parameter_identity import list_schema_differences
 from apiglot.model.paths import operation_stem
+from apiglot.model.suggestions import suggest_name
 from apiglot.model.views.withholding import Withheld, has_internal_parts, list_incomplete_operations, withhold_internal
 from apiglot.output import StatusLine, create_warning, format_count, format_list
 from apiglot.sources import ImportResult, left_out_lines
@@ -41,6 +44,8 @@ def describe_import(
     yield from describe_releases(api, project.config.release, sources)
     yield from map(create_warning, result.warning_summary)
     yield from warn_of_missing_descriptions(result.api)
+    # These are not warnings, which would fail a project with `strict` for a mistake of its source.
+    yield from map(StatusLine, _describe_undefined_schemes(result.api))
     yield from map(StatusLine, _describe_effects(project, result, api, sources))
     shows_all_internal = project.config.show_internal is True  # The setting can also be "used-types".
     if not shows_all_internal and has_internal_parts(result.api):
@@ -56,6 +61,22 @@ def _describe_effects(project: ProjectState, result: ImportResult, api: Api, sou
     yield from _describe_other_removals(project.imported, api)
     yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
     yield from _describe_kept_sources(project.imported, api, sources, project.config)
+
+
+def _describe_undefined_schemes(api: Api) -> Iterator[str]:
+    """Yield one line for each security scheme that operations use, and that their source does not define."""
+    for source in api.sources:
+        defined = [scheme.name for scheme in source.security_schemes]
+        uses: Counter[str] = Counter()
+        for operation in api.standalone_operations:
+            if operation.is_rest and operation.source == source.name:
+                uses.update({credential.scheme for credential in chain.from_iterable(operation.security)})
+        for name in sorted(uses.keys() - defined):
+            advice = suggest_name(name, defined) or "; define it in the source, or correct the name"
+            yield (
+                f"{source.name}: the security scheme {name!r} of {format_count(uses[name], 'operation')} is not "
+                f"defined, so the samples do not send it{advice}"
+            )
 
 
 def _warn_of_incomplete_operations(whole: Api, public: Api) -> Iterator[str]:

@@ -1,0 +1,44 @@
+"""A source whose operations name a security scheme that it does not define."""
+
+import json
+
+import pytest
+
+from tests.rest.pages import OK, describe_api
+from tests.small_sources import write
+
+EFFECT = "is not defined, so the samples do not send it"
+NOTICES = [
+    f"the security scheme 'bearer' of 2 operations {EFFECT}; define it in the source, or correct the name",
+    f"the security scheme 'tokn' of 1 operation {EFFECT}; did you mean token?",
+]
+
+
+@pytest.fixture(autouse=True)
+def _work_beside_the_source(tmp_path, monkeypatch):
+    methods = {
+        "get": {"responses": OK},
+        "put": {"security": [{"token": []}, {}], "responses": OK},
+        "post": {"security": [{"bearer": []}, {"bearer": [], "tokn": []}], "responses": OK},
+    }
+    document = describe_api({"/loans": methods}, security=[{"bearer": []}])
+    document["components"]["securitySchemes"] = {"token": {"type": "http", "scheme": "bearer"}}
+    monkeypatch.chdir(write(tmp_path, {"shop.json": json.dumps(document), "strict.yml": "strict: true"}))
+
+
+def list_notices(result):
+    assert result.exit_code == 0, result.output
+    return [line.partition(": ")[2] for line in result.output.splitlines() if "security scheme" in line]
+
+
+@pytest.mark.slow
+def test_an_import_names_each_scheme_once(apiglot):
+    assert list_notices(apiglot("init", "api", "shop.json", "--locales", "en")) == NOTICES
+    assert list_notices(apiglot("--project", "api", "import", "shop.json", "--update", "--strict")) == NOTICES
+
+
+def test_the_notices_fail_no_strict_check(apiglot):
+    export = ("generate", "shop.json", "--format", "markdown", "--output", "api", "--settings", "strict.yml")
+
+    assert list_notices(apiglot(*export)) == NOTICES
+    assert list_notices(apiglot(*export, "--check")) == NOTICES
