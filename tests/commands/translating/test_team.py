@@ -254,13 +254,13 @@ def test_taking_one_side_warns_after_it_is_staged(team):
     assert team.read_published()[ARM] == (REWRITE, "project")
 
 
-def test_a_wrapped_file_gets_one_warning_while_it_has_untranslated_entries(team):
+def test_a_wrapped_file_gets_one_warning_even_if_it_is_fully_translated(team):
     team.save({FUSE: FREE}, wrap=True)
     assert "warning catalog-wrapped (1)" in team.check()
     team.save({})
     assert "catalog-wrapped" not in team.check()
     team.save({GLASS: "Das Glas ist klar.", HOOK: "Der Haken hält. Das Glas ist klar."}, wrap=True)
-    assert "catalog-wrapped" not in team.check()
+    assert "warning catalog-wrapped (1)" in team.check()
 
 
 def test_sync_does_not_warn_about_its_own_resolution(team):

@@ -65,7 +65,7 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
 
 
 def _check_wrapping(stored: Catalogs) -> Iterator[Finding]:
-    """Fail each file that Weblate wrapped, and warn once about other wrapped files with untranslated entries.
+    """Fail each file that Weblate wrapped, and warn once about other wrapped files.
 
     translating/mixed_entries.py explains the risk. Weblate rebases in its own clone, where no check sees the result.
     """
@@ -78,8 +78,8 @@ def _check_wrapping(stored: Catalogs) -> Iterator[Finding]:
             advice = _WEBLATE_ADVICE.format(file=shlex.quote(catalog.where))
             yield create_finding("catalog-wrapped", catalog.where, advice)
             continue
-        has_gaps = catalog.domain != ARCHIVE and not all(entry.has_text for entry in catalog.by_key.values())
-        if has_gaps and is_wrapped(contents[catalog.where]):
+        # Nobody translates in the archive.
+        if catalog.domain != ARCHIVE and is_wrapped(contents[catalog.where]):
             paths.append(catalog.where)
     if paths:
         first, *others = paths

@@ -143,7 +143,7 @@ Catalogs:
     message: has wrapped lines, so a git merge can put a new translation below another source text; turn wrapping off
       in your PO tool, and run `msgcat --no-wrap -o {file} {file}`
     trigger: A PO file has strings that are wrapped over several lines. This is an error if Weblate saved the file, even if
-      only its header is wrapped. With any other tool it is a warning, and only while the file has untranslated entries.
+      only its header is wrapped. With any other tool it is a warning.
     fix: Turn wrapping off in [Weblate](weblate.md#wrapping) or the other tool, and unwrap the file once with
       `msgcat --no-wrap`.
   catalog-orphaned:
