@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from apiglot.config import ConfigFile
+from apiglot.document import phrases
 from apiglot.document.fields.details import build_details
 from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.localize import localize
@@ -87,6 +88,14 @@ def kind_page(of: Resource, *others: Any, **stated: Any) -> ResourcePage:
     """The page of one kind of an API."""
     found = [page for page in build_outline(api(of, *others, **stated)).pages if isinstance(page, ResourcePage)]
     return next(page for page in found if page.gvk == of.gvk)
+
+
+def list_delete_notes(model: Api, kind: str) -> dict[str, list[str]]:
+    """The msgids of the notes of a kind's DELETE operations, by their anchors, except that about kubectl's RBAC."""
+    (page,) = (page for page in build_outline(model).pages if isinstance(page, ResourcePage) and page.gvk.kind == kind)
+    deletes = [section for section in page.operations if section.method == "DELETE"]
+    rbac = phrases.RBAC_FOR_KUBECTL.msgid
+    return {section.anchor: [note.msgid for note in section.notes if note.msgid != rbac] for section in deletes}
 
 
 def entries(of: OperationSection, label: Phrase | None = None) -> tuple[Entry, ...]:

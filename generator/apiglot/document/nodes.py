@@ -550,7 +550,9 @@ class OperationSection(Record, frozen=True, kw_only=True):
     """The described security schemes among its credentials."""
     code_samples: tuple[CodeSample, ...] = ()
     notes: tuple[Phrase, ...] = ()
-    """Cautions about the commands."""
+    """Cautions about the operation or its commands."""
+    warnings: tuple[Phrase, ...] = ()
+    """The notes that protect against a loss of data, and so must stand out."""
     setup: Setup | None = None
     is_rest: bool = False
     """Whether it belongs to an ordinary HTTP API, and not to a Kubernetes API server."""

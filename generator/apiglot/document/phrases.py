@@ -350,6 +350,24 @@ RBAC_FOR_ESCALATION = N_("To grant permissions that you do not have, you also ne
 REPLACES_LISTS = N_("This merge patch replaces each list that it contains. Include the items that you want to keep.")
 # Translators: "Read" is the title of the operation that returns an object; {field} is metadata.resourceVersion
 START_FROM_READ = N_("With curl, start from the object that Read returns. The server may refuse one without {field}.")
+# Translators: a warning at a Delete operation; {empty} is `{}`, {parameter} is `dryRun`, {option} is a line of JSON
+DRY_RUN_IGNORED = N_(
+    "If the request has a body, even {empty}, the server ignores the delete options in the URL: {parameter} there "
+    "does not prevent the deletion. For a dry run, put {option} in the body."
+)
+# Translators: a warning at a Delete operation; {empty} is `{}`
+DELETE_OPTIONS_IGNORED = N_(
+    "If the request has a body, even {empty}, the server ignores the delete options in the URL."
+)
+# Translators: a note at a Delete operation; {parameter} is `gracePeriodSeconds`
+GRACE_PERIOD_IGNORED = N_("Custom resources ignore {parameter}.")
+# Translators: a note at the operation that deletes many objects at once; {type} is `Status`
+DELETE_RETURNS_LIST = N_("On success, the server returns a list of the selected objects instead of a {type}.")
+# Translators: a note at a Delete operation; {type} is `Status`
+DELETE_RETURNS_OBJECT = N_(
+    "If the deletion is still pending, for example because of a finalizer, the server can return the object instead "
+    "of a {type}."
+)
 SETUP_TITLE = N_("Before you run the commands")
 SETUP_TEXT = N_(
     "Replace the words in capitals. curl needs the URL of the API server, its CA certificate, and the token of a "

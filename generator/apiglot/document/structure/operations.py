@@ -48,6 +48,7 @@ from apiglot.kubernetes.commands import (
     replaces_object,
     resource_commands,
 )
+from apiglot.kubernetes.deletion import DeletePitfall, find_delete_pitfalls
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
 from apiglot.model.api import Api, Body, Operation, Parameter, Resource, Response
 from apiglot.model.views.boilerplate import trim_operation_description
@@ -75,6 +76,15 @@ _EXTRA_PERMISSIONS = {
     "escalation": phrases.RBAC_FOR_ESCALATION,
 }
 """The note about a permission that is needed besides the RBAC rule, by its reason."""
+DELETE_NOTES: dict[DeletePitfall, Phrase] = {
+    "dry-run-ignored": phrases.DRY_RUN_IGNORED.filled(empty="{}", parameter="dryRun", option='"dryRun": ["All"]'),
+    "options-ignored": phrases.DELETE_OPTIONS_IGNORED.filled(empty="{}"),
+    "grace-period-ignored": phrases.GRACE_PERIOD_IGNORED.filled(parameter="gracePeriodSeconds"),
+    "returns-list": phrases.DELETE_RETURNS_LIST.filled(type="Status"),
+    "returns-object": phrases.DELETE_RETURNS_OBJECT.filled(type="Status"),
+}
+"""These facts are notes, since correcting the model's parameters and responses would outdate users' translations."""
+_DELETE_WARNINGS = (DELETE_NOTES["dry-run-ignored"], DELETE_NOTES["options-ignored"])
 _SETUP = Setup(title=phrases.SETUP_TITLE, text=phrases.SETUP_TEXT, script=CONNECTION_SETUP)
 """The script that sets the variables of curl commands, such as `$CACERT`."""
 
@@ -99,7 +109,8 @@ class OperationSections:
         sections = []
         for operation, title, anchor in title_operations(resource):
             commands = resource_commands(operation, resource, kubectl_name)
-            sections.append(self._build_section(operation, title, anchor, commands, rbac_rule(operation, resource)))
+            section = self._build_section(operation, title, anchor, commands, rbac_rule(operation, resource))
+            sections.append(self._add_delete_notes(section, operation, resource))
         return shorten_repeats(sections, self.parameters.partial_details)
 
     def build_without_kind(self, operations: Iterable[Operation]) -> tuple[OperationSection, ...]:
@@ -147,6 +158,17 @@ class OperationSections:
             needs_setup = any("$CACERT" in command for command in commands)
             section = replace(section, notes=tuple(_list_notes(operation, rule)), setup=_SETUP if needs_setup else None)
         return self._rest.complete(section, operation)
+
+    def _add_delete_notes(
+        self, section: OperationSection, operation: Operation, resource: Resource
+    ) -> OperationSection:
+        if operation.method != "DELETE" or not operation.responses:
+            return section
+        parameters = (self.parameters.by_key[key] for key in operation.parameters)
+        query = {parameter.name for parameter in parameters if parameter.location == "query"}
+        notes = [DELETE_NOTES[pitfall] for pitfall in find_delete_pitfalls(operation, resource, query)]
+        warnings = tuple(note for note in notes if note in _DELETE_WARNINGS)
+        return replace(section, notes=(*notes, *section.notes), warnings=warnings)
 
     def _build_kubernetes_groups(self, operation: Operation, anchor: str) -> Iterator[ParameterGroup]:
         for location, parameters in self._group_by_location(operation):

@@ -9,7 +9,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 
+from msgspec.structs import replace
+
 from apiglot.document.nodes import OperationSection
+from apiglot.document.structure.operations import DELETE_NOTES
 
 _ORDER = (
     "create", "create-eviction", "patch", "replace", "delete", "delete-collection",
@@ -30,6 +33,12 @@ _RANKS = {anchor: rank for rank, anchor in enumerate(_ORDER)}
 def sort_operations(operations: Iterable[OperationSection]) -> tuple[OperationSection, ...]:
     """Return a kind's operations in the site's order. Those that the site omits come last."""
     return tuple(sorted(operations, key=lambda operation: _RANKS.get(operation.anchor, len(_RANKS))))
+
+
+def omit_delete_notes(operation: OperationSection) -> OperationSection:
+    """Return an operation without the notes that correct Kubernetes' text, which the site's English pages lack."""
+    notes = tuple(note for note in operation.notes if note not in DELETE_NOTES.values())
+    return replace(operation, notes=notes, warnings=())
 
 
 def map_operation_anchors(operations: Iterable[OperationSection]) -> dict[str, str]:

@@ -15,7 +15,7 @@ from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE, estimate_page_size
 from apiglot.document.website.names import find_api_groups, is_built_in_kind, parse_type_name, parse_type_names
-from apiglot.document.website.operations import sort_operations
+from apiglot.document.website.operations import omit_delete_notes, sort_operations
 from apiglot.document.website.owners import Owners
 from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.model.api import Api
@@ -62,7 +62,7 @@ def _adapt_page(page: Page, descriptions: dict[tuple[str, str], str]) -> Page:
     if not isinstance(page, ResourcePage | DefinitionPage) or not parse_type_name(page.sections[0].definition):
         return page
     if isinstance(page, ResourcePage):
-        page = replace(page, operations=sort_operations(page.operations))
+        page = replace(page, operations=sort_operations(map(omit_delete_notes, page.operations)))
     return replace(page, sections=tuple(_describe_fields(section, descriptions) for section in page.sections))
 
 
