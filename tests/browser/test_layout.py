@@ -159,3 +159,29 @@ def test_home_names_the_release_leads_with_the_featured_kinds_and_links_to_the_l
     assert shown.locator("#groups, #flowcontrol, #storage, #definitions, #changes").count() == 5
     shown.locator(".home-links a[href$=Badges]").click()
     shown.locator("#Badges:target + dl #Badges-immutable").wait_for()
+
+
+@pytest.mark.parametrize("width", [1440, 360])
+def test_a_table_breaks_no_name_inside_a_word(opened: Opener, width: int):
+    shown = opened(viewport={"width": width, "height": 760}).open("en/guides/settings/")
+    names = shown.locator("td:first-child code").evaluate_all(f"names => names.map({LINES})")
+
+    assert len(names) > 30
+    assert [] == [lines for lines in names if any(line[-1].isalpha() for line in lines[:-1])]
+    assert width == shown.evaluate("document.documentElement.scrollWidth")
+
+
+def test_a_long_parameter_breaks_between_its_words(opened: Opener):
+    name = opened().open(f"en/{RESOURCE}").locator("dt[id^=delete-query-ignoreStoreReadError] > a:first-child > code")
+    name.scroll_into_view_if_needed()
+    lines = name.evaluate(LINES)
+
+    assert len(lines) > 1
+    assert all(line[0].isupper() for line in lines[1:])
+
+
+def test_each_delete_operation_highlights_its_warning_unfolded(opened: Opener):
+    warnings = opened().open(f"en/{RESOURCE}#delete").locator(".facts.warn:not(details *)")
+
+    assert ["does not prevent the deletion" in text for text in warnings.all_text_contents()] == [True, True]
+    assert warnings.first.evaluate("note => getComputedStyle(note).backgroundColor") != "rgba(0, 0, 0, 0)"

@@ -104,10 +104,10 @@
 
   // A long name breaks between its words, not within one: PriorityLevel|Configuration, k8s.|io/|v1.
   const LONG_NAME = 20;
-  for (const place of document.querySelectorAll("article :is(h1, h2, th code, td:not([data-method]) code, dt:not([id]) + dd > code, .kind-cards b, .fields-next), .md-ellipsis")) {
+  for (const place of document.querySelectorAll("article :is(h1, h2, th code, td:not([data-method]) code, dt.param > a:first-child > code, dt:not([id]) + dd > code, .kind-cards b, .fields-next), .md-ellipsis")) {
     const [text] = place.childNodes;
     if (text?.nodeType !== Node.TEXT_NODE || text.length < LONG_NAME) continue;
-    const parts = text.data.split(/(?<=[a-z0-9])(?=[A-Z])|(?<=[/.])(?=.)/);
+    const parts = text.data.split(/(?<=[a-z0-9])(?=[A-Z])|(?<=[/._])(?=.)/);
     text.replaceWith(...parts.flatMap((part, at) => (at ? [document.createElement("wbr"), part] : [part])));
   }
 
