@@ -7,6 +7,7 @@ that this is the only list to check after an upgrade.
 from mkdocs.commands.build import build
 from mkdocs.config.config_options import PathSpec
 from mkdocs.plugins import EVENTS, PluginCollection
+from mkdocs.structure.files import set_exclusions
 from mkdocs.structure.toc import get_toc
 from mkdocs.utils import get_build_date, get_relative_url, markdown_extensions
 from mkdocs.utils.meta import get_data
@@ -25,5 +26,6 @@ __all__ = [
     "get_toc",
     "get_yaml_loader",
     "markdown_extensions",
+    "set_exclusions",
     "yaml_load",
 ]

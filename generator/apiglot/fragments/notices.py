@@ -21,6 +21,7 @@ from apiglot.fragments.theme_strings import Translator
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.records import MessageLink, PageCoverage
 from apiglot.text.inline import parse_spans
+from apiglot.text.translated.direction import is_right_to_left
 from apiglot.writers.markdown import MESSAGE
 
 _MESSAGE_ATTRIBUTE = re.compile(rf' {MESSAGE}="[0-9a-f]+"(?=[^<>]*>)')
@@ -79,6 +80,19 @@ class Notices:
     def format_built_in_notice(self) -> str:
         """Return the notice for an excerpt that shows built-in translations."""
         return _format_notice([escape(self._translate(theme_strings.MODEL_WRITTEN))])
+
+    def describe_untranslated(self, source: str) -> str:
+        """Return the HTML of the sentence for a page that is shown in the language `source`."""
+        is_english = language_tag(source).partition("-")[0] == "en"
+        msgid = theme_strings.PAGE_UNTRANSLATED if is_english else theme_strings.PAGE_IN_ORIGINAL
+        return escape(self._translate(msgid))
+
+    def add_page_notice(self, html: str, notice: str) -> str:
+        """Return a hand-written page's content with a notice, which is HTML, below its title."""
+        direction = "rtl" if is_right_to_left(self._language) else "ltr"
+        position = _find_end(html, "</h1>", 0)
+        paragraph = f'<p class="notice" lang="{self._language}" dir="{direction}">{notice}</p>'
+        return f"{html[:position]}\n{paragraph}{html[position:]}"
 
     def _add_notices(self, html: str, coverage: PageCoverage, guide_url: str) -> str:
         top, bottom = self._compose_notices(coverage, guide_url)

@@ -100,9 +100,8 @@ class LocaleListing:
 
 
 def find_lender(config: ConfigFile, locale: str) -> str:
-    """Return the locale that another borrows files from, or "". A source language that is not built lends nothing."""
-    source = config.source_locale
-    return source if config.page_fallback and locale != source and source in config.locale_codes else ""
+    """Return the locale that another borrows files from, or ""."""
+    return config.source_locale if config.page_fallback and locale != config.source_locale else ""
 
 
 def list_locale_files(own: Folder, source: Folder | None = None) -> LocaleListing:
@@ -132,18 +131,27 @@ def list_locale_files(own: Folder, source: Folder | None = None) -> LocaleListin
 
 def scan_folder(path: Path, settings: SiteSettings) -> Folder:
     """Return a language's folder on disk. As in MkDocs, symbolic links are followed."""
-    names: set[str] = set()
-    for parent, _, files in os.walk(path, followlinks=True):
-        prefix = "".join(f"{part}/" for part in Path(parent).relative_to(path).parts)
-        names.update(prefix + name for name in files)
 
     def read(name: str) -> bytes:
         try:
             return (path / name).read_bytes()
         except OSError:
-            return b""  # Such as a symbolic link whose target is gone, which the build reports.
+            return b""  # The build reports it.
 
-    return Folder(frozenset(names), read, settings)
+    return Folder(frozenset(_iter_files(path)), read, settings)
+
+
+def _iter_files(folder: str | Path, prefix: str = "") -> Iterator[str]:
+    try:
+        entries = list(os.scandir(folder))
+    except OSError:
+        return
+    for entry in entries:
+        with suppress(OSError):  # A symbolic link can lead back to its own folder.
+            if entry.is_dir():
+                yield from _iter_files(entry.path, f"{prefix}{entry.name}/")
+            elif entry.is_file():
+                yield prefix + entry.name
 
 
 def is_page(src_uri: str) -> bool:

@@ -56,10 +56,18 @@ class SiteSettings:
         return self._compile_patterns("not_in_nav")
 
     def _compile_patterns(self, setting: str, defaults: str = "") -> Any:
-        from apiglot.mkdocs_helpers import PathSpec  # noqa: PLC0415 - it loads MkDocs
+        """An invalid value, which MkDocs reports, matches every file. So no other language publishes one by mistake."""
+        from mkdocs.config.base import ValidationError  # noqa: PLC0415 - it loads MkDocs
+
+        from apiglot.mkdocs_helpers import PathSpec  # noqa: PLC0415 - so does this
 
         value = self.values.get(setting)
-        return PathSpec().run_validation(defaults + (value if isinstance(value, str) else ""))
+        if value is None or value is UNKNOWN:
+            value = ""
+        try:
+            return PathSpec().run_validation(defaults + value if isinstance(value, str) else value)
+        except ValidationError:
+            return PathSpec().run_validation("*")
 
     def find_level(self, subject: str, rule: str, default: str) -> object:
         """Return the level of a rule of `validation`, such as `warn`. `subject` is `nav` or `links`."""
@@ -75,6 +83,12 @@ class SiteSettings:
     def index_entries(self, setting: str) -> dict[Any, Any]:
         """Return the options of each of the `plugins` or `markdown_extensions`, which can be a list or a mapping."""
         return dict(self.iter_entries(setting))
+
+    def list_snippet_folders(self) -> list[Any]:
+        """Return the `base_path` of pymdownx.snippets, as it is written."""
+        options = self.index_entries("markdown_extensions").get("pymdownx.snippets")
+        bases = options.get("base_path", []) if isinstance(options, dict) else []
+        return bases if isinstance(bases, list) else [bases]
 
     def iter_entries(self, setting: str) -> Iterator[tuple[Any, Any]]:
         """Yield the same names and options. A list can repeat a plugin, as for two blogs."""

@@ -15,6 +15,7 @@ from apiglot.errors import ApiglotError
 from apiglot.hosting.settings import selects_guest_mode
 from apiglot.indexes.records import Indexes
 from apiglot.site.locale.plugin import LocalePlugin
+from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
 
 if TYPE_CHECKING:
     from mkdocs.livereload import LiveReloadServer
@@ -42,6 +43,9 @@ class ApiglotPlugin(LocalePlugin):
         if indexes is None:
             return config
         try:
+            self.open_folders(config, _read_options(config))
+            if self.folders.lender:
+                config.watch.append(str(self.folders.docs / self.folders.lender))
             return self.configure(config, indexes)
         except ApiglotError as error:
             raise PluginError(str(error)) from error
@@ -52,6 +56,13 @@ class ApiglotPlugin(LocalePlugin):
             from apiglot.plugin.watching import ignore_generated_files
 
             ignore_generated_files(server, Path(config.docs_dir))
+
+
+def _read_options(config: MkDocsConfig) -> MkDocsOptions:
+    """Return the file from which the other languages take their settings, if MkDocs builds one language."""
+    file = Path(config.config_file_path or CONFIG_FILE)
+    is_locale_file = file == config_path(file.parent, Path(config.docs_dir).name)
+    return MkDocsOptions(config_file=CONFIG_FILE if is_locale_file else file.name)
 
 
 def _prepare_project(config: MkDocsConfig) -> Indexes | None:

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-import os
 import posixpath
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 from pathlib import Path
 
 from apiglot.config import ConfigFile
 from apiglot.document.own_pages import OwnPages, iter_link_names, list_page_names
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
+from apiglot.listing.files import scan_folder
 from apiglot.listing.settings import SiteSettings
 from apiglot.workspace.site_settings import read_site_settings
-from apiglot.writers.pages.snippets import is_partial
 
 
 def find_own_pages(root: Path, config: ConfigFile, paths: Collection[str], locale: str) -> OwnPages:
@@ -36,31 +35,12 @@ def find_own_pages(root: Path, config: ConfigFile, paths: Collection[str], local
     return OwnPages(prefixes=prefixes, files=files) if files else OwnPages()
 
 
-def _list_published_pages(root: Path, folder: Path, names: set[str]) -> list[str]:
+def _list_published_pages(root: Path, path: Path, names: set[str]) -> list[str]:
     """Return the hand-written pages in the folder of a locale that have one of the names."""
-    named = (src_uri for src_uri in _iter_pages(folder) if names.intersection(list_page_names(src_uri)))
-    written = [src_uri for src_uri in sorted(named) if _is_handwritten(folder / src_uri)]
-    if not written:
-        return []
     try:
-        settings = read_site_settings(root, folder.name)
+        settings = read_site_settings(root, path.name)
     except ConfigError:
         settings = SiteSettings({})  # `check` and the build report it.
-    return list(filter(settings.is_published, written))
-
-
-def _iter_pages(folder: Path) -> Iterator[str]:
-    """Yield the pages as MkDocs finds them. A path that is spelled in another case must not exist on any system."""
-    for parent, _, names in os.walk(folder, followlinks=True):
-        prefix = "".join(f"{part}/" for part in Path(parent).relative_to(folder).parts)
-        for name in names:
-            is_shadowed = name == "README.md" and "index.md" in names
-            if name.endswith(".md") and not is_shadowed and not is_partial(prefix + name):
-                yield prefix + name
-
-
-def _is_handwritten(file: Path) -> bool:
-    try:
-        return not is_generated_page(file.read_bytes())
-    except OSError:
-        return False  # Such as a symbolic link whose target is gone.
+    folder = scan_folder(path, settings)
+    named = (uri for uri in folder.published if uri.endswith(".md") and names.intersection(list_page_names(uri)))
+    return [src_uri for src_uri in sorted(named) if not is_generated_page(folder.read(src_uri))]

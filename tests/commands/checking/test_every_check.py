@@ -22,6 +22,7 @@ SINGLE = {example.check for example in EXAMPLES}
 """Checks of one message: the tests beside EXAMPLES show that each is found there."""
 TESTED_ELSEWHERE = {
     "adopted-path-unknown",
+    "asset-unpublished",
     "catalog-mixed",
     "catalog-wrapped",
     "cel-missing",
@@ -29,8 +30,10 @@ TESTED_ELSEWHERE = {
     "drafts-lost",
     "example-mismatch",
     "example-unchecked",
+    "fallback-off",
     "flags-lost",
     "key-unused",
+    "link-excluded",
     "link-unresolved",
     "markup-withheld",
     "mkdocs-config-invalid",

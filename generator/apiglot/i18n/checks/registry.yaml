@@ -241,7 +241,23 @@ Links and site settings:
       to a missing anchor of a generated page, and `validation` or `check_paths` in mkdocs.yml does not tolerate that.
       `check` runs no plugins or hooks. If one of yours may provide the file, this is a warning that names it, and
       `apiglot build --strict` decides. The build also checks the anchors of your own pages.
-    fix: Correct the path, or add the file. A partial is named after the `key` of its parameter.
+    fix: Correct the path, or add the file. A partial is named after the `key` of its parameter. If only the source
+      language has the file, set [`page_fallback`](navigation.md#fallback).
+  link-excluded:
+    severity: warning
+    trigger: A relative link or an entry of `nav` points to a file that exists but is not published, such as a page in
+      `exclude_docs` or `draft_docs`. A strict build accepts such a dead link.
+    fix: Remove the link, or publish the file.
+  asset-unpublished:
+    severity: warning
+    trigger: The logo, the favicon, or a style sheet or script in mkdocs.yml is not among the files that a language
+      publishes. URLs, the theme's files, and files that a plugin or hook may provide are not reported.
+    fix: Put the file into the folder of the source language, and set [`page_fallback`](navigation.md#fallback).
+  fallback-off:
+    severity: warning
+    trigger: With `page_fallback`, a language gets nothing from the source language, because it lacks one of that
+      language's plugins, hooks or Markdown extensions, or has other options for it. That code may withhold pages.
+    fix: Configure it in mkdocs.yml, for all languages.
   link-unresolved:
     severity: warning
     trigger: A relative [link in a hand-written description](model.md#links) or overlay leads to no page, operation, tag

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from html import escape
 from pathlib import Path
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.urls import relative_url
@@ -26,7 +26,7 @@ def render_redirect(source: str, target: str, locale: BuiltLocale, *, from_root:
     """
     path, _, anchor = target.partition("#")
     destination = f"{locale.locale}/{path}" if from_root else path
-    href = quote(relative_url(destination, source))
+    href = quote(relative_url(unquote(destination), source))  # MkDocs has already encoded the URL of a page.
     if anchor:
         href += f"#{anchor}"
     link = escape(href)

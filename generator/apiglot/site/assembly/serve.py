@@ -26,6 +26,7 @@ from typing import Protocol, runtime_checkable
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
+from apiglot.config import load_config
 from apiglot.errors import ApiglotError
 from apiglot.files.plan import relative_path
 from apiglot.files.stamps import Stamp, stamp_file
@@ -145,6 +146,7 @@ class _Session:
         self._site = site
         self._project = site.project.resolve()
         self._docs = self._project / site.docs
+        self._source_locale = load_config(self._project).source_locale
         self._preview = preview
         self._regenerate = regenerate
         self._log = log
@@ -311,7 +313,9 @@ class _Session:
                 self._stamps[path] = stamp
                 name = path.relative_to(self._docs).as_posix()
                 locale, _, _ = name.partition("/")
-                self._pending.setdefault(locale, set()).add(name)
+                # Any language may show a file of the source language. Its process knows whether it does.
+                for code in {locale, *self.workers} if locale == self._source_locale else (locale,):
+                    self._pending.setdefault(code, set()).add(name)
 
     def _has_unbuilt_changes(self, locale: str) -> bool:
         return locale in self._pending or bool(self._find_changed_indexes(locale))

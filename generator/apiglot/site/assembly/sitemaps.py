@@ -110,5 +110,5 @@ def _indexable_pages(locale: BuiltLocale) -> Iterator[BuiltPage]:
 
 
 def absolute_url(locale: BuiltLocale, url: str) -> str:
-    """Return the absolute form of a URL that is relative to a locale."""
-    return urljoin(locale.site_url, quote(url))
+    """Return the absolute form of a URL that is relative to a locale. MkDocs has already encoded that of a page."""
+    return urljoin(locale.site_url, quote(url, safe="/%"))

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from html import unescape
 from pathlib import Path
 from typing import Any
-from urllib.parse import urljoin
+from urllib.parse import quote, unquote, urljoin
 
 import jinja2
 from mkdocs.config.defaults import MkDocsConfig
@@ -20,6 +20,8 @@ from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
 from apiglot.compat.theme import ReleasedPageLinks
+from apiglot.config import is_locale_code
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.fragments import theme_strings
 from apiglot.fragments.release import add_release, add_release_to_markdown
 from apiglot.fragments.theme_strings import Translator
@@ -27,11 +29,12 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.indexes.records import PageIndex
 from apiglot.indexes.urls import relative_url
-from apiglot.listing.files import COVERAGE_PAGE
+from apiglot.listing.files import COVERAGE_PAGE, is_page
 from apiglot.listing.former_urls import read_former_urls
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
 from apiglot.site.locale.downloads import list_downloads
+from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.navigation import iter_pages
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
 from apiglot.site.locale.private_api import create_theme_context
@@ -57,11 +60,11 @@ class PageLinks(ReleasedPageLinks):
 class Extras:
     """Collects and writes the extra files of one locale. Call `start` before any other method."""
 
-    def __init__(self, config: MkDocsConfig, locale: str, translate: Translator) -> None:
-        self._locale = locale
+    def __init__(self, config: MkDocsConfig, folders: SiteFolders, translate: Translator) -> None:
+        self._folders = folders
+        self._locale = folders.locale
         self._translate = translate
-        self._punctuation = find_punctuation(locale)
-        self._docs = Path(config.docs_dir).parent
+        self._punctuation = find_punctuation(folders.locale)
         self._site = Path(config.site_dir)
         # Without directory URLs, pages share a directory and their index.md files would collide.
         self._enabled = config.use_directory_urls
@@ -87,10 +90,12 @@ class Extras:
             return PageLinks()
         group = self.find_print_group(page)
         coverage = self._files.get_file_from_path(COVERAGE_PAGE)
+        if coverage is page.file or (coverage and coverage.inclusion.is_excluded()):
+            coverage = None
         return PageLinks(
             markdown=COPY,
             printable=relative_url(f"{group}print/", page.url) if group else "",
-            coverage=relative_url(coverage.url, page.url) if coverage and coverage is not page.file else "",
+            coverage=relative_url(coverage.url, page.url) if coverage else "",
         )
 
     def add_page(self, page: Page, index: PageIndex | None, attribution: str, release: str) -> None:
@@ -110,7 +115,7 @@ class Extras:
         """Return the paths of a page's Markdown copies, relative to the locale."""
         if not self._enabled:
             return []
-        return [f"{url}{COPY}" for url in (page.url, *self._list_former_urls(page, index))]
+        return [f"{url}{COPY}" for url in (unquote(page.url), *self._list_former_urls(page, index))]
 
     def find_print_group(self, page: Page) -> str:
         """Return the URL of the group whose print views include a page, or "" if there is none."""
@@ -133,7 +138,7 @@ class Extras:
 
     def _list_former_urls(self, page: Page, index: PageIndex | None) -> tuple[str, ...]:
         former_urls = index.former_urls if index else read_former_urls(page)
-        return tuple(url for url in former_urls if url not in self._urls)
+        return tuple(url for url in former_urls if quote(url) not in self._urls)
 
     def write(self, config: MkDocsConfig, origin: Sequence[str]) -> None:
         """Write llms.txt, with the lines about the origin of the translations, and the print views."""
@@ -156,12 +161,22 @@ class Extras:
 
     def _copy_page(self, page: Page, index: PageIndex | None, attribution: str) -> str:
         """Return a page as plain Markdown. A generated page ends with the origin of its translations."""
-        parts = [to_plain_markdown(page.markdown or "", page.file.src_uri, self._include, self._punctuation)]
+        text = to_plain_markdown(page.markdown or "", page.file.src_uri, self._include, self._punctuation)
+        parts = [self._link_to_source(text, page) if self._folders.lender else text]
         if index and index.coverage and index.coverage.built_in:
             parts.append(f"*{markdown.inline(self._translate(theme_strings.MODEL_WRITTEN))}*\n")
         if index and attribution:
             parts.append(f"{attribution}\n")
         return "\n".join(parts)
+
+    def _link_to_source(self, copy: str, page: Page) -> str:
+        """Point a copy's links to the source language where those of the page lead there."""
+        for src_uri in filter(is_page, self._folders.listing(self._locale).left_in_source):
+            url = folder_uri(src_uri)
+            in_source = get_relative_url(f"{self._folders.lender}/{quote(url)}", f"{self._locale}/{page.url}")
+            for end in ")#":
+                copy = copy.replace(f"]({get_relative_url(url, unquote(page.url))}{end}", f"]({in_source}{end}")
+        return copy
 
     def _list_schemas(self, config: MkDocsConfig) -> Iterator[str]:
         if config.extra.get(SCHEMAS):
@@ -191,7 +206,7 @@ class Extras:
         group = find_group(view.url)
         for language in config.extra.get("alternate", ()):
             locale = str(language["link"]).strip("/")
-            if (self._docs / locale / group / "index.md").is_file():
+            if is_locale_code(locale) and self._folders.listing(locale).has_file(f"{group}index.md"):
                 href = relative_url(f"{locale}/{group}print/", f"{self._locale}/{view.url}")
                 yield {"href": href, "tag": language["lang"], "name": language["name"]}
 

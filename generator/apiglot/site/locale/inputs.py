@@ -17,9 +17,11 @@ from mkdocs.config.defaults import MkDocsConfig
 from apiglot.bundled import is_built_in_theme
 from apiglot.config import FILE_NAME, load_config
 from apiglot.files.plan import relative_path
+from apiglot.listing.files import is_page
 from apiglot.mkdocs_helpers import get_build_date, markdown_extensions
 from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
+from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.settings import list_snippet_folders
 from apiglot.site.locale.settings_key import IncomparableSettingError, describe_settings
 from apiglot.site.themes import SEARCH_PLUGINS, THEMES
@@ -49,7 +51,7 @@ class LocaleInputs:
     """Whether all HTML templates are Material's, MaterialX's or Apiglot's. Others may print anything about any page."""
 
 
-def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInputs | None:
+def list_inputs(project: Path, locale: str, config: MkDocsConfig, folders: SiteFolders) -> LocaleInputs | None:
     """Return the inputs of a build that has not started yet, or None if its snippets cannot be listed.
 
     The list is complete only if `find_unknown_input` finds none.
@@ -59,6 +61,7 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInput
         path for path in files.list_folder(Path(config.docs_dir).parent) if path.endswith(markdown_extensions)
     ]
     docs = files.list_folder(config.docs_dir)
+    docs += (str(folders.docs / folders.lender / src_uri) for src_uri in folders.listing(locale).borrowed)
     theme_files = files.list_folder(config.theme.custom_dir) if config.theme.custom_dir else []
     pages = [path for path in docs if path.endswith(markdown_extensions)]
     files.add({*docs, *theme_files}.difference(pages))
@@ -76,6 +79,7 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInput
         **{relative_path(path, project): digest for path, digest in common_files.items()},
         # Links depend on the pages that exist, and the language switcher also on those of the other locales.
         "the list of pages": pages_of_all_locales,
+        "the list of published files": _describe_listings(folders),
         "the list of offered languages": sorted(find_hidden_locales(project)),
         "the date, which the theme's overrides may show,": "" if is_standard else get_build_date(),
     }
@@ -85,6 +89,18 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInput
         files=files,
         has_standard_theme=is_standard,
     )
+
+
+def _describe_listings(folders: SiteFolders) -> list[object]:
+    """Return what links, canonical URLs and the language switcher take from the settings of all languages."""
+    described: list[object] = []
+    for locale in folders.codes:
+        listing, settings = folders.listing(locale), folders.settings(locale).values
+        groups = (listing.own, listing.borrowed, listing.unlisted, listing.excluded)
+        described += (sorted(filter(is_page, names)) for names in groups)
+        described += (sorted(listing.left_in_source), sorted(listing.replaced.items()))
+        described += (str(settings.get(name)) for name in ("exclude_docs", "draft_docs", "site_url"))
+    return described
 
 
 def loads_other_code(settings: Mapping[str, object]) -> bool:

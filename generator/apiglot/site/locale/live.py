@@ -9,7 +9,7 @@ from __future__ import annotations
 import functools
 import gc
 import os
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from html import unescape
 from pathlib import Path
 
@@ -21,6 +21,7 @@ from apiglot.indexes.records import Indexes, decode_indexes
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.mkdocs_helpers import PluginCollection, build
 from apiglot.site.locale.downloads import announce_downloads
+from apiglot.site.locale.folders import BorrowedFile
 from apiglot.site.locale.home import find_included_overview, home_variables
 from apiglot.site.locale.private_api import read_page, write_page
 from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
@@ -59,7 +60,7 @@ class LiveLocale:
         """Build the pages that changed files or indexes affect.
 
         Args:
-            paths: Pages and partials, relative to docs/.
+            paths: Pages and partials, relative to docs/. Those of the source language count where they are shown.
             indexes: The encoded indexes that changed.
             coverage: Also build the coverage page.
             opened: The URL of the page in the browser. If given, other pages are only reported as `waiting`.
@@ -113,7 +114,7 @@ class LiveLocale:
     ) -> Rebuilt:
         files = self._observer.files
         plugin = get_plugin(self._config)
-        affected = self._find_affected(paths, files)
+        affected = self._find_affected(tuple(paths), files)
         changed_indexes = {uri: index for uri, index in indexes.items() if index != plugin.indexes.get(uri)}
         if affected is None or _changes_navigation(plugin.indexes, changed_indexes):
             return Rebuilt(stale=True)
@@ -138,7 +139,7 @@ class LiveLocale:
         waiting: tuple[str, ...] = ()
         postpones_others = opened is not None
         if postpones_others:
-            waiting = tuple(f"{self._locale}/{page.file.src_uri}" for page in pages if page.url != opened)
+            waiting = tuple(self._locate(page) for page in pages if page.url != opened)
             pages = [page for page in pages if page.url == opened]
         for page in pages:
             before = _navigation_state(page)
@@ -155,18 +156,32 @@ class LiveLocale:
             self._unchecked = []
         return Rebuilt(urls=tuple(page.url for page in pages), waiting=waiting)
 
-    def _find_affected(self, paths: Iterable[str], files: Files) -> set[str] | None:
+    def _locate(self, page: Page) -> str:
+        """Return the path of a page's file, relative to docs/."""
+        locale = get_plugin(self._config).folders.lender if isinstance(page.file, BorrowedFile) else self._locale
+        return f"{locale}/{page.file.src_uri}"
+
+    def _find_affected(self, paths: Collection[str], files: Files) -> set[str] | None:
         """Return the pages that some files affect, or None if a file is new, deleted or not Markdown."""
+        plugin = get_plugin(self._config)
+        folders = plugin.folders
+        if folders.lender and paths:
+            before = folders.listing(self._locale)
+            folders.rescan()
+            if folders.listing(self._locale) != before:
+                return None
         uris: set[str] = set()
         for path in paths:
-            uri = path.removeprefix(f"{self._locale}/")
-            if is_partial(uri):
+            locale, _, uri = path.partition("/")
+            if uri not in plugin.indexes:  # Hundreds of generated pages can change at once.
                 pages = (file.page for file in files.documentation_pages() if file.page)
                 uris.update(page.file.src_uri for page in pages if f'--8<-- "{path}' in (page.markdown or ""))
-            elif uri.endswith(".md") and uri in files.src_uris and Path(self._config.docs_dir, uri).is_file():
-                uris.add(uri)
-            else:
+            is_shown = locale == self._locale or isinstance(files.get_file_from_path(uri), BorrowedFile)
+            if is_partial(uri) or not is_shown:
+                continue
+            if not (uri.endswith(".md") and uri in files.src_uris and (folders.docs / path).is_file()):
                 return None
+            uris.add(uri)
         return uris
 
 

@@ -24,6 +24,7 @@ from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.model.suggestions import suggest_name
+from apiglot.site.locale.folders import BorrowedFile
 from apiglot.site.locale.home import INTRODUCTION
 
 _log = get_plugin_logger(__name__)
@@ -254,17 +255,23 @@ def _apply_nav_sections(items: list[StructureItem], parent: Section | None) -> l
             name = entry.removeprefix("./").removesuffix("/")
             if name in unlisted:
                 section.children += unlisted.pop(name)
-            elif name in known:
-                _log.warning("Doc file '%s': nav_sections lists %r twice; remove one", uri, name)
-            else:
-                hint = suggest_name(name, known) or "; list only the other pages and subfolders of this folder"
-                _log.warning("Doc file '%s': unknown page %r in nav_sections%s", uri, name, hint)
+            # The source language may list a page that this one excludes. Its own build reports a mistake.
+            elif not isinstance(index.file, BorrowedFile):
+                _warn_of_entry(uri, name, known)
         for child in section.children:
             child.parent = section
         if section.children:
             sections.append(section)
     remaining = [item for group in unlisted.values() for item in group]
     return [index, *sections, *remaining]
+
+
+def _warn_of_entry(uri: str, name: str, known: tuple[str, ...]) -> None:
+    if name in known:
+        _log.warning("Doc file '%s': nav_sections lists %r twice; remove one", uri, name)
+    else:
+        hint = suggest_name(name, known) or "; list only the other pages and subfolders of this folder"
+        _log.warning("Doc file '%s': unknown page %r in nav_sections%s", uri, name, hint)
 
 
 def _is_index(item: StructureItem) -> bool:

@@ -26,7 +26,7 @@ from mkdocs.structure.pages import Page
 from mkdocs.utils.templates import TemplateContext
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME, load_config
+from apiglot.config import FILE_NAME, is_locale_code, load_config
 from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
 from apiglot.fragments.direction import install_direction_script
@@ -50,9 +50,12 @@ from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.site.coverage import find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
+from apiglot.site.locale.borrowed_files import ABOVE_LOCALE, add_borrowed_files, add_link_targets, add_source_snippets
+from apiglot.site.locale.borrowed_pages import BorrowedPages, is_borrowed
 from apiglot.site.locale.console_links import add_console_links
 from apiglot.site.locale.downloads import add_download_links
 from apiglot.site.locale.extras import Extras
+from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.home import (
     INTRODUCTION,
     add_introduction,
@@ -72,6 +75,7 @@ from apiglot.site.locale.private_api import cache_frame, cache_sidebar, mark_cur
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
+from apiglot.site.records import MkDocsOptions
 from apiglot.text.translated.isolation import isolate_values
 from apiglot.writers.bytecode import get_bytecode_cache
 from apiglot.writers.pages.snippets import is_partial
@@ -82,6 +86,8 @@ _HIGHLIGHTED_SPACE = re.compile(r'<span class="w">( +)</span>')
 """Pygments wraps every space in code, which adds 20 kB to the page of Pod."""
 _LISTED_ANCHORS = 3
 _BEFORE_OTHER_PLUGINS = 100
+_FIRST = 1000
+"""Beyond the priorities that MkDocs recommends, so that not even the earliest hook misses a borrowed file."""
 _log = get_plugin_logger("apiglot")
 
 
@@ -96,6 +102,18 @@ class LocalePlugin(BasePlugin[NoSettings]):
     """Set before the build by a caller that already has the Document."""
     reuse: PageReuse | None = None
     """Set before the build if unchanged pages may be taken from the previous one."""
+    folders: SiteFolders
+    """Set by `open_folders`."""
+
+    def open_folders(self, config: MkDocsConfig, options: MkDocsOptions) -> None:
+        """Find the language to borrow files from. Call it once, before the inputs are listed or the build starts.
+
+        Raises:
+            ConfigError: The settings of that language cannot be read.
+        """
+        self.folders = SiteFolders(config, options)
+        if self.folders.lender:
+            add_source_snippets(self.folders, config)
 
     def on_config(self, config: MkDocsConfig, /) -> MkDocsConfig:
         """Prepare the build with the supplied indexes."""
@@ -112,9 +130,15 @@ class LocalePlugin(BasePlugin[NoSettings]):
         configure_theme(config, self.project, self.locale, self.translations.ui)
         self.search = SiteSearch(config)
         self.data_files: dict[str, list[str]] = {}
-        self.extras = Extras(config, self.locale, self.translations.ui)
+        self.extras = Extras(config, self.folders, self.translations.ui)
         self.notices = Notices(self.locale, self.translations.ui)
+        self.borrowed = BorrowedPages(self.folders, config, self.notices)
         return config
+
+    @event_priority(_FIRST)
+    def _borrow_files(self, files: Files, /, *, config: MkDocsConfig) -> None:
+        if self.folders.lender:
+            add_borrowed_files(self.folders, files, config)
 
     @event_priority(_BEFORE_OTHER_PLUGINS)
     def _mark_uncommitted_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:
@@ -140,7 +164,6 @@ class LocalePlugin(BasePlugin[NoSettings]):
         """Add the coverage page unless the project has its own, settle the assets, and enable the fast conversion."""
         if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
             files.append(File.generated(config, COVERAGE_PAGE, content=""))
-        self.translators_guide = files.get_file_from_path(TRANSLATORS_GUIDE)
         join_tree_modules(files, config)
         install_direction_script(files, config, self.locale)
         self.search.drop_theme_files(files, config)
@@ -151,11 +174,18 @@ class LocalePlugin(BasePlugin[NoSettings]):
             self.reuse.skip_conversions(files, self.indexes, self.converter)
         return files
 
-    on_files = CombinedEvent(_mark_uncommitted_pages, _complete_files)
+    @event_priority(-_FIRST)
+    def _add_link_targets(self, files: Files, /, *, config: MkDocsConfig) -> None:
+        if self.folders.lender:
+            add_link_targets(self.folders, files, config)
+
+    on_files = CombinedEvent(_borrow_files, _mark_uncommitted_pages, _complete_files, _add_link_targets)
 
     def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
         """Keep the navigation until the titles of its pages are known."""
         self.nav = nav
+        # No page has been read, so a title is from `nav`, and may be a translation.
+        self._titled_by_source = [page for page in nav.pages if is_borrowed(page) and page.title is None]
         return nav
 
     def on_page_read_source(self, /, *, page: Page, config: MkDocsConfig) -> str | None:
@@ -176,6 +206,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
             # A generated title is plain text. A user's may already have entities, such as `&amp;`.
             plain_title = str(title) if "generated_by" in page.meta else unescape(str(title))
             page.meta["title"] = escape(plain_title)
+        if is_borrowed(page):
+            self.borrowed.set_canonical_url(page)
+            markdown = self.borrowed.include_own_partials(markdown)
         markdown = add_introduction(adapt_snippet_ranges(markdown), page, self.indexes, files, self.translations.ui)
         if self.reuse:
             self.reuse.skip_written_conversion(page, markdown, config)
@@ -188,7 +221,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         return self._finish_content(html, page)
 
     def _finish_content(self, html: str, page: Page) -> str:
-        return add_deferred_urls(_drop_inert_markup(html), page, self.locale)
+        return add_deferred_urls(_drop_inert_markup(html).replace(ABOVE_LOCALE, "../"), page, self.folders)
 
     def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
         """Arrange the navigation, now that every page has its title, and set up the theme's templates."""
@@ -197,6 +230,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
             overview.meta.update({"canonical": "./", "search": {"exclude": True}, "on_home_page": True})
         if config.nav is None:
             arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
+        self.borrowed.mark_sidebar_titles(self._titled_by_source)
+        guide = files.get_file_from_path(TRANSLATORS_GUIDE)
+        self.translators_guide = guide if guide and guide.inclusion.is_included() else None
         configure_environment(env, self.translations)
         # A hook or plugin can change how templates are compiled, and can itself change between runs.
         env.bytecode_cache = get_bytecode_cache("theme", is_stored=not loads_other_code(config))
@@ -249,6 +285,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
             self._add_kept_page(page, index, self.reuse)
             return context
         self.search.add_page(page, index)
+        if is_borrowed(page):
+            self.borrowed.mark_content(page)
         if index:
             nest_contents(page.toc, index.toc_parents)
             label_operations(page, index.methods, index.webhooks)
@@ -267,7 +305,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             page.content = add_console_links(page, index.requests, config, self.translations.ui)
         page.content = add_download_links(page.content or "", page, self.env, config)
         variables = cast("dict[str, Any]", context)
-        variables["locales_without"] = _find_locales_without(page, config)
+        variables["locales_without"] = _find_locales_without(page, self.folders, config)
         variables["page_links"] = self.extras.find_links(page)
         return context
 
@@ -302,6 +340,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         was_linked = self.reuse and self.reuse.link_page(page, Path(config.site_dir))
         if was_linked:
             return ""
+        output = output.replace(ABOVE_LOCALE, "../")  # A blog converts its excerpts itself.
         output = _HTML_LANG.sub(f'<html lang="{language_tag(self.locale)}"', scope_article(output), count=1)
         if INTRODUCTION in page.meta and (shown := self._find_shown_index(page)):
             output = mark_untranslated(mark_introduced(output), shown.coverage)
@@ -381,10 +420,12 @@ def _drop_inert_markup(html: str) -> str:
     return _HIGHLIGHTED_SPACE.sub(r"\1", html)
 
 
-def _find_locales_without(page: Page, config: MkDocsConfig) -> frozenset[str]:
+def _find_locales_without(page: Page, folders: SiteFolders, config: MkDocsConfig) -> frozenset[str]:
     """Return the locales that lack a page. The language switcher links to their home page instead."""
+    src_uri = page.file.src_uri
+    others = {str(language["link"]).strip("/") for language in config.extra.get("alternate", ())}
+    # The switcher can also lead to another site.
+    locales = set(filter(is_locale_code, others))
     if page.file.generated_by or "generated_by" in page.meta:  # Every locale gets these when it is built.
-        return frozenset()
-    docs = Path(config.docs_dir).parent
-    locales = [str(language["link"]).strip("/") for language in config.extra.get("alternate", ())]
-    return frozenset(locale for locale in locales if not (docs / locale / page.file.src_uri).is_file())
+        return frozenset(locale for locale in locales if not folders.settings(locale).is_published(src_uri))
+    return frozenset(others - {locale for locale in locales if folders.listing(locale).has_file(src_uri)})

@@ -188,6 +188,25 @@ def skip_hidden_theme_folders(theme: Theme) -> None:
     vars(theme)["get_env"] = get_env
 
 
+def add_blog_authors(config: MkDocsConfig, docs_dir: str) -> None:
+    """Give each blog the authors of another docs folder too (Material 9).
+
+    The plugin reads them only from its own `docs_dir`, in `on_config`, and aborts at a post by any other author.
+    """
+    for plugin in config.plugins.values():
+        blog: Any = plugin
+        if type(blog).__name__ == "BlogPlugin" and blog.config.enabled and blog.config.authors:
+            own_authors = blog.authors
+            blog.on_config(SimpleNamespace(docs_dir=docs_dir))
+            blog.authors = {**blog.authors, **own_authors}
+
+
+def wrap_sidebar_title(item: StructureItem, wrap: Callable[[str], str]) -> None:
+    """Add markup to a title in the sidebar alone (Material 9). The theme prefers `typeset`, which is for a plugin."""
+    typeset = getattr(item, "typeset", None) or {"title": item.title}
+    vars(item)["typeset"] = {**typeset, "title": wrap(str(typeset["title"]))}
+
+
 def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
     """Render each collapsed group of the sidebar once per depth of page, not once per page (Material 9).
 

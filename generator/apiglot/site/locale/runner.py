@@ -48,9 +48,10 @@ def load_locale_config(
     Raises:
         ConfigError: The configuration is missing or invalid.
     """
+    options = options or MkDocsOptions()
     path = _find_config_file(project, locale)
     config = MkDocsConfig(config_file_path=str(path.absolute()))
-    config.load_dict(read_locale_settings(project, locale, options or MkDocsOptions(), config))
+    config.load_dict(read_locale_settings(project, locale, options, config))
     # `build_site` applies strict mode itself, to the warnings of all locales.
     config.load_dict({"site_dir": str(site_dir), "strict": False})
     errors, warnings = config.validate()
@@ -77,6 +78,7 @@ def load_locale_config(
         )
     configure_versions(config, locale)
     _anchor_snippets(config, project)
+    get_plugin(config).open_folders(config, options)
     get_plugin(config).supplied_indexes = {}
     return config
 

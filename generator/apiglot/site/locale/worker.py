@@ -81,7 +81,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         if not unknown_input:
             # This is safe only without other plugins, which may want the full list of the theme's files.
             skip_hidden_theme_folders(config.theme)
-            if published and (inputs := list_inputs(project, locale, config)):
+            if published and (inputs := list_inputs(project, locale, config, get_plugin(config).folders)):
                 previous = PreviousBuild(project, locale, published, inputs)
         load_indexes_once: Callable[[], bytes] = cache(load_indexes or partial(encode_indexes, {}))
         if previous and (unchanged := previous.link_if_unchanged(site_dir, load_indexes_once)):
@@ -114,7 +114,9 @@ def _estimate_seconds(config: MkDocsConfig, previous: PreviousBuild | None) -> f
     """Estimate the time of a build from the size of the Markdown that it has to convert."""
     unchanged = previous.list_unchanged_texts() if previous else frozenset()
     size = 0
-    for path in walk(config.docs_dir):
+    folders = get_plugin(config).folders
+    borrowed = (str(folders.docs / folders.lender / src_uri) for src_uri in folders.listing(folders.locale).borrowed)
+    for path in (*walk(config.docs_dir), *borrowed):
         if path.endswith(".md") and path not in unchanged:
             stamp = stamp_file(path)
             size += stamp.size if stamp else 0

@@ -7,14 +7,13 @@ from functools import cache, cached_property
 
 from apiglot.commands.checking.site.plugins import SitePlugins
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
-from apiglot.files.plan import read_tree
+from apiglot.config import FILE_NAME
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.listing.files import COVERAGE_PAGE
-from apiglot.listing.settings import SiteSettings
+from apiglot.listing.files import COVERAGE_PAGE, Folder, LocaleListing, find_lender, list_locale_files
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.pages.snippets import is_partial
 
 CHECK = "link-broken"
+EXCLUDED = "link-excluded"
 
 
 class LocaleFiles:
@@ -24,19 +23,26 @@ class LocaleFiles:
         locale: The locale.
         settings: Its MkDocs settings.
         plugins: The plugins and hooks in those settings.
+        source: The folder of the source language; None for that language itself, or if its settings are invalid.
     """
 
-    def __init__(self, project: ProjectState, generated: GeneratedFiles, locale: str, settings: SiteSettings) -> None:
+    def __init__(
+        self, project: ProjectState, generated: GeneratedFiles, locale: str, folders: Mapping[str, Folder]
+    ) -> None:
+        """Take the `folders` on disk, by locale."""
         self.locale = locale
-        self.settings = settings
-        self.plugins = SitePlugins(project.root, settings)
+        self.settings = folders[locale].settings
+        self.plugins = SitePlugins(project.root, self.settings)
+        source_locale = project.config.source_locale
+        self.source = folders.get(source_locale) if locale != source_locale else None
+        self._on_disk = folders[locale]
         self._project = project
         self._plan_pages = cache(lambda code: generated.plan_pages((code,)))
 
     @cached_property
     def contents(self) -> Mapping[str, bytes]:
-        """The content of each file. Uncommitted pages may be missing or stale on disk, so they are rendered."""
-        files = read_tree(self._project.root / self._project.config.paths.docs, self.locale)
+        """The content of each own file. Uncommitted pages may be missing or stale on disk, so they are rendered."""
+        files = {f"{self.locale}/{name}": self._on_disk.read(name) for name in sorted(self._on_disk.names)}
         if self._project.config.commit_pages:
             return files
         plan = self._plan_pages(self.locale)
@@ -44,18 +50,50 @@ class LocaleFiles:
         return kept | {file.path: file.content for file in (*plan.added, *plan.changed)}
 
     @cached_property
+    def folder(self) -> Folder:
+        """The locale's folder, as the build will find it."""
+        contents = {path.partition("/")[2]: content for path, content in self.contents.items()}
+        return Folder(contents.keys(), contents.__getitem__, self.settings)
+
+    @cached_property
+    def listing(self) -> LocaleListing:
+        """The files that the build will publish."""
+        return list_locale_files(self.folder, self.source if find_lender(self._project.config, self.locale) else None)
+
+    @property
+    def is_borrowing(self) -> bool:
+        """Whether the build adds the files of the source language."""
+        return bool(find_lender(self._project.config, self.locale)) and not self.listing.obstacle
+
+    @cached_property
     def pages(self) -> list[str]:
-        """The Markdown files that the build converts."""
-        markdown = (path for path in self.contents if path.endswith(".md") and not is_partial(path))
-        return [path for path in markdown if self.settings.is_published(path.removeprefix(f"{self.locale}/"))]
+        """The own Markdown files that the build converts. A borrowed page is checked in the source language."""
+        return [f"{self.locale}/{src_uri}" for src_uri in sorted(self.listing.own) if src_uri.endswith(".md")]
 
     def read_text(self, path: str) -> str:
         """Return the text of a file, or "" if there is none."""
         return self.contents.get(path, b"").decode("utf-8-sig", errors="replace").replace("\r\n", "\n")
 
     def has_file(self, path: str) -> bool:
-        """Return whether the locale has a file, or every build adds it."""
-        return path in self.contents or path == f"{self.locale}/{COVERAGE_PAGE}"
+        """Return whether a link to a file leads to it: the locale publishes it, or leaves it to the source language."""
+        locale, _, src_uri = path.partition("/")
+        is_known = self.listing.has_file(src_uri) or src_uri in self.listing.left_in_source
+        return locale == self.locale and (is_known or src_uri == COVERAGE_PAGE)
+
+    def is_excluded(self, path: str) -> bool:
+        """Return whether a file exists, but is not published."""
+        locale, _, src_uri = path.partition("/")
+        return locale == self.locale and src_uri in self.listing.excluded
+
+    def suggest_fallback(self, path: str) -> str:
+        """Return how to get a missing file from the source language, or "" if that would not provide it."""
+        locale, _, src_uri = path.partition("/")
+        if locale != self.locale or self.source is None or src_uri not in self.source.published or self.is_borrowing:
+            return ""
+        original = self.locate(f"{self._project.config.source_locale}/{src_uri}")
+        if self.listing.obstacle:
+            return f"{original} is not used, because `page_fallback` is off for {self.locale}; see `fallback-off`"
+        return f"set `page_fallback: true` in {FILE_NAME} to use {original}, or copy that file"
 
     def will_be_generated(self, path: str) -> bool:
         """Return whether a build first writes a file that is not on disk. It can be that of another locale."""

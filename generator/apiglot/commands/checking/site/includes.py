@@ -68,7 +68,8 @@ def _read_options(files: LocaleFiles) -> dict[str, Any] | None:
     options = extensions.get(_SNIPPETS) or {"check_paths": True}
     if UNKNOWN in extensions or not isinstance(options, dict) or options.get("check_paths") is not True:
         return None
-    has_known_folders = all(isinstance(base, str) for base in _as_list(options.get("base_path")))
+    lent_folders = files.source.settings.list_snippet_folders() if files.source and files.is_borrowing else []
+    has_known_folders = all(isinstance(base, str) for base in (*_as_list(options.get("base_path")), *lent_folders))
     has_known_pages = UNKNOWN not in (files.settings.values.get(name) for name in ("exclude_docs", "draft_docs"))
     return options if has_known_folders and has_known_pages else None
 
@@ -104,6 +105,7 @@ class _SnippetReader:
         self._files = files
         self._other_locales = set(project.config.locale_codes) - {files.locale}
         self._options = options
+        self._source_locale = project.config.source_locale
         self._errors: dict[tuple[str, tuple[str, ...]], str] = {}
 
     def find_fault(self, name: str, page: str) -> _Fault | None:
@@ -138,14 +140,18 @@ class _SnippetReader:
     def _list_folders(self, page: str) -> tuple[str, ...]:
         """Return the search path. The build runs in the project's folder, and looks beside the locales first."""
         folders = [self._docs]
-        for base in _as_list(self._options.get("base_path")):
-            folders.append(self._expand(base, page) if isinstance(base, RelativePath) else self._root / base)
+        folders += (self._expand(base, page) for base in _as_list(self._options.get("base_path")))
+        if self._files.source and self._files.is_borrowing:
+            original = f"{self._source_locale}/{page.partition('/')[2]}"
+            folders += (self._expand(base, original) for base in self._files.source.settings.list_snippet_folders())
         return tuple(map(str, folders))
 
-    def _expand(self, base: RelativePath, page: str) -> Path:
-        """Return the folder of a `!relative` tag. Without a value, that is the page's own."""
+    def _expand(self, base: str, page: str) -> Path:
+        """Return a folder of the search path. A `!relative` tag without a value means the page's own."""
+        if not isinstance(base, RelativePath):
+            return self._root / base
         variable, _, rest = base.partition("/")
-        variables = {"$config_dir": self._root, "$docs_dir": self._docs / self._files.locale}
+        variables = {"$config_dir": self._root, "$docs_dir": self._docs / page.partition("/")[0]}
         return variables.get(variable, (self._docs / page).parent) / rest
 
     def _try_include(self, name: str, folders: tuple[str, ...]) -> str:

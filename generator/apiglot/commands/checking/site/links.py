@@ -16,9 +16,11 @@ from markdown import Markdown
 from markdown.extensions.toc import slugify
 
 from apiglot.commands.checking.cached_results import CachedResults
+from apiglot.commands.checking.site.assets import check_assets
 from apiglot.commands.checking.site.description_links import check_description_links
-from apiglot.commands.checking.site.files import CHECK, LocaleFiles, report_missing
+from apiglot.commands.checking.site.files import CHECK, EXCLUDED, LocaleFiles, report_missing
 from apiglot.commands.checking.site.includes import check_includes
+from apiglot.commands.checking.site.mkdocs_config import check_fallback
 from apiglot.commands.checking.site.navigation import check_nav
 from apiglot.commands.checking.site.plugins import Reach
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
@@ -26,9 +28,10 @@ from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.fragments.conversion.standalone import EXTENSIONS, convert_markdown
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.listing.files import find_lender, is_page
 from apiglot.mkdocs_helpers import get_data
 from apiglot.record import Record
-from apiglot.workspace.site_settings import read_site_settings
+from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
@@ -65,18 +68,23 @@ def _check_site(project: ProjectState, generated: GeneratedFiles, sites: dict[st
     has_pages = project.config.commit_pages or not project.languages.catalogs.errors
     converted = CachedResults(project.root, "links", _PageLinks)
     findings: list[Finding] = []
+    folders = {}
     for locale in project.config.locale_codes:
         try:
-            settings = read_site_settings(project.root, locale)
+            folders[locale] = read_folder(project.root, project.config, locale)
         except ConfigError as error:
             findings.append(_report_invalid_config(error))
+    for locale in folders if has_pages else ():
+        # Without the settings of the language that it borrows from, nothing is known to be missing.
+        if (find_lender(project.config, locale) or locale) not in folders:
             continue
-        if has_pages:
-            files = LocaleFiles(project, generated, locale, settings)
-            sites[locale] = _LocalePages(files, converted)
-            findings += sites[locale].check()
-            findings += check_includes(project, files)
-            findings += check_nav(project, files)
+        files = LocaleFiles(project, generated, locale, folders)
+        sites[locale] = _LocalePages(files, converted)
+        findings += check_fallback(project, files)
+        findings += sites[locale].check()
+        findings += check_includes(project, files)
+        findings += check_nav(project, files)
+        findings += check_assets(project, files)
     converted.save()
     return findings
 
@@ -167,20 +175,32 @@ class _LocalePages:
         files = self._files
         page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
         if not files.has_file(page):
-            # MkDocs has a milder rule for a target without an extension.
-            _, extension = posixpath.splitext(target)
-            rule, default = ("not_found", "warn") if extension else ("unrecognized_links", "info")
-            if files.settings.find_level("links", rule, default) == "warn":
-                line = _find_line(files.contents[path], link)
-                # Few plugins add pages, so an unknown one excuses no link. A macro can fill in `{{ url }}/a.md`.
-                reach = Reach.TEXT if "{" in target else Reach.PAGES
-                plugin = files.plugins.find(reach, page.removeprefix(f"{files.locale}/"))
-                yield report_missing(files.locate(path), line, f"{link} points to a missing page", _FIX, unless=plugin)
+            yield from self._report_missing(path, link, target, page)
             return
         lacks_anchor = anchor and page in self._anchors and not self._has_anchor(page, anchor)
         if lacks_anchor and files.settings.find_level("links", "anchors", default="warn") == "warn":
             line = _find_line(files.contents[path], link)
             yield create_finding(CHECK, files.locate(path), f"{link} points to a missing anchor; {_FIX}", line=line)
+
+    def _report_missing(self, path: str, link: str, target: str, page: str) -> Iterator[Finding]:
+        """Report a link whose `target`, which is the file `page`, is not published."""
+        files = self._files
+        # MkDocs has a milder rule for a target without an extension.
+        _, extension = posixpath.splitext(target)
+        rule, default = ("not_found", "warn") if extension else ("unrecognized_links", "info")
+        if files.settings.find_level("links", rule, default) != "warn":
+            return
+        where, line = files.locate(path), _find_line(files.contents[path], link)
+        noun = "file" if extension and not is_page(target) else "page"
+        if files.is_excluded(page):
+            advice = f"{link} points to a {noun} that is not published; remove the link, or publish the {noun}"
+            yield create_finding(EXCLUDED, where, advice, line=line)
+            return
+        # Few plugins add pages, so an unknown one excuses no link. A macro can fill in `{{ url }}/a.md`.
+        reach = Reach.TEXT if "{" in target else Reach.PAGES
+        plugin = files.plugins.find(reach, page.removeprefix(f"{files.locale}/"))
+        fix = files.suggest_fallback(page) or _FIX
+        yield report_missing(where, line, f"{link} points to a missing {noun}", fix, unless=plugin)
 
     def _has_anchor(self, page: str, anchor: str) -> bool:
         """A page also forwards to the anchors of its subpages."""

@@ -9,7 +9,8 @@ from typing import Any
 
 import yaml
 
-from apiglot.config import is_locale_code
+from apiglot.commands.checking.site.files import LocaleFiles
+from apiglot.config import FILE_NAME, is_locale_code
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.site.records import CONFIG_MISSING
 from apiglot.workspace.state import ProjectState
@@ -39,6 +40,15 @@ def check_mkdocs_config(project: ProjectState) -> Iterator[Finding]:
                 "settings-apart", home, "is missing, so the locale has no home page; run `apiglot sync`"
             )
     yield from _check_language_switcher(project.root / "mkdocs.yml", codes)
+
+
+def check_fallback(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
+    """Report a locale that borrows nothing in spite of `page_fallback`."""
+    if obstacle := files.listing.obstacle:
+        source = project.config.source_locale
+        problem = f"{files.locale} gets no pages or files from {source}, because they differ in {obstacle}"
+        advice = f"{problem}, which may withhold some; configure it for both, in mkdocs.yml"
+        yield create_finding("fallback-off", FILE_NAME, advice)
 
 
 def needs_locale_configs(project: ProjectState) -> bool:

@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
-from apiglot.commands.checking.site.files import LocaleFiles, report_missing
+from apiglot.commands.checking.site.files import EXCLUDED, LocaleFiles, report_missing
 from apiglot.commands.checking.site.plugins import Reach
 from apiglot.files.plan import relative_path
-from apiglot.i18n.checks.finding import Finding
+from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.workspace.state import ProjectState
 
 _EXTERNAL = re.compile(r"[A-Za-z][A-Za-z0-9+.-]*:|//")
@@ -26,14 +26,19 @@ def check_nav(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
         if _EXTERNAL.match(entry) or (entry.startswith("/") and not looks_up_absolute):
             continue
         path = str(PurePosixPath(files.locale, entry.lstrip("/")))
-        if not files.has_file(path) and not files.will_be_generated(path):
-            file = settings.files["nav"]
+        if files.has_file(path) or files.will_be_generated(path):
+            continue
+        file = settings.files["nav"]
+        where, line = relative_path(file, project.root), _find_line(file, entry)
+        if not files.is_excluded(path):
             problem = f"`nav` lists {entry}, but {files.locate(path)} is missing"
-            fix = "add the page, or correct the entry"
+            fix = files.suggest_fallback(path) or "add the page, or correct the entry"
             # Many plugins give `nav` a syntax of their own, such as `...` or `guides/*.md`.
             plugin = files.plugins.find(Reach.UNKNOWN, entry.lstrip("/"))
-            where = relative_path(file, project.root)
-            yield report_missing(where, _find_line(file, entry), problem, fix, unless=plugin)
+            yield report_missing(where, line, problem, fix, unless=plugin)
+        elif not files.is_borrowing:  # That build drops the entry.
+            advice = f"`nav` lists {entry}, which is not published; remove the entry, or publish the page"
+            yield create_finding(EXCLUDED, where, advice, line=line)
 
 
 def _iter_entries(nav: object, seen: set[int]) -> Iterator[str]:

@@ -34,6 +34,7 @@ _PLUGINS = {
         """,
 }
 _REACH_BY_PLUGIN = {name: reach for reach, names in _PLUGINS.items() for name in names.split()}
+_WITHOUT_FILES = frozenset({"apiglot", "blog", "meta", "redirects", "search", "tags"})
 _FILE_EVENT = re.compile(rb"\bon_(?:files|pre_build)\b")
 """The events that exist to add files."""
 _SETUP_EVENT = re.compile(rb"\bon_(?:config|startup)\b|\bimport \*")
@@ -47,12 +48,26 @@ class SitePlugins:
 
     def __init__(self, root: Path, settings: SiteSettings) -> None:
         self._plugins = settings.index_entries("plugins")
+        self._root = root
+        self._hook_paths = list(settings.index_entries("hooks"))
         self._hooks = [_describe_hook(root, path) for path in settings.index_entries("hooks")]
 
     def find(self, reach: Reach, src_uri: str = "") -> str:
         """Return the first hook or plugin with at least that reach, in words, or "". `src_uri` is a missing page."""
         described = (*self._hooks, *self._describe_plugins(src_uri))
         return next((name for name, own_reach in described if own_reach >= reach), "")
+
+    def may_copy_files(self) -> bool:
+        """Return whether a hook or an unknown plugin may publish a file that lies outside the locale's folder."""
+        # Each hook that cannot be read has been found as unknown.
+        return bool(self.find(Reach.UNKNOWN)) or any(
+            _WRITING.search((self._root / path).read_bytes()) for path in self._hook_paths
+        )
+
+    def may_bring_files(self) -> bool:
+        """Return whether any hook or plugin may have a style sheet, script or image of its own."""
+        names = {str(name).rpartition("/")[2] for name in self._plugins}
+        return bool(self._hook_paths or names - _WITHOUT_FILES)
 
     def _describe_plugins(self, src_uri: str) -> Iterator[tuple[str, Reach]]:
         for full_name, value in self._plugins.items():

@@ -1,0 +1,85 @@
+"""Find the logo, favicon, style sheets and scripts that mkdocs.yml names and that a language does not publish.
+
+In other MkDocs sites they are in docs/, but here only the folders of the languages are published. MkDocs never checks
+these settings, so the site would be built with a broken logo.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator
+from pathlib import Path
+from urllib.parse import unquote
+
+from apiglot.bundled import bundled_path
+from apiglot.commands.checking.site.files import LocaleFiles
+from apiglot.config import FILE_NAME
+from apiglot.errors import ConfigError
+from apiglot.files.plan import relative_path
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.listing.settings import RelativePath, SiteSettings
+from apiglot.site.themes import THEMES, find_theme_folder
+from apiglot.workspace.state import ProjectState
+
+
+def check_assets(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
+    """Report each such file, and say where it belongs. Nothing is reported that a theme or a plugin may provide."""
+    theme_folders = _list_theme_folders(project.root, files.settings)
+    if theme_folders is None or files.plugins.may_copy_files():
+        return
+    for setting, name in _iter_assets(files.settings):
+        src_uri = posixpath.normpath(unquote(name.partition("#")[0].partition("?")[0]))
+        is_outside = src_uri.startswith(("/", "../")) or ":" in src_uri
+        if is_outside or files.listing.has_file(src_uri):
+            continue
+        if any((folder / src_uri).is_file() for folder in theme_folders):
+            continue
+        if advice := _advise(project, files, src_uri):
+            file = files.settings.files[setting.partition(".")[0]]
+            before, found, _ = file.read_bytes().partition(name.encode())
+            line = before.count(b"\n") + 1 if found else 0
+            where = relative_path(file, project.root)
+            yield create_finding("asset-unpublished", where, f"`{setting}` names {name}, {advice}", line=line)
+
+
+def _iter_assets(settings: SiteSettings) -> Iterator[tuple[str, str]]:
+    """Yield each setting with a path or URL in it."""
+    theme = settings.values.get("theme")
+    values = [(f"theme.{key}", theme.get(key)) for key in ("logo", "favicon")] if isinstance(theme, dict) else []
+    for setting in ("extra_css", "extra_javascript"):
+        items = settings.values.get(setting)
+        for item in items if isinstance(items, list) else ():
+            # A script can have attributes: `{path: a.js, defer: true}`.
+            values.append((setting, item.get("path") if isinstance(item, dict) else item))
+    return ((setting, value) for setting, value in values if isinstance(value, str) and value)
+
+
+def _list_theme_folders(root: Path, settings: SiteSettings) -> list[Path] | None:
+    """Return the folders whose files every language gets, or None if only the build knows them."""
+    theme = settings.values.get("theme")
+    options = theme if isinstance(theme, dict) else {"name": theme}
+    custom = options.get("custom_dir") or ""
+    if options.get("name") not in THEMES or not isinstance(custom, str) or isinstance(custom, RelativePath):
+        return None
+    try:
+        folders = [find_theme_folder(), bundled_path("templates", "theme")]
+    except ConfigError:
+        return None
+    return [*folders, root / custom] if custom else folders
+
+
+def _advise(project: ProjectState, files: LocaleFiles, src_uri: str) -> str:
+    """Return the problem and its fix, or "" if the file is nowhere in the project and may be a plugin's."""
+    config = project.config
+    path = f"{files.locale}/{src_uri}"
+    if files.is_excluded(path) or src_uri in files.listing.left_in_source:
+        return "which `exclude_docs` or `draft_docs` keeps out of the site; publish it, or remove the entry"
+    if fix := files.suggest_fallback(path):
+        return f"which only the source language has; {fix}"
+    needs_setting = len(config.locale_codes) > 1 and not config.page_fallback
+    home = files.locate(f"{config.source_locale}/{src_uri}")
+    home += f", and set `page_fallback: true` in {FILE_NAME}" if needs_setting else ""
+    for misplaced in (files.locate(src_uri), src_uri):
+        if (project.root / misplaced).is_file():
+            return f"but {misplaced} is outside the folders of the languages, so it is not published; move it to {home}"
+    return "" if files.plugins.may_bring_files() else f"which is missing; put it at {home}"

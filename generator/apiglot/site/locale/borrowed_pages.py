@@ -1,0 +1,138 @@
+"""Show an untranslated page under the reader's language: its partials, its canonical URL and its `lang`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+from urllib.parse import urljoin
+
+import lxml.html
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.pages import Page
+from mkdocs.structure.toc import AnchorLink
+
+from apiglot.fragments.notices import Notices
+from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.locale.folders import BorrowedFile, SiteFolders
+from apiglot.site.locale.private_api import wrap_sidebar_title
+from apiglot.site.locale.settings import list_snippet_folders
+from apiglot.text.translated.direction import is_right_to_left
+from apiglot.writers.pages.snippets import PARTIALS, Snippet, expand_snippets
+
+_TRANSLATION = "data-original"
+"""The attribute that marks each translated text of a partial."""
+_BLOCK_MARKER = re.compile(r"^[ \t]*-+8<-+$", re.MULTILINE)
+"""`--8<--` alone, which starts a block with one file name on each line."""
+
+
+def is_borrowed(page: Page) -> bool:
+    """Return whether a page comes from the folder of the source language."""
+    return isinstance(page.file, BorrowedFile)
+
+
+class BorrowedPages:
+    """Finishes the borrowed pages of one build."""
+
+    def __init__(self, folders: SiteFolders, config: MkDocsConfig, notices: Notices) -> None:
+        self._folders = folders
+        self._config = config
+        self._notices = notices
+        self._source = folders.lender
+        self._locale = folders.locale
+
+    def set_canonical_url(self, page: Page) -> None:
+        """Name the source page as the one to index."""
+        url = str(page.meta.get("canonical") or page.url).removeprefix("./")
+        # The key keeps the page out of sitemaps and hreflang. Without a value, the theme prints `canonical_url`.
+        page.meta["canonical"] = ""
+        own_site = self._config.site_url or ""
+        if own_site.endswith(f"/{self._locale}/"):
+            page.canonical_url = urljoin(own_site, f"../{self._source}/{url}")
+        elif source_site := self._folders.settings(self._source).values.get("site_url"):
+            page.canonical_url = f"{str(source_site).rstrip('/')}/{url}"
+        else:
+            page.canonical_url = get_relative_url(f"{self._source}/{url}", f"{self._locale}/{page.url}")
+
+    def include_own_partials(self, markdown: str, including: tuple[str, ...] = ()) -> str:
+        """Return Markdown that includes the reader's partials. A build of one language generates no others.
+
+        An included file that names a partial is pasted in, since the file itself must not change. `including` has
+        the files that led to this text.
+        """
+        if "8<-" not in markdown:
+            return markdown
+
+        def paste(snippet: Snippet) -> str | None:
+            text = "" if snippet.path in including else self._read_snippet(snippet)
+            changed = self.include_own_partials(text, (*including, snippet.path))
+            return changed if changed != text else None
+
+        def redirect(include: re.Match[str]) -> str:
+            is_there = (self._folders.docs / self._locale / include["partial"]).is_file()
+            return f"{include['start']}{self._locale}/{include['partial']}" if is_there else include[0]
+
+        marker = r"""(?:-+8<-+[ \t]+["'])""" + ("?" if _BLOCK_MARKER.search(markdown) else "")
+        # `--8<-- "en/_partials/limit.md"`, also with `docs/` before the locale.
+        include = rf"(?m)^(?P<start>[ \t]*{marker}(?:[\w.-]+/)*){self._source}/(?P<partial>{PARTIALS}/\S+\.md)"
+        return expand_snippets(re.sub(include, redirect, markdown), paste)
+
+    def _read_snippet(self, snippet: Snippet) -> str:
+        """Return the text of an include, or "" if it is better left to the extension."""
+        path = Path(snippet.path)
+        if path.is_absolute() or ".." in path.parts:
+            return ""
+        for folder in list_snippet_folders(self._config):
+            if (file := Path(folder, path)).is_file():
+                with suppress(OSError, UnicodeError):
+                    return snippet.select(file.read_text(encoding="utf-8"))
+                break
+        return ""
+
+    def mark_sidebar_titles(self, pages: Iterable[Page]) -> None:
+        """Give a language to the titles that the sidebar takes from these pages."""
+        for page in pages:
+            if page.is_homepage:
+                continue  # Its entry has a translated label.
+            wrap_sidebar_title(page, self._wrap_title)
+            if page.is_index and page.parent and page.parent.title == page.title:
+                wrap_sidebar_title(page.parent, self._wrap_title)
+
+    def mark_content(self, page: Page) -> None:
+        """Give a page's content and table of contents their language, and add the notice."""
+        html = self._mark_partials(page.content or "")
+        if "<h1" not in html:  # The theme would add the title outside the content.
+            html = f"<h1>{page.title}</h1>\n{html}"
+        html = self._notices.add_page_notice(html, self._notices.describe_untranslated(self._source))
+        page.content = f"<div {_format_language(self._source)}>\n{html}\n</div>"
+        self._mark_contents(page.toc)
+
+    def _mark_contents(self, entries: Iterable[AnchorLink]) -> None:
+        for entry in entries:
+            entry.title = self._wrap_title(entry.title)
+            self._mark_contents(entry.children)
+
+    def _wrap_title(self, title: str) -> str:
+        return f'<span lang="{language_tag(self._source)}">{title}</span>'
+
+    def _mark_partials(self, html: str) -> str:
+        """Give the reader's language to each translated partial, which is a definition or part of a table cell."""
+        if f" {_TRANSLATION}=" not in html:
+            return html
+        root: Any = lxml.html.document_fromstring(f"<body>{html}").find("body")
+        for mark in root.xpath(f".//*[@{_TRANSLATION}]"):
+            # An empty span marks the text before it.
+            text = mark.getparent() if mark.tag == "span" and not mark.text else mark
+            partial = text if text.tag == "dd" else next(text.iterancestors("dd"), text)
+            # A definition whose first paragraph is untranslated has the language of that paragraph.
+            element = text if partial.get("lang") == language_tag(self._source) else partial
+            element.set("lang", language_tag(self._locale))
+            element.set("dir", "rtl" if is_right_to_left(self._locale) else "ltr")
+        return str(lxml.html.tostring(root, encoding="unicode")).removeprefix("<body>").removesuffix("</body>")
+
+
+def _format_language(locale: str) -> str:
+    return f'lang="{language_tag(locale)}" dir="{"rtl" if is_right_to_left(locale) else "ltr"}"'
