@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import posixpath
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any, NamedTuple, Protocol
@@ -12,11 +11,16 @@ from mkdocs.exceptions import PluginError
 from apiglot.commands.comparing.pages.editions import Edition
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes
 from apiglot.commands.comparing.pages.snapshots import Snapshot
-from apiglot.commands.comparing.sides.site_config import list_redirected_pages, read_site_url
+from apiglot.commands.comparing.sides.site_config import list_redirected_pages, read_site_config, read_site_url
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.document.structure.sitemap import folder_uri
+from apiglot.errors import ConfigError
+from apiglot.listing.files import Folder, find_lender, list_locale_files, split_page
 from apiglot.listing.former_urls import resolve_former_urls
-from apiglot.mkdocs_helpers import PathSpec, get_data
+from apiglot.listing.settings import SiteSettings
+from apiglot.site.records import config_path
+from apiglot.workspace.site_settings import merge_settings
+from apiglot.writers.pages.snippets import PARTIALS
 
 PAGE_SUFFIXES = (".md", ".html")
 _HOME = {"index.md": b"---\ntitle: Home\ngroups: true\n---\n"}
@@ -86,17 +90,13 @@ class ComparedSite(Protocol):
 
 def select_published(paths: Iterable[str], settings: Mapping[str, Any]) -> list[str]:
     """Return the pages among the files of a docs folder, without those that its MkDocs settings leave out."""
-    patterns = [".*", "/templates/"]  # MkDocs excludes these by default.
-    for name in ("exclude_docs", "draft_docs"):
-        if isinstance(settings.get(name), str):
-            patterns.append(settings[name])
-    excluded = PathSpec().run_validation("\n".join(patterns))
-    return [path for path in paths if path.endswith(PAGE_SUFFIXES) and not excluded.match_file(path)]
+    is_published = SiteSettings(settings).is_published
+    return [path for path in paths if path.endswith(PAGE_SUFFIXES) and is_published(path)]
 
 
 def read_title(content: bytes, fallback: str) -> str:
     """Return the title of a hand-written page."""
-    body, meta = _parse_page(content)
+    body, meta = split_page(content)
     headings = (line[2:].strip() for line in body.splitlines() if line.startswith("# "))
     return str(meta.get("title") or next(headings, fallback))
 
@@ -109,6 +109,7 @@ class OwnSite:
     def __init__(self, side: Snapshot) -> None:
         self._side = side
         self._settings = side.site_settings
+        self._folders: dict[str, Folder] = {}
         self.locales = tuple(locale for locale in side.config.locale_codes if locale != PSEUDO_LOCALE)
         self.files = {f"{side.config.paths.docs}/{path}": content for path, content in side.handwritten.items()}
         self.config_files = side.mkdocs_files
@@ -130,25 +131,30 @@ class OwnSite:
 
     def list_mixed_pages(self, locale: str) -> Iterator[MixedPage]:
         """Yield the pages that list the kinds, which by default is the home page."""
-        for src_uri, content in self.list_pages(locale).items():
-            _, meta = _parse_page(content)
+        for src_uri, content in self._list_shown_pages(locale).items():
+            _, meta = split_page(content)
             if meta.get("groups"):
                 location, title = self.locate(locale, src_uri), read_title(content, src_uri)
                 yield MixedPage(location, title, lambda find_reader: find_reader(locale).render_home())
 
     def list_including_pages(self, locale: str) -> Iterator[IncludingPage]:
         """Yield the hand-written pages that include a file, with the files that those include in turn."""
-        for src_uri, content in self.list_pages(locale).items():
+        borrowed = self._list_borrowed_pages(locale)
+        source_partials = f"{self._side.config.source_locale}/{PARTIALS}/"
+        for src_uri, content in {**self.list_pages(locale), **borrowed}.items():
             if b"8<" not in content:  # `--8<--` is the include marker of pymdownx.snippets.
                 continue
-            if paths := self._collect_includes(content):
+            paths = self._collect_includes(content)
+            if src_uri in borrowed:  # The build gives it the partials of the reader's language.
+                paths = frozenset(path.replace(source_partials, f"{locale}/{PARTIALS}/") for path in paths)
+            if paths:
                 yield IncludingPage(self.locate(locale, src_uri), read_title(content, src_uri), paths)
 
     def _collect_includes(self, content: bytes) -> frozenset[str]:
         paths: set[str] = set()
         pending = [content]
         while pending:
-            body, _ = _parse_page(pending.pop())
+            body, _ = split_page(pending.pop())
             for path in list_includes(body) - paths:
                 paths.add(path)
                 pending.append(self._side.handwritten.get(path) or self._side.generated.get(path, b""))
@@ -158,21 +164,44 @@ class OwnSite:
         """Return the published hand-written pages in the folder of a locale, by `src_uri`."""
         if not self._side.inputs.is_project:
             return _HOME
-        files = self._side.handwritten.items() if self._side.config.site else ()
-        in_locale = {
-            posixpath.relpath(path, locale): content for path, content in files if path.startswith(f"{locale}/")
-        }
-        return {path: in_locale[path] for path in select_published(in_locale, self._settings)}
+        folder = self._open_folder(locale)
+        return _read_pages(folder, folder.published)
+
+    def _list_borrowed_pages(self, locale: str) -> Mapping[str, bytes]:
+        lender = find_lender(self._side.config, locale)
+        if not lender:
+            return {}
+        source = self._open_folder(lender)
+        return _read_pages(source, list_locale_files(self._open_folder(locale), source).borrowed)
+
+    def _list_shown_pages(self, locale: str) -> Mapping[str, bytes]:
+        return {**self.list_pages(locale), **self._list_borrowed_pages(locale)}
+
+    def _open_folder(self, locale: str) -> Folder:
+        """Return the hand-written files of a locale, with its settings."""
+        if locale not in self._folders:
+            files = self._side.handwritten.items() if self._side.config.site else ()
+            prefix = f"{locale}/"
+            own = {path.removeprefix(prefix): content for path, content in files if path.startswith(prefix)}
+            self._folders[locale] = Folder(own.keys(), own.__getitem__, SiteSettings(self._read_settings(locale)))
+        return self._folders[locale]
+
+    def _read_settings(self, locale: str) -> Mapping[str, Any]:
+        try:
+            overrides = read_site_config(self._side.inputs.tree, config_path(self._side.root, locale))
+        except ConfigError:
+            return self._settings  # The build reports it.
+        return merge_settings(dict(self._settings), overrides)
 
     def _iter_handwritten_urls(self, locale: str) -> Iterator[str]:
         """Yield the URL of each hand-written page, and those that its front matter redirects to it."""
-        for path, content in self.list_pages(locale).items():
+        for path, content in self._list_shown_pages(locale).items():
             yield folder_uri(path) if path.endswith(".md") else path.removesuffix("index.html")
             # The build reports an invalid entry.
             with suppress(PluginError):
-                _, meta = _parse_page(content)
+                _, meta = split_page(content)
                 yield from resolve_former_urls(path, meta)
 
 
-def _parse_page(content: bytes) -> tuple[str, dict[str, Any]]:
-    return get_data(content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
+def _read_pages(folder: Folder, names: Iterable[str]) -> dict[str, bytes]:
+    return {name: folder.read(name) for name in sorted(names) if name.endswith(PAGE_SUFFIXES)}
