@@ -25,22 +25,32 @@ class _Loader(yaml.SafeLoader):
         return RelativePath(node.value) if node.tag == "!relative" else UNKNOWN
 
 
+class _DefaultsLoader(_Loader):
+    def construct_default(self, node: yaml.Node) -> object:
+        has_default = isinstance(node, yaml.SequenceNode) and len(node.value) > 1
+        return self.construct_object(node.value[-1], deep=True) if has_default else UNKNOWN
+
+
 _Loader.add_constructor(None, _Loader.construct_tagged)
+_DefaultsLoader.add_constructor("!ENV", _DefaultsLoader.construct_default)
 
 
-def read_site_settings(root: Path, locale: str) -> SiteSettings:
+def read_site_settings(root: Path, locale: str, *, with_defaults: bool = False) -> SiteSettings:
     """Return the settings in mkdocs.yml, in mkdocs.<locale>.yml, and in the files that they inherit from.
+
+    `with_defaults` gives `!ENV [NAME, default]` its default, for a caller to which a wrong guess does no harm.
 
     Raises:
         ConfigError: A file cannot be read or parsed, or an inherited one is missing.
     """
+    loader = _DefaultsLoader if with_defaults else _Loader
     shared, own = root / _SHARED_FILE, root / f"mkdocs.{locale}.yml"
-    layers = _read_with_parents(own, root) if own.is_file() else []
+    layers = _read_with_parents(own, root, loader) if own.is_file() else []
     own_values = layers[-1][1] if layers else {}
     # A locale's file that has a parent or sets docs_dir is a complete configuration.
     is_complete = len(layers) > 1 or "docs_dir" in own_values
     if not is_complete and shared.is_file():
-        layers = [*_read_with_parents(shared, root), *layers]
+        layers = [*_read_with_parents(shared, root, loader), *layers]
 
     values: dict[str, Any] = {}
     files: dict[str, Path] = {}
@@ -59,10 +69,12 @@ def merge_settings(parent: dict[str, Any], child: dict[str, Any]) -> dict[str, A
     return merged
 
 
-def _read_with_parents(file: Path, root: Path, heirs: tuple[Path, ...] = ()) -> list[tuple[Path, dict[str, Any]]]:
+def _read_with_parents(
+    file: Path, root: Path, loader: type[_Loader], heirs: tuple[Path, ...] = ()
+) -> list[tuple[Path, dict[str, Any]]]:
     """Return a file with its settings, after those that it inherits from. `heirs` are the files that led to it."""
     where = relative_path(file, root)
-    values = _parse_file(file, where)
+    values = _parse_file(file, where, loader)
     if "INHERIT" not in values:
         return [(file, values)]
     name = values.pop("INHERIT")
@@ -73,12 +85,12 @@ def _read_with_parents(file: Path, root: Path, heirs: tuple[Path, ...] = ()) -> 
         raise ConfigError(f"inherits from {name}, which is missing; correct `INHERIT`", where=where)
     if any(parent.samefile(heir) for heir in (*heirs, file)):
         raise ConfigError("inherits from itself; correct `INHERIT`", where=where)
-    return [*_read_with_parents(parent, root, (*heirs, file)), (file, values)]
+    return [*_read_with_parents(parent, root, loader, (*heirs, file)), (file, values)]
 
 
-def _parse_file(file: Path, where: str) -> dict[str, Any]:
+def _parse_file(file: Path, where: str, loader: type[_Loader]) -> dict[str, Any]:
     try:
-        values = yaml.load(file.read_bytes(), _Loader)  # noqa: S506 - a SafeLoader
+        values = yaml.load(file.read_bytes(), loader)  # noqa: S506 - a SafeLoader
     except yaml.MarkedYAMLError as error:
         line = f":{error.problem_mark.line + 1}" if error.problem_mark else ""
         raise ConfigError(f"is not valid YAML: {error.problem}; correct the file", where=where + line) from None

@@ -9,18 +9,16 @@ import re
 from collections.abc import Container, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
-import yaml
-
+from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
+from apiglot.workspace.site_settings import read_site_settings
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import find_partial_paths, is_partial
 
 _FILE_NAME = re.compile(r"(?<![\w./-])[\w./-]+\.\w+")  # includes/paging.md
 _INCLUDE_MARKER = b"8<"  # The middle of `--8<--`, whose number of dashes can vary.
-_SNIPPETS = "pymdownx.snippets"
 
 
 def omit_unused_partials(project: ProjectState, rendered: Mapping[str, str]) -> dict[str, str]:
@@ -44,7 +42,7 @@ def _read_own_files(project: ProjectState, generated: Container[str]) -> Iterato
     docs = project.root / project.config.paths.docs
     pages = read_tree(docs, suffixes=(".md", ".markdown"), skip=generated)
     pending = [page for page in pages.values() if _INCLUDE_MARKER in page and not is_generated_page(page)]
-    folders = [docs, *_list_snippet_folders(project.root)] if pending else []
+    folders = [docs, *_list_snippet_folders(project)] if pending else []
     seen_names = set(pages)
     while pending:
         text = pending.pop().decode(errors="replace")
@@ -70,16 +68,11 @@ def _read_including_files(folders: list[Path], name: str) -> Iterator[bytes]:
                     yield content
 
 
-def _list_snippet_folders(root: Path) -> list[Path]:
-    """Return the folders of `base_path` in mkdocs.yml. The build reports a file that is invalid."""
-    try:
-        # Unlike MkDocs' loader, this one ignores tags such as `!!python/name`, so it runs no code.
-        settings: Any = yaml.load((root / "mkdocs.yml").read_bytes(), yaml.BaseLoader)  # noqa: S506
-        extensions = settings["markdown_extensions"]
-        if isinstance(extensions, list):
-            extensions = next((extension for extension in extensions if _SNIPPETS in extension), {})
-        paths = extensions[_SNIPPETS]["base_path"]
-    except (OSError, yaml.YAMLError, RecursionError, KeyError, TypeError):
-        return []
-    paths = paths if isinstance(paths, list) else [paths]
-    return [root / str(path).replace("$config_dir", ".") for path in paths]
+def _list_snippet_folders(project: ProjectState) -> list[Path]:
+    """Return the folders of `base_path` in the MkDocs settings of all locales."""
+    bases = []
+    for locale in project.config.locale_codes:
+        with suppress(ConfigError):  # `check` and the build report it.
+            bases += read_site_settings(project.root, locale, with_defaults=True).list_snippet_folders()
+    names = dict.fromkeys(base for base in bases if isinstance(base, str))
+    return [project.root / name.replace("$config_dir", ".") for name in names]
