@@ -6,7 +6,6 @@ then merged, so a parameter that 30 operations lose is one change that lists all
 
 from __future__ import annotations
 
-import math
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
@@ -28,15 +27,15 @@ from apiglot.changes.rest.media_types import (
 )
 from apiglot.changes.rest.operation_ids import compare_ids, has_derived_id
 from apiglot.changes.rest.operation_urls import PLACEHOLDER, match_operations
+from apiglot.changes.rest.parameter_values import excuse_same_text
 from apiglot.changes.rest.unread_parts import UnreadParts
-from apiglot.changes.rules import classify
 from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.structure import FIELD, SchemaComparer
 from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
 from apiglot.model.api import Body, Field, Keywords, Operation, Parameter, Response
-from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar, unquote_scalar
+from apiglot.model.types import Array, Map, Object, unquote_scalar
 
 _Input = Parameter | Body | Field
 _ParameterKey = tuple[str, str | int]
@@ -249,15 +248,11 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
     old = SchemaNode(base.type, old_keywords, models.base.definitions)
     new = SchemaNode(revision.type, new_keywords, models.revision.definitions)
     rows = FIELD if isinstance(base, Field) else PARAMETER
-    # A parameter that goes from `integer` to `string`, for example, still accepts `?limit=5`.
-    is_widened = (
-        isinstance(revision, Parameter) and location.direction == "request" and _accepts_old_text(revision, old, new)
-    )
-    for change in SchemaComparer().compare_values(old_keywords, new_keywords, location.with_schemas(old, new), rows):
-        if is_widened and change.rule == "type-changed" and change.effect != "compatible":
-            yield classify(replace(change, variant="widened", differences=()), "request-only")
-        else:
-            yield change
+    location = location.with_schemas(old, new)
+    changes = SchemaComparer().compare_values(old_keywords, new_keywords, location, rows)
+    if isinstance(revision, Parameter) and location.direction == "request":
+        changes = excuse_same_text(changes, revision, location)
+    yield from changes
 
 
 def _collect_keywords(part: Part) -> Keywords:
@@ -266,44 +261,6 @@ def _collect_keywords(part: Part) -> Keywords:
     if isinstance(part, Body | Response):
         return replace(keywords, description=part.description, examples=part.examples + keywords.examples)
     return keywords
-
-
-def _accepts_old_text(parameter: Parameter, old: SchemaNode, new: SchemaNode) -> bool:
-    """Return whether a parameter still accepts every old value. Numbers and booleans were always sent as text."""
-    are_inline_lists = isinstance(old.type, Array) and isinstance(new.type, Array) and not (old.names or new.names)
-    if are_inline_lists:
-        return _becomes_any_string(old.item, new.item)
-    # In the exploded form style, `shop=1` is also a list of one item.
-    if isinstance(new.type, Array) and parameter.serialization == ("form", True):
-        return _fits_as_only_item(old, new)
-    return _becomes_any_string(old, new)
-
-
-def _fits_as_only_item(old: SchemaNode, new_list: SchemaNode) -> bool:
-    """Return whether a list accepts each old value as its only item."""
-    fewest, most = new_list.size_range
-    allows_one_item = fewest <= 1 <= most
-    if not allows_one_item or new_list.keywords.enum or new_list.keywords.other_rules:
-        return False
-    item = new_list.item
-    is_same_scalar = old.scalar and item.type == old.type
-    if is_same_scalar and item.inline_keywords() == Keywords():
-        return True
-    return _becomes_any_string(old, item)
-
-
-def _becomes_any_string(old: SchemaNode, new: SchemaNode) -> bool:
-    """Return whether a single value, such as an integer, becomes a string without constraints."""
-    is_restricted = (
-        new.keywords.enum or new.keywords.pattern or new.keywords.other_rules or new.size_range != (0, math.inf)
-    )
-    return _is_single_value(old) and new.type == Scalar("string") and not is_restricted
-
-
-def _is_single_value(node: SchemaNode) -> bool:
-    if isinstance(node.type, OneOf):
-        return all(SchemaNode(option, None, node.definitions).scalar for option in node.type.options)
-    return isinstance(node.type, Scalar | IntOrString)
 
 
 def _compare_serialization(base: Parameter, revision: Parameter, location: Location) -> Iterator[Change]:
