@@ -18,6 +18,7 @@ from apiglot.changes.rest.unread_parts import blank_unread_defaults, may_lack_su
 from apiglot.changes.schemas.alternatives import align_alternatives
 from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.structure import compare_definitions
+from apiglot.changes.schemas.unreferenced import compare_unreferenced_subtypes
 from apiglot.changes.verdicts.causes import hide_implied_changes
 from apiglot.model.api import Api, Source, Tag
 from apiglot.model.views.handwritten import inherit_fields
@@ -43,6 +44,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
         compare_resources,
         compare_conversions,
         _compare_all_definitions,
+        compare_unreferenced_subtypes,
         compare_operations,
         _compare_introductions,
     )

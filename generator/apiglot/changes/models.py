@@ -14,6 +14,7 @@ from apiglot.changes.change import Change, Direction
 from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.schemas.empty_objects import define_empty_objects
 from apiglot.changes.schemas.nodes import SchemaNode, iter_json_leaves
+from apiglot.changes.schemas.selection import list_unmapped_subtypes
 from apiglot.changes.verdicts.effects import SurroundingSchemas
 from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.kubernetes.schema import is_built_in
@@ -37,6 +38,7 @@ from apiglot.model.api import (
 from apiglot.model.import_gaps import ImportGaps
 from apiglot.model.order import claim_reachable
 from apiglot.model.rest import find_rest_pages
+from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import GroupVersionKind, Ref, Type, iter_references, stability
 
 Part = Parameter | Body | Response | Field
@@ -77,6 +79,16 @@ def locate_resource(resource: Resource) -> Location:
     return _locate_page(resource, type=name, path=str(resource.gvk), label=resource.kind, used_by=1)
 
 
+class UsedTypes(NamedTuple):
+    """The definitions that some requests or responses use."""
+
+    names: set[str]
+    stated: set[str]
+    """The types of values. The other names are only extended, or occur only in a mapping or a raw rule."""
+    unreferenced: dict[str, str]
+    """The subtypes that only the discriminator of a parent leads to, each with that parent."""
+
+
 class Index:
     """Lookup tables for one model."""
 
@@ -95,6 +107,7 @@ class Index:
             for definition in page.definitions:
                 self.definitions[definition.name] = definition
                 self.pages[definition.name] = page
+        self.subtypes = Subtypes(self.definitions)
 
         self.parameters = {parameter.key: parameter for parameter in api.parameters}
         self.sources = {source.name: source for source in api.sources}
@@ -166,24 +179,28 @@ class Index:
     @cached_property
     def directions(self) -> dict[str, Direction]:
         """For each definition that a REST operation uses, whether clients send it, receive it, or both."""
-        sent: list[Part] = []
-        received: list[Part] = []
-        for operation, location in self.operations.values():
-            if not location.is_rest:
-                continue
-            if operation.webhook:  # The server calls the client, so the roles are swapped.
-                received += self.iter_request_parts(operation)
-                sent += iter_response_parts(operation)
-            else:
-                sent += self.iter_request_parts(operation)
-                received += iter_response_parts(operation)
-
-        in_requests = self._find_reachable(sent, skip=lambda field: field.read_only)
-        in_responses = self._find_reachable(received, skip=lambda field: WRITE_ONLY in field.other_rules)
-        directions: dict[str, Direction] = dict.fromkeys(in_responses, "response")
-        for name in in_requests:
-            directions[name] = "both" if name in in_responses else "request"
+        directions: dict[str, Direction] = dict.fromkeys(self.received_types.names, "response")
+        for name in self.sent_types.names:
+            directions[name] = "both" if name in self.received_types.names else "request"
         return directions
+
+    @cached_property
+    def sent_types(self) -> UsedTypes:
+        """The definitions that the clients of a REST API send."""
+        return self._find_reachable(self._iter_rest_parts(is_sent=True), skip=lambda field: field.read_only)
+
+    @cached_property
+    def received_types(self) -> UsedTypes:
+        """The definitions that the clients of a REST API receive."""
+        parts = self._iter_rest_parts(is_sent=False)
+        return self._find_reachable(parts, skip=lambda field: WRITE_ONLY in field.other_rules)
+
+    def _iter_rest_parts(self, *, is_sent: bool) -> Iterator[Part]:
+        for operation, location in self.operations.values():
+            if location.is_rest:
+                # In a webhook, the server calls the client, so the roles are swapped.
+                is_request = is_sent != bool(operation.webhook)
+                yield from self.iter_request_parts(operation) if is_request else iter_response_parts(operation)
 
     def find_used_types(self, requests: Iterable[str]) -> set[str]:
         """Return the definitions that some operations send or receive, with the subtypes of those."""
@@ -191,20 +208,7 @@ class Index:
         for request in requests:
             operation, _ = self.operations[request]
             parts += (*self.iter_request_parts(operation), *iter_response_parts(operation))
-
-        used: set[str] = set()
-        # A discriminator can select a subtype that nothing refers to. Repeat until the subtypes lead to no new type.
-        while newly_used := self._find_reachable(parts, skip=lambda _: False) - used:
-            used |= newly_used
-            discriminated = {name for name in newly_used if self.get_node(name).keywords.discriminator}
-            parts = [Body(type=Ref(name)) for name in self._iter_subtypes(discriminated)]
-        return used
-
-    def _iter_subtypes(self, parents: set[str]) -> Iterator[str]:
-        """Yield the definitions that extend one of the parents, or whose own type refers to one."""
-        for name, definition in self.definitions.items():
-            if parents.intersection((*definition.bases, *iter_references(definition.type))):
-                yield name
+        return self._find_reachable(parts, skip=lambda _: False).names
 
     def iter_request_parts(self, operation: Operation) -> Iterator[Part]:
         """Yield the body and the parameters of an operation."""
@@ -213,23 +217,45 @@ class Index:
         for key in operation.parameters:
             yield self.parameters[key]
 
-    def _find_reachable(self, parts: list[Part], skip: Callable[[Field], bool]) -> set[str]:
-        """Return the names of the definitions that the parts lead to, except through fields that `skip` selects."""
-        pending: list[str] = []
-        for part in parts:
-            pending += iter_used_names(part.type, get_keywords(part))
+    def _find_reachable(self, parts: Iterable[Part], skip: Callable[[Field], bool]) -> UsedTypes:
+        """Return the definitions that the parts lead to, except through fields that `skip` selects."""
+        used = UsedTypes(set(), set(), {})
+        # A discriminator can select a subtype that nothing refers to. Repeat until the subtypes lead to no new type.
+        while stated := self._follow_references(parts, skip, used.names) - used.stated:
+            used.stated.update(stated)
+            parts = []
+            for parent in sorted(stated & self.definitions.keys()):
+                for name in list_unmapped_subtypes(self.get_node(parent), self.subtypes):
+                    if name not in used.names:
+                        used.unreferenced.setdefault(name, parent)
+                        parts.append(Body(type=Ref(name)))
+        return used
 
-        reached: set[str] = set()
+    def _follow_references(self, parts: Iterable[Part], skip: Callable[[Field], bool], reached: set[str]) -> set[str]:
+        """Add the definitions that the parts refer to, at any depth, to `reached`. Return the types of values."""
+        stated: set[str] = set()
+        pending: list[str] = []
+
+        def add_value(type_: Type | None, keywords: Keywords) -> None:
+            pending.extend(iter_used_names(type_, keywords))
+            stated.update(iter_references(type_) if type_ else ())
+
+        for part in parts:
+            add_value(part.type, get_keywords(part))
         while pending:
             definition = self.definitions.get(pending.pop())
             if definition is None or definition.name in reached:
                 continue
             reached.add(definition.name)
-            pending += iter_used_names(definition.type, definition)
+            if isinstance(definition.type, Ref) and definition.fields:
+                # It extends that type. A request for a Cat is no request for any Pet.
+                pending += iter_used_names(definition.type, definition)
+            else:
+                add_value(definition.type, definition)
             for field in definition.documented_fields:
                 if not skip(field):
-                    pending += iter_used_names(field.type, field)
-        return reached
+                    add_value(field.type, field)
+        return stated
 
 
 def _index_operations(api: Api) -> dict[str, tuple[Operation, Location]]:

@@ -92,12 +92,14 @@ _UNORDERED = frozenset(
     }
 )
 """Attributes that are compared as sets."""
+_COMPARED_APART = frozenset({"any_of", "discriminator", "xml"})
+"""Keywords without a function in their row. The first two belong to the type, and `XmlComparer` compares the last."""
 
 
 def _normalize(record: Any, attribute: str) -> Any:
     """Return an attribute without insignificant order and duplicates.
 
-    `items` also loses its `any_of` and `xml`, so no row runs for list items or map values that differ only in those.
+    `items` also loses `_COMPARED_APART`, so no row runs for list items or map values that differ only in those.
     """
     value = getattr(record, attribute)
     if isinstance(value, Type):
@@ -113,8 +115,7 @@ def _normalize_keywords(keywords: Keywords) -> dict[str, Any]:
     """Return the keywords that differ from their defaults, by name."""
     stated = {}
     for name in Keywords.__struct_fields__:
-        # `any_of` belongs to the type, which is compared by itself. Models before format 4 have no `xml`.
-        if name not in {"any_of", "xml"} and getattr(keywords, name) != getattr(_DEFAULT_KEYWORDS, name):
+        if name not in _COMPARED_APART and getattr(keywords, name) != getattr(_DEFAULT_KEYWORDS, name):
             stated[name] = _normalize(keywords, name)
     if stated.get("items") is None:  # Items without a keyword are the same as no `items`.
         stated.pop("items", None)

@@ -32,7 +32,7 @@ class Subtypes:
         if parent is None or isinstance(parent.type, OneOf | Array | Map):
             return ()
         declared = discriminator or parent.discriminator
-        _, *ancestors = self._list_lineage(name)
+        _, *ancestors = self.list_lineage(name)
         inherited = next((ancestor.discriminator for ancestor in ancestors if ancestor.discriminator), None)
         selector = declared or inherited
         if selector is None:
@@ -44,15 +44,22 @@ class Subtypes:
             names = [mapped for mapped in names if self._is_or_extends(mapped, parent)]
         if declared:
             # In OpenAPI, a child that the mapping does not list is selected by its name.
-            names += self._children.get(name, ())
+            names += (child for child in self._children.get(name, ()) if self._definitions[child].fields)
         if set(names) == {name}:
             return ()  # The parent alone leaves nothing to choose.
         return tuple(dict.fromkeys(names))
 
-    def _is_or_extends(self, name: str, parent: Definition) -> bool:
-        return any(definition is parent for definition in self._list_lineage(name))
+    def list_descendants(self, name: str) -> list[str]:
+        """Return the named types that extend a type, at any depth."""
+        names = [name]
+        for current in names:  # The list grows during the loop.
+            names += [child for child in self._children.get(current, ()) if child not in names]
+        return names[1:]
 
-    def _list_lineage(self, name: str) -> list[Definition]:
+    def _is_or_extends(self, name: str, parent: Definition) -> bool:
+        return any(definition is parent for definition in self.list_lineage(name))
+
+    def list_lineage(self, name: str) -> list[Definition]:
         """Return a type and then its ancestors, the nearest first."""
         names = [name]
         for current in names:  # The list grows during the loop.
@@ -62,10 +69,10 @@ class Subtypes:
 
     @cached_property
     def _children(self) -> dict[str, list[str]]:
-        """The named types with fields that extend each type. A type with a `heading` is an inline one."""
+        """The named types that extend each type. A type with a `heading` is an inline one."""
         children = defaultdict(list)
         for child in self._definitions.values():
-            if child.fields and not child.heading:
+            if not child.heading:
                 for parent in _list_parents(child):
                     children[parent].append(child.name)
         return children

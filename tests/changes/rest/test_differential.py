@@ -1,12 +1,13 @@
 """A differential test: `diff` and jsonschema judge the same random changes to request and response schemas.
 
-One test changes a keyword, and the other splits an object into subtypes. APIGLOT_DIFF_CHANGES sets the number of
-changes, and APIGLOT_DIFF_SEED the seed. `-s` prints the counts.
+The tests change a keyword, split an object into subtypes, and edit subtypes that a discriminator selects.
+APIGLOT_DIFF_CHANGES sets the number of changes, and APIGLOT_DIFF_SEED the seed. `-s` prints the counts.
 """
 
 import json
 import os
 from collections import Counter
+from dataclasses import replace
 from itertools import product
 from random import Random
 
@@ -14,6 +15,8 @@ import pytest
 from apiglot.changes.diff import find_changes
 from jsonschema import Draft202012Validator
 
+from tests.changes.capped import open_comparer
+from tests.changes.rest.hierarchies import PLACES, STYLES, Hierarchy, refer
 from tests.changes.test_verdicts import schema, worst_effect
 from tests.sources.build import api, document
 
@@ -199,10 +202,6 @@ def draw_split(random):
     return {"Pet": old}, types | {"Pet": union | {random.choice(["oneOf", "oneOf", "anyOf"]): subtypes}}, drops_field
 
 
-def refer(name):
-    return {"$ref": f"#/components/schemas/{name}"}
-
-
 def build_pet_api(types, direction):
     message = {"description": "OK", "content": {"application/json": {"schema": refer("Pet")}}}
     operation = {} if direction == "response" else {"requestBody": message}
@@ -232,6 +231,88 @@ def test_verdicts_on_a_split_into_subtypes_agree_with_jsonschema(count):
             # A validator accepts a field that it does not know, but the server no longer reads it.
             if (effect == "breaking") != (is_harmful or drops_field):
                 faults.append(f"{effect} {direction}: {json.dumps(old)} to {json.dumps(new)}".replace('"', ""))
+
+    print(sorted(counts.items()))  # noqa: T201
+    assert not faults, "\n".join(faults)
+    assert counts["harmless", "compatible"] > count // 2
+
+
+OWN_FIELDS = {
+    "Cat": "properties: {lives: INT} | properties: {lives: INT}, required: [lives] | properties: {lives: STR}",
+    "Dog": "properties: {bark: STR} | properties: {bark: {type: [string, 'null']}} | properties: {bark: INT}",
+    "Hen": "properties: {eggs: INT} | properties: {eggs: INT}, required: [eggs] | properties: {}",
+}
+
+
+def draw_hierarchies(random):
+    """Return two hierarchies that differ in their style, in one subtype or in both."""
+    names = ["Cat", "Dog", "Hen"][: random.choice([2, 3])]
+    subtypes = {name: random.choice(OWN_FIELDS[name].split(" | ")) for name in names}
+    has_enum, is_mapped, has_friend = (random.random() < share for share in (0.7, 0.4, 0.4))
+    style, place = random.choice(list(STYLES)), random.choice(list(PLACES))
+    old = new = Hierarchy(style, subtypes, tuple(names) * has_enum, is_mapped, place, has_friend)
+    if style == "single" or random.random() < 0.3:
+        new = replace(new, style=random.choice(["springdoc", "listing", "fastapi"]))
+    if random.random() < 0.2:
+        new = replace(new, parent="Animal")
+
+    edit, name = random.random(), random.choice(list(OWN_FIELDS))
+    if edit < 0.6:
+        subtypes = subtypes | {name: random.choice(OWN_FIELDS[name].split(" | "))}
+    elif edit < 0.8:
+        subtypes = {other: keywords for other, keywords in subtypes.items() if other != name}
+    kinds = tuple(subtypes) * has_enum if random.random() < 0.7 else old.kinds
+    return old, replace(new, subtypes=subtypes, kinds=kinds)
+
+
+def list_pets(hierarchy):
+    """Return sample values of a hierarchy. Each has only the fields of its own type."""
+    pets = []
+    for name in (*OWN_FIELDS, "Yak"):
+        own = "-" if hierarchy.style == "single" else hierarchy.subtypes.get(name, "-")
+        pets.append({"kind": hierarchy.select(name)})
+        for key, value in product(schema(own).get("properties", ()), (1, "a", None)):
+            pets.append({"kind": hierarchy.select(name), key: value})
+    return list(filter(Draft202012Validator(hierarchy.write_meaning()).is_valid, pets))
+
+
+def find_harms(old, new):
+    """Return for each direction whether an old request fails, or a known kind of pet is unreadable."""
+    before, after = (Draft202012Validator(each.write_meaning()) for each in (old, new))
+    kinds = {pet["kind"] for pet in list_pets(old)}
+    unexpected = {pet["kind"] for pet in list_pets(new) if not before.is_valid(pet)}
+    harms = {"request": not all(map(after.is_valid, list_pets(old))), "response": bool(unexpected & kinds)}
+    return harms | {"both": any(harms.values())}
+
+
+def must_pass(old, new, direction):
+    """Return whether a change that no validator notices is also harmless by the documented rules.
+
+    A lost field is always breaking, and so is a new alternative in a response. A change of framework can block.
+    """
+    if old.style == "single":
+        return direction == "request" or new.subtypes.keys() <= old.subtypes.keys()
+    pairs = [(old.subtypes[name], new.subtypes[name]) for name in old.subtypes.keys() & new.subtypes.keys()]
+    loses_field = any(schema(before)["properties"] and not schema(after)["properties"] for before, after in pairs)
+    gains_subtype = direction != "request" and new.subtypes.keys() - old.subtypes.keys()
+    return old.style == new.style and not (loses_field or gains_subtype)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [FEW, COUNT])
+@pytest.mark.ci_cases(count=[FEW])
+def test_verdicts_on_inheritance_and_discriminators_agree_with_jsonschema(count):
+    random, counts, faults = Random(SEED), Counter(), []
+    with open_comparer() as compare:
+        for _ in range(count):
+            old, new = draw_hierarchies(random)
+            for direction, is_harmful in find_harms(old, new).items():
+                effect = worst_effect(compare(old.build(direction), new.build(direction)))
+                counts["harmful" if is_harmful else "harmless", effect] += 1
+                is_miss = is_harmful and effect != "breaking"
+                is_false_alarm = not is_harmful and effect == "breaking" and must_pass(old, new, direction)
+                if is_miss or is_false_alarm:
+                    faults.append(f"{effect} {direction}: {old} to {new}")
 
     print(sorted(counts.items()))  # noqa: T201
     assert not faults, "\n".join(faults)

@@ -90,6 +90,13 @@ def test_only_the_field_that_a_subtype_lacks_is_removed():
     assert ["Loaf.grams"] == [change.path for change in changes if change.rule == "field-removed"]
 
 
+def test_a_field_that_is_required_beside_the_alternatives_is_required_in_each():
+    alternatives = "anyOf: [properties: {name: STR}, properties: {name: STR, cut: STR}]"
+    changes = compare("LOAF", f"LOAF, {alternatives}", "response")
+
+    assert "compatible" == worst_effect(changes)
+
+
 def test_a_description_that_all_subtypes_changed_is_reported():
     changes = compare(
         "properties: {name: {type: string, description: Its name.}}", "oneOf: [@Whole, @Sliced]", "response"

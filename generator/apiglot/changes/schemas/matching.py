@@ -9,36 +9,27 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable
 from itertools import product
-from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
-from apiglot.changes.schemas.discriminators import map_values
+from apiglot.changes.schemas.discriminators import find_selector
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.raw_rules import find_ambiguous_value
+from apiglot.changes.schemas.routing import Routing, route_requests
 from apiglot.changes.schemas.unions import (
+    Alternative,
     FieldValue,
-    add_union_fields,
+    expand_alternatives,
     is_split,
     iter_cases,
-    list_alternatives,
     list_values,
-    narrow_field,
 )
-from apiglot.model.types import IntOrString, Json, OneOf
+from apiglot.model.types import IntOrString, Json, Object, OneOf
 
 Compare = Callable[[Location], list[Change]]
 """Returns the differences between the two schemas of a location."""
-
-
-class Alternative(NamedTuple):
-    """One alternative of a union."""
-
-    written: SchemaNode
-    whole: SchemaNode
-    """With the fields beside the `oneOf`, if the other side is a single object."""
 
 
 def becomes_choice(location: Location) -> bool:
@@ -51,6 +42,7 @@ class AlternativeMatch:
     """The alternatives of a location that have no counterpart.
 
     Attributes:
+        routing: Where a discriminator sends the old requests.
         lost: The old alternatives whose values are not all accepted any more.
         unknown: The new alternatives with values that no old one had.
         ambiguous: An old request that now fits several alternatives of a `oneOf`, and is refused for that.
@@ -60,7 +52,7 @@ class AlternativeMatch:
         self._location = location
         self._compare = compare
         old, new = location.context.old, location.context.new
-        self._old, self._new = _expand(old, other=new), _expand(new, other=old)
+        self._old, self._new = expand_alternatives(old, other=new), expand_alternatives(new, other=old)
         self._split: list[Alternative] = list(self._old) if is_split(old, new) else []
         """The old alternatives whose values several new ones share."""
         self._subtypes: list[Alternative] = []
@@ -71,15 +63,19 @@ class AlternativeMatch:
             self._sent = replace(location, direction="request")
             self._received = replace(location, direction="response")
 
-        self._refused = self._find_refused_case()
-        self.lost = [option for option in self._old if not self._is_kept(option) or self._refused]
+        is_sent = location.direction in ("request", "both")
+        self.routing = route_requests(old, new, self._accepts) if is_sent else Routing()
+        is_refused = self.routing.refused or self.routing.unselected
+        self.lost = [option for option in self._old if not self._is_kept(option) or is_refused]
         self.unknown = [option for option in self._new if self._old and not self._is_known(option)]
+        if self.unknown and isinstance(new.type, Object) and route_requests(new, old, self._reads).keeps_subtypes:
+            self.unknown = []  # A parent no longer lists its subtypes, but it has only those that clients know.
         self.ambiguous = None if self.lost else self._find_ambiguous_request()
 
     def find_closest_pair(self) -> tuple[Alternative, Alternative, Location] | None:
         """Return the most similar old and new alternative of which one breaks clients, and the direction that does."""
-        if self._refused:
-            return *self._refused, self._sent
+        if self.routing.refused:
+            return *self.routing.refused, self._sent
         shared = {option.written.declared_type for option in self._old}
         shared &= {option.written.declared_type for option in self._new}
         candidates = []
@@ -96,28 +92,15 @@ class AlternativeMatch:
                 distances.append((sum(change.effect != "compatible" for change in differences), (old, new, location)))
         return min(distances, key=lambda pair: pair[0])[1] if distances else None
 
-    def _find_refused_case(self) -> tuple[Alternative, Alternative] | None:
-        """Return old requests that a new discriminator sends to a subtype which refuses them, and that subtype.
+    def _accepts(self, old: SchemaNode, new: SchemaNode) -> bool:
+        return self._is_compatible(self._sent.with_schemas(old, new))
 
-        It does not help a pet with `kind: cat` that Dog would accept it, if Cat requires a new field.
-        """
-        whole, union = self._location.context.old, self._location.context.new
-        discriminator = union.keywords.discriminator
-        is_sent = self._location.direction in ("request", "both")
-        if not (is_sent and is_split(whole, union) and discriminator and discriminator.field in whole.fields):
-            return None
-        if whole.keywords.discriminator:  # Its requests had to fit their subtypes already.
-            return None
-        targets = map_values(union)
-        for value in whole.get_child(discriminator.field).keywords.enum:
-            case = narrow_field(whole, discriminator.field, {value})
-            for new in self._new:
-                is_selected = targets.get(str(value.value)) in new.written.names[:1]
-                if is_selected and not self._is_compatible(self._sent.with_schemas(case, new.whole)):
-                    return Alternative(whole, case), new
-        return None
+    def _reads(self, new: SchemaNode, old: SchemaNode) -> bool:
+        return self._is_compatible(self._received.with_schemas(old, new))
 
     def _is_kept(self, old: Alternative) -> bool:
+        if self.routing.keeps_subtypes:
+            return True
         if any(old.whole.declared_type == new.whole.declared_type for new in self._new):
             return True
         if any(self._fits(old, new, self._sent) for new in self._new):
@@ -126,7 +109,7 @@ class AlternativeMatch:
         accepted: defaultdict[str, set[FieldValue]] = defaultdict(set)
         for new in self._new:
             for name, values, case in iter_cases(old.whole, new.whole):
-                if self._is_compatible(self._sent.with_schemas(case, new.whole)):
+                if self._accepts(case, new.whole):
                     accepted[name] |= values
                     if self._sent is self._received:
                         self._subtypes.append(new)
@@ -153,18 +136,11 @@ class AlternativeMatch:
         is_any_of = any(layer.any_of for layer in union.layers)
         is_sent = self._location.direction in ("request", "both")
         # A discriminator selects one alternative, however many fit.
-        if not is_sent or is_any_of or union.keywords.discriminator:
+        if not is_sent or is_any_of or find_selector(union):
             return None
         options = [option.whole for option in self._new]
         values = (find_ambiguous_value(old.whole, options) for old in self._split)
         return next((value for value in values if value is not None), None)
-
-
-def _expand(node: SchemaNode, other: SchemaNode) -> list[Alternative]:
-    options = list_alternatives(node)
-    if is_split(other, node):
-        return [Alternative(option, add_union_fields(option, node)) for option in options]
-    return [Alternative(option, option) for option in options]
 
 
 def _are_alike(old: SchemaNode, new: SchemaNode) -> bool:

@@ -25,7 +25,7 @@ from apiglot.changes.schemas.matching import AlternativeMatch, becomes_choice
 from apiglot.changes.schemas.nodes import INTEGER_LIMITS, SchemaNode
 from apiglot.changes.schemas.raw_rules import doubt_unproven_breaks
 from apiglot.changes.schemas.summaries import summarize_differences
-from apiglot.changes.schemas.unions import is_split, list_field_owners
+from apiglot.changes.schemas.unions import extends_own_union, is_split, list_field_owners
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
 from apiglot.changes.wording import format_type, reword_types
 from apiglot.model.api import Definition, Field, Keywords
@@ -176,9 +176,12 @@ class SchemaComparer:
         return [*reported, *in_discriminators, summary]
 
     def _compare_nested_discriminators(
-        self, base: Keywords | None, revision: Keywords | None, location: Location
+        self, base: Keywords | None, revision: Keywords | None, location: Location, lists: tuple[object, ...] = ()
     ) -> Iterator[Change]:
-        """Yield the changes to the discriminator of a value or its items. A shared definition reports its own."""
+        """Yield the changes to the discriminator of a value or its items. A shared definition reports its own.
+
+        `lists` has the types of the replaced lists and maps on the way, since a list can be its own item.
+        """
         old, new = location.context.old, location.context.new
         has_discriminator = (base and base.discriminator) or (revision and revision.discriminator)
         if has_discriminator or old.names != new.names:
@@ -189,7 +192,12 @@ class SchemaComparer:
         if isinstance(old_type, Array | Map) and isinstance(new_type, Array | Map):
             old_items = base.items if base else None
             new_items = revision.items if revision else None
-            yield from self._compare_nested_discriminators(old_items, new_items, location.enter_items())
+            yield from self._compare_nested_discriminators(old_items, new_items, location.enter_items(), lists)
+            return
+        are_lists = isinstance(old.type, Array | Map) and isinstance(new.type, Array | Map)
+        if are_lists and old.names != new.names and (old.type, new.type) not in lists:
+            items, lists = location.enter_items(), (*lists, (old.type, new.type))
+            yield from self._compare_nested_discriminators(old.keywords.items, new.keywords.items, items, lists)
 
     def _compare_selected_types(self, location: Location) -> Iterator[Change]:
         """Yield a change for each value of the discriminator that now selects another type."""
@@ -235,6 +243,8 @@ class SchemaComparer:
                 return self._compare_types(location.enter_items())
             case Object(), Object():
                 return list(self.compare_fields(old.fields.keys() | new.fields.keys(), location))
+            case (Object(), _) | (_, Object()) if extends_own_union(old) or extends_own_union(new):
+                return list(self.compare_fields(old.fields.keys() | new.fields.keys(), location))
             case _ if is_choice and AnyType() not in (old.type, new.type):
                 changes = self._compare_alternatives(location)
                 if type(old.type) is type(new.type):  # A choice can also have fields that all alternatives share.
@@ -276,6 +286,8 @@ def _explain_mismatch(match: AlternativeMatch) -> str:
     """Return the most severe difference between the closest alternatives: `Sliced.grams was removed`."""
     if match.ambiguous is not None:
         return f"{match.ambiguous} fits several alternatives, and oneOf allows only one"
+    if match.routing.unselected:
+        return match.routing.unselected
     pair = match.find_closest_pair()
     if pair is None:
         return ""

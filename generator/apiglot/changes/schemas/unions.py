@@ -7,8 +7,9 @@ If `Pet` becomes `oneOf: [Cat, Dog]`, and both have `name`, the union still has 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.model.api import Definition, Field
@@ -16,6 +17,14 @@ from apiglot.model.types import Array, IntOrString, Json, Object, OneOf, Ref, Sc
 
 FieldValue = Json | None
 """None stands for an optional field that is left out, which often selects the default subtype."""
+
+
+class Alternative(NamedTuple):
+    """One alternative of a union."""
+
+    written: SchemaNode
+    whole: SchemaNode
+    """With the fields beside the `oneOf`, if the other side is a single object."""
 
 
 def list_alternatives(node: SchemaNode) -> list[SchemaNode]:
@@ -26,6 +35,14 @@ def list_alternatives(node: SchemaNode) -> list[SchemaNode]:
         case IntOrString():
             return [SchemaNode(Scalar(name), None, node.definitions) for name in ("integer", "string")]
     return [SchemaNode(node.declared_type, None, node.definitions)]
+
+
+def expand_alternatives(node: SchemaNode, other: SchemaNode) -> list[Alternative]:
+    """Return the alternatives of a schema, for a comparison with another one."""
+    options = list_alternatives(node)
+    if is_split(other, node):
+        return [Alternative(option, add_union_fields(option, node)) for option in options]
+    return [Alternative(option, option) for option in options]
 
 
 def is_split(whole: SchemaNode, union: SchemaNode) -> bool:
@@ -59,7 +76,7 @@ def add_union_fields(option: SchemaNode, union: SchemaNode) -> SchemaNode:
             fields.append(field)
         elif field.required and not option.fields[name].required:
             fields.append(replace(option.fields[name], required=True))
-    return _override_fields(option, fields) if fields else option
+    return _override_fields(option, fields) if fields or extends_own_union(option) else option
 
 
 def iter_cases(whole: SchemaNode, option: SchemaNode) -> Iterator[tuple[str, set[FieldValue], SchemaNode]]:
@@ -89,8 +106,35 @@ def list_values(owner: SchemaNode, name: str) -> set[FieldValue]:
     return values if owner.fields[name].required else values | {None}
 
 
+class _Derived(Definition, frozen=True, kw_only=True):
+    """A subtype that no model has: a written type, with some fields added or replaced."""
+
+    origin: Type
+    overrides: tuple[Field, ...]
+
+
 def _override_fields(parent: SchemaNode, fields: Iterable[Field]) -> SchemaNode:
-    """Return a subtype of a schema. Its name tells it from every other, because comparisons are cached by name."""
-    fields = tuple(fields)
-    subtype = Definition(name=f"{parent.declared_type} with {fields!r}", type=parent.declared_type, fields=fields)
+    """Return a subtype of a schema.
+
+    Comparisons are cached by name, which is what ends them on recursive types. So the name depends only on the written
+    type and on the resulting fields, and not on the steps that led there: there are finitely many such names.
+    """
+    previous = parent.definitions[parent.names[0]] if parent.names else None
+    if isinstance(previous, _Derived):
+        parent = SchemaNode(previous.origin, None, parent.definitions)
+        fields = (*previous.overrides, *fields)
+    by_name = {field.name: field for field in fields}
+    origin, overrides = parent.declared_type, tuple(by_name[name] for name in sorted(by_name))
+    subtype = _Derived(name=f"{origin} with {overrides!r}", origin=origin, overrides=overrides)
+    if extends_own_union(parent):
+        # A cat is an object, and not again a choice between cats and dogs.
+        subtype = replace(subtype, fields=tuple((parent.fields | by_name).values()), **asdict(parent.keywords))
+    else:
+        subtype = replace(subtype, type=origin, fields=overrides)
     return SchemaNode(Ref(subtype.name), None, {**parent.definitions, subtype.name: subtype})
+
+
+def extends_own_union(option: SchemaNode) -> bool:
+    """Return whether a type inherits a union that lists it, as Cat does if it extends `Pet: oneOf: [Cat, Dog]`."""
+    subtypes = option.names[:-1]  # The last name is that of the union.
+    return isinstance(option.type, OneOf) and any(Ref(name) in option.type.options for name in subtypes)
