@@ -134,6 +134,7 @@ RESTATED = [
     "ParameterGroup.fields",
     "ParameterGroup.title",
     "OperationSection.security",
+    "OperationSection.warnings",
     "OperationSection.connection",
     "OperationSection.base_url",
     "OperationSection.title_source",

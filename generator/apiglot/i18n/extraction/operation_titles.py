@@ -150,10 +150,11 @@ def _strip_class_name(operation: Operation) -> str:
     if not parts or not operation.id[0].isupper():
         return ""
     prefix, method = parts["prefix"], parts["method"]
+    if _COUNTER.fullmatch(method) or _DIGEST.fullmatch(method):
+        return ""
     # The class `HenHouses` has the tag `hen-houses` or `Hen houses`.
     is_tag = prefix.casefold() == "".join(filter(str.isalnum, operation.tag)).casefold()
-    has_words = not (_COUNTER.fullmatch(method) or _DIGEST.fullmatch(method))
-    return method if has_words and (is_tag or _CLASS_NAME.fullmatch(prefix)) else ""
+    return method if is_tag or _CLASS_NAME.fullmatch(prefix) else ""
 
 
 def _spell_id(operation_id: str) -> str:
