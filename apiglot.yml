@@ -4,6 +4,7 @@ title: Kubernetes API reference
 locales: [en, {code: uk, title: Довідник API Kubernetes}, {code: ko, title: 쿠버네티스 API 레퍼런스}]
 release: Kubernetes 1.37
 featured_kinds: [StorageClass, CSIDriver, FlowSchema]
+page_fallback: true
 schemas: true
 links:
   io.k8s.api.core.v1.PersistentVolumeSpec: https://kubernetes.io/docs/reference/kubernetes-api/core/persistent-volume-v1/#PersistentVolumeSpec

@@ -84,3 +84,24 @@ def test_missing_page_without_script_has_every_language(opened: Opener):
     shown = opened(java_script_enabled=False).open("uk/no-such-page/")
 
     assert len(LOCALES) == shown.locator("h1").count()
+
+
+def test_a_korean_reader_stays_in_korean_through_an_untranslated_guide(opened: Opener):
+    tab = opened(locale="ko", viewport={"width": 1440, "height": 900})
+    shown = tab.open("ko/guides/reading/")
+    sidebar = shown.locator(".md-nav--primary")
+    assert not shown.locator("article > div[lang=en]").count()
+
+    sidebar.locator("a:has([lang=en]):visible").first.click()
+    shown.wait_for_selector("article > div[lang=en] h1")
+    assert tab.path.startswith("ko/guides/")
+    assert "번역되지" in shown.locator(".notice:lang(ko)").inner_text()
+    assert f"{tab.host}en/{tab.path.removeprefix('ko/')}" == shown.locator("link[rel=canonical]").evaluate(
+        "l => l.href"
+    )
+
+    sidebar.locator("a[href$='reference/storage/']:visible").click()
+    shown.locator("article a[href$='csi-driver-v1/']").first.click()
+    shown.wait_for_url(f"**/{KIND}")
+    assert (f"ko/{KIND}", "ko") == (tab.path, shown.locator("html").get_attribute("lang"))
+    assert [] == tab.troubles

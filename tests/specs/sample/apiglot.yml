@@ -1,6 +1,7 @@
 title: Kubernetes API reference
 locales: [en, {code: uk, title: Довідник API Kubernetes}, {code: ko, title: 쿠버네티스 API 레퍼런스}]
 featured_kinds: [StorageClass, CSIDriver, FlowSchema]
+page_fallback: true
 schemas: true
 checks:
   house_style: true
