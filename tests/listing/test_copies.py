@@ -77,8 +77,8 @@ def test_each_published_original_has_a_state_unless_its_copy_is_a_link(tmp_path:
     write_files(tmp_path, {"mkdocs.yml": "draft_docs: draft.md\n", "mkdocs.uk.yml": "exclude_docs: en-only.md\n"})
     (tmp_path / "docs/uk/link.md").symlink_to("../en/link.md")
     config = parse_config("locales: [en, uk]\npage_fallback: true\n")
-    own, source = (read_folder(tmp_path, config, code) for code in ("uk", "en"))
 
-    states = {copy.src_uri: copy.state for copy in compare_copies(tmp_path, config, "uk", own, source)}
+    pages = compare_copies(tmp_path, config, lambda code: read_folder(tmp_path, config, code))["uk"]
 
+    states = {page.src_uri: page.state for page in pages}
     assert {"a.md": "current", "b.md": "behind", "c.md": "unknown", "d.md": "untranslated"} == states

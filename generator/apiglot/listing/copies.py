@@ -7,8 +7,9 @@ translated, as in `translated_from: v1a2b3c4d`. If the original now has another 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Mapping
 from hashlib import sha256
+from os.path import realpath
 from pathlib import Path
 from typing import Any, Literal
 
@@ -97,39 +98,46 @@ def list_written_pages(folder: Folder) -> dict[str, bytes]:
     return {name: page for name, page in pages.items() if not is_generated_page(page)}
 
 
-def compare_copies(root: Path, config: ConfigFile, locale: str, own: Folder, source: Folder) -> Iterator[PageCopy]:
-    """Yield the state of each published original in one language. Only `page_fallback` has untranslated pages.
+def compare_copies(root: Path, config: ConfigFile, open_folder: Callable[[str], Folder]) -> dict[str, list[PageCopy]]:
+    """Return the state of each published original, by locale. Only `page_fallback` has untranslated pages.
 
     A copy that is a link to its original needs no translator, and neither does a home page that Apiglot wrote.
 
     Args:
         root: The project.
         config: Its settings.
-        locale: The language of the copies.
-        own: Its folder.
-        source: The folder of the source language.
+        open_folder: Returns the folder of a locale.
     """
-    borrowed = list_locale_files(own, source if find_lender(config, locale) else None).borrowed
+    copies: dict[str, list[PageCopy]] = {locale: [] for locale in list_copy_locales(config)}
+    if not copies:
+        return copies
     docs = root / config.paths.docs
-    for src_uri, original in list_written_pages(source).items():
-        checksum = compute_checksum(original)
-        state: CopyState = "untranslated"
-        if src_uri in own.published:
-            copy = own.read(src_uri)
-            is_link = (docs / locale / src_uri).resolve() == (docs / config.source_locale / src_uri).resolve()
-            if is_link or is_starting_home_page(src_uri, copy, locale):
-                continue
-            state = _judge(read_checksum(read_front_matter(copy)), checksum)
-        elif src_uri not in borrowed:
-            continue
-        if state == "behind" or not is_starting_home_page(src_uri, original, config.source_locale):
-            yield PageCopy(src_uri=src_uri, state=state, checksum=checksum)
+    source = open_folder(config.source_locale)
+    originals = list_written_pages(source)
+    checksums = {src_uri: compute_checksum(original) for src_uri, original in originals.items()}
+    for locale, pages in copies.items():
+        own = open_folder(locale)
+        borrowed = list_locale_files(own, source if find_lender(config, locale) else None).borrowed
+        for src_uri, checksum in checksums.items():
+            is_link = realpath(docs / locale / src_uri) == realpath(docs / config.source_locale / src_uri)
+            state = "untranslated" if src_uri in borrowed else _judge_copy(own, locale, src_uri, checksum)
+            is_ours = state != "behind" and is_starting_home_page(src_uri, originals[src_uri], config.source_locale)
+            if state and not is_link and not is_ours:
+                pages.append(PageCopy(src_uri=src_uri, state=state, checksum=checksum))
+    return copies
 
 
-def _judge(recorded: str, current: str) -> CopyState:
+def _judge_copy(own: Folder, locale: str, src_uri: str, checksum: str) -> CopyState | None:
+    """Return the state of a language's own page, or None if it publishes no translation there."""
+    if src_uri not in own.published:
+        return None
+    copy = own.read(src_uri)
+    if is_starting_home_page(src_uri, copy, locale):
+        return None
+    recorded = read_checksum(read_front_matter(copy))
     if not recorded:
         return "unknown"
-    return "current" if recorded == current else "behind"
+    return "current" if recorded == checksum else "behind"
 
 
 def _parse_page(page: bytes) -> tuple[str, dict[str, Any]]:

@@ -45,7 +45,7 @@ class LocalePages(Record, frozen=True, kw_only=True):
     locale: str
     pages: tuple[PageCopy, ...]
     """Those that need a translator come first."""
-    linked: frozenset[str]
+    linked: tuple[str, ...]
     """The `src_uri` of those that the site with the coverage page has too."""
 
 

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from functools import partial
 
 from apiglot.errors import ConfigError
-from apiglot.listing.copies import compare_copies, list_copy_locales
+from apiglot.listing.copies import compare_copies
 from apiglot.output import format_count
 from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState
@@ -15,15 +16,14 @@ from apiglot.workspace.state import ProjectState
 def describe_pending_copies(project: ProjectState) -> Iterator[str]:
     """Yield a line for each language with pages that are untranslated or known to be behind, with `page_fallback`."""
     root, config = project.root, project.config
-    locales = list_copy_locales(config) if config.page_fallback else []
-    if not locales:
+    if not config.page_fallback:
         return
     try:
-        source, *folders = (read_folder(root, config, code) for code in (config.source_locale, *locales))
+        copies = compare_copies(root, config, partial(read_folder, root, config))
     except ConfigError:
         return  # Nothing tells which pages are published. `check` and the build report the settings.
-    for locale, folder in zip(locales, folders, strict=True):
-        states = Counter(copy.state for copy in compare_copies(root, config, locale, folder, source))
+    for locale, pages in copies.items():
+        states = Counter(page.state for page in pages)
         parts = []
         if states["untranslated"]:
             parts.append(f"{format_count(states['untranslated'], 'page')} to translate")

@@ -146,7 +146,9 @@ class _Session:
         self._site = site
         self._project = site.project.resolve()
         self._docs = self._project / site.docs
-        self._source_locale = load_config(self._project).source_locale
+        config = load_config(self._project)
+        self._source_locale = config.source_locale
+        self._lists_own_pages = config.page_fallback
         self._preview = preview
         self._regenerate = regenerate
         self._log = log
@@ -219,6 +221,8 @@ class _Session:
         source_changed = any(self._is_source(path) for path in changes)
 
         self._queue(path for path in changes if path.is_relative_to(self._docs))
+        # The coverage pages list the hand-written pages of all languages.
+        self._coverage_is_stale |= self._lists_own_pages and any(path.is_relative_to(self._docs) for path in changes)
         # Show the open pages before all the Markdown is regenerated.
         if source_changed and not needs_full_build and isinstance(self._regenerate, Incremental):
             self._queue(self._regenerate.update_open_pages(dict(self._preview.opened)))

@@ -24,6 +24,8 @@ class SiteFolders:
     """Reads each language's settings and folder on first use. MkDocs' loader evaluates the settings, such as `!ENV`.
 
     Attributes:
+        root: The project's directory.
+        project: Its settings, if it has an apiglot.yml.
         docs: The folder that has those of the languages.
         locale: The language that is built.
         codes: All languages of the project.
@@ -36,15 +38,15 @@ class SiteFolders:
     def __init__(self, config: MkDocsConfig, options: MkDocsOptions) -> None:
         self._config = config
         self._options = options
-        self._root = Path(config.config_file_path or "").parent
+        self.root = Path(config.config_file_path or "").parent
         # A site can use the theme without an apiglot.yml.
-        self._project = load_config(self._root) if (self._root / FILE_NAME).is_file() else None
+        self.project = load_config(self.root) if (self.root / FILE_NAME).is_file() else None
         self._settings: dict[str, SiteSettings] = {}
         self._folders: dict[str, Folder] = {}
         self._listings: dict[str, LocaleListing] = {}
         self.docs = Path(config.docs_dir).parent
         self.locale = Path(config.docs_dir).name
-        self.codes = self._project.locale_codes if self._project else (self.locale,)
+        self.codes = self.project.locale_codes if self.project else (self.locale,)
         self.lender = self._find_lender(self.locale)
         if self.lender:
             # Without them, nobody knows what that language withholds.
@@ -56,7 +58,7 @@ class SiteFolders:
         """Return the settings of a language. If they are invalid, its own build reports that."""
         if locale not in self._settings:
             try:
-                self._settings[locale] = self._read_settings(locale) if self._project else SiteSettings({})
+                self._settings[locale] = self._read_settings(locale) if self.project else SiteSettings({})
             except ConfigError:
                 self._settings[locale] = SiteSettings({})
         return self._settings[locale]
@@ -80,7 +82,7 @@ class SiteFolders:
         self._listings.clear()
 
     def _find_lender(self, locale: str) -> str:
-        return find_lender(self._project, locale) if self._project else ""
+        return find_lender(self.project, locale) if self.project else ""
 
     def _read_settings(self, locale: str) -> SiteSettings:
-        return SiteSettings(read_locale_settings(self._root, locale, self._options, self._config))
+        return SiteSettings(read_locale_settings(self.root, locale, self._options, self._config))

@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
+import msgspec
 from mkdocs.config.defaults import MkDocsConfig
 
 from apiglot.bundled import is_built_in_theme
@@ -21,6 +22,7 @@ from apiglot.listing.files import is_page
 from apiglot.mkdocs_helpers import get_build_date, markdown_extensions
 from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
+from apiglot.site.locale.copies import iter_tracked_originals, list_own_pages
 from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.settings import list_snippet_folders
 from apiglot.site.locale.settings_key import IncomparableSettingError, describe_settings
@@ -68,7 +70,7 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig, folders: SiteF
     _add_project_files(files, project, locale)
     # The files so far can affect any page. Those added below affect only the pages that show them.
     common_files = dict(files.digests)
-    files.add((*pages, project / progress_path(locale)))
+    files.add((*pages, project / progress_path(locale), *iter_tracked_originals(folders)))
     snippets = _find_snippets(pages, config)
     if snippets is None:
         return None
@@ -83,9 +85,11 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig, folders: SiteF
         "the list of offered languages": sorted(find_hidden_locales(project)),
         "the date, which the theme's overrides may show,": "" if is_standard else get_build_date(),
     }
+    texts = {path: digest for path, digest in files.digests.items() if path not in common_files}
+    texts["the pages on the coverage page"] = digest_values(msgspec.to_builtins(list_own_pages(folders)))
     return LocaleInputs(
         common={name: digest_values(value) for name, value in common_inputs.items()},
-        texts={path: digest for path, digest in files.digests.items() if path not in common_files},
+        texts=texts,
         files=files,
         has_standard_theme=is_standard,
     )

@@ -18,6 +18,7 @@ from mkdocs.structure.pages import Page
 from msgspec.structs import replace
 
 from apiglot.indexes.records import Indexes, decode_indexes
+from apiglot.listing.copies import CHECKSUM_KEY
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.mkdocs_helpers import PluginCollection, build
 from apiglot.site.locale.downloads import announce_downloads
@@ -176,6 +177,8 @@ class LiveLocale:
             if uri not in plugin.indexes:  # Hundreds of generated pages can change at once.
                 pages = (file.page for file in files.documentation_pages() if file.page)
                 uris.update(page.file.src_uri for page in pages if f'--8<-- "{path}' in (page.markdown or ""))
+            # The notice of a translated page depends on its original.
+            uris.update(page.file.src_uri for page in _find_pages([uri], files) if CHECKSUM_KEY in page.meta)
             is_shown = locale == self._locale or isinstance(files.get_file_from_path(uri), BorrowedFile)
             if is_partial(uri) or not is_shown:
                 continue

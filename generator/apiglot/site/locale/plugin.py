@@ -53,6 +53,7 @@ from apiglot.site.files import write_file
 from apiglot.site.locale.borrowed_files import ABOVE_LOCALE, add_borrowed_files, add_link_targets, add_source_snippets
 from apiglot.site.locale.borrowed_pages import BorrowedPages, is_borrowed
 from apiglot.site.locale.console_links import add_console_links
+from apiglot.site.locale.copies import BEHIND, describe_changed_original, is_behind, list_own_pages
 from apiglot.site.locale.downloads import add_download_links
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.folders import SiteFolders
@@ -193,7 +194,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         is_built_in_coverage_page = page.file.src_uri == COVERAGE_PAGE and page.file.generated_by
         if is_built_in_coverage_page:
             jinja = create_environment(find_template_folders(self.project), self.translations)
-            return render_coverage_page(read_progress(self.project, self.locale), jinja)
+            return render_coverage_page(read_progress(self.project, self.locale), jinja, list_own_pages(self.folders))
         return None
 
     def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
@@ -209,6 +210,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if is_borrowed(page):
             self.borrowed.set_canonical_url(page)
             markdown = self.borrowed.include_own_partials(markdown)
+        elif is_behind(page, self.folders):
+            page.meta[BEHIND] = True
         markdown = add_introduction(adapt_snippet_ranges(markdown), page, self.indexes, files, self.translations.ui)
         if self.reuse:
             self.reuse.skip_written_conversion(page, markdown, config)
@@ -287,6 +290,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.search.add_page(page, index)
         if is_borrowed(page):
             self.borrowed.mark_content(page)
+        elif BEHIND in page.meta:
+            notice = describe_changed_original(page, self.folders, self.translations.ui)
+            page.content = self.notices.add_page_notice(page.content or "", notice)
         if index:
             nest_contents(page.toc, index.toc_parents)
             label_operations(page, index.methods, index.webhooks)

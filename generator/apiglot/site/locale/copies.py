@@ -1,0 +1,81 @@
+"""Show which translated pages are behind their originals: in a notice on each, and on the coverage page."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from html import escape
+from pathlib import Path
+
+from mkdocs.structure.files import File
+from mkdocs.structure.pages import Page
+
+from apiglot.fragments.theme_strings import ORIGINAL
+from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.listing.copies import CHECKSUM_KEY, compare_copies, compute_checksum, list_copy_locales, read_checksum
+from apiglot.listing.copy_labels import ORIGINAL_CHANGED, STATES
+from apiglot.listing.files import is_page, scan_folder
+from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.coverage import LocalePages
+from apiglot.site.locale.folders import SiteFolders
+
+BEHIND = "behind_original"
+"""The key in `page.meta` that marks a page for its notice. The cache and the preview notice a change there."""
+
+
+def is_behind(page: Page, folders: SiteFolders) -> bool:
+    """Return whether a page records another checksum than its published original has."""
+    recorded = read_checksum(page.meta)
+    source = _find_source(folders)
+    if not recorded or not source:
+        return False
+    src_uri = page.file.src_uri
+    folder = folders.folder(source)
+    # During a preview, the original may have been deleted since the folder was listed.
+    original = folder.read(src_uri) if src_uri in folder.published else b""
+    is_link = original == folders.folder(folders.locale).read(src_uri)
+    return bool(original) and not is_link and compute_checksum(original) != recorded
+
+
+def describe_changed_original(page: Page, folders: SiteFolders, translate: Callable[[str], str]) -> str:
+    """Return the HTML of the notice for a page that is behind."""
+    notice = escape(translate(ORIGINAL_CHANGED))
+    # A plugin may make the URL from the translated title, as a blog does. That of the original is then unknown.
+    if page.file.url != File(page.file.src_uri, None, "", page.file.use_directory_urls).url:
+        return notice
+    source = _find_source(folders)
+    url = get_relative_url(f"{source}/{page.url}", f"{folders.locale}/{page.url}")
+    return f'{notice} <a href="{escape(url)}" hreflang="{language_tag(source)}">{escape(translate(ORIGINAL))}</a>'
+
+
+def iter_tracked_originals(folders: SiteFolders) -> Iterator[Path]:
+    """Yield the originals of the pages that may record a checksum, since their notices depend on them."""
+    if source := _find_source(folders):
+        own = folders.folder(folders.locale)
+        pages = filter(is_page, own.published)
+        yield from (folders.docs / source / name for name in pages if CHECKSUM_KEY.encode() in own.read(name))
+
+
+def list_own_pages(folders: SiteFolders) -> list[LocalePages]:
+    """Return the hand-written pages of each language for the coverage page, which has them with `page_fallback`."""
+    config = folders.project
+    if config is None or not config.page_fallback:
+        return []
+    # The folders are listed anew, because the preview builds this page after a file was added to any of them.
+    copies = compare_copies(folders.root, config, lambda code: scan_folder(folders.docs / code, folders.settings(code)))
+    listing = folders.listing(folders.locale)
+    order = list(STATES)
+    return [
+        LocalePages(
+            locale=locale,
+            pages=tuple(sorted(pages, key=lambda page: order.index(page.state))),
+            linked=tuple(page.src_uri for page in pages if listing.has_file(page.src_uri)),
+        )
+        for locale, pages in copies.items()
+        if pages
+    ]
+
+
+def _find_source(folders: SiteFolders) -> str:
+    """Return the language that the pages of this build are translated from, or ""."""
+    config = folders.project
+    return config.source_locale if config and folders.locale in list_copy_locales(config) else ""
