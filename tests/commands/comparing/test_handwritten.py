@@ -148,8 +148,9 @@ def judge(base, revision):
     return sorted((change.rule, change.level) for change in changes if change.level in ("error", "warning"))
 
 
-def check_behind(root, written, source):
-    write(root, {"apiglot.yml": "locales: [en]\nsources: {api: api.json}\n", "api.json": json.dumps(source)})
+def check_behind(root, written, source, settings=""):
+    settings += "\nlocales: [en]\nsources: {api: api.json}\n"
+    write(root, {"apiglot.yml": settings, "api.json": json.dumps(source)})
     write(root / "model", written)
     return [finding for finding in check_sources(Project(root)) if finding.check == "source-differs"]
 
@@ -197,6 +198,34 @@ def test_a_source_that_names_only_localhost_does_not_remove_a_public_server(tmp_
     findings = check_behind(tmp_path, files, document | {"servers": [{"url": "http://localhost:8000"}]})
 
     assert [severity] == [finding.severity for finding in findings if "was removed" in finding.advice]
+
+
+@pytest.mark.parametrize(
+    ("settings", "fails"),
+    [
+        ("servers: [https://shop.example]", False),
+        ("servers: {api: ['https://shop.example/']}", False),
+        ("servers: [https://other.example]", False),
+        ("servers: {api: [https://other.example]}", True),
+        ("", True),
+    ],
+)
+def test_a_server_that_the_settings_replace_is_no_difference(tmp_path, settings, fails):
+    document = build_document(["hall"])
+    files = write_by_hand(document | {"servers": [{"url": "https://shop.example"}]})
+
+    findings = check_behind(tmp_path, files, document | {"servers": [{"url": "https://test.example"}]}, settings)
+
+    assert fails == ("error" in {finding.severity for finding in findings})
+    assert fails == bool(findings)
+
+
+def test_the_servers_setting_does_not_excuse_other_credentials(tmp_path):
+    base, revision = plant("security scheme")
+
+    findings = check_behind(tmp_path, write_by_hand(base), revision, "servers: [https://other.example]")
+
+    assert "error" in {finding.severity for finding in findings}
 
 
 def test_the_schemes_of_a_model_count_before_its_overlays_are_applied():

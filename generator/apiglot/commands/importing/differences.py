@@ -20,7 +20,7 @@ from apiglot.changes.rules import TEXT_RULES, get_rule
 from apiglot.changes.shared_changes import get_part
 from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.changes.wording import format_placeholders
-from apiglot.config import Ignore
+from apiglot.config import ConfigFile, Ignore
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.kubernetes.kinds import is_custom_resource
@@ -31,7 +31,7 @@ from apiglot.model.merging import MergedModel
 from apiglot.model.paths import Stems
 from apiglot.model.storage.comments import index_entries
 from apiglot.model.storage.files import OPERATION_SETS, index_files
-from apiglot.model.views.servers import is_loopback
+from apiglot.model.views.servers import is_loopback, resolve_servers
 from apiglot.output import format_count, format_list, sanitize_line
 from apiglot.sources import Selector
 from apiglot.workspace.state import ProjectState
@@ -88,6 +88,7 @@ def find_differences(
     handwritten = merged.handwritten
     imported = rename_types(imported, match_types(imported, handwritten))
     changes = list(_find_removed_kinds(handwritten, imported, only, shadowed))
+    imported = _accept_configured_servers(imported, merged, project.config)
     base, revision = _select_counterparts(handwritten, imported, merged.api, shadowed)
     server_types = _list_server_types(imported)
     for change in sorted(find_changes(base, revision, search=False), key=_rank):
@@ -170,6 +171,32 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
     written = replace(written, sources=documents, own_source=_find_own_source(model))
     source = replace(source, sources=documents)
     return _add_rest_users(written, imported), _add_rest_users(source, imported)
+
+
+def _accept_configured_servers(imported: Api, merged: MergedModel, config: ConfigFile) -> Api:
+    """Give a source's operation the servers of its hand-written copy, if the `servers` setting makes them agree.
+
+    A document may name a test host, which the setting replaces with the public one that the author has written.
+    """
+    written = {operation.request: operation for operation in merged.handwritten.standalone_operations}
+    own_api = Api(sources=(_find_own_source(merged.api),), standalone_operations=tuple(written.values()))
+    own_urls, source_urls = _list_shown_servers(own_api, config), _list_shown_servers(imported, config)
+    operations = []
+    for operation in imported.standalone_operations:
+        request = operation.request
+        is_compared = request in written and bool(config.get_servers(operation.source))
+        if is_compared and own_urls[request] and own_urls[request] <= source_urls[request]:
+            copy = written[request]
+            operations.append(replace(operation, servers=copy.servers, server_defaults=copy.server_defaults))
+        else:
+            operations.append(operation)
+    return replace(imported, standalone_operations=tuple(operations))
+
+
+def _list_shown_servers(api: Api, config: ConfigFile) -> dict[str, set[str]]:
+    """Return the URLs that the page of each operation names, by its request."""
+    operations = resolve_servers(api, config.get_servers).standalone_operations
+    return {operation.request: {url.rstrip("/") for url in operation.servers} for operation in operations}
 
 
 def _drop_local_servers(operations: tuple[Operation, ...], written: tuple[Operation, ...]) -> tuple[Operation, ...]:
