@@ -46,7 +46,7 @@ def choose_example(resource: Resource, definitions: Mapping[str, Definition]) ->
             manifest = parse_manifest(text)
         except SourceError:
             continue  # `check` reports it.
-        if validator.validate(resource, manifest).strict_errors:
+        if validator.validate_example(resource, manifest).strict_errors:
             continue
         # Kubebuilder scaffolds each sample with a spec that holds only a comment.
         is_scaffold = origin == "sample" and manifest.get("spec", {}) is None

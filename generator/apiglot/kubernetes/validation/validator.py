@@ -72,14 +72,29 @@ class Validator:
         With a status subresource, the request cannot set `status`. `as_built_in` skips the rules that only
         custom resources have.
         """
+        is_custom = is_custom_resource(resource) and not as_built_in
+        return self._validate(resource, manifest, old, is_custom=is_custom, prunes_bare_objects=is_custom)
+
+    def validate_example(self, resource: Resource, manifest: Any) -> Result:
+        """Validate an author's example as a request that creates an object.
+
+        A hand-written kind without `storage` need not mirror a CRD. Its author writes `type: object` for a value such
+        as `resources`, whose fields are described elsewhere, so the example may fill it.
+        """
+        is_custom = is_custom_resource(resource)
+        mirrors_crd = resource.storage is not None
+        return self._validate(resource, manifest, None, is_custom=is_custom, prunes_bare_objects=mirrors_crd)
+
+    def _validate(
+        self, resource: Resource, manifest: Any, old: Any, *, is_custom: bool, prunes_bare_objects: bool
+    ) -> Result:
         name = resource.definitions[0].name
         if name not in self._roots:
             self._roots[name] = Schema(Ref(name), _ROOT, self._definitions)
         schema = self._roots[name]
-        custom = is_custom_resource(resource) and not as_built_in
-        normalizer = Normalizer(custom_resource=custom)
+        normalizer = Normalizer(custom_resource=prunes_bare_objects)
         value = normalizer.normalize(schema, manifest)
-        previous = UNSET if old is None else Normalizer(custom_resource=custom).normalize(schema, old)
+        previous = UNSET if old is None else Normalizer(custom_resource=prunes_bare_objects).normalize(schema, old)
         if not isinstance(value, dict):
             return _result(value, [Problem(keyword="type", message="a manifest must be a mapping")], normalizer)
         if resource.status_subresource:
@@ -88,7 +103,7 @@ class Validator:
                 value["status"] = previous["status"]
         return _result(
             value,
-            [*check_metadata(resource, value, is_custom=custom), *_check(schema, value, previous, ())],
+            [*check_metadata(resource, value, is_custom=is_custom), *_check(schema, value, previous, ())],
             normalizer,
         )
 
