@@ -2,6 +2,7 @@
 
     api.py          the records; types.py has their value objects
     resolution.py   resolves references for pages, validation and the diff, so that a schema means the same inline
+    inheritance.py  the fields that a type gets from its parents
     subtypes.py     the subtypes that a discriminator selects
     paths.py        the names of pages and their files; order.py orders the types on a page
     merging.py      combines an import with the current model; handwritten.py and parameter_identity.py find the

@@ -214,8 +214,9 @@ class Definition(Keywords, frozen=True, kw_only=True):
     """x-kubernetes-group-version-kind, sorted. DeleteOptions and WatchEvent have dozens."""
     type: Type = msgspec.field(default_factory=Object)
     bases: tuple[str, ...] = ()
-    """Types that it extends with `allOf`, besides `type`. `fields` includes the inherited fields. Each group of
-    alternatives after the first is such a type, named like `Booking.choice2`, and also stays in `other_rules`."""
+    """Types that it extends with `allOf`, besides `type`, which names the first parent. In an import, `fields` includes
+    the inherited fields. Each group of alternatives after the first is such a type, named like `Booking.choice2`, and
+    also stays in `other_rules`."""
     description: str = ""
     fields: tuple[Field, ...] = ()
     """In the author's order. An import sorts those of Kubernetes types by name, in byte order."""

@@ -135,6 +135,11 @@ class Stems:
         return f"definitions/{safe_segment('-'.join(words))}"
 
 
+def locate_types(api: Api) -> dict[str, str]:
+    """Return the stem of the file that defines each type. A view may show the type on a page with another stem."""
+    return {definition.name: stem for stem, page in Stems(api).pages(api) for definition in page.definitions}
+
+
 def _identity(page: Page) -> Hashable:
     """Return the key of a page. Its `repr` goes into the stems of colliding pages, so changing it changes URLs."""
     return (page.group, page.kind, page.version) if isinstance(page, Resource) else page.definitions[0].name

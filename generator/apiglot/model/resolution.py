@@ -12,6 +12,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from apiglot.model.api import Definition, Field, Keywords, Xml
+from apiglot.model.inheritance import get_withheld_fields
 from apiglot.model.types import Json, Ref, Type
 
 
@@ -32,22 +33,26 @@ class ResolvedType:
         self.layers: list[Keywords] = []
         self.names: list[str] = []
         self.fields: dict[str, Field] = {}
-        self._add_layer(type_, keywords)
+        self._add_layer(type_, keywords, withheld=frozenset())
 
-    def _add_layer(self, type_: Type, keywords: Keywords) -> None:
-        """Add a schema and then its parents, depth first. Its own fields override inherited ones."""
+    def _add_layer(self, type_: Type, keywords: Keywords, withheld: frozenset[str]) -> None:
+        """Add a schema and then its parents, depth first. Its own fields override inherited ones.
+
+        `withheld` has the fields that the subtypes among the earlier layers leave out.
+        """
         self.type = type_  # Each parent overwrites this, so the last layer decides.
         self.layers.append(keywords)
         if isinstance(keywords, Definition):
             self.names.append(keywords.name)
-            layer_fields = {field.name: field for field in keywords.fields}
+            layer_fields = {field.name: field for field in keywords.fields if field.name not in withheld}
             self.fields = layer_fields | self.fields  # Those of the earlier, outer layers win.
+            withheld |= get_withheld_fields(keywords)
         parents = [_find_parent_name(rule) for rule in keywords.other_rules]
         if isinstance(type_, Ref):
             parents.append(type_.name)
         for name in parents:
             if name and name in self.definitions and name not in self.names:
-                self._add_layer(self.definitions[name].type, self.definitions[name])
+                self._add_layer(self.definitions[name].type, self.definitions[name], withheld)
         # This follows the parents, because a rule can require one of their fields.
         for rule in keywords.other_rules:
             for field_name in self._list_required_fields(rule):

@@ -10,7 +10,8 @@ from collections.abc import Mapping
 from functools import cached_property
 
 from apiglot.model.api import Definition, Discriminator
-from apiglot.model.types import Array, Map, OneOf, Ref
+from apiglot.model.inheritance import list_ancestors, list_parents
+from apiglot.model.types import Array, Map, OneOf
 
 
 class Subtypes:
@@ -61,11 +62,8 @@ class Subtypes:
 
     def list_lineage(self, name: str) -> list[Definition]:
         """Return a type and then its ancestors, the nearest first."""
-        names = [name]
-        for current in names:  # The list grows during the loop.
-            parents = _list_parents(self._definitions[current])
-            names.extend(parent for parent in parents if parent in self._definitions and parent not in names)
-        return [self._definitions[member] for member in names]
+        definition = self._definitions[name]
+        return [definition, *list_ancestors(definition, self._definitions)]
 
     @cached_property
     def _children(self) -> dict[str, list[str]]:
@@ -73,10 +71,6 @@ class Subtypes:
         children = defaultdict(list)
         for child in self._definitions.values():
             if not child.heading:
-                for parent in _list_parents(child):
+                for parent in list_parents(child):
                     children[parent].append(child.name)
         return children
-
-
-def _list_parents(child: Definition) -> tuple[str, ...]:
-    return (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases

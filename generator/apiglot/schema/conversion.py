@@ -14,6 +14,7 @@ from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
 from apiglot.model.api import Definition, Discriminator, Field, Keywords, RequiredSet
+from apiglot.model.inheritance import get_withheld_fields
 from apiglot.model.resolution import ResolvedType
 from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.schema.raw_keywords import UNCHECKED, JsonSchema, rewrite_raw_schema
@@ -84,11 +85,15 @@ class Subschema:
 
     @cached_property
     def _exempt(self) -> frozenset[str]:
-        """The fields that may be missing even if required: read-only in a request, or write-only in a response."""
+        """The fields that may be missing even if required.
+
+        They are read-only in a request, write-only in a response, or withheld by a subtype.
+        """
+        exempt = self._inherited_exempt | get_withheld_fields(self._keywords)
         if self._converter.side is None or not isinstance(self._keywords, Definition):
-            return self._inherited_exempt
+            return exempt
         fields = ResolvedType(self._type, self._keywords, self._converter.definitions).fields
-        return self._inherited_exempt | {name for name, field in fields.items() if self._converter.is_absent(field)}
+        return exempt | {name for name, field in fields.items() if self._converter.is_absent(field)}
 
     def _refer_to_same_value(self, type_: Type) -> JsonSchema:
         """Refer to a base type or an alternative. It describes the same object, and so has the same exempt fields."""

@@ -4,7 +4,7 @@ The model passes through these stages:
 
     imported    the YAML files, whether an import or a person wrote them
     api         with the overlays applied
-    whole       without the parts that `x-internal` withholds
+    whole       without the parts that `x-internal` withholds; subtypes also have their inherited fields
     visible     without the parts that `hide`, `links` and the layout leave out
     outline     the document tree of the pages, before translation
 """
@@ -32,6 +32,7 @@ from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, Overlay, apply_ov
 from apiglot.model.storage.files import load_model
 from apiglot.model.views.boilerplate import strip_internal_texts
 from apiglot.model.views.corrections import correct_parameters
+from apiglot.model.views.handwritten import complete_subtypes
 from apiglot.model.views.hiding import Visible, apply_hide_rules, include_inherited
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.model.views.servers import list_callable_sources, resolve_servers
@@ -162,8 +163,8 @@ class ModelState:
         config = self.config
         # With these settings, pages show everything.
         if config.layout == "full" and config.operations and not (config.hide or config.links):
-            return self.visible.api
-        return resolve_idioms(self.complete(self.api))
+            return complete_subtypes(self.visible.api)
+        return complete_subtypes(resolve_idioms(self.complete(self.api)))
 
     @cached_property
     def visible(self) -> Visible:

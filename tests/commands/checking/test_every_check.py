@@ -47,6 +47,7 @@ TESTED_ELSEWHERE = {
     "source-unchecked",
     "tag-unused",
     "type-undefined",
+    "type-withheld",
 }
 """The tests of each feature plant these faults, such as test_adopt.py, test_gate.py and test_provenance.py."""
 NEIGHBOURS = (

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -236,3 +237,34 @@ def test_the_preview_watches_directories_and_the_matches_of_globs():
     folder = SPECS.resolve() / "validation"
 
     assert [str(folder), str(folder / "rules-good.yaml")] == sample_watch_paths(folder, ["../validation", "*-good.*"])
+
+
+@pytest.mark.parametrize(
+    ("storage", "spec", "unknown"),
+    [
+        ("", "resources: {limits: {cpu: 100m}}", []),
+        ("", "resorces: {limits: {cpu: 100m}}", ["spec.resorces"]),
+        ("storage: true", "resources: {limits: {cpu: 100m}}", ["spec.resources.limits"]),
+    ],
+)
+def test_the_example_of_a_kind_without_storage_may_fill_a_bare_object(tmp_path, apiglot, storage, spec, unknown):
+    kind = f"""\
+group: light.example.com
+version: v1
+kind: Lamp
+plural: lamps
+scope: Cluster
+operations: none
+{storage}
+example: '{{apiVersion: light.example.com/v1, kind: Lamp, metadata: {{name: desk}}, spec: {{{spec}}}}}'
+definitions:
+- {{name: Lamp, fields: [{{name: spec, type: LampSpec}}]}}
+- {{name: LampSpec, fields: [{{name: resources, type: object}}]}}
+"""
+    write(tmp_path, {"apiglot.yml": "locales: [en]\n", "model/light/lamp-v1.yaml": kind})
+
+    result = apiglot("--project", tmp_path, "sync")
+
+    assert unknown == re.findall(r"(\S+): unknown field", result.output)
+    page = (tmp_path / "docs/en/reference/light/lamp-v1.md").read_text(encoding="utf-8")
+    assert (not unknown) == ("cpu: 100m" in page)

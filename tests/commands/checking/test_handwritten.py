@@ -74,3 +74,57 @@ def test_the_shared_files_are_checked_too(check):
 
     assert ["model/parameters.yaml:2:", "model/operations.yaml:5:"] == [line.split()[0] for line in found]
     assert "write <<room>>" in found[1]
+
+
+@pytest.mark.parametrize(
+    ("rest_key", "kind_operations", "warns"),
+    [("limit", "standard", True), ("limit", "none", False), ("page", "standard", False)],
+)
+def test_a_rest_parameter_that_also_replaces_a_built_in_one_is_a_warning(check, rest_key, kind_operations, warns):
+    parameters = "".join(f"- {{key: {key}, name: {key}, in: query, type: integer}}\n" for key in ("page", "limit"))
+    files = {
+        PAGE: LAMP.replace("standard", kind_operations),
+        "parameters.yaml": f"parameters:\n{parameters}",
+        "discovery.yaml": f"operations: [{{tag: Books, method: GET, path: /books, parameters: [{rest_key}]}}]",
+    }
+
+    warning = "model/parameters.yaml:3: a REST operation uses limit, which also replaces the built-in parameter of Lamp"
+    assert ([warning] if warns else []) == [line.partition(";")[0] for line in check(files)]
+
+
+@pytest.mark.parametrize(
+    ("inherited", "copy", "warns"),
+    [
+        ("integer", "string", True),
+        ("[]integer", "[]string", True),
+        ("Code", "integer", True),
+        ("Record", "[]Record", True),
+        ("oneOf(integer, boolean)", "Code", True),
+        ("any", "Code", False),
+        ("string", "any", False),
+        ("string", "Code", False),
+        ("string", "string(date)", False),
+        ("number", "integer", False),
+        ("object", "Record", False),
+        ("object", "map[string]string", False),
+        ("[]Record", "[]Kiln", False),
+        ("int-or-string", "Code", False),
+        ("Tree", "[]Tree", False),
+    ],
+)
+def test_a_field_that_contradicts_the_inherited_one_is_a_warning(check, inherited, copy, warns):
+    text = f"""\
+definitions:
+- {{name: Record, fields: [{{name: serial, type: '{inherited}'}}]}}
+- {{name: Oven, type: Record}}
+- {{name: Code, type: string}}
+- {{name: Tree, type: '[]Tree'}}
+- name: Kiln
+  type: Oven
+  fields:
+  - {{name: serial, type: '{copy}'}}
+"""
+
+    found = [line.partition(" has ")[0] for line in check({"definitions/record.yaml": text})]
+
+    assert (["model/definitions/record.yaml:9: Kiln.serial"] if warns else []) == found

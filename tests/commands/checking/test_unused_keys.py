@@ -262,7 +262,10 @@ def with_box(keys):
             {PAGE: LAMP, "operations.yaml": "sets:\n  own:\n    all: {security: [[{scheme: token}]]}"},
             "operations.yaml:3: security has no effect",
         ),
-        (with_box("bases: [Item]"), "definitions/box.yaml:4: bases adds no fields to the page; list id under `fields`"),
+        (
+            with_box("bases: [Item]"),
+            "definitions/box.yaml:4: bases is for further parents; name the first with `type: Item`",
+        ),
         (with_box("badges: {required: true}"), "definitions/box.yaml:4: required has no effect"),
         (
             with_box("") | {"discovery.yaml": DISCOVERY.replace("ETag,", "ETag, enum: [{value: a, description: A.}],")},
@@ -366,3 +369,28 @@ def test_a_key_that_only_the_openapi_document_shows_is_used(tmp_path):
     }
 
     assert "key-unused" not in {check for check, _ in list_warnings(open_project(tmp_path, files))}
+
+
+@pytest.mark.parametrize(
+    ("keys", "misplaced"),
+    [
+        ("type: '[]oneOf(integer, number)', any_of: true", ["any_of"]),
+        ("type: 'map[string]Box', discriminator: {field: sort}", ["discriminator"]),
+        ("type: '[][]oneOf(integer, number)', items: {any_of: true}", ["any_of"]),
+        ("type: '[]oneOf(integer, number)', items: {any_of: true}", []),
+        ("type: 'oneOf([]integer, []number)', any_of: true", []),
+    ],
+)
+def test_the_keys_of_a_choice_belong_under_the_items_of_a_list(tmp_path, keys, misplaced):
+    type_, _, others = keys.partition("', ")
+    files = {
+        "definitions/box.yaml": f"definitions: [{{name: Box, fields: [{{name: sizes, {keys}}}]}}]",
+        "discovery.yaml": f"operations: [{{tag: A, method: PUT, path: /a, body: {{{type_}', facts: {{{others}}}}}}}]",
+    }
+    write(tmp_path, {"apiglot.yml": "locales: [en]\n"} | {f"model/{path}": text for path, text in files.items()})
+
+    advice = [finding.advice for finding in check_handwritten_files(Project(tmp_path))]
+
+    assert [
+        f"{key} is on a list or map, but describes its items; move it under `items`" for key in misplaced * 2
+    ] == advice

@@ -26,10 +26,11 @@ from apiglot.kubernetes.examples.samples import SampleManifest
 from apiglot.kubernetes.validation.validator import Problem, Validator
 from apiglot.model.api import Api, Definition, Page, Parameter, Resource
 from apiglot.model.overlays.overlay import EntryPath, Overlay, index_types
-from apiglot.model.paths import Stems
+from apiglot.model.paths import locate_types
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
 from apiglot.model.types import Ref
+from apiglot.model.views.handwritten import complete_subtypes
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.schema.cel_support import explain_library_fault, watch_demand
 from apiglot.workspace.model_state import create_manifest_filter
@@ -52,7 +53,7 @@ class _ExampleValidator:
         self._filter = create_manifest_filter(project)
         self._written = self.published
         if project.internal.fields:  # The server knows them, although no page does.
-            all_types = resolve_idioms(project.api).definitions()
+            all_types = complete_subtypes(resolve_idioms(project.api)).definitions()
             self._written = Validator({definition.name: definition for definition in all_types})
 
     def find_problems(self, text: str, resource: Resource) -> tuple[Problem, ...]:
@@ -61,7 +62,7 @@ class _ExampleValidator:
             manifest = parse_manifest(text)
         except SourceError as error:
             return (Problem(keyword="syntax", message=error.message),)
-        result = self._written.validate(resource, manifest)
+        result = self._written.validate_example(resource, manifest)
         errors = result.strict_errors or tuple(self._iter_hiding_problems(text, resource))
         if result.strict_errors and self._passed_before(resource, manifest):
             errors = tuple(replace(error, keyword=_CUSTOM_ONLY) for error in errors)
@@ -79,7 +80,7 @@ class _ExampleValidator:
         if not hidden or hidden == [()]:  # The empty path is the kind itself, which then has no page.
             return
         shown = parse_manifest(self._filter.filter_text(resource, text))
-        for error in self.published.validate(resource, shown).strict_errors:
+        for error in self.published.validate_example(resource, shown).strict_errors:
             # Point at the hidden field that the error names, as a required field or in a CEL rule.
             below = [path for path in hidden if path[: len(error.path)] == error.path]
             named = [path for path in below if path[-1] in error.missing or str(path[-1]) in error.rule]
@@ -95,7 +96,8 @@ def check_examples(project: ProjectState) -> list[Finding]:
     """Report the examples of overlays, sample files and sources that are invalid, unchecked or unused."""
     api = project.whole
     validator = _ExampleValidator(project)
-    pages = dict(Stems(project.api).pages(api))
+    stems = locate_types(project.api)
+    pages = {stems[page.definitions[0].name]: page for page in api.pages()}
     findings: list[Finding] = []
     # `watch_demand` records whether a validation needed the CEL library while it was missing.
     with watch_demand() as written_demand:

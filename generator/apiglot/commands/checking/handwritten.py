@@ -11,16 +11,18 @@ from msgspec.structs import replace
 from apiglot.commands.checking.contradictions import check_contradictions, check_overlay_conflicts
 from apiglot.commands.checking.examples import check_written_examples
 from apiglot.commands.checking.operations import check_operations, check_tags
+from apiglot.commands.checking.subtypes import check_inherited_types
 from apiglot.commands.checking.unused_keys import check_unused_keys
+from apiglot.commands.checking.withheld_types import check_withheld_types
 from apiglot.commands.checking.written_files import WrittenFile, list_written_files
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.validation.validator import Validator
-from apiglot.model.api import Definition, Keywords, Resource
+from apiglot.model.api import Api, Definition, Keywords, Parameter, Resource
 from apiglot.model.overlays.overlay import EntryPath
-from apiglot.model.short_forms.implied import OBJECT_FIELDS
+from apiglot.model.short_forms.implied import OBJECT_FIELDS, read_built_in_parameters
 from apiglot.model.short_forms.placeholders import compute_built_in_values
 from apiglot.model.storage.comments import index_entries
-from apiglot.model.storage.files import OPERATION_SETS, index_files
+from apiglot.model.storage.files import OPERATION_SETS, ParametersFile, index_files
 from apiglot.model.types import Ref, Scalar, Type
 from apiglot.workspace.state import ProjectState
 
@@ -51,12 +53,16 @@ def check_handwritten_files(project: ProjectState) -> Iterator[Finding]:
         faults = [*_check_defaults(file, validator), *_check_enums(file, validator)]
         if isinstance(file.content, Resource):
             faults += _check_resource(file.content, definitions)
+        if isinstance(file.content, ParametersFile):
+            faults += _check_shared_keys(file, file.content.parameters, project.imported)
         for path, message in faults:
             yield file.report(_CHECK, path, message)
         yield from check_contradictions(file)
+        yield from check_inherited_types(file, definitions)
         if file.stem in overlays:
             yield from check_overlay_conflicts(file, overlays[file.stem])
     yield from check_unused_keys(project, files)
+    yield from check_withheld_types(project, files)
     yield from check_written_examples(project, files)
     yield from _check_placeholders(project, files)
 
@@ -97,6 +103,19 @@ def _may_have_path(kind: Definition, path: str, definitions: Mapping[str, Defini
             return False
         type_ = field.type
     return True
+
+
+def _check_shared_keys(file: WrittenFile, parameters: Iterable[Parameter], api: Api) -> Iterator[tuple[EntryPath, str]]:
+    """Report a parameter of a REST operation, such as `limit`, whose key also replaces a built-in one in a kind."""
+    rest_keys = {key for operation in api.standalone_operations if operation.is_rest for key in operation.parameters}
+    kinds = {key: page.kind for page in api.resources for operation in page.operations for key in operation.parameters}
+    for parameter in parameters:
+        key, path = parameter.key, ("parameters", parameter.key)
+        if key not in rest_keys or key not in kinds or not file.states(path):
+            continue
+        if read_built_in_parameters().get(key, parameter) != parameter:
+            problem = f"a REST operation uses {key}, which also replaces the built-in parameter of {kinds[key]}"
+            yield path, f"{problem}; give yours another `key`, such as {key}.rest"
 
 
 def _check_defaults(file: WrittenFile, validator: Validator) -> Iterator[tuple[EntryPath, str]]:

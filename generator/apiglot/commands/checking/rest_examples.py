@@ -22,8 +22,8 @@ from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.kubernetes.schema import NO_KEYWORDS
-from apiglot.model.api import Api, Body, Example, Keywords, Operation, Response
-from apiglot.model.paths import Stems
+from apiglot.model.api import Api, Body, Definition, Example, Field, Keywords, Operation, Response
+from apiglot.model.paths import locate_types
 from apiglot.model.rest import find_rest_pages, has_rest_content, list_handwritten_operations
 from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.model.suggestions import suggest_name
@@ -45,6 +45,16 @@ class _Mismatch(NamedTuple):
     """The model file, without its extension."""
     entries: tuple[tuple[str, str], ...]
     """The key and value that open each entry on the way to the example in that file."""
+
+
+class _StoredType(NamedTuple):
+    """A type, and the file that defines it."""
+
+    definition: Definition
+    fields: list[Field]
+    """Those that the file lists. An inherited field is reported with its parent."""
+    source: str
+    stem: str
 
 
 class _WrittenValue(NamedTuple):
@@ -69,11 +79,11 @@ def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
     read_file = cache(lambda stem: _read_model_file(project, stem))
 
     findings = []
-    stems = Stems(project.api)
-    mismatches = list(_find_mismatches(api, stems))
+    types = _list_stored_types(api, project.api)
+    mismatches = list(_find_mismatches(api, types))
     # With `additionalProperties: false`, an unknown field has made its example invalid already.
     invalid = {mismatch.example for mismatch in mismatches}
-    mismatches += (mismatch for mismatch in _find_unknown_fields(api, stems) if mismatch.example not in invalid)
+    mismatches += (mismatch for mismatch in _find_unknown_fields(api, types) if mismatch.example not in invalid)
     for mismatch in mismatches:
         if mismatch.example.value not in from_overlays:
             file, lines = read_file(mismatch.stem)
@@ -103,7 +113,19 @@ def _read_model_file(project: ProjectState, stem: str) -> tuple[str, list[str]]:
     return "", []
 
 
-def _find_mismatches(api: Api, stems: Stems) -> Iterator[_Mismatch]:
+def _list_stored_types(whole: Api, stored: Api) -> list[_StoredType]:
+    """Return the REST types of the `whole` model, each with its place in the `stored` one."""
+    stems = locate_types(stored)
+    listed = {owner.name: {field.name for field in owner.fields} for owner in stored.definitions()}
+    types = []
+    for page in find_rest_pages(whole):
+        for owner in page.definitions:
+            fields = [field for field in owner.fields if field.name in listed[owner.name]]
+            types.append(_StoredType(owner, fields, page.source, stems[owner.name]))
+    return types
+
+
+def _find_mismatches(api: Api, types: list[_StoredType]) -> Iterator[_Mismatch]:
     definitions = {definition.name: definition for definition in api.definitions()}
     samples = BodySamples(definitions)
     values = ValueExamples(definitions)
@@ -125,13 +147,13 @@ def _find_mismatches(api: Api, stems: Stems) -> Iterator[_Mismatch]:
             for example, violation in values.find_wrong(parameter, is_text=True):
                 yield _Mismatch(subject, example, violation, operation.source, "parameters", entries)
 
-    yield from _check_types(api, stems, values)
+    yield from _check_types(types, values)
 
 
-def _find_unknown_fields(api: Api, stems: Stems) -> Iterator[_Mismatch]:
+def _find_unknown_fields(api: Api, types: list[_StoredType]) -> Iterator[_Mismatch]:
     """Yield the unknown fields in hand-written examples. Imported documents often leave fields out of their schemas."""
     finder = ShapeFinder({definition.name: definition for definition in api.definitions()})
-    for value in (*_iter_written_payloads(api), *_iter_written_schemas(api, stems)):
+    for value in (*_iter_written_payloads(api), *_iter_written_schemas(api, types)):
         shapes = finder.list_shapes(value.type, value.keywords)
         for example in (*value.examples, *list_schema_examples(value.keywords)):
             if example.value is not UNSET:
@@ -152,16 +174,15 @@ def _iter_written_payloads(api: Api) -> Iterator[_WrittenValue]:
                     yield _WrittenValue(subject, type_, facts or NO_KEYWORDS, examples, "discovery", entries)
 
 
-def _iter_written_schemas(api: Api, stems: Stems) -> Iterator[_WrittenValue]:
-    for page in find_rest_pages(api):
-        if page.source:
+def _iter_written_schemas(api: Api, types: list[_StoredType]) -> Iterator[_WrittenValue]:
+    for owner, fields, source, stem in types:
+        if source:
             continue
-        for owner in page.definitions:
-            type_entry = ("name", owner.name)
-            yield _WrittenValue(owner.display_name, owner.type, owner, (), stems.of(page), (type_entry,))
-            for field in owner.fields:
-                subject, entries = f"{owner.display_name}.{field.name}", (type_entry, ("name", field.name))
-                yield _WrittenValue(subject, field.type, field, (), stems.of(page), entries)
+        type_entry = ("name", owner.name)
+        yield _WrittenValue(owner.display_name, owner.type, owner, (), stem, (type_entry,))
+        for field in fields:
+            subject, entries = f"{owner.display_name}.{field.name}", (type_entry, ("name", field.name))
+            yield _WrittenValue(subject, field.type, field, (), stem, entries)
     operations = list_handwritten_operations(api)
     keys = {key for operation in operations for key in operation.parameters}
     for parameter in api.parameters:
@@ -170,17 +191,16 @@ def _iter_written_schemas(api: Api, stems: Stems) -> Iterator[_WrittenValue]:
             yield _WrittenValue(subject, parameter.type, parameter, (), "parameters", (key_entry,))
 
 
-def _check_types(api: Api, stems: Stems, values: ValueExamples) -> Iterator[_Mismatch]:
-    for page in find_rest_pages(api):
-        for owner in page.definitions:
-            type_entry = ("name", owner.name)
-            for example, violation in values.find_wrong(owner):
-                yield _Mismatch(owner.display_name, example, violation, page.source, stems.of(page), (type_entry,))
-            for field in owner.fields:
-                subject = f"{owner.display_name}.{field.name}"
-                field_entries = (type_entry, ("name", field.name))
-                for example, violation in values.find_wrong(field):
-                    yield _Mismatch(subject, example, violation, page.source, stems.of(page), field_entries)
+def _check_types(types: list[_StoredType], values: ValueExamples) -> Iterator[_Mismatch]:
+    for owner, fields, source, stem in types:
+        type_entry = ("name", owner.name)
+        for example, violation in values.find_wrong(owner):
+            yield _Mismatch(owner.display_name, example, violation, source, stem, (type_entry,))
+        for field in fields:
+            subject = f"{owner.display_name}.{field.name}"
+            field_entries = (type_entry, ("name", field.name))
+            for example, violation in values.find_wrong(field):
+                yield _Mismatch(subject, example, violation, source, stem, field_entries)
 
 
 def _locate_payload(operation: Operation, payload: Body | Response) -> tuple[str, tuple[tuple[str, str], ...]]:

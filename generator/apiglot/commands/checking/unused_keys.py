@@ -16,10 +16,9 @@ from apiglot.model.short_forms.expansion import names_operation_set
 from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.files import OPERATION_SETS, index_files
 from apiglot.model.storage.yaml_reader import index_lines
-from apiglot.model.types import Scalar
+from apiglot.model.types import Array, Map, Object, Scalar
 from apiglot.model.unused_keys import BADGES_NEVER_SHOWN, ONLY_FOR_REST, REST_ONLY, explain_unused
 from apiglot.model.views.handwritten import list_missing_fields
-from apiglot.output import format_list
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 
@@ -35,7 +34,6 @@ _REST_KEYS: dict[type, tuple[str, ...]] = {
 _SERVER_MEDIA_TYPES = ("application/json", "application/yaml", "application/cbor", "application/vnd.kubernetes.", "*/*")
 """Every API server produces these. Stating them lets `check` compare an operation with its source."""
 _ONLY_IN_BODIES = "only a body can be written in XML"
-_NAMED_FIELDS = 3
 
 
 def check_unused_keys(project: ProjectState, files: list[WrittenFile]) -> Iterator[Finding]:
@@ -72,8 +70,10 @@ def _find_line(entry: WrittenEntry, lines: Mapping[str, int]) -> int:
 def _check_record(
     written: WrittenEntry, record: Record, definitions: Mapping[str, Definition], *, in_kind: bool
 ) -> Iterator[_Unused]:
+    misplaced = list(_find_misplaced_choice_keys(written, record))
+    yield from ((entry, "is on a list or map, but describes its items; move it under `items`") for entry in misplaced)
     for key, entry in written.as_mapping().items():
-        if not entry.value or key in _NEEDED:
+        if not entry.value or key in _NEEDED or entry in misplaced:
             continue
         reason_in_kind = _explain_unused_in_kind(key, entry, type(record)) if in_kind else ""
         if reason := reason_in_kind or _explain(key, record):
@@ -81,14 +81,29 @@ def _check_record(
         elif key == "badges":
             yield from _check_badges(entry, type(record))
         elif key == "bases" and isinstance(record, Definition):
-            if missing := [field.name for field in list_missing_fields(record, definitions)]:
-                names = format_list(missing, _NAMED_FIELDS)
-                yield entry, f"adds no fields to the page; list {names} under `fields` too"
+            yield from _check_bases(entry, record, definitions)
         else:
             for child_entry, child in _pair_children(entry, getattr(record, key, None)):
                 yield from _check_record(child_entry, child, definitions, in_kind=in_kind)
                 if key == "headers" and isinstance(child, Field):
                     yield from _check_header(child_entry, child)
+
+
+def _check_bases(bases: WrittenEntry, child: Definition, definitions: Mapping[str, Definition]) -> Iterator[_Unused]:
+    """Recommend `type` for the first parent. A type that lists all inherited fields is as an import writes it."""
+    if isinstance(child.type, Object) and list_missing_fields(child, definitions):
+        advice = f"name the first with `type: {child.bases[0]}`, and list only your own fields"
+        yield bases, f"is for further parents; {advice}"
+
+
+def _find_misplaced_choice_keys(written: WrittenEntry, record: Record) -> Iterator[WrittenEntry]:
+    """Yield `any_of` and `discriminator` beside a list or map, such as `[]oneOf(Cat, Dog)`, at any depth of `items`."""
+    keywords = written if isinstance(record, Keywords) else written.get("facts")
+    type_ = getattr(record, "type", None)
+    while isinstance(type_, Array | Map) and isinstance(keywords.value, dict):
+        yield from (keywords.get(key) for key in ("any_of", "discriminator") if keywords.get(key).value)
+        keywords = keywords.get("items")
+        type_ = type_.items if isinstance(type_, Array) else type_.values
 
 
 def _explain(key: str, record: Record) -> str:

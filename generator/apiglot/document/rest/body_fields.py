@@ -18,6 +18,7 @@ from apiglot.document.nodes import BodyFields, Details, Entry, Section
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, read_short_title
 from apiglot.model.api import Definition, Discriminator, Keywords, Parameter
+from apiglot.model.inheritance import get_withheld_fields
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.record import Record
@@ -259,9 +260,12 @@ class BodyFieldFinder:
     def _collect_fields(self, owners: Iterable[str], side: Side, anchor: str, used_anchors: set[str]) -> BodyFields:
         """Return the owners' fields that a request or response has, the required ones first, with new anchors."""
         fields: dict[str, Entry] = {}
+        withheld: set[str] = set()
         for owner in owners:
             for entry in self._section(owner).fields:
-                fields.setdefault(entry.name, entry)
+                if entry.name not in withheld:
+                    fields.setdefault(entry.name, entry)
+            withheld |= get_withheld_fields(self._definitions[owner])
 
         entries = []
         for name, entry in fields.items():

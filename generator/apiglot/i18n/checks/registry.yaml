@@ -43,6 +43,11 @@ Model:
     severity: warning
     trigger: A model file or overlay refers to a type that the model does not define, so it is shown without a link.
     fix: Correct the name, define or import the type, or give it a URL under `links` in apiglot.yml.
+  type-withheld:
+    severity: warning
+    trigger: The first type of a hand-written file is hidden or internal, which withholds the whole file, but a published part
+      needs another type of that file.
+    fix: Move the needed type to a file of its own, or withhold it too.
   operation-invalid:
     severity: warning
     trigger: A hand-written operation has an unknown method or action, a method that contradicts its action, a path
@@ -53,6 +58,7 @@ Model:
     trigger: A hand-written file has a group, version or plural that an API server refuses, a default or enum value that its schema
       refuses, a subresource without its field, or a Jinja variable in place of a placeholder. Or a resource lacks the
       fields that `operations` would imply, a list of valid values differs from `enum`, or `badges` contradicts another key.
+      Or a subtype's field contradicts the type that it inherits, or a REST parameter also replaces a built-in one of a kind.
     fix: Correct the line that the message names.
   key-unused:
     severity: warning

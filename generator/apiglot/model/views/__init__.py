@@ -3,6 +3,9 @@
     hiding.py        the `hide` and `operations` settings
     withholding.py   parts that are marked `x-internal`; hidden_values.py removes them from examples too
     pruning.py       the types, tags, servers and security schemes that only withheld parts used
+    restoring.py     the types that published parts need from the file of a withheld type
+    narrowing.py     the subtypes that withhold a field of their parent
+    handwritten.py   what an import would have filled in, such as the inherited fields of a subtype
     servers.py       the `servers` setting, and the choice between HTTP and HTTPS
     repeats.py       shapes that a kind repeats
     idioms.py        the idioms of REST schemas; named_values.py inlines named scalars

@@ -11,6 +11,9 @@ from typing import TypeVar
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource
+from apiglot.model.inheritance import extend_type, get_withheld_fields, is_subtype, resolve_inheritance
+from apiglot.model.types import Object, Ref
+from apiglot.model.views.retargeting import rewrite_definitions
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
 _Value = TypeVar("_Value", Field, Parameter)
@@ -43,8 +46,39 @@ def _apply_required_badge(value: _Value) -> _Value:
     return replace(value, required=value.badges.required)
 
 
+def complete_subtypes(api: Api) -> Api:
+    """Give each hand-written subtype the fields of its parents, as an import would. This is idempotent.
+
+    Messages are extracted before this step, so an inherited field shares the translations and contexts of the parent's.
+    """
+    definitions = {definition.name: definition for definition in api.definitions()}
+    written = {definition.name for page in api.pages() if not page.source for definition in page.definitions}
+
+    def extend(child: Definition, parents: list[Definition]) -> Definition:
+        withheld = get_withheld_fields(child)
+        inherited = {field.name for parent in parents for field in parent.documented_fields} - withheld
+        listed = {field.name for field in child.documented_fields}
+        if withheld and not (inherited or listed) and isinstance(child.type, Ref):
+            # Without any field it would pass for an alias, and show those of its parent.
+            return replace(child, type=Object())
+        # A type that lists every inherited field is made of copies, and is shown as it was written.
+        if child.name not in written or inherited <= listed:
+            return child
+        extended = extend_type(child, parents)
+        return replace(
+            extended,
+            fields=tuple(field for field in extended.fields if field.name not in withheld),
+            pattern_fields=tuple(field for field in extended.pattern_fields if field.name not in withheld),
+        )
+
+    if not any(map(is_subtype, definitions.values())):
+        return api
+    completed = resolve_inheritance(definitions, extend)
+    return rewrite_definitions(api, removed=(), rewrite=lambda definition: completed[definition.name])
+
+
 def inherit_fields(api: Api) -> Api:
-    """Add the fields of its `bases` to each hand-written type, so that losing a base is losing those fields."""
+    """Add the fields of its `bases` to each hand-written type, so that the diff reports them lost with a base."""
     definitions = {definition.name: definition for definition in api.definitions()}
 
     def update_type(definition: Definition) -> Definition:

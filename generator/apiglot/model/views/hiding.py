@@ -6,15 +6,17 @@ Hiding `g.v1.TreeSpec.bark` removes that field, the one-of rules that name it, a
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache
 from itertools import chain
 from typing import TypeVar
 
 import msgspec
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, ReleaseChange, Resource
-from apiglot.model.types import Ref
+from apiglot.model.inheritance import collect_field_names, is_subtype, list_ancestors
 from apiglot.model.views.repeats import Subset
+from apiglot.model.views.retargeting import rewrite_definitions
 from apiglot.record import Record
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
@@ -36,34 +38,27 @@ class Visible(Record, frozen=True, kw_only=True):
 
 def iter_hideable_names(api: Api) -> Iterator[str]:
     """Yield the full name of every type and field, including those that a recorded release removed."""
-    for definition in api.definitions():
-        yield definition.name
-        yield from (f"{definition.name}.{field.name}" for field in definition.documented_fields)
+    definitions = {definition.name: definition for definition in api.definitions()}
+    for name, definition in definitions.items():
+        yield name
+        yield from (f"{name}.{field_name}" for field_name in collect_field_names(definition, definitions))
     for release in api.releases:
         for change in release.changes:
             yield from _changed_names(change)
 
 
-def list_ancestors(definition: Definition, definitions: Mapping[str, Definition]) -> list[Definition]:
-    """Return the types that a type extends or stands for, the nearest first."""
-    family = [definition]
-    for child in family:  # The list grows during the loop.
-        parent_names = (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases
-        for name in parent_names:
-            parent = definitions.get(name)
-            if parent and all(parent is not known for known in family):
-                family.append(parent)
-    return family[1:]
-
-
 def include_inherited(api: Api, is_hidden: Callable[[str], bool]) -> Callable[[str], bool]:
     """Extend a predicate to the copies of each hidden field in the types that inherit it."""
     definitions = {definition.name: definition for definition in api.definitions()}
+
+    @cache
+    def list_hidden_fields(owner: str) -> list[str]:
+        return [name for name in collect_field_names(definitions[owner], definitions) if is_hidden(f"{owner}.{name}")]
+
     copies: set[str] = set()
     for child in definitions.values():
         for parent in list_ancestors(child, definitions):
-            names = (field.name for field in parent.documented_fields if is_hidden(f"{parent.name}.{field.name}"))
-            copies.update(f"{child.name}.{name}" for name in names)
+            copies.update(f"{child.name}.{name}" for name in list_hidden_fields(parent.name))
     return lambda name: name in copies or is_hidden(name)
 
 
@@ -80,12 +75,38 @@ def apply_hide_rules(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
         msgspec.structs.replace(release, changes=tuple(filter_changes(release.changes, is_hidden)))
         for release in api.releases
     )
-    if not hidden and releases == api.releases:
+    inherited = _find_hidden_inherited_fields(api, is_hidden, set(hidden))
+    if not (hidden or inherited) and releases == api.releases:
         return Visible(api=api)
-    return Visible(
-        api=msgspec.structs.replace(api, resources=resources, common=common, releases=releases),
-        hidden=tuple(sorted(set(hidden))),
-    )
+
+    def remove_inherited(child: Definition) -> Definition:
+        return remove_fields(child, inherited[child.name]) if child.name in inherited else child
+
+    for owner, names in inherited.items():
+        hidden += (f"{owner}.{name}" for name in names)
+    shown = msgspec.structs.replace(api, resources=resources, common=common, releases=releases)
+    return Visible(api=rewrite_definitions(shown, (), remove_inherited), hidden=tuple(sorted(set(hidden))))
+
+
+def _find_hidden_inherited_fields(
+    api: Api, is_hidden: Callable[[str], bool], hidden: set[str]
+) -> dict[str, frozenset[str]]:
+    """Return the hidden fields that each type inherits without listing them. `hidden` has the parts removed so far."""
+    definitions = {definition.name: definition for definition in api.definitions()}
+    by_type = {}
+    for child in definitions.values():
+        ancestors = () if child.name in hidden else list_ancestors(child, definitions)
+        names = set()
+        for ancestor in ancestors:
+            for field in ancestor.documented_fields:
+                is_gone = ancestor.name in hidden or f"{ancestor.name}.{field.name}" in hidden
+                # An alias shows the fields of its type, so it has nothing to leave out if that type does.
+                is_left_out = is_subtype(child) if is_gone else is_hidden(f"{child.name}.{field.name}")
+                if is_left_out:
+                    names.add(field.name)
+        if names and (unlisted := names.difference(field.name for field in child.documented_fields)):
+            by_type[child.name] = frozenset(unlisted)
+    return by_type
 
 
 def strip_request_details(api: Api) -> Api:

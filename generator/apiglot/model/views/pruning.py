@@ -1,7 +1,7 @@
 """Remove the types, tags, servers and security schemes that the published operations do not need.
 
 This is the garbage collection after withholding.py has removed operations and fields. `before` is the model with
-those parts, and `after` the model without them. A part that nothing used in `before` stays.
+those parts, and `after` the model without them. A part that nothing used in `before` stays, except an internal tag.
 
 `withhold_access` then removes the servers and security schemes that are themselves marked `x-internal`.
 """
@@ -9,14 +9,13 @@ those parts, and `after` the model without them. A part that nothing used in `be
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Api, Credential, Definition, Operation, Source
-from apiglot.model.order import used_types
-from apiglot.model.types import iter_references
+from apiglot.model.api import Api, Body, Credential, Definition, Keywords, Operation, Response, Source
+from apiglot.model.types import Type, iter_references
 
 TypeGraph = dict[str, set[str]]
 """The types that each type uses directly, by full name."""
@@ -31,29 +30,57 @@ def build_type_graph(api: Api) -> TypeGraph:
     """Return the graph of a model's types."""
     entry_points = {resource.definitions[0].name for resource in api.resources}
     for operation in api.operations():
-        entry_points.update(operation.used_types())
+        entry_points.update(_iter_payload_types(operation))
     for parameter in api.parameters:
-        entry_points.update(iter_references(parameter.type))
+        entry_points.update(_iter_value_types(parameter.type, parameter))
 
     graph = {ROOT: entry_points}
     for page in api.pages():
         first_type = page.definitions[0].name
         for definition in page.definitions:
-            graph[definition.name] = _list_mentioned_types(definition)
+            graph[definition.name] = _collect_mentioned_types(definition)
             # The inline alternatives of a body share a page whose first type nothing refers to.
             if first_type.startswith(_INLINE_PAYLOAD_PREFIX):
                 graph[definition.name].add(first_type)
     return graph
 
 
-def _list_mentioned_types(definition: Definition) -> set[str]:
-    names = {*used_types(definition), *definition.bases}
-    for schema in (definition, *definition.documented_fields):
-        for rule in schema.other_rules:
-            names.update(RAW_REFERENCE.findall(rule.text))
-        if schema.discriminator:
-            names.update(subtype for _, subtype in schema.discriminator.mapping)
+def _collect_mentioned_types(definition: Definition) -> set[str]:
+    """Return the types that a type uses directly: in its fields, parents, raw rules and discriminators."""
+    names = {*definition.bases, *_iter_value_types(definition.type, definition)}
+    for field in definition.documented_fields:
+        names.update(_iter_value_types(field.type, field))
     return names
+
+
+def list_payloads(operation: Operation) -> list[Body | Response]:
+    """Return the responses of an operation, and then its body."""
+    payloads: list[Body | Response] = [*operation.responses]
+    if operation.body:
+        payloads.append(operation.body)
+    return payloads
+
+
+def _iter_payload_types(operation: Operation) -> Iterator[str]:
+    for payload in list_payloads(operation):
+        schemas = [(payload.type, payload.facts), *((media.type, media.facts) for media in payload.content)]
+        for type_, keywords in schemas:
+            if type_:
+                yield from _iter_value_types(type_, keywords)
+    for response in operation.responses:
+        for header in response.headers:
+            yield from _iter_value_types(header.type, header)
+
+
+def _iter_value_types(type_: Type, keywords: Keywords | None) -> Iterator[str]:
+    """Yield the types that a value refers to, also in its keywords and in those of its items."""
+    yield from iter_references(type_)
+    while keywords:
+        for rule in keywords.other_rules:
+            yield from RAW_REFERENCE.findall(rule.text)
+        if keywords.discriminator:
+            yield from (subtype for _, subtype in keywords.discriminator.mapping)
+        keywords = keywords.items
 
 
 def find_reachable(starts: Iterable[str], graph: TypeGraph) -> set[str]:
@@ -108,11 +135,15 @@ def list_unused_schemes(source: Source, before: Api, after: Api) -> list[str]:
     return [scheme.name for scheme in source.security_schemes if scheme.name in unused]
 
 
-def prune_source(source: Source, before: Api, after: Api, removed_requests: set[str]) -> Source:
-    """Remove the tags, servers and security schemes that only removed operations used."""
+def prune_source(source: Source, before: Api, after: Api, removed_requests: set[str], *, obeys_marks: bool) -> Source:
+    """Remove the tags, servers and security schemes that only removed operations used.
+
+    With `obeys_marks`, an internal tag also goes if it never had an operation.
+    """
     old_usage = _collect_usage(before, source)
     new_usage = _collect_usage(after, source)
-    unused_tags = old_usage.tags - new_usage.tags
+    internal_tags = {tag.name for tag in source.tags if tag.internal and obeys_marks}
+    unused_tags = (old_usage.tags | internal_tags) - new_usage.tags
     unused_urls = old_usage.server_urls - new_usage.server_urls
     unused_schemes = old_usage.schemes - new_usage.schemes
 

@@ -5,7 +5,8 @@ source follow the same decision; see `sources/prose/withholding.py`.
 
 Suppose that the type `Audit` has `x-internal`, which is called a mark below. Then these go too: a named list of Audits,
 a field of either type, the fields that other types inherit from `Audit`, and a type that only `Audit` used. A `oneOf`
-loses only that alternative.
+loses only that alternative. A file goes whole if the author withholds its first type. If that type only goes with other
+parts, the types that published parts need stay; see restoring.py.
 
 A part is *marked* if it has `x-internal` itself, *internal* if it is marked or goes with a marked part, *hidden* if
 `hide` names it, and *unpublished* if it is internal or hidden.
@@ -37,25 +38,23 @@ from apiglot.model.api import (
     Server,
     Tag,
 )
+from apiglot.model.inheritance import collect_field_names, list_ancestors
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Type, iter_references
 from apiglot.model.views.hidden_values import ValueFilter
-from apiglot.model.views.hiding import (
-    apply_hide_rules,
-    filter_changes,
-    include_inherited,
-    list_ancestors,
-    remove_fields,
-)
+from apiglot.model.views.hiding import apply_hide_rules, filter_changes, include_inherited, remove_fields
+from apiglot.model.views.narrowing import mark_narrowed_types
 from apiglot.model.views.pruning import (
     RAW_REFERENCE,
     ROOT,
     build_type_graph,
     find_orphans,
     find_reachable,
+    list_payloads,
     list_unused_schemes,
     prune_source,
     withhold_access,
 )
+from apiglot.model.views.restoring import restore_needed_types
 from apiglot.model.views.retargeting import rewrite_definitions
 from apiglot.record import Record
 
@@ -101,7 +100,8 @@ def withhold_internal(
 ) -> Withheld:
     """Return a model without the parts that are marked as internal.
 
-    `show` is the setting `show_internal`. With `used-types`, a part that `is_hidden` does not count as a use.
+    `show` is the setting `show_internal`. A part that `is_hidden` stays, but does not count as a use of a type that
+    would otherwise go: a marked one with `used-types`, or one in the file of a removed type.
     """
     if show is True or not has_internal_parts(api):
         return Withheld(api=api)
@@ -112,7 +112,8 @@ def withhold_internal(
         trial = withhold_hidden(without_internal, is_hidden).api
         reached = find_reachable([ROOT], build_type_graph(trial))
         api = _unmark_types(api, named_types & reached)
-    return _Withholder(api, is_hidden=lambda _: False, obeys_marks=True).withhold()
+    withholder = _Withholder(api, is_hidden=lambda _: False, obeys_marks=True)
+    return withholder.withhold(hide=lambda filtered: withhold_hidden(filtered, is_hidden).api)
 
 
 def _unmark_types(api: Api, names: set[str]) -> Api:
@@ -134,7 +135,8 @@ def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
     hides_types_or_fields = bool(shown.hidden)
     if hides_requests or (hides_types_or_fields and has_rest):
         # This pass needs the hidden types to filter the examples of operations, so they are removed after it.
-        withheld = _Withholder(api, is_hidden, obeys_marks=False, hidden_names=shown.hidden).withhold()
+        withholder = _Withholder(api, is_hidden, obeys_marks=False, hidden_names=shown.hidden)
+        withheld = withholder.withhold(hide=lambda filtered: apply_hide_rules(filtered, is_hidden).api)
         shown = apply_hide_rules(withheld.api, is_hidden)
     elif hides_types_or_fields:
         # Without REST operations, only the examples and defaults of the types are filtered.
@@ -145,7 +147,8 @@ def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
     types = {name for name in shown.hidden if name in definitions}
     types.update(withheld.types)
     fields = tuple(name for name in shown.hidden if name not in types)
-    return replace(withheld, api=shown.api, types=tuple(sorted(types)), fields=fields)
+    api = mark_narrowed_types(shown.api, definitions, set(fields)) if fields else shown.api
+    return replace(withheld, api=api, types=tuple(sorted(types)), fields=fields)
 
 
 def is_withheld_body(type_: Type | None, keywords: Keywords | None) -> bool:
@@ -187,19 +190,12 @@ def _find_incomplete_types(whole: Api, public: Api) -> set[str]:
 
 
 def _has_withheld_schema(operation: Operation) -> bool:
-    for payload in _list_payloads(operation):
+    for payload in list_payloads(operation):
         if is_withheld_body(payload.type, payload.facts):
             return True
         if any(is_withheld_body(media.type, media.facts) for media in payload.content):
             return True
     return False
-
-
-def _list_payloads(operation: Operation) -> list[Body | Response]:
-    payloads: list[Body | Response] = [*operation.responses]
-    if operation.body:
-        payloads.append(operation.body)
-    return payloads
 
 
 def iter_request_names(api: Api) -> Iterator[str]:
@@ -231,7 +227,7 @@ def iter_parts(api: Api) -> Iterator[Keywords | Operation | Body | Response | Ex
         yield operation
         for response in operation.responses:
             values += response.headers
-        for payload in _list_payloads(operation):
+        for payload in list_payloads(operation):
             yield payload
             yield from payload.examples
             values += (payload.facts, *(media.facts for media in payload.content))
@@ -281,17 +277,18 @@ class _Withholder:
         self._unpublished_names = self._internal_names.union(hidden_names)
         self._value_filter = ValueFilter(self._definitions, self._unpublished_names, obeys_marks=obeys_marks)
 
-    def withhold(self) -> Withheld:
+    def withhold(self, hide: Callable[[Api], Api]) -> Withheld:
+        """Return the result of the pass. `hide` gives what would be left of a model after the `hide` setting."""
         original = self._api
         removed_requests = self._find_unpublished_requests()
         # This also records the removed parameters and the changed examples, which the result lists.
-        api = self._filter_model(removed_requests)
+        api = self._remove_unused_types(self._filter_model(removed_requests), hide)
+        api = mark_narrowed_types(api, self._definitions, self._internal_names)
 
-        api = rewrite_definitions(api, removed=find_orphans(original, api), rewrite=lambda definition: definition)
         sources = []
         removed_schemes: list[str] = []
         for source in api.sources:
-            sources.append(prune_source(source, original, api, removed_requests))
+            sources.append(prune_source(source, original, api, removed_requests, obeys_marks=self._obeys_marks))
             removed_schemes += list_unused_schemes(source, original, api)
         api = replace(api, sources=tuple(sources))
         if self._obeys_marks:
@@ -301,7 +298,8 @@ class _Withholder:
         removed_types = self._definitions.keys() - kept_types
         removed_fields: list[str] = []
         for owner in kept_types:
-            removed_fields += (f"{owner}.{name}" for name in self._internal_fields[owner])
+            listed = (field.name for field in self._definitions[owner].documented_fields)
+            removed_fields += (f"{owner}.{name}" for name in self._internal_fields[owner].intersection(listed))
         return Withheld(
             api=self._filter_releases(api, self._internal_names | removed_types, removed_requests),
             operations=tuple(sorted(removed_requests)),
@@ -311,6 +309,13 @@ class _Withholder:
             schemes=tuple(removed_schemes),
             values=self._value_filter.changes,
         )
+
+    def _remove_unused_types(self, filtered: Api, hide: Callable[[Api], Api]) -> Api:
+        """Remove the types that only removed parts used, and the internal ones that `_filter_model` has left."""
+        api = rewrite_definitions(filtered, removed=self._internal_types, rewrite=lambda definition: definition)
+        orphans = find_orphans(self._api, api)
+        api = rewrite_definitions(api, removed=orphans, rewrite=lambda definition: definition)
+        return restore_needed_types(api, filtered, orphans | self._internal_types, hide)
 
     def _find_unpublished_requests(self) -> set[str]:
         requests = {
@@ -354,11 +359,17 @@ class _Withholder:
         return False
 
     def _find_internal_fields(self, definition: Definition) -> frozenset[str]:
-        """Return the fields that are marked, have an internal type, or are inherited from one."""
-        names = {field.name for field in definition.documented_fields if self._is_internal_value(field.type, field)}
+        """Return the listed or inherited fields that are marked, have an internal type, or come from one."""
+        nearest = {field.name: field for field in definition.documented_fields}
+        names = {name for name, field in nearest.items() if self._is_internal_value(field.type, field)}
         for ancestor in list_ancestors(definition, self._definitions):
             if ancestor.name in self._internal_types:
                 names.update(field.name for field in ancestor.fields)
+            for field in ancestor.documented_fields:
+                # A subtype can replace the internal type of a field with a public one, but cannot remove its mark.
+                has_same_type = nearest.setdefault(field.name, field).type == field.type
+                if self._is_marked(field) or (has_same_type and self._is_internal_value(field.type, field)):
+                    names.add(field.name)
         return frozenset(names)
 
     def _filter_model(self, removed_requests: set[str]) -> Api:
@@ -373,7 +384,9 @@ class _Withholder:
         api = replace(
             api, resources=tuple(resources), standalone_operations=filter_operations(api.standalone_operations)
         )
-        api = rewrite_definitions(api, removed=self._internal_types, rewrite=self._filter_definition)
+        # An unmarked first type, such as a list of an internal type, stays for now: its file may have needed types.
+        unmarked = {page.definitions[0].name for page in api.common if not self._is_marked(page.definitions[0])}
+        api = rewrite_definitions(api, removed=self._internal_types - unmarked, rewrite=self._filter_definition)
         used_keys = {key for operation in api.operations() for key in operation.parameters}
         parameters = [self._filter_value(parameter) for parameter in api.parameters if parameter.key in used_keys]
         return replace(api, parameters=tuple(parameters))
@@ -419,8 +432,8 @@ class _Withholder:
         )
 
     def _find_unpublished_fields(self, owner: str) -> set[str]:
-        fields = self._definitions[owner].documented_fields
-        names = {field.name for field in fields if f"{owner}.{field.name}" in self._unpublished_names}
+        fields = collect_field_names(self._definitions[owner], self._definitions)
+        names = {name for name in fields if f"{owner}.{name}" in self._unpublished_names}
         return names | self._internal_fields[owner]
 
     def _reveals(self, rule: Json, fields: set[str]) -> bool:

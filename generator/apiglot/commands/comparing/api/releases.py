@@ -17,6 +17,7 @@ from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.merging import set_since
+from apiglot.model.views.narrowing import unmark_narrowed_types
 from apiglot.model.views.syntax import list_rest_sources
 from apiglot.model.views.withholding import ShowInternal, withhold_internal
 from apiglot.text.commonmark.repairs import remove_comments
@@ -38,7 +39,7 @@ def record_report(api: Api, report: Report, name: str, base: str, *, show_intern
         # Readers need to know about an acknowledged change as much as about any other.
         return record_release(api, report.all_changes, name, base)
     withhold = partial(withhold_internal, show=show_internal)
-    public = find_changes(withhold(sides.base).api, withhold(sides.revision).api)
+    public = find_changes(*(unmark_narrowed_types(withhold(side).api) for side in (sides.base, sides.revision)))
     recorded = record_release(api, sorted(apply_policy(public, sides.policy), key=change_order), name, base)
     # A part that has just become `x-internal` would appear as removed, so withhold it from the new release too.
     newest = withhold(replace(sides.revision, releases=recorded.releases[:1])).api.releases

@@ -16,8 +16,10 @@ from typing import Any
 from apiglot.document.rest.bodies.raw_parts import RawPart, read_positions, read_rule
 from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import Definition, Field, Keywords
+from apiglot.model.inheritance import get_withheld_fields
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Ref, Scalar, Type
+from apiglot.model.views.narrowing import narrow_parent
 
 FILE = Scalar("string", "binary")
 
@@ -194,8 +196,10 @@ class ShapeFinder:
 
             if isinstance(type_, Ref) and type_.name in self._definitions:
                 definition = self._definitions[type_.name]
-                is_applied = any(definition is layer for layer in shape.layers)
+                is_applied = any(definition.name == owner.name for owner in shape.definitions)
                 if not is_applied:
+                    withheld = frozenset[str]().union(*map(get_withheld_fields, shape.definitions))
+                    definition = narrow_parent(definition, withheld)
                     shape = replace(shape, layers=(*shape.layers, definition))
                     bases = map(Ref, definition.bases)
                     pending = (definition.type, *bases, *_list_raw_types(definition), *pending)
