@@ -96,6 +96,9 @@ lowest: build/lowest/.ready ## install the lowest allowed dependencies, for the 
 .PHONY: materialx
 materialx: build/materialx/.ready ## install MaterialX and three MkDocs plugins, for the tests that are marked `materialx`
 
+.PHONY: python-client
+python-client: build/python-client/.ready ## install openapi-python-client, for the tests that are marked `consumers`
+
 fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI
 	@APIGLOT_FUZZ=$(ROUNDS) $(BIN)/python -m pytest tests/security $(ARGS)
 
@@ -200,6 +203,12 @@ build/materialx/.ready: Makefile pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)
 	@echo mkdocs-material > $(@D)/excludes.txt
 	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --excludes $(@D)/excludes.txt --editable . $(MATERIALX) $(MATERIALX_PINS)
+	@touch $@
+
+# The tests also run the generated clients here, because this environment has the libraries that they import.
+build/python-client/.ready: Makefile $(TOOLS)/.ready
+	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)
+	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) openapi-python-client==0.29.1
 	@touch $@
 
 # Leave out borgbackup: Weblate uses it only for backups, and it needs C headers to build.

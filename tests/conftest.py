@@ -21,6 +21,7 @@ from tests.shared_folders import Once, common_folder, once_in
 ROOT = Path(__file__).parent.parent
 NEVER_SKIPPED_IN_CI = (
     "browser",
+    "consumers",
     "editor",
     "gettext",
     "lowest",

@@ -18,6 +18,8 @@ TYPES = {
     "definitions/lid.yaml": "definitions: [{name: Lid, fields: [{name: id, type: string, required: true}]}]",
     "definitions/labels.yaml": "definitions: [{name: Labels, type: '[]string'}]",
 }
+LID = {"$ref": "#/components/schemas/Lid"}
+SIZE = "fields: [{name: size, type: integer}]"
 
 
 def write(operations="{method: GET, path: /boxes}", top=SHARED, hidden=(), **files):
@@ -49,6 +51,9 @@ def accepts(data, box):
         ("type: Lid, nullable: true", None, {}),
         ("type: 'oneOf(Lid, string)', nullable: true", None, 1),
         ("type: integer, minimum: 0, exclusive_minimum: true", 1, 0),
+        ("type: integer, maximum: 5, exclusive_maximum: true", 4, 5),
+        ("type: integer, minimum: 0, exclusive_minimum: true, maximum: 5", 5, 6),
+        ("type: '[]oneOf(integer, number)', items: {any_of: true}", [1], ["a"]),
         ("type: '[]string', enum: [a, b]", ["a"], ["c"]),
         ("type: '[]string', enum: [{value: a, description: The first.}]", ["a"], ["c"]),
         ("type: '[]string', enum: [a], items: {enum: [a, b]}", ["a"], ["b"]),
@@ -86,8 +91,42 @@ def test_each_keyword_of_the_model_has_a_place_in_the_writer():
 def test_a_type_extends_its_parent_and_repeats_none_of_its_fields():
     data, _ = write_box("type: Lid, fields: [{name: id, type: string, required: true}, {name: size, type: integer}]")
 
-    assert ["size"] == list(data["components"]["schemas"]["Box"]["properties"])
+    own_part = {"type": "object", "properties": {"size": {"type": "integer"}}}
+    assert {"type": "object", "allOf": [LID, own_part]} == data["components"]["schemas"]["Box"]
     assert (True, False) == (accepts(data, {"id": "a", "size": 1}), accepts(data, {"size": 1}))
+
+
+def test_required_sets_are_inside_all_of():
+    data, _ = write_box(f"{SIZE}, required_sets: [{{rule: at-least-one, members: [[size], [id]]}}]")
+
+    box = data["components"]["schemas"]["Box"]
+    assert {"type", "properties", "allOf"} == box.keys()
+    assert [{"anyOf": [{"required": ["size"]}, {"required": ["id"]}]}] == box["allOf"]
+
+
+@pytest.mark.parametrize(
+    ("keys", "valid", "invalid"),
+    [
+        ("type: Lid, nullable: true", None, {"size": 1}),
+        ("type: Lid, nullable: true", {"id": "a"}, {"id": "a", "size": "big"}),
+        ("nullable: true, required_sets: [{rule: exactly-one, members: [[size], [id]]}]", None, {}),
+        ("type: Lid, other_rules: [{additionalProperties: false}]", {"id": "a", "size": 1}, {"id": "a", "more": 1}),
+    ],
+)
+def test_a_type_with_all_of_accepts_what_the_model_accepts(keys, valid, invalid):
+    data, _ = write_box(f"{SIZE}, {keys}")
+
+    assert (True, False) == (accepts(data, valid), accepts(data, invalid))
+
+
+def test_an_operation_has_its_scopes_and_says_if_it_needs_no_credentials():
+    flow = "{name: clientCredentials, token_url: 'https://a.example', scopes: [{name: read}, {name: write}]}"
+    top = f"{SHARED}security_schemes: [{{name: login, type: oauth2, flows: [{flow}]}}]"
+    securities = {"/scoped": "[{login: [read]}]", "/open": "[]", "/omitted": "[undefined]"}
+    data, _ = write(", ".join(f"{{method: GET, path: {path}, security: {to}}}" for path, to in securities.items()), top)
+
+    written = {path: item["get"].get("security") for path, item in data["paths"].items()}
+    assert {"/scoped": [{"login": ["read"]}], "/open": [], "/omitted": None} == written
 
 
 def test_a_hidden_type_allows_anything_and_is_not_named():
@@ -149,8 +188,8 @@ def test_a_webhook_gets_neither_the_servers_nor_the_credentials_of_the_api():
 
     call = data["paths"]["/boxes"]["get"]
     assert ([{"url": "https://a.example"}], [{"key": []}]) == (data["servers"], call["security"])
-    assert {"sent": {"post": {"tags": ["Boxes"]}}} == data["webhooks"]
-    assert {"done": {"{$request.query.url}": {"post": {"tags": ["Boxes"]}}}} == call["callbacks"]
+    assert {"sent": {"post": {"tags": ["Boxes"], "security": []}}} == data["webhooks"]
+    assert {"done": {"{$request.query.url}": {"post": {"tags": ["Boxes"], "security": []}}}} == call["callbacks"]
     assert "security" not in data
 
 

@@ -128,7 +128,9 @@ class OperationWriter:
             operationId=self._claim_id(operation),
             deprecated=operation.deprecated,
             servers=has_own_servers and self._write_servers(operation.servers, operation.server_defaults),
-            security=self._write_security(operation),
+        )
+        written |= self._write_security(operation)
+        written |= drop_empty(
             parameters=self._refer_to_parameters(operation),
             requestBody=operation.body and self._payloads.write_body(operation.body, operation),
             responses=self._payloads.write_responses(operation),
@@ -148,14 +150,17 @@ class OperationWriter:
         self._ids.add(operation.id)
         return operation.id
 
-    def _write_security(self, operation: Operation) -> list[JsonObject]:
+    def _write_security(self, operation: Operation) -> JsonObject:
+        """An empty list says that no credentials are needed, so an operation whose schemes were omitted gets no key."""
+        if not operation.security:
+            return {"security": []}
         alternatives = []
         for credentials in operation.security:
             if all(credential.scheme in self._schemes for credential in credentials):
                 alternatives.append({self._schemes[each.scheme]: list(each.scopes) for each in credentials})
             else:
                 self._limitations.add("omits a `security` entry whose scheme it lacks", operation.request)
-        return alternatives
+        return drop_empty(security=alternatives)
 
     def _refer_to_parameters(self, operation: Operation) -> list[JsonObject]:
         # The `path` of a webhook is its name.

@@ -2,6 +2,10 @@
 
 The field `{name: tags, type: '[]string', nullable: true, max_items: 5}` becomes
 `{"type": ["array", "null"], "items": {"type": "string"}, "maxItems": 5}`. Every definition becomes a component.
+
+A subtype becomes `allOf: [{$ref: Parent}, {its own fields}]`. Fields beside that `allOf` would mean the same, but
+openapi-python-client then takes the type for its parent. It also drops the fields beside a `oneOf` or an `anyOf`, so
+`required_sets` go inside `allOf` too.
 """
 
 from __future__ import annotations
@@ -15,6 +19,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.model.api import Definition, Field, Keywords, Link, RequiredSet, Validation, Xml
+from apiglot.model.inheritance import collect_field_names, get_withheld_fields
 from apiglot.model.resolution import ResolvedType
 from apiglot.model.types import (
     AnyType,
@@ -31,6 +36,7 @@ from apiglot.model.types import (
     unquote_scalar,
 )
 from apiglot.model.views.idioms import move_enum_to_items
+from apiglot.model.views.narrowing import narrow_parent
 from apiglot.schema.conversion import Converter
 from apiglot.schema.validation import ExampleBudget
 from apiglot.writers.openapi.output import JsonObject, Limitations, drop_empty, name_components
@@ -59,6 +65,8 @@ PLAIN_KEYWORDS = {
     "embedded_resource": "x-kubernetes-embedded-resource",
 }
 """The keyword for each attribute whose value needs no conversion."""
+_BESIDE_PROPERTIES = frozenset({"additionalProperties", "patternProperties"})
+_NOT_INHERITED = ("title", "description", "discriminator", "example", "examples")
 _CORRECTED_FLAGS = ("required", "read_only", "deprecated")
 _BADGES_WITHOUT_KEYWORD = ("immutable", "stage", "feature_gate")
 
@@ -76,6 +84,7 @@ class SchemaWriter:
         self._budget = ExampleBudget()
         self._used: set[str] = set()
         self._waiting: list[str] = []
+        self._copying: set[str] = set()
 
     def refer(self, name: str) -> JsonObject:
         """Return the schema that stands for a type, and add the type to the components."""
@@ -106,16 +115,26 @@ class SchemaWriter:
         keywords = move_enum_to_items(type_, apply_badges(keywords or _NO_KEYWORDS))
         schema = drop_empty(title=keywords.title, description=keywords.description)
         schema |= self._write_type(type_, keywords, place)
-        parts = []
-        if isinstance(keywords, Definition):
-            parts += self._write_object(keywords, schema)
+        parents = _list_extended_types(keywords) if isinstance(keywords, Definition) else []
+        if parents and isinstance(type_, Ref):
+            schema.pop("$ref", None)
+            schema["type"] = "object"
+        parts = [part for name in parents for part in self._write_parent(name, get_withheld_fields(keywords))]
+        fields = self._write_object(keywords, parents) if isinstance(keywords, Definition) else {}
+        own_part = schema
+        if parts and fields:
+            own_part = {"type": "object"}
+            parts.append(own_part)
+        own_part |= fields
         schema |= self._write_limits(keywords, place)
+        parts += filter(None, map(_write_required_set, keywords.required_sets))
 
-        rules = [self._write_enum(keywords, place), *map(_write_required_set, keywords.required_sets)]
         # The import splits a schema into one rule per keyword, but `minContains` depends on `contains`.
-        for rule in (*rules, *self._iter_raw_rules(keywords, place)):
-            if schema.keys().isdisjoint(rule) and "allOf" not in rule:
-                schema |= rule
+        for rule in (self._write_enum(keywords, place), *self._iter_raw_rules(keywords, place)):
+            # `additionalProperties` sees only the properties beside it.
+            target = schema if _BESIDE_PROPERTIES.isdisjoint(rule) else own_part
+            if target.keys().isdisjoint(rule) and "allOf" not in rule:
+                target |= rule
             else:
                 parts += rule["allOf"] if rule.keys() == {"allOf"} else [rule]
         if parts:
@@ -168,16 +187,23 @@ class SchemaWriter:
         self._limitations.add("omits `items` beside a type that is no plain list or map", place)
         return {}
 
-    def _write_object(self, definition: Definition, schema: JsonObject) -> list[JsonObject]:
-        """Add the fields of a definition to its schema, and return the references to its parents."""
-        parents = [name for name in definition.bases if not _is_further_choice(name, definition)]
-        extends_type = isinstance(definition.type, Ref) and bool(definition.documented_fields or parents)
-        if extends_type:
-            assert isinstance(definition.type, Ref)
-            parents.insert(0, definition.type.name)
-            schema.pop("$ref", None)
-            schema["type"] = "object"
+    def _write_parent(self, name: str, withheld: frozenset[str]) -> list[JsonObject]:
+        """Return the entries of `allOf` for a parent: a reference, or a copy without the fields that are withheld."""
+        reference = self.refer(name)
+        if not reference:
+            return []
+        parent = self._definitions[name]
+        # Types that extend each other would be copied for ever.
+        if name in self._copying or withheld.isdisjoint(collect_field_names(parent, self._definitions)):
+            return [reference]
+        narrowed = narrow_parent(parent, withheld)
+        self._copying.add(name)
+        copy = self.write(narrowed.type, narrowed, name)
+        self._copying.remove(name)
+        return [{keyword: value for keyword, value in copy.items() if keyword not in _NOT_INHERITED}]
 
+    def _write_object(self, definition: Definition, parents: Iterable[str]) -> JsonObject:
+        """Return the keywords for the fields that a definition adds to those of its parents."""
         inherited: set[Field] = set()
         # `additionalProperties` does not see the properties of a parent.
         is_closed = any(rule.text.startswith('{"additionalProperties":') for rule in definition.other_rules)
@@ -186,12 +212,11 @@ class SchemaWriter:
                 inherited.update(self._definitions[name].documented_fields)
         fields = [apply_badges(field) for field in definition.fields if field not in inherited]
         patterns = [field for field in definition.pattern_fields if field not in inherited]
-        schema |= drop_empty(
+        return drop_empty(
             required=[field.name for field in fields if field.required],
             properties=self._write_fields(fields, definition),
             patternProperties=self._write_fields(patterns, definition),
         )
-        return [reference for reference in map(self.refer, parents) if reference]
 
     def _write_fields(self, fields: Iterable[Field], owner: Definition) -> JsonObject:
         return {field.name: self.write(field.type, field, f"{owner.name}.{field.name}") for field in fields}
@@ -324,6 +349,13 @@ def _write_plain_type(type_: Type) -> JsonObject:
         case Object():
             return {"type": "object"}
     return {}
+
+
+def _list_extended_types(definition: Definition) -> list[str]:
+    """Return the parents that belong in the `allOf` of a type. An alias has none, because it is a plain reference."""
+    parents = [name for name in definition.bases if not _is_further_choice(name, definition)]
+    differs_from_type = definition.documented_fields or parents or get_withheld_fields(definition)
+    return [definition.type.name, *parents] if isinstance(definition.type, Ref) and differs_from_type else parents
 
 
 def _is_further_choice(base: str, definition: Definition) -> bool:
