@@ -1,0 +1,188 @@
+"""A hand-written subtype lists only its own fields, and what it or its parent withholds stays withheld."""
+
+import json
+import re
+
+import polib
+import pytest
+from jsonschema import Draft202012Validator
+
+from tests.model.short_forms.lamp import PAGE
+from tests.rest.seeds import Seeds, post
+from tests.security.hostile import done, run
+from tests.small_sources import write
+
+pytestmark = pytest.mark.slow
+
+SPECIES = "{name: species, type: string, required: true, description: The Latin name.}"
+PRICE = "{name: price, type: number, required: true}"
+WIDTH = "{name: width, type: integer, required: true}"
+SEED = f"{{name: Seed, fields: [{SPECIES}, {PRICE}]}}"
+BULB = f"{{name: Bulb, type: Seed, fields: [{WIDTH}]}}"
+TULIP = "{name: Tulip, type: Bulb, fields: [{name: colour, type: string}]}"
+SOW = post("sow", "Tulip")
+
+
+def list_fields(page, anchor):
+    return re.findall(rf"\{{#{anchor}-(\w+)[ }}]", page)
+
+
+def list_sent_fields(seeds):
+    """Return the fields that the operation lists, and those that its sample sends."""
+    page = seeds.read("operations/seeds")
+    (sample,) = re.findall(r"(?s)--data-raw '(.*?)'", page)
+    return list_fields(page, "post-sow-body-fields"), list(json.loads(sample))
+
+
+def accepts(seeds, name, value):
+    return Draft202012Validator(seeds.document | {"$ref": f"#/components/schemas/{name}"}).is_valid(value)
+
+
+@pytest.mark.parametrize("parent", ["type: Seed", "bases: [Seed]"])
+def test_the_page_and_the_operation_show_the_inherited_fields(tmp_path, parent):
+    seeds = Seeds(tmp_path, SOW, [SEED, BULB.replace("type: Seed", parent), TULIP])
+
+    fields = ["species", "price", "width", "colour"]
+    assert fields == list_fields(seeds.read("definitions/seed"), "Tulip") == list_sent_fields(seeds)[0]
+    assert ["`type: Seed`"] * parent.startswith("bases") == re.findall("`type: .*`", "".join(seeds.list_warnings()))
+
+
+def test_a_second_parent_goes_under_bases(tmp_path):
+    tulip = "{name: Tulip, type: Seed, bases: [Flower]}"
+    seeds = Seeds(tmp_path, SOW, [SEED, "{name: Flower, fields: [{name: scent, type: string}]}", tulip])
+
+    assert ["species", "price", "scent"] == list_sent_fields(seeds)[0]
+    assert [] == seeds.list_warnings()
+
+
+def test_inherited_fields_follow_the_translation_of_the_parent_and_add_no_message(tmp_path):
+    settings = "message_contexts: [{path: Seed/species, context: botany}]"
+    seeds = Seeds(tmp_path, SOW, [SEED, BULB, TULIP], settings=settings)
+    catalog = polib.pofile(tmp_path / "locales/uk/LC_MESSAGES/common.po", wrapwidth=0)
+    (entry,) = (entry for entry in catalog if entry.msgid == "The Latin name.")
+    entry.msgstr = "Латинська назва."
+    catalog.save()
+    done("sync", "--project", tmp_path)
+
+    assert 3 == seeds.read("definitions/seed", "uk").count("Латинська назва.")
+    assert "Латинська назва." in seeds.read("operations/seeds", "uk")
+    assert not re.search("Bulb|Tulip", (tmp_path / "locales/common.pot").read_text(encoding="utf-8"))
+
+
+def test_a_refined_field_keeps_what_it_does_not_state(tmp_path):
+    bulb = "{name: Bulb, type: Seed, fields: [{name: species, type: string, max_length: 37}]}"
+    seeds = Seeds(tmp_path, SOW, [SEED, bulb, TULIP])
+
+    assert all(text in seeds.read("operations/seeds") for text in ("The Latin name.", "37"))
+    assert [] == seeds.list_warnings()
+
+
+def test_a_type_of_copies_is_shown_as_it_was_written(tmp_path):
+    tulip = f"{{name: Tulip, bases: [Seed], fields: [{WIDTH}, {PRICE}, {{name: species, type: string}}]}}"
+    seeds = Seeds(tmp_path, SOW, [SEED, tulip])
+
+    assert ["width", "price", "species"] == list_fields(seeds.read("definitions/seed"), "Tulip")
+    assert "The Latin name." not in seeds.read("operations/seeds")
+    assert [] == seeds.list_warnings()
+
+
+def test_the_wrong_example_of_an_inherited_field_is_reported_once(tmp_path):
+    seeds = Seeds(tmp_path, SOW, [SEED.replace("type: number", "type: number, example: high"), BULB, TULIP])
+
+    assert ["Seed.price"] == re.findall(r"(\S+): the example", seeds.output)
+
+
+@pytest.mark.parametrize("parent", ["type: Seed", "bases: [Seed]"])
+def test_a_copy_of_an_internal_field_is_internal(tmp_path, parent):
+    seed = SEED.replace("type: number", "type: number, internal: true")
+    rule = "required_sets: [{rule: at-least-one, members: [[price], [colour]]}]"
+    bulb = f"{{name: Bulb, {parent}, fields: [{SPECIES}, {PRICE}]}}"
+    unrelated = "{name: Pot, fields: [{name: price, type: number}]}"
+    seeds = Seeds(tmp_path, SOW, [seed, bulb, TULIP.replace("fields:", f"{rule}, fields:"), unrelated])
+
+    schemas = seeds.document["components"]["schemas"]
+    assert ["Pot"] == [name for name, schema in schemas.items() if "price" in str(schema)]
+    assert "price" not in seeds.read("definitions/seed").partition("## Pot")[0] + seeds.read("operations/seeds")
+
+
+def test_a_subtype_can_replace_an_internal_type_with_a_public_one(tmp_path):
+    types = [
+        "{name: Seed, fields: [{name: origin, type: Secret}]}",
+        "{name: Tulip, type: Seed, fields: [{name: origin, type: string, required: true}]}",
+        "{name: Secret, type: string, internal: true}",
+    ]
+
+    assert (["origin"], ["origin"]) == list_sent_fields(Seeds(tmp_path, SOW, types))
+
+
+@pytest.mark.parametrize(
+    ("copy", "settings"),
+    [(f"{PRICE[:-1]}, internal: true}}, ", ""), (f"{PRICE}, ", "hide: [Bulb.price]"), ("", "hide: [Bulb.price]")],
+    ids=["internal", "hidden copy", "hidden"],
+)
+def test_a_field_that_a_subtype_withholds_does_not_return_from_its_parent(tmp_path, copy, settings):
+    seed = SEED.replace("fields:", "example: {species: a, price: 1}, fields:")
+    seeds = Seeds(tmp_path, SOW, [seed, BULB.replace(WIDTH, copy + WIDTH), TULIP], settings=settings)
+
+    page = seeds.read("definitions/seed")
+    assert [True, False, False] == ["price" in list_fields(page, name) for name in ("Seed", "Bulb", "Tulip")]
+    assert (["species", "width", "colour"], ["species", "width"]) == list_sent_fields(seeds)
+    assert "price" not in seeds.read("operations/seeds") + str(seeds.document["components"]["schemas"]["Bulb"])
+    assert accepts(seeds, "Tulip", {"species": "a", "width": 1})
+    assert not accepts(seeds, "Tulip", {"width": 1})
+    assert not accepts(seeds, "Seed", {"species": "a"})
+    assert "Bulb.price" not in run("check", "--project", tmp_path, "--verbose").output  # The rule matches a field.
+
+
+def test_a_subtype_that_withholds_every_field_shows_none(tmp_path):
+    seeds = Seeds(tmp_path, SOW, [SEED, "{name: Tulip, type: Seed}"], settings="hide: [Tulip.*]")
+
+    assert ([], []) == list_sent_fields(seeds)
+    assert {"type": "object"} == seeds.document["components"]["schemas"]["Tulip"]
+
+
+def test_a_subtype_without_public_fields_of_its_own_shows_the_inherited_ones(tmp_path):
+    seeds = Seeds(tmp_path, SOW, [SEED, BULB, TULIP], settings="hide: [Tulip.colour]")
+
+    assert ["species", "price", "width"] == list_fields(seeds.read("definitions/seed"), "Tulip")
+
+
+def test_an_imported_child_withholds_its_copy_in_operations_and_releases(tmp_path):
+    def import_document(**price):
+        own = {"properties": {"width": {"type": "integer"}, "price": {"type": "number", **price}}}
+        schemas = {
+            "Seed": {"type": "object", "required": ["price"], "properties": {"price": {"type": "number"}}},
+            "Bulb": {"allOf": [{"$ref": "#/components/schemas/Seed"}, own]},
+        }
+        body = {"content": {"application/json": {"schema": {"$ref": "#/components/schemas/Bulb"}}}}
+        paths = {"/sow": {"post": {"tags": ["Seeds"], "requestBody": body, "responses": {}}}}
+        return json.dumps({"openapi": "3.0.3", "info": {}, "paths": paths, "components": {"schemas": schemas}})
+
+    write(tmp_path, {"old.json": import_document(), "new.json": import_document(**{"x-internal": True})})
+    for name in ("old", "new"):
+        done("init", tmp_path / name, tmp_path / f"{name}.json", "--locales", "en")
+    done("diff", tmp_path / "old", "--project", tmp_path / "new", "--api-only", "--record", "2")
+    done("sync", "--project", tmp_path / "new")
+
+    page = (tmp_path / "new/docs/en/reference/operations/seeds.md").read_text(encoding="utf-8")
+    assert ("width" in page, "price" in page) == (True, False)
+
+
+def test_the_schemas_and_examples_of_a_kind_have_its_inherited_fields(tmp_path):
+    kind = """\
+{group: light.example.com, version: v1, kind: Lamp, plural: lamps, scope: Cluster, operations: none,
+ example: '{apiVersion: light.example.com/v1, kind: Lamp, metadata: {name: desk}, spec: {volts: 5, fuse: 2}}',
+ definitions: [{name: Lamp, fields: [{name: spec, type: LampSpec}]},
+  {name: LampSpec, type: Device, fields: [{name: watts, type: integer}]},
+  {name: Device, fields: [{name: volts, type: integer, description: The supply.},
+   {name: fuse, type: integer, default: 1337}]}]}
+"""
+    seeds = Seeds(tmp_path, SOW, [SEED, BULB, TULIP], settings="hide: ['*.Device.fuse']", files={f"model/{PAGE}": kind})
+    done("schemas", tmp_path / "schemas", "--project", tmp_path)
+
+    text = (tmp_path / "schemas/en/light.example.com/lamp_v1.json").read_text(encoding="utf-8")
+    fields = json.loads(text)["definitions"]["com.example.light.v1.LampSpec"]["properties"]
+    assert ({"volts", "fuse", "watts"}, False) == (fields.keys(), "1337" in text)
+    assert "The supply." in fields["volts"]["description"]
+    assert ("volts: 5" in seeds.published, "fuse" in seeds.published) == (True, False)
+    assert [] == seeds.list_warnings()
