@@ -134,6 +134,15 @@ def test_a_field_that_a_subtype_withholds_does_not_return_from_its_parent(tmp_pa
     assert "Bulb.price" not in run("check", "--project", tmp_path, "--verbose").output  # The rule matches a field.
 
 
+def test_a_subtype_that_a_discriminator_selects_has_a_sample_without_its_withheld_field(tmp_path):
+    seed = SEED.replace("fields:", "discriminator: {field: species}, fields:")
+    types = [seed, BULB, "{name: Tuber, type: Seed, fields: [{name: eyes, type: integer}]}"]
+    page = Seeds(tmp_path, post("sow", "Seed"), types, settings="hide: [Bulb.price]").read("operations/seeds")
+
+    assert '{"species": "Bulb", "width": 0}' in page
+    assert '{"species": "Tuber", "price": 0}' in page
+
+
 def test_a_subtype_that_withholds_every_field_shows_none(tmp_path):
     seeds = Seeds(tmp_path, SOW, [SEED, "{name: Tulip, type: Seed}"], settings="hide: [Tulip.*]")
 

@@ -14,7 +14,7 @@ from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
 from apiglot.model.api import Definition, Discriminator, Field, Keywords, RequiredSet
-from apiglot.model.inheritance import get_withheld_fields
+from apiglot.model.inheritance import NarrowedType, get_withheld_fields, list_ancestors
 from apiglot.model.resolution import ResolvedType
 from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.schema.raw_keywords import UNCHECKED, JsonSchema, rewrite_raw_schema
@@ -90,6 +90,8 @@ class Subschema:
         They are read-only in a request, write-only in a response, or withheld by a subtype.
         """
         exempt = self._inherited_exempt | get_withheld_fields(self._keywords)
+        if self._keywords.discriminator and isinstance(self._keywords, Definition):
+            exempt |= self._converter.collect_withheld_in_subtypes(self._keywords.name)
         if self._converter.side is None or not isinstance(self._keywords, Definition):
             return exempt
         fields = ResolvedType(self._type, self._keywords, self._converter.definitions).fields
@@ -198,6 +200,18 @@ class Converter:
         if key not in self._subschemas:
             self._subschemas[key] = Subschema(self, type_, keywords, exempt)
         return self._subschemas[key]
+
+    def collect_withheld_in_subtypes(self, parent: str) -> frozenset[str]:
+        """Return the fields that any subtype of a type withholds. A discriminator may select that subtype."""
+        names: frozenset[str] = frozenset()
+        for child in self._narrowed_types:
+            if any(ancestor.name == parent for ancestor in list_ancestors(child, self.definitions)):
+                names |= child.withheld_fields
+        return names
+
+    @cached_property
+    def _narrowed_types(self) -> list[NarrowedType]:
+        return [definition for definition in self.definitions.values() if isinstance(definition, NarrowedType)]
 
     def is_absent(self, field: Field) -> bool:
         """Return whether this side omits a field: a read-only one in a request, or a write-only one in a response."""

@@ -20,6 +20,15 @@ CLIENT_PROGRAMS = ROOT / "build/python-client/bin"
 REDOCLY = ROOT / "build/redocly/node_modules/.bin/redocly"
 INDEX = {"uid": "seeds", "createdAt": "2031-06-01T00:00:00Z", "updatedAt": "2031-06-02T00:00:00Z"}
 PAGE = {"offset": 0, "limit": 20, "total": 1, "results": [INDEX]}
+RARE_FORMS = """\
+definitions:
+- {name: Alias, type: Index, fields: [{name: target, type: string}]}
+- {name: Backup, type: Index, nullable: true, fields: [{name: target, type: string}]}
+- name: Choice
+  required_sets: [{rule: at-least-one, members: [[uid], [target]]}]
+  fields: [{name: uid, type: string}, {name: target, type: string}]
+"""
+"""A subtype that withholds an inherited field, a nullable one, and a type with required sets."""
 PROGRAM = """\
 import pkgutil, sys
 import search
@@ -31,6 +40,8 @@ from search.api.indexes import list_indexes
 page = list_indexes.sync(client=search.AuthenticatedClient(sys.argv[1], token="key", httpx_args={"trust_env": False}))
 (index,) = page.results
 print(type(page).__name__, page.total, type(index).__name__, index.uid, index.updated_at.day)
+for model in (search.models.Alias, search.models.BackupType0, search.models.Choice):
+    print(*sorted({"uid", "primary_key", "target"}.intersection(model.__annotations__)))
 """
 
 
@@ -51,8 +62,11 @@ def url():
 
 @pytest.fixture
 def document(tmp_path):
-    write(tmp_path, {"apiglot.yml": "locales: [en]\n"})
     shutil.copytree(ROOT / "tests/specs/search-server", tmp_path / "model")
+    write(
+        tmp_path,
+        {"apiglot.yml": "locales: [en]\nhide: [Alias.primaryKey]\n", "model/definitions/alias.yaml": RARE_FORMS},
+    )
     done("generate", "--project", tmp_path, "--format", "source", "--output", tmp_path / "openapi.yaml")
     return tmp_path / "openapi.yaml"
 
@@ -71,7 +85,9 @@ def test_a_generated_client_reads_the_own_and_inherited_fields_of_subtypes(tmp_p
     options = ("--path", document, "--config", "client.yml", "--meta", "none", "--output-path", "search")
     run(tmp_path, CLIENT_PROGRAMS / "openapi-python-client", "generate", *options)
 
-    assert "IndexPage 1 Index seeds 2\n" == run(tmp_path, CLIENT_PROGRAMS / "python", "-c", PROGRAM, url)
+    printed = run(tmp_path, CLIENT_PROGRAMS / "python", "-c", PROGRAM, url).splitlines()
+
+    assert ["IndexPage 1 Index seeds 2", "target uid", "primary_key target uid", "target uid"] == printed
 
 
 def test_redocly_finds_no_error(tmp_path, document):

@@ -66,6 +66,7 @@ PLAIN_KEYWORDS = {
 }
 """The keyword for each attribute whose value needs no conversion."""
 _BESIDE_PROPERTIES = frozenset({"additionalProperties", "patternProperties"})
+_ABOUT_WHOLE_VALUE = ("title", "description", "readOnly", "writeOnly", "deprecated", "x-sunset")
 _NOT_INHERITED = ("title", "description", "discriminator", "example", "examples")
 _CORRECTED_FLAGS = ("required", "read_only", "deprecated")
 _BADGES_WITHOUT_KEYWORD = ("immutable", "stage", "feature_gate")
@@ -84,7 +85,8 @@ class SchemaWriter:
         self._budget = ExampleBudget()
         self._used: set[str] = set()
         self._waiting: list[str] = []
-        self._copying: set[str] = set()
+        self._copying: list[str] = []
+        """The parents whose copies are being written, each inside the previous one."""
 
     def refer(self, name: str) -> JsonObject:
         """Return the schema that stands for a type, and add the type to the components."""
@@ -119,7 +121,7 @@ class SchemaWriter:
         if parents and isinstance(type_, Ref):
             schema.pop("$ref", None)
             schema["type"] = "object"
-        parts = [part for name in parents for part in self._write_parent(name, get_withheld_fields(keywords))]
+        parts = [part for name in parents for part in self._write_parent(name, keywords)]
         fields = self._write_object(keywords, parents) if isinstance(keywords, Definition) else {}
         own_part = schema
         if parts and fields:
@@ -140,7 +142,7 @@ class SchemaWriter:
         if parts:
             schema["allOf"] = parts
         if keywords.nullable:
-            schema = allow_null(schema)
+            schema = _allow_null_beside(schema) if parts and fields else allow_null(schema)
         return schema | self._write_default(type_, keywords, place) | self._write_annotations(type_, keywords, place)
 
     def _write_default(self, type_: Type, keywords: Keywords, place: str) -> JsonObject:
@@ -187,20 +189,29 @@ class SchemaWriter:
         self._limitations.add("omits `items` beside a type that is no plain list or map", place)
         return {}
 
-    def _write_parent(self, name: str, withheld: frozenset[str]) -> list[JsonObject]:
-        """Return the entries of `allOf` for a parent: a reference, or a copy without the fields that are withheld."""
+    def _write_parent(self, name: str, child: Keywords) -> list[JsonObject]:
+        """Return the entries of `allOf` for a parent: a reference, or else a copy.
+
+        A copy leaves out the fields that the child withholds. A nullable child also gets one, because its `allOf` is
+        inside an `anyOf`, where openapi-python-client cannot resolve a reference.
+        """
         reference = self.refer(name)
         if not reference:
             return []
-        parent = self._definitions[name]
+        parent, withheld = self._definitions[name], get_withheld_fields(child)
+        is_in_copy = bool(self._copying)
+        needs_copy = child.nullable or is_in_copy or bool(withheld & collect_field_names(parent, self._definitions))
         # Types that extend each other would be copied for ever.
-        if name in self._copying or withheld.isdisjoint(collect_field_names(parent, self._definitions)):
+        if not needs_copy or name in self._copying:
             return [reference]
-        narrowed = narrow_parent(parent, withheld)
-        self._copying.add(name)
-        copy = self.write(narrowed.type, narrowed, name)
-        self._copying.remove(name)
-        return [{keyword: value for keyword, value in copy.items() if keyword not in _NOT_INHERITED}]
+        narrowed = replace(narrow_parent(parent, withheld), nullable=False)
+        self._copying.append(name)
+        written = self.write(narrowed.type, narrowed, name)
+        self._copying.pop()
+        # That generator also ignores an `allOf` inside another one.
+        parts = written.pop("allOf", [])
+        rest = {keyword: value for keyword, value in written.items() if keyword not in _NOT_INHERITED}
+        return parts if parts and rest == {"type": "object"} else [*parts, rest]
 
     def _write_object(self, definition: Definition, parents: Iterable[str]) -> JsonObject:
         """Return the keywords for the fields that a definition adds to those of its parents."""
@@ -349,6 +360,13 @@ def _write_plain_type(type_: Type) -> JsonObject:
         case Object():
             return {"type": "object"}
     return {}
+
+
+def _allow_null_beside(schema: JsonObject) -> JsonObject:
+    """Return a choice between a type with `allOf` and null. Generators lose the fields that stay outside the choice."""
+    outer = {keyword: value for keyword, value in schema.items() if keyword in _ABOUT_WHOLE_VALUE}
+    inner = {keyword: value for keyword, value in schema.items() if keyword not in outer}
+    return outer | {"anyOf": [inner, {"type": "null"}]}
 
 
 def _list_extended_types(definition: Definition) -> list[str]:
