@@ -6,6 +6,7 @@ import re
 import tomllib
 
 import pytest
+from apiglot.listing.copies import compute_checksum
 
 from tools.release.__main__ import ROOT, list_pinned_files, main
 from tools.release.pins import find_unknown_pins, rewrite_pins
@@ -195,3 +196,19 @@ def test_an_unknown_pin_in_the_last_file_stops_the_release_before_it_writes(tree
 
 def test_the_site_of_an_owner_is_at_the_root_of_its_host():
     assert "https://team.github.io/en/guides/" == Release("Team/team.github.io", "1.0.0").manual
+
+
+def test_a_release_keeps_a_current_translation_current_and_no_other(tree):
+    assert 0 == release(tree)
+    pin = "Run `pipx install apiglot==90.9.0`.\n"
+    pages = {"en": "", "uk": compute_checksum(pin.encode()), "ko": "v00000000"}
+    for locale, checksum in pages.items():
+        front_matter = f"---\ntranslated_from: {checksum}\n---\n" if checksum else ""
+        (tree / f"docs/{locale}/guides/new.md").write_text(front_matter + pin)
+
+    assert 0 == release(tree, "90.10.0")
+
+    english, ukrainian, korean = ((tree / f"docs/{locale}/guides/new.md").read_text() for locale in pages)
+    assert pin != english
+    assert compute_checksum(english.encode()) in ukrainian
+    assert "v00000000" in korean

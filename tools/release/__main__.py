@@ -1,4 +1,7 @@
-"""Plan the files of a release, then write them. It needs only the standard library, and neither commits nor pushes."""
+"""Plan the files of a release, then write them. It neither commits nor pushes.
+
+With `--check`, it needs only the standard library.
+"""
 
 # ruff: noqa: T201 - a command
 from __future__ import annotations
@@ -75,6 +78,10 @@ def main(arguments: Sequence[str] | None = None, root: Path = ROOT) -> int:
         recorded_url, _ = read_record((root / "pyproject.toml").read_text(encoding="utf-8"))
         release = parse_release(options.url or recorded_url, options.version)
         plan = plan_release(root, release)
+        if not options.check:
+            from tools.release.checksums import renew_checksums  # noqa: PLC0415 - it needs Apiglot
+
+            plan |= dict(renew_checksums(root, plan))
         for name, text in plan.items():
             if not options.check:
                 (root / name).write_text(text, encoding="utf-8", newline="\n")
