@@ -13,6 +13,7 @@ from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary.terms import COLUMNS
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.po.files import read_po
+from apiglot.listing.copies import compute_checksum, format_checksum_line, read_checksum, read_front_matter
 from click.testing import CliRunner
 from mkdocs.utils.meta import get_data
 
@@ -42,41 +43,43 @@ def test_sections_are_the_same_in_each_language(root: Path, name: str):
     assert [english, english] == others, f"give {name}.md the same anchors in docs/en, docs/uk and docs/ko"
 
 
+@pytest.mark.release
+@pytest.mark.parametrize("locale", LOCALES[1:])
+def test_each_translated_guide_has_the_checksum_of_the_english(root: Path, locale: str):
+    behind = []
+    for copy in sorted(root.glob(f"docs/{locale}/guides/*.md")):
+        checksum = compute_checksum((root / "docs/en/guides" / copy.name).read_bytes())
+        if read_checksum(read_front_matter(copy.read_bytes())) != checksum:
+            behind.append(f"{copy.name}: {format_checksum_line(checksum)}")
+
+    assert [] == behind, "compare each guide with the English, correct it, and paste its line into the front matter"
+
+
 @pytest.mark.parametrize("locale", MAY_LAG)
 def test_the_index_and_the_sidebar_list_every_guide(root: Path, locale: str):
     body, meta = get_data(text(root, locale, "index"))
-    own, english = (
-        {path.stem for path in root.glob(f"docs/{each}/guides/*.md")} - {"index"} for each in (locale, "en")
-    )
+    guides = {path.stem for path in root.glob("docs/en/guides/*.md")} - {"index"}
     sidebar = [name.removesuffix(".md") for names in meta["nav_sections"].values() for name in names]
 
-    assert sorted(sidebar) == sorted(own)
+    assert sorted(sidebar) == sorted(guides)
     assert re.findall(r"\]\(([\w-]+)\.md\)", body) == sidebar
-    assert set(re.findall(r'href="../../en/guides/([\w-]+)/"', body)) == english - own
 
 
 @pytest.mark.parametrize("locale", MAY_LAG)
 def test_the_index_lists_guides_by_their_titles(root: Path, locale: str):
-    index = text(root, locale, "index")
-    links = [(locale, name, title) for title, name in re.findall(r"\[([^\]]+)\]\(([\w-]+)\.md\)", index)]
-    links += re.findall(r'href="../../(en)/guides/([\w-]+)/"[^>]*>([^<]+)<', index)
+    links = re.findall(r"\[([^\]]+)\]\(([\w-]+)\.md\)(?:\{lang=(\w+)\})?", text(root, locale, "index"))
 
     assert links
-    assert [] == [name for language, name, title in links if f"# {title}" not in text(root, language, name).split("\n")]
+    for title, name, marked_language in links:
+        language = locale if (root / f"docs/{locale}/guides/{name}.md").is_file() else "en"
+        assert f"# {title}" in text(root, language, name).split("\n")
+        assert language == (marked_language or locale), name
 
 
-@pytest.mark.parametrize("locale", LOCALES[1:])
-def test_links_to_english_guides_have_targets(root: Path, locale: str):
-    """MkDocs cannot validate these links, because each language is built on its own."""
-    pages = "".join(path.read_text(encoding="utf-8") for path in root.glob(f"docs/{locale}/guides/*.md"))
-    links = set(re.findall(r'href="[./]+/en/guides/([\w-]+)/(#[\w-]+)?"', pages))
+def test_no_guide_has_a_raw_link_that_the_build_cannot_check(root: Path):
+    pages = {path: path.read_text(encoding="utf-8") for path in root.glob("docs/*/guides/*.md")}
 
-    def has_anchor(page: str, anchor: str) -> bool:
-        return f"{{{anchor}}}" in page or f"## {anchor[1:]}\n" in page.lower()
-
-    assert links
-    assert [] == [name for name, _ in links if not (root / f"docs/en/guides/{name}.md").is_file()]
-    assert [] == [(name, anchor) for name, anchor in links if anchor and not has_anchor(text(root, "en", name), anchor)]
+    assert [] == [path for path, page in pages.items() if '<a href="../' in page]
 
 
 @pytest.mark.slow

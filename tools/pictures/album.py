@@ -7,6 +7,7 @@ from pathlib import Path
 
 from playwright.sync_api import Browser
 
+from tests.own_site import make_site_yours
 from tools.pictures import sites
 from tools.pictures.camera import cut_around, cut_article, frame, frame_yaml, open_page, print_row
 from tools.pictures.labels import label_field
@@ -64,6 +65,24 @@ def photograph_sample(browser: Browser, scratch: Path) -> Pictures:
         with open_page(browser, site, f"{locale}/reference/storage/storage-class-v1/#path=reclaimPolicy", WIDE) as page:
             tree = cut_around(page, ".fields-layout", margin_y=10)
         yield locate("tree", locale), print_row(browser, frame(tree))
+
+
+def photograph_own_site(browser: Browser, scratch: Path) -> Pictures:
+    """Yield this repository's home page before and after "Make this site yours", and its fields in two columns."""
+    project = scratch / "own"
+    sites.copy_sample(project)
+    with open_page(browser, sites.build_project(project), "en/", DESKTOP, height=340) as page:
+        before = page.screenshot()
+
+    make_site_yours(project)
+    site = sites.build_project(project)
+    with open_page(browser, site, "en/", DESKTOP, height=340) as page:
+        after = page.screenshot()
+    yield locate("own-site"), print_row(browser, frame(before, after))
+
+    with open_page(browser, site, "en/reference/storage/storage-class-v1/", DESKTOP) as page:
+        fields = cut_around(page, select_fields("StorageClass-parameters", "StorageClass-reclaimPolicy"), -1)
+    yield locate("own-site-columns"), print_row(browser, frame(fields))
 
 
 def photograph_tutorial(browser: Browser, scratch: Path) -> Pictures:
@@ -142,6 +161,7 @@ def take_pictures(browser: Browser, scratch: Path) -> dict[Path, bytes]:
     for photograph in (
         photograph_model,
         photograph_sample,
+        photograph_own_site,
         photograph_tutorial,
         photograph_layouts,
         photograph_lamp,
