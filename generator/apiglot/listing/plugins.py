@@ -24,6 +24,7 @@ _HARMLESS_EXTENSION = re.compile(
     r"|pymdownx\.(?!critic|striphtml)[\w.]+"
 )
 """Extensions that only format text. `critic` and `striphtml` can remove an author's comments."""
+_THEME_EXTRAS = frozenset({"alternate", "analytics", "consent", "generator", "homepage", "social", "status", "version"})
 _SNIPPETS = "pymdownx.snippets"
 _SNIPPET_ACCESS = ("restrict_base_path", "url_download", "encoding")
 """The options that decide whether a file can be included. The build adds the source language's `base_path` itself."""
@@ -32,11 +33,14 @@ _BLOG_DRAFTS = ("blog_dir", "post_dir", "draft", "draft_if_future_date")
 
 
 def find_obstacle(own: SiteSettings, source: SiteSettings) -> str:
-    """Return the plugin, hook or extension that keeps a language from borrowing files, in words, or ""."""
-    own_code = list(_describe_code(own))
-    for name, options in _describe_code(source):
+    """Return the plugin, hook, extension or value that keeps a language from borrowing files, in words, or ""."""
+    own_code, source_code = list(_describe_code(own)), list(_describe_code(source))
+    for name, options in source_code:
         if (name, options) not in own_code:
             return name
+    # A macro or hook can withhold by a value of `extra`. Another value is a choice or a translation, but none is not.
+    if source_code and (lacking := _list_extra_keys(source) - _list_extra_keys(own)):
+        return f"`extra.{min(lacking)}`"
     # A blog of this language alone would take ordinary pages for posts, and abort because they have no date.
     if len(list_options(own, "blog")) > len(list_options(source, "blog")):
         return "the plugin blog"
@@ -58,6 +62,11 @@ def locate_blog(options: Mapping[str, Any]) -> tuple[str, str]:
 def find_meta_file(settings: SiteSettings) -> str:
     """Return the name of the files from which Material's meta plugin gives a folder's pages front matter, or ""."""
     return next((str(options.get("meta_file", ".meta.yml")) for options in list_options(settings, "meta")), "")
+
+
+def _list_extra_keys(settings: SiteSettings) -> set[str]:
+    extra = settings.values.get("extra")
+    return set(map(str, extra)) - _THEME_EXTRAS if isinstance(extra, dict) else set()
 
 
 def _iter_plugins(settings: SiteSettings) -> Iterator[tuple[str, dict[str, Any]]]:

@@ -125,6 +125,8 @@ def test_urls_and_the_files_of_themes_and_plugins_are_not_reported(tmp_path: Pat
         ("plugins: [apiglot, blog]", "plugins: [apiglot, {blog: {enabled: false}}]", "the plugin blog"),
         ("plugins: [{exclude: {glob: [a/*]}}]", "plugins: [{exclude: {glob: [b/*]}}]", "the plugin exclude"),
         ("plugins: [{group: {enabled: true, plugins: [encryptcontent]}}]", "{}", "the plugin encryptcontent"),
+        ("plugins: [macros]\nextra: {public: true}", "plugins: [macros]", "`extra.public`"),
+        ("plugins: [macros]\nextra: {name: Shop, social: []}", "plugins: [macros]\nextra: {name: Крамниця}", ""),
         ("hooks: [hide.py]", "{}", "the hook hide.py"),
         ("markdown_extensions: [pymdownx.striphtml]", "{}", "the Markdown extension pymdownx.striphtml"),
     ],
