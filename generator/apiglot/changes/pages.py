@@ -38,6 +38,11 @@ def sort_causes(causes: Iterable[Cause]) -> tuple[Cause, ...]:
     return tuple(sorted(set(causes), key=CAUSES.index))
 
 
+def is_from_model(causes: Iterable[Cause]) -> bool:
+    """Return whether the model is the only cause, apart from translations that keep up with it."""
+    return set(causes) - {"translation"} == {"api"}
+
+
 def join_runs(runs: Runs) -> str:
     """Return a text without its styles."""
     return "".join(run.text for run in runs)
@@ -80,6 +85,16 @@ class PassageChange(Record, frozen=True, kw_only=True):
     """The name of the shared partial that contains the passage, if one does."""
     is_back_reference: bool = False
     """Whether only a list such as "Appears in" changed, which follows from a change on another page."""
+
+
+class Unexplained(NamedTuple):
+    """What readers see change with the model, although no finding of the API diff says so. It has one locale."""
+
+    edits: tuple[PassageChange, ...] = ()
+    moves: tuple[PassageChange, ...] = ()
+    """For each page, the names of the entries that changed their position or their page, as the text `after`."""
+    new_descriptions: tuple[PassageChange, ...] = ()
+    """Those of the entries that a finding calls new, then those of their parts."""
 
 
 class AddedPassage(NamedTuple):
@@ -236,6 +251,11 @@ class PageDiff(Record, frozen=True, kw_only=True):
     passages: tuple[PassageChange, ...] = ()
     added: tuple[AddedPage, ...] = ()
     """The text of the added pages. A new language has none."""
+    unexplained: Unexplained = Unexplained()
+    published_operations: tuple[str, ...] = ()
+    """The requests that both sides have, but only the revision's pages show."""
+    hidden_operations: tuple[str, ...] = ()
+    """Those that only the base's pages show."""
     translations: tuple[TranslationChange, ...] = ()
     edited: tuple[EditedPage, ...] = ()
     problems: tuple[PageProblem, ...] = ()
@@ -249,7 +269,8 @@ class PageDiff(Record, frozen=True, kw_only=True):
     def has_news(self) -> bool:
         """Whether a pull request needs a comment about its pages, or about a forgotten flag or copy."""
         needs_translator = any(skipped.reason in {STILL_FUZZY, COPY_UNCHANGED} for skipped in self.not_compared)
-        return bool(self.pages or self.translations or self.problems or needs_translator)
+        operations = (*self.published_operations, *self.hidden_operations)
+        return bool(self.pages or operations or self.translations or self.problems or needs_translator)
 
     @property
     def open_problems(self) -> tuple[PageProblem, ...]:

@@ -1,12 +1,22 @@
-"""Each key of the editor schemas changes a page or the diff, gets a warning, or is listed here with its reason."""
+"""Each key of the editor schemas changes a page or the diff, gets a warning, or is listed here with its reason.
+
+If it changes the text of a page, the comment on a pull request says what changed.
+"""
 
 import copy
+import html
 import json
+import re
 
 import pytest
 import yaml
 from apiglot.changes.diff import find_changes
+from apiglot.changes.reports.content import has_no_effect
+from apiglot.changes.reports.markdown import render_markdown
+from apiglot.changes.reports.page_summary import list_edited_words
 from apiglot.commands.checking.handwritten import check_handwritten_files
+from apiglot.commands.comparing.comparison import run_comparison
+from apiglot.commands.comparing.request import DiffRequest
 from apiglot.config import ConfigFile
 from apiglot.errors import ModelError
 from apiglot.model.jsonschema import build_model_schemas
@@ -189,6 +199,33 @@ def list_warnings(project):
     return {(finding.check, finding.advice) for finding in check_handwritten_files(project)}
 
 
+def toggle_key(data, place, key, sample):
+    """Return a copy of a file's data without a key that it has, or with one that it lacks, and whether it had it."""
+    changed = record = copy.deepcopy(data)
+    for step in place:
+        record = record[step]
+    if key in record:
+        del record[key]
+        return changed, True
+    record[key] = sample
+    return changed, False
+
+
+def write_project(root, files):
+    write(root, {f"model/{path}": text for path, text in files.items()} | {"apiglot.yml": "locales: [en]\n"})
+    return str(root)
+
+
+def tells_change(base, revision):
+    """Return whether the comment has words that changed in a passage, if any did."""
+    report = run_comparison(None, DiffRequest(base=base, revision=revision), log=None).report
+    shown = html.unescape(" ".join(re.findall(r"<(?:del|ins)>.*|: moved .*", render_markdown(report))))
+    changed = set()
+    for passage in report.pages.passages:
+        changed.update(re.findall(r"\w+", " ".join(list_edited_words(passage))))
+    return not changed or not changed.isdisjoint(re.findall(r"\w+", shown))
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", MODELS)
 def test_no_key_is_silent(name, tmp_path):
@@ -198,22 +235,23 @@ def test_no_key_is_silent(name, tmp_path):
     pages = render(base)
     assert set() == list_warnings(base)
 
+    base_folder = write_project(tmp_path / "base", files)
+    untold = set()
+
     def has_effect(place, key, sample):
-        changed = record = copy.deepcopy(data)
-        for step in place:
-            record = record[step]
-        is_removal = key in record
-        if is_removal:
-            del record[key]
-        else:
-            record[key] = sample
+        changed, is_removal = toggle_key(data, place, key, sample)
         project = open_project(tmp_path, files | {path: json.dumps(changed)})
         try:
-            changes = find_changes(base.api, project.api, search=False)
-            is_reported = any(change.level != "hidden" for change in changes)
-            return is_reported or bool(list_warnings(project)) or render(project) != pages
+            changes = [each for each in find_changes(base.api, project.api, search=False) if each.level != "hidden"]
+            if not all(map(has_no_effect, changes)):
+                return True  # The comment lists the finding.
+            if render(project) == pages:
+                return bool(changes or list_warnings(project))
         except ModelError:
             return is_removal  # The model needs the key. A refused sample proves nothing.
+        if not tells_change(base_folder, write_project(tmp_path / "revision", files | {path: json.dumps(changed)})):
+            untold.add(".".join(map(str, (*place, key))))
+        return True
 
     effective, silent = set(), set()
     for place, record in iter_records(data, root, root):
@@ -225,6 +263,7 @@ def test_no_key_is_silent(name, tmp_path):
             (effective if has_effect(place, key, sample) else silent).add(full_key)
 
     assert not silent - effective, " ".join(sorted(silent - effective))
+    assert not untold, " ".join(sorted(untold))
 
 
 def test_the_models_have_every_record_of_the_schemas():

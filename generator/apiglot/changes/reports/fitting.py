@@ -106,6 +106,13 @@ class Room:
         for part in parts:
             part.shown_counterexamples = self._take(part.measure_counterexamples(self._measure), "counterexample")
 
+    def fill_first(self, part: Part, count: int | None) -> None:
+        """Give room to the first items of a part, or to all if `count` is None."""
+        sizes = list(part.measure_items(self._measure))
+        part.shown_items = self._take(sizes[:count], part.noun)
+        if rest := len(sizes) - len(sizes[:count]):
+            self._missing[part.noun] += rest
+
     def fill_or_skip(self, part: Part) -> None:
         """Give room to a part that cannot be divided. If it is too large, smaller items may still use the room."""
         was_full = self._is_full

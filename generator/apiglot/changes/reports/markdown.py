@@ -3,7 +3,8 @@
 API text appears only in code spans, code blocks or escaped HTML, so it cannot inject markup, mentions or links.
 
 GitHub limits the size of a comment, so the report is built as collapsible parts. They get room in the order in which a
-reviewer needs them: errors and warnings, operations and fields, changed texts, and last new types and pages.
+reviewer needs them: errors and warnings, operations and fields, changed texts, new types, the passages that no finding
+explains, and last new pages.
 """
 
 from __future__ import annotations
@@ -50,6 +51,8 @@ from apiglot.changes.reports.pages import (
     PageList,
     list_page_details,
     list_page_problems,
+    list_unexplained,
+    list_visibility_changes,
     render_pages_table,
 )
 from apiglot.changes.reports.sentences import describe_entry, excerpt_changed_text
@@ -118,6 +121,8 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     pages = report.pages or PageDiff()
     problems, page_omissions = _convert_lists(list_page_problems(pages))
     details = _convert_lists(list_page_details(pages))
+    visibility = _convert_lists(list_visibility_changes(pages))
+    unexplained = _convert_lists(list_unexplained(pages))
     # The page diff lists outdated translations itself.
     impacts = None if pages.translations else report.translations
     messages = _list_messages(impacts or ())
@@ -132,13 +137,17 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     if not room.can_hold(*news):
         for part in news:
             part.abridge()
-    for part in (*news, accepted, removed_types, new_types):
+    # A private operation that became public must be seen, but a long list of them must not displace findings.
+    most = None if room.can_hold(*visibility, *news) else _LISTED_MEMBERS
+    for part in visibility:
+        room.fill_first(part, most)
+    for part in (*news, accepted, removed_types, new_types, *unexplained):
         room.fill(part)
     room.share(new_pages)
 
     lines = [*head, *_render_parts(errors, breaks, problems, acknowledgement_offer), "", *tables]
-    lines += _render_parts(warnings, api_omissions, page_omissions, new_operations, infos)
-    lines += _render_parts(notes, *details, messages, accepted, removed_types, new_types, *new_pages)
+    lines += _render_parts(warnings, api_omissions, page_omissions, *visibility, new_operations, infos)
+    lines += _render_parts(notes, *details, *unexplained, messages, accepted, removed_types, new_types, *new_pages)
     lines += ["", *footer]
     if left_out := room.count_missing():
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]

@@ -104,6 +104,8 @@ def format_page_summary(diff: PageDiff) -> str:
     built_in = sum(change.is_built_in for change in diff.translations)
     parts = (
         format_count(errors, "page error") if errors else "",
+        f"{format_count(len(diff.published_operations), 'operation')} published" if diff.published_operations else "",
+        f"{format_count(len(diff.hidden_operations), 'operation')} hidden" if diff.hidden_operations else "",
         format_page_counts(Counter(page.state for page in diff.pages)),
         f"{format_count(lost_urls, 'URL')} without a redirect" if lost_urls else "",
         format_translation_counts(Counter(change.outcome for change in diff.translations if not change.is_built_in)),
@@ -144,11 +146,16 @@ def group_passages(passages: Iterable[PassageChange]) -> list[Passages]:
 
     Lists such as "Appears in" come last.
     """
+    groups = group_edits(passages)
+    return sorted(groups, key=lambda group: (group.first.is_back_reference, -len(group.src_uris)))
+
+
+def group_edits(passages: Iterable[PassageChange]) -> list[Passages]:
+    """Group the passages that have the same edit, in the order of the first of each."""
     by_edit: defaultdict[object, list[PassageChange]] = defaultdict(list)
     for passage in passages:
         by_edit[passage.locale, passage.causes, bool(passage.partial), list_edited_words(passage)].append(passage)
-    groups = [Passages(first, tuple(others)) for first, *others in by_edit.values()]
-    return sorted(groups, key=lambda group: (group.first.is_back_reference, -len(group.src_uris)))
+    return [Passages(first, tuple(others)) for first, *others in by_edit.values()]
 
 
 def list_edited_words(passage: PassageChange) -> tuple[str, ...]:

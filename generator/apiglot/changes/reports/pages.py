@@ -3,7 +3,8 @@
 The three formats follow each other, and the helpers that they share come last:
 
     text       list_page_sections                                          `[-old-]{+new+}`
-    Markdown   list_page_problems, list_page_details, render_pages_table   `<del>old</del> <ins>new</ins>`
+    Markdown   list_page_problems, list_page_details, render_pages_table,  `<del>old</del> <ins>new</ins>`
+               list_visibility_changes, list_unexplained
     JSON       convert_pages
 """
 
@@ -35,6 +36,7 @@ from apiglot.changes.reports.page_summary import (
     describe_origins,
     excerpt_changes,
     format_page_counts,
+    group_edits,
     group_passages,
     index_pages,
     list_problems,
@@ -64,6 +66,7 @@ _ADDED_LINES = 40
 """How much of each added page a terminal shows."""
 _OPEN_UP_TO = 5
 _NAMED_PAGES = 6
+_NAMED_PLACES = 5
 _LONGEST_TITLE = 60
 _WORD_MARKS = {"": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 """The notation of `git diff --word-diff`, which needs no colour."""
@@ -74,12 +77,19 @@ def list_page_sections(diff: PageDiff) -> dict[str, Iterator[Line]]:
     """Return the lines of each section about pages in the text report, by heading."""
     return {
         "Page problems": _list_problems_text(diff),
+        "Published and hidden operations": _list_visibility_text(diff),
         "Pages": _list_pages_text(diff),
         "Added pages": _list_added_text(diff),
         "Changed passages": _list_passages_text(diff),
         "Translations": _list_translations_text(diff.translations),
         "Outside the page diff": _list_skipped_text(diff),
     }
+
+
+def _list_visibility_text(diff: PageDiff) -> Iterator[Line]:
+    for state, requests in _pair_visibility(diff):
+        for request in requests:
+            yield Styled(f"  {state:<10}"), Styled(sanitize_value(request), "code")
 
 
 def _list_pages_text(diff: PageDiff) -> Iterator[Line]:
@@ -187,12 +197,57 @@ def list_page_details(diff: PageDiff) -> list[PageList]:
     """Return the Markdown lists of the first translations, and of the passages that no other list explains."""
     translations, pages = sort_translations(diff.translations), index_pages(diff)
     needs_reading = any(change.outcome in {"lost", "corrected"} for change in translations)
-    explained = {"api", "translation"} if diff.translations else {"api"}
-    groups = group_passages(passage for passage in diff.passages if not explained.issuperset(passage.causes))
+    groups = _group_other_passages(diff)
     return [
         _list_first("translation", translations, _render_translation, is_open=needs_reading),
         _list_first("passage", groups, lambda group: _render_passages(group, pages)),
     ]
+
+
+def list_visibility_changes(diff: PageDiff) -> list[PageList]:
+    """Return the Markdown lists of the operations that became published or hidden."""
+    lists = []
+    for state, requests in _pair_visibility(diff):
+        lines = [f"- {code_span(truncate_middle(request))}" for request in requests]
+        title = format_count(len(lines), f"newly {state} operation")
+        lists.append(PageList(title, f"{state} operation", lines, is_open=len(lines) <= _OPEN_UP_TO))
+    return lists
+
+
+def list_unexplained(diff: PageDiff) -> list[PageList]:
+    """Return the Markdown lists of the passages in the first language that no finding and no other list has."""
+    pages = index_pages(diff)
+    edits = [_render_unexplained(group, pages) for group in group_edits(diff.unexplained.edits)]
+    for move in diff.unexplained.moves:
+        names = code_span(truncate_middle(join_runs(move.after)))
+        edits.append(f"- {code_span(_name_place(move, pages))}: moved {names}")
+    for group in _group_other_passages(diff)[_LISTED:]:
+        if group.first.locale == diff.locales[0] and not group.first.is_back_reference:
+            edits.append(f"- {_render_passages(group, pages)}")
+    descriptions = [_render_unexplained(group, pages) for group in group_edits(diff.unexplained.new_descriptions)]
+    return [
+        PageList(f"Other changes to pages: {len(edits)}", "changed passage", edits, is_open=False),
+        PageList(f"New descriptions: {len(descriptions)}", "new description", descriptions, is_open=False),
+    ]
+
+
+def _render_unexplained(group: Passages, pages: dict[tuple[str, str], PageChange]) -> str:
+    """Name the first places of an edit, since no finding does."""
+    if group.first.partial:
+        return f"- {_render_passages(group, pages)}"
+    names = [_name_place(passage, pages) for passage in (group.first, *group.others)]
+    places = format_list([code_span(truncate_middle(name)) for name in dict.fromkeys(names)], _NAMED_PLACES)
+    return f"- {places}<br>{_tag_words(group.first.before, group.first.after)}"
+
+
+def _group_other_passages(diff: PageDiff) -> list[Passages]:
+    """Group the passages that have a cause besides the model and the listed translations."""
+    explained = {"api", "translation"} if diff.translations else {"api"}
+    return group_passages(passage for passage in diff.passages if not explained.issuperset(passage.causes))
+
+
+def _pair_visibility(diff: PageDiff) -> list[tuple[str, tuple[str, ...]]]:
+    return [("published", diff.published_operations), ("hidden", diff.hidden_operations)]
 
 
 def _render_problem(problem: PageProblem, diff: PageDiff) -> str:
@@ -276,6 +331,8 @@ def convert_pages(diff: PageDiff) -> dict[str, Any]:
         "added": [
             asdict(page) | {"passages": [join_runs(passage.runs) for passage in page.passages]} for page in diff.added
         ],
+        "published_operations": list(diff.published_operations),
+        "hidden_operations": list(diff.hidden_operations),
         "translations": [_convert_translation(change) for change in diff.translations],
         "edited": [
             asdict(page) | {"passages": [_convert_texts(*pair) for pair in page.passages]} for page in diff.edited
@@ -338,12 +395,15 @@ def _locate_passages(group: Passages, pages: dict[tuple[str, str], PageChange]) 
         names = format_list([passage.partial for passage in passages], 3)
         return names, f"{causes}; a partial on {page_count}"
 
-    place = group.first.places[0]
-    title = pages[group.first.locale, place.src_uri].title
-    name = ": ".join(filter(None, (title, place.label)))
+    name = _name_place(group.first, pages)
     place_count = sum(len(passage.places) for passage in passages)
     extent = f"; the same edit in {place_count} places on {page_count}" if place_count > 1 else ""
     return name, causes + extent
+
+
+def _name_place(passage: PassageChange, pages: dict[tuple[str, str], PageChange]) -> str:
+    place = passage.places[0]
+    return ": ".join(filter(None, (pages[passage.locale, place.src_uri].title, place.label)))
 
 
 def _format_position(file: str, line: int) -> str:

@@ -8,6 +8,8 @@ reading.py          renders the pages of an edition in one locale
 passages.py         splits a rendered page into passages, and aligns two lists of them
 locales.py          the changed pages and passages of one locale, with their causes
 mixed_pages.py      the same for the generated parts of hand-written pages
+subjects.py         the type, field or operation at each anchor, and whether a finding is about it
+unexplained.py      the passages that the model changed and no finding explains, for the comment
 translations.py     the added, changed, outdated and lost translations
 hand_edits.py       generated pages that were changed by hand
 committed_edits.py  confirms those edits in the history

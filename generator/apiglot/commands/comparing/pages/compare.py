@@ -11,6 +11,7 @@ from functools import cache, partial
 
 from msgspec.structs import replace
 
+from apiglot.changes.change import Change
 from apiglot.changes.notices import DiffNotice, report_base_fault
 from apiglot.changes.pages import (
     PAGE_RULES,
@@ -20,7 +21,9 @@ from apiglot.changes.pages import (
     PageDiff,
     PageProblem,
     PageState,
+    PassageChange,
     SkippedInput,
+    Unexplained,
     sort_causes,
 )
 from apiglot.commands.comparing.pages.committed_edits import review_edits
@@ -38,15 +41,19 @@ from apiglot.commands.comparing.pages.translations import (
     count_unpublished_drafts,
     list_unapproved_corrections,
 )
+from apiglot.commands.comparing.pages.unexplained import LocaleChanges, find_unexplained
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import ApiglotError, RenderError
+from apiglot.model.api import Api
 from apiglot.output import format_count, format_list
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _LISTED_ENTRIES = 10
 
 
-def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> tuple[PageDiff, list[DiffNotice]]:
+def compare_pages(
+    base: Side, revision: Side, project: ProjectState | None, changes: Sequence[Change] = ()
+) -> tuple[PageDiff, list[DiffNotice]]:
     """Return the page diff of two sides that have `inputs`, and notices about the rules that could not run.
 
     A side whose pages cannot be rendered does not stop the API diff.
@@ -55,11 +62,12 @@ def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> t
         base: The old side.
         revision: The new side.
         project: The project in the working tree, if there is one.
+        changes: The findings of the API diff.
     """
     try:
         old, new = Snapshot(base), Snapshot(revision)
         notices = old.replace_faulty_inputs(new)
-        comparison = _Comparison(old, new)
+        comparison = _Comparison(old, new, changes)
         diff = comparison.compare()
     except ApiglotError as error:
         skipped = SkippedInput(reason="pages", what="all pages", explanation=f"a side cannot be rendered: {error}")
@@ -103,7 +111,8 @@ def _blame_failure(error: ApiglotError, revision: Side) -> DiffNotice:
 class _Comparison:
     """Compares two snapshots. Its methods raise ApiglotError if one cannot be rendered."""
 
-    def __init__(self, base: Snapshot, revision: Snapshot) -> None:
+    def __init__(self, base: Snapshot, revision: Snapshot, changes: Sequence[Change]) -> None:
+        self._changes = changes
         self._base = base
         self._revision = revision
         self._old_site = _open_site(base)
@@ -121,6 +130,8 @@ class _Comparison:
             problems=self._find_lost_urls(),
             not_compared=tuple(list_skipped(self._base, self._revision, (old, new))),
             site_url=new.url,
+            published_operations=self._list_withheld(self._base_step.edition, self._revision_step.edition),
+            hidden_operations=self._list_withheld(self._revision_step.edition, self._base_step.edition),
         )
         try:
             return self._compare_locales(diff, use_overrides=True)
@@ -135,6 +146,13 @@ class _Comparison:
         find_reader = partial(self._open_reader, self._revision_step.edition, use_overrides=True)
         return tuple(find_edited_pages(self._base, self._revision, find_reader))
 
+    def _list_withheld(self, edition: Edition, other: Edition) -> tuple[str, ...]:
+        """Return the operations that an edition has but does not show, and that the other one shows."""
+        if not self._new_site.has_reference or edition.outline is other.outline:
+            return ()
+        withheld = _list_requests(edition.api) - _list_requests(edition.visible.api)
+        return tuple(sorted(withheld & _list_requests(other.visible.api)))
+
     def _find_lost_urls(self) -> tuple[PageProblem, ...]:
         old, new = self._old_site, self._new_site
         has_same_inputs = len(self._steps) == 1
@@ -148,13 +166,14 @@ class _Comparison:
         base, revision = self._base, self._revision
         # If only catalogs differ, a locale whose own catalogs are unchanged need not be rendered.
         affects_all = any(step.causes != ("translation",) for step in self._steps[1:])
+        first_locale = next((locale for locale in self._new_site.locales if locale in self._old_site.locales), None)
         for locale in diff.locales:
             if locale not in self._old_site.locales:
                 part = self._list_all_pages(self._revision_step, locale, "added")
             elif locale not in self._new_site.locales:
                 part = self._list_all_pages(self._base_step, locale, "removed")
             elif affects_all or base.read_translation_input(locale) != revision.read_translation_input(locale):
-                part = self._compare_locale(locale, use_overrides=use_overrides)
+                part = self._compare_locale(locale, use_overrides=use_overrides, explains=locale == first_locale)
             else:
                 continue
             diff = replace(
@@ -162,19 +181,24 @@ class _Comparison:
                 pages=(*diff.pages, *part.pages),
                 passages=(*diff.passages, *part.passages),
                 added=(*diff.added, *part.added),
+                unexplained=part.unexplained if locale == first_locale else diff.unexplained,
                 translations=(*diff.translations, *part.translations),
                 not_compared=(*diff.not_compared, *part.not_compared),
             )
         return diff
 
-    def _compare_locale(self, locale: str, *, use_overrides: bool) -> PageDiff:
+    def _compare_locale(self, locale: str, *, use_overrides: bool, explains: bool) -> PageDiff:
         finders = [partial(self._open_reader, step.edition, use_overrides=use_overrides) for step in self._steps]
         readers = [find_reader(locale) for find_reader in finders]
+        documents = readers[0].document, readers[-1].document
         part = PageDiff()
         if self._new_site.has_reference:
             comparison = LocaleComparison(self._steps, readers)
             pages, passages = comparison.compare(self._list_including_pages(locale))
             part = PageDiff(pages=tuple(pages), passages=tuple(passages), added=tuple(comparison.read_added_pages()))
+            if explains:
+                changed = LocaleChanges(*documents, comparison.model_hunks, passages)
+                part = replace(part, unexplained=find_unexplained(changed, self._changes))
         revision_reader = readers[-1]
         if revision_reader.document.locale.translations.has_messages:
             part = _add_translations(part, self._steps, readers)
@@ -184,7 +208,9 @@ class _Comparison:
         # A page that is new is hand-written as a whole.
         existing = {page.location.src_uri for page in self._old_site.list_mixed_pages(locale)}
         mixed = [page for page in self._new_site.list_mixed_pages(locale) if page.location.src_uri in existing]
-        pages, passages = compare_mixed_pages(mixed, locale, self._steps, finders)
+        pages, passages, model_hunks = compare_mixed_pages(mixed, locale, self._steps, finders)
+        if explains and not self._new_site.has_reference:  # Otherwise these pages only repeat the reference.
+            part = replace(part, unexplained=find_unexplained(LocaleChanges(*documents, model_hunks), self._changes))
         return replace(part, pages=_merge_pages((*part.pages, *pages)), passages=(*part.passages, *passages))
 
     def _list_including_pages(self, locale: str) -> Iterator[IncludingPage]:
@@ -209,23 +235,33 @@ class _Comparison:
             site = self._new_site if locale in self._new_site.locales else self._old_site
             return site.locate(locale, src_uri)
 
+        def move(passage: PassageChange) -> PassageChange:
+            places = (replace(place, src_uri=locate(passage.locale, place.src_uri).src_uri) for place in passage.places)
+            return replace(passage, places=tuple(places))
+
         pages = []
         for page in part.pages:
             src_uri, url = locate(page.locale, page.src_uri)
             # Apiglot writes no redirects into a host's site.
             pages.append(replace(page, src_uri=src_uri, url=url, redirect=""))
-        passages = []
-        for passage in part.passages:
-            places = (replace(place, src_uri=locate(passage.locale, place.src_uri).src_uri) for place in passage.places)
-            passages.append(replace(passage, places=tuple(places)))
+        unexplained = Unexplained(*(tuple(map(move, passages)) for passages in part.unexplained))
         translations = []
         for change in part.translations:
             src_uris = change.src_uris if self._new_site.has_reference else ()
             translations.append(replace(change, src_uris=tuple(locate(change.locale, uri).src_uri for uri in src_uris)))
         added = tuple(replace(page, src_uri=locate(page.locale, page.src_uri).src_uri) for page in part.added)
         return replace(
-            part, pages=tuple(pages), passages=tuple(passages), added=added, translations=tuple(translations)
+            part,
+            pages=tuple(pages),
+            passages=tuple(map(move, part.passages)),
+            added=added,
+            unexplained=unexplained,
+            translations=tuple(translations),
         )
+
+
+def _list_requests(api: Api) -> set[str]:
+    return {operation.request for operation in api.operations()}
 
 
 def _merge_pages(pages: Sequence[PageChange]) -> tuple[PageChange, ...]:

@@ -26,6 +26,7 @@ from apiglot.changes.pages import (
     PassageChange,
     PassagePosition,
     Runs,
+    is_from_model,
     sort_causes,
 )
 from apiglot.commands.comparing.pages.editions import EditionStep, blame_steps
@@ -39,7 +40,7 @@ from apiglot.commands.comparing.pages.passages import (
 )
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
 from apiglot.commands.comparing.pages.sites import IncludingPage
-from apiglot.document.nodes import Outline
+from apiglot.document.nodes import Outline, Page
 from apiglot.document.structure.parameters import OPEN
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.usage import find_affected_pages
@@ -62,6 +63,8 @@ class LocaleComparison:
 
     def __init__(self, steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> None:
         self.readers = readers
+        self.model_hunks: defaultdict[str, list[Hunk]] = defaultdict(list)
+        """The differences that the model caused in each page, outside its partials. `compare` fills it."""
         self._base = readers[0]
         self._revision = readers[-1]
         self._steps = steps
@@ -125,6 +128,8 @@ class LocaleComparison:
         includes = list_includes(new_markdown)
         if old_markdown != new_markdown:
             includes &= list_includes(old_markdown)
+            swapped = _find_swapped_partials(base.document.page(src_uri), revision.document.page(src_uri))
+            includes = {path for path in includes if _name_partial(path) not in swapped}
         partial_paths = self._select_common_partials(includes)
         text_causes = self._record_partials(src_uri, partial_paths)
         markup_causes: list[Cause] = []
@@ -185,6 +190,8 @@ class LocaleComparison:
             edit = _Edit(*hunk.texts, causes, is_back_reference=hunk.is_back_reference)
             self._places[edit].append(place)
             page_causes += causes
+            if is_from_model(causes):
+                self.model_hunks[src_uri].append(hunk)
         return page_causes
 
     def _record_partials(self, src_uri: str, paths: Sequence[str]) -> list[Cause]:
@@ -232,7 +239,7 @@ class LocaleComparison:
             before=join_passages([passage for hunk in hunks for passage in hunk.before]),
             after=join_passages([passage for hunk in hunks for passage in hunk.after]),
             causes=self._blame(passages_by_step),
-            partial=posixpath.basename(path).removesuffix(".md"),
+            partial=_name_partial(path),
         )
 
     def _blame(self, value_by_step: Sequence[object]) -> tuple[Cause, ...]:
@@ -244,6 +251,29 @@ class LocaleComparison:
             return describe_page(self._revision, src_uri, "added", causes)
         redirect = _find_redirect(self._steps[-1].edition.outline, src_uri)
         return describe_page(self._base, src_uri, "removed", causes, redirect)
+
+
+def _name_partial(path: str) -> str:
+    return posixpath.basename(path).removesuffix(".md")
+
+
+def _find_swapped_partials(old: Page, new: Page) -> set[str]:
+    """Return the partials that a parameter has on one side only. The wordings of a name can swap their partials."""
+    before, after = _map_partials(old), _map_partials(new)
+    swapped: set[str] = set()
+    for anchor in before.keys() & after.keys():
+        if before[anchor] != after[anchor]:
+            swapped.update((before[anchor], after[anchor]))
+    return swapped
+
+
+def _map_partials(page: Page) -> dict[str, str]:
+    """Return the name of each parameter's partial, by the parameter's anchor."""
+    partials: dict[str, str] = {}
+    for operation in getattr(page, "operations", ()):
+        for group in operation.groups:
+            partials |= {entry.anchor: _name_partial(entry.partial) for entry in group.entries}
+    return partials
 
 
 def _render_html(reader: PageReader, src_uri: str, partials: dict[str, str]) -> str:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 
-from apiglot.changes.pages import PageChange, PassageChange, PassagePosition, sort_causes
+from apiglot.changes.pages import PageChange, PassageChange, PassagePosition, is_from_model, sort_causes
 from apiglot.commands.comparing.pages.editions import EditionStep
 from apiglot.commands.comparing.pages.locales import blame_hunks
-from apiglot.commands.comparing.pages.passages import split_versions
+from apiglot.commands.comparing.pages.passages import Hunk, split_versions
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.sites import MixedPage
 
@@ -17,8 +17,8 @@ def compare_mixed_pages(
     locale: str,
     steps: Sequence[EditionStep],
     finders: Sequence[Callable[[str], PageReader]],
-) -> tuple[list[PageChange], list[PassageChange]]:
-    """Return the pages whose generated part differs, and its changed passages.
+) -> tuple[list[PageChange], list[PassageChange], dict[str, list[Hunk]]]:
+    """Return the pages whose generated part differs, its changed passages, and by page those that the model caused.
 
     Args:
         pages: The revision's pages, whose directives apply to every step.
@@ -26,11 +26,12 @@ def compare_mixed_pages(
         steps: The editions, from the base to the revision.
         finders: For each step, a function that returns its reader for a locale.
     """
-    changed_pages, passages = [], []
+    changed_pages, passages, model_hunks = [], [], {}
     for page in pages:
         src_uri, url = page.location
         versions = split_versions([page.render(finder) for finder in finders])
         hunks = list(blame_hunks(steps, versions))
+        model_hunks[src_uri] = [hunk for hunk, causes in hunks if is_from_model(causes)]
         for hunk, causes in hunks:
             first = (hunk.after or hunk.before)[0]
             place = PassagePosition(src_uri=src_uri, anchor=first.anchor, label=first.label)
@@ -43,4 +44,4 @@ def compare_mixed_pages(
                     locale=locale, src_uri=src_uri, url=url, title=page.title, state="changed", causes=page_causes
                 )
             )
-    return changed_pages, passages
+    return changed_pages, passages, model_hunks

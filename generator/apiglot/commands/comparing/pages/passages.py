@@ -36,9 +36,20 @@ _HIDDEN_TEXT = re.compile(r"<(?:!--(?!.*-->)|script|style|template)")
 _ROLES: dict[str, Role] = {"dt": "term", **dict.fromkeys(_HEADINGS, "heading")}
 _BACK_REFERENCE_CLASSES = frozenset({"used", "takers"})
 """The lists of the fields that use a type, and of the operations that take a parameter."""
+_ROW_TAGS = frozenset({"dt", "dd", "tr", "li"})
 _MAX_REPEATS = 30
 _CELL_SEPARATOR = " | "
 _LABEL_SEPARATOR = " > "
+
+
+class Row(NamedTuple):
+    """A term with its definition, a row of a table, or a list item with an anchor."""
+
+    anchor: str
+    name: str
+    """What tells it from the other rows, if it has no anchor."""
+    target: str
+    """The URL of its first link."""
 
 
 class Passage(NamedTuple):
@@ -50,8 +61,18 @@ class Passage(NamedTuple):
     label: str
     """The heading and the term that the passage is under."""
     role: Role = "text"
-    is_back_reference: bool = False
-    """Whether it is in a list such as "Appears in"."""
+    classes: frozenset[str] = frozenset()
+    """Those of the elements around it."""
+    section: str = ""
+    """The anchor of the heading that it is under."""
+    heading: str = ""
+    row: Row | None = None
+    """The row that it is in. Unlike `anchor`, that does not extend to the text after the row."""
+
+    @property
+    def is_back_reference(self) -> bool:
+        """Whether it is in a list such as "Appears in"."""
+        return not _BACK_REFERENCE_CLASSES.isdisjoint(self.classes)
 
     @property
     def key(self) -> tuple[str, Runs]:
@@ -165,8 +186,9 @@ class _Reader:
     def __init__(self) -> None:
         self.passages: list[Passage] = []
         self._runs: list[TextRun] = []
-        self._anchor = self._heading = self._term = ""
-        self._in_back_reference = False
+        self._anchor = self._section = self._heading = self._term = ""
+        self._classes: frozenset[str] = frozenset()
+        self._row: Row | None = None
 
     def read(self, element: Any, *, is_code: bool = False) -> None:
         tag = element.tag
@@ -178,9 +200,11 @@ class _Reader:
         if tag == "pre":
             self._add_passage((TextRun(element.text_content().strip("\n"), is_code=True),), "code")
             return
-        was_in_back_reference = self._in_back_reference
-        if not _BACK_REFERENCE_CLASSES.isdisjoint(element.get("class", "").split()):
-            self._in_back_reference = True
+        outer_classes, outer_row = self._classes, self._row
+        if classes := element.get("class"):
+            self._classes = outer_classes.union(classes.split())
+        if tag in _ROW_TAGS:
+            self._row = _find_row(element, outer_row)
         is_code = is_code or tag == "code"
         self._add_text(_describe_start(element))
         self._add_text(element.text, is_code=is_code)
@@ -191,11 +215,12 @@ class _Reader:
         if tag not in _INLINE:
             self._remember_heading_or_term(element)
             self._end_passage(_ROLES.get(tag, "text"))
-        self._in_back_reference = was_in_back_reference
+        self._classes, self._row = outer_classes, outer_row
 
     def _remember_heading_or_term(self, element: Any) -> None:
         if element.tag in _HEADINGS:
             self._heading = "" if element.tag == "h1" else join_runs(tuple(self._runs)).strip()
+            self._section = element.get("id", "")
             self._term = ""
         elif element.tag == "dt" and element.get("id") and self._runs:
             self._term = self._runs[0].text.strip()
@@ -217,7 +242,21 @@ class _Reader:
 
     def _add_passage(self, runs: Runs, role: Role) -> None:
         label = _LABEL_SEPARATOR.join(filter(None, (self._heading, self._term)))
-        self.passages.append(Passage(runs, self._anchor, label, role, self._in_back_reference))
+        passage = Passage(runs, self._anchor, label, role, self._classes, self._section, self._heading, self._row)
+        self.passages.append(passage)
+
+
+def _find_row(element: Any, outer: Row | None) -> Row | None:
+    """Return the row that an element starts or continues. Only one with an anchor can be inside another."""
+    head = next(element.itersiblings("dt", preceding=True), element) if element.tag == "dd" else element
+    link = head.find(".//a")
+    target = "" if link is None else link.get("href", "")
+    if head.tag == "li":  # The responses of a Kubernetes operation are a list, and their links have the anchors.
+        anchor = "" if link is None else link.get("id", "")
+        return Row(anchor, "", target) if anchor else outer
+    if anchor := head.get("id"):
+        return Row(anchor, "", target)
+    return outer or Row("", head.text_content().strip() if head.tag == "dt" else "", target)
 
 
 def _describe_start(element: Any) -> str:
