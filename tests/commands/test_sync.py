@@ -1,6 +1,7 @@
 """`apiglot sync` takes a hand-written model to its pages, and no command expands its files."""
 
 import json
+import re
 
 import jsonschema
 import pytest
@@ -72,8 +73,17 @@ def test_the_further_operations_of_the_guide_reach_the_page(start):
         assert text in page
 
 
+def test_the_subtype_of_the_guide_shows_the_fields_of_its_parent(start):
+    books = start(REST | {block.title: block.text for block in parse_blocks(GUIDE) if "audiobook" in block.title})
+
+    assert books.check() == {}
+    assert "The title on the cover." in books.read("docs/en/reference/definitions/audiobook.md")
+
+
 def test_an_import_beside_short_files_keeps_them_short(start):
-    project = start({PAGE: LAMP, **REST})
+    # Beside a kind, the guide gives `limit` another key.
+    rest = {path: re.sub(r"(key: |\[)limit", r"\1limit.rest", text) for path, text in REST.items()}
+    project = start({PAGE: LAMP, **rest})
     project.write("oven.json", json.dumps(build_crd(yaml.safe_load(LAMP) | {"kind": "Oven", "plural": "ovens"})))
     paths = {"/shelves": {"get": {"tags": ["Shelves"], "responses": {"204": {"description": "None."}}}}}
     project.write(

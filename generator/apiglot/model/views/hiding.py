@@ -104,8 +104,9 @@ def _find_hidden_inherited_fields(
                 is_left_out = is_subtype(child) if is_gone else is_hidden(f"{child.name}.{field.name}")
                 if is_left_out:
                     names.add(field.name)
-        if names and (unlisted := names.difference(field.name for field in child.documented_fields)):
-            by_type[child.name] = frozenset(unlisted)
+        names.difference_update(field.name for field in child.documented_fields)
+        if names:
+            by_type[child.name] = frozenset(names)
     return by_type
 
 

@@ -31,9 +31,9 @@ def mark_narrowed_types(api: Api, before: Mapping[str, Definition], removed: Con
     def mark(child: Definition) -> Definition:
         inherited = {field.name for parent in list_ancestors(child, definitions) for field in parent.documented_fields}
         withheld = frozenset(name for name in inherited if f"{child.name}.{name}" in removed)
-        # Such a type would otherwise pass for an alias, whose page lists no inherited fields.
-        has_lost_own_fields = bool(before[child.name].fields) and not child.fields
-        return _add_withheld_fields(child, withheld) if withheld or (inherited and has_lost_own_fields) else child
+        # A type that has lost all its own fields would otherwise pass for an alias, which lists none.
+        has_only_inherited_fields = inherited and before[child.name].fields and not child.fields
+        return _add_withheld_fields(child, withheld) if withheld or has_only_inherited_fields else child
 
     return rewrite_definitions(api, removed=(), rewrite=mark)
 

@@ -87,9 +87,9 @@ def _remove_traces(page: CommonDefinition, former_first: Definition) -> CommonDe
 
 def _claim_stem(page: CommonDefinition, api: Api, taken_stems: set[str]) -> CommonDefinition:
     """Give a renamed page a numbered slug if its stem is taken, because a clash would change both URLs."""
-    alone = replace(api, common=(page,))
-    preferred = Stems(alone).of(page)
-    numbered = (f"{preferred}-{number}" for number in count(2))
-    stem = next(stem for stem in numbered if stem not in taken_stems) if preferred in taken_stems else preferred
+    stem = preferred = Stems(replace(api, common=(page,))).of(page)
+    numbers = count(2)
+    while stem in taken_stems:
+        stem = f"{preferred}-{next(numbers)}"
     taken_stems.add(stem)
     return page if stem == preferred else replace(page, slug=posixpath.basename(stem))
