@@ -1,6 +1,7 @@
 """The ranking rules, on a small API that is not Kubernetes and a language that is not built in."""
 
 import shutil
+from contextlib import contextmanager
 
 import pytest
 from apiglot.bundled import bundled_path
@@ -106,11 +107,16 @@ PAGES = [
 
 @pytest.fixture(scope="module")
 def search(browser, tmp_path_factory):
-    site = tmp_path_factory.mktemp("ranking")
+    with open_search(browser, tmp_path_factory.mktemp("ranking"), PAGES) as ask:
+        yield ask
+
+
+@contextmanager
+def open_search(browser, site, pages):
     shutil.copytree(bundled_path("templates", "theme") / "assets/search", site / "assets/search")
     (site / "search").mkdir()
     (site / "index.html").write_text('<link rel="icon" href="data:,">')
-    for name, content in build_search_files(PAGES, parse_glossary(GLOSSARY)).items():
+    for name, content in build_search_files(pages, parse_glossary(GLOSSARY)).items():
         (site / name).write_bytes(content)
     with serving(site) as address, browser.new_page() as page:
         tab = Tab(page, address)
@@ -249,3 +255,14 @@ def test_parameter_that_the_common_page_lacks_is_found_in_its_kind(search, query
 
 def test_common_parameter_wins_over_an_alpha_field_of_the_same_name(search):
     assert search("cursor").url == f"{COMMON}#cursor"
+
+
+def test_untranslated_guides_leave_the_scores_of_the_reference_alone(search, browser, tmp_path):
+    guides = [SearchPage(name="Weather", url=f"guides/{n}/", text="A forecast.", older=True) for n in range(200)]
+    query = "forecast that splits the day"
+
+    def list_scores(answer):
+        return [(row.url, row.score) for row in answer.rows if row.url.startswith("reference/")]
+
+    with open_search(browser, tmp_path, [*PAGES, *guides]) as search_with_guides:
+        assert list_scores(search_with_guides(query)) == list_scores(search(query)) != []

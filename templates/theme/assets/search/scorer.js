@@ -77,10 +77,13 @@ globalThis.Scorer = (() => {
       this.phrase = terms.length > 1 && wordsOf(text).some(({ word }) => UNSPACED.test(word)) ? keyOf(text) : "";
       this.terms = terms;
       this.matching = new Set();
+      // A guide whose canonical URL is elsewhere is usually untranslated. It would make every word of the reader's language rarer.
+      const omitCopies = (several) => several.filter(({ entry }) => !(entry?.page.guide && entry.page.older));
+      const count = omitCopies(candidates).length;
       for (const term of terms) {
         const having = candidates.filter((candidate) => this.hasTerm(term, candidate));
         for (const candidate of having) this.matching.add(candidate);
-        term.share = having.length ? Math.log(2 + candidates.length / (having.length + 8)) : 1;
+        term.share = having.length ? Math.log(2 + count / ((omitCopies(having).length || having.length) + 8)) : 1;
       }
       const total = sumShares(terms);
       for (const term of terms) term.share /= total;
