@@ -128,6 +128,7 @@ class Room:
         count = max(sum(needed <= room for needed in least_needed), 1)
         for page, item_sizes, share in zip(pages, sizes, share_room(totals[:count], room), strict=False):
             page.shown_items = sum(used <= share for used in accumulate(item_sizes))
+            self._size -= sum(item_sizes[: page.shown_items])
         for page in pages:
             if page.shown_items:
                 self._missing_lines += len(page.items) - page.shown_items

@@ -4,7 +4,7 @@ API text appears only in code spans, code blocks or escaped HTML, so it cannot i
 
 GitHub limits the size of a comment, so the report is built as collapsible parts. They get room in the order in which a
 reviewer needs them: errors and warnings, operations and fields, changed texts, new types, the passages that no finding
-explains, and last new pages.
+explains, new pages, and last the descriptions of new entries.
 """
 
 from __future__ import annotations
@@ -122,7 +122,7 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     problems, page_omissions = _convert_lists(list_page_problems(pages))
     details = _convert_lists(list_page_details(pages))
     visibility = _convert_lists(list_visibility_changes(pages))
-    unexplained = _convert_lists(list_unexplained(pages))
+    edits, new_descriptions = _convert_lists(list_unexplained(pages))
     # The page diff lists outdated translations itself.
     impacts = None if pages.translations else report.translations
     messages = _list_messages(impacts or ())
@@ -141,13 +141,15 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     most = None if room.can_hold(*visibility, *news) else _LISTED_MEMBERS
     for part in visibility:
         room.fill_first(part, most)
-    for part in (*news, accepted, removed_types, new_types, *unexplained):
+    for part in (*news, accepted, removed_types, new_types, edits):
         room.fill(part)
     room.share(new_pages)
+    room.fill(new_descriptions)
 
     lines = [*head, *_render_parts(errors, breaks, problems, acknowledgement_offer), "", *tables]
     lines += _render_parts(warnings, api_omissions, page_omissions, *visibility, new_operations, infos)
-    lines += _render_parts(notes, *details, *unexplained, messages, accepted, removed_types, new_types, *new_pages)
+    lines += _render_parts(notes, *details, edits, new_descriptions, messages)
+    lines += _render_parts(accepted, removed_types, new_types, *new_pages)
     lines += ["", *footer]
     if left_out := room.count_missing():
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
