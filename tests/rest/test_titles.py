@@ -2,7 +2,10 @@
 
 import polib
 import pytest
+from apiglot.indexes.originals import OriginalCollector
 from apiglot.project import Project
+from apiglot.workspace.documents import build_document
+from apiglot.workspace.state import ProjectState
 
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
 from tests.rest.test_download import create_project, read_copy, translate, write_sources
@@ -149,6 +152,19 @@ def test_a_title_without_its_class_name_keeps_the_message_of_the_whole_id(tmp_pa
         "Loans controller find all",
         "Loans controller create",
     }
+
+
+@pytest.mark.slow
+def test_the_original_of_a_translated_title_lacks_the_class_name_too(tmp_path):
+    document = describe_loans(operationId="LoansController_create")
+    document["paths"]["/loans"]["get"]["operationId"] = "loans_list"
+    create_project(tmp_path, document)
+    translate(tmp_path, {"Loans controller create": "Створити позику", "Loans list": "Список позик"})
+    uk = build_document(ProjectState(tmp_path), "uk")
+
+    originals = OriginalCollector(uk, None).collect(uk.page("reference/operations/shop.md"))
+
+    assert {original.first for original in originals.texts} == {("Create",), ("Loans list",)}
 
 
 @pytest.mark.slow

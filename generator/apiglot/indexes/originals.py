@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import cached_property, lru_cache
 
 from apiglot.config import ENGLISH, PSEUDO_LOCALE
 from apiglot.document.localize import Document, message_id
+from apiglot.document.nodes import TagPage
 from apiglot.document.texts import is_translation
+from apiglot.i18n.extraction.operation_titles import ID_TITLE_CONTEXT
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, StyledPart
+from apiglot.text.blocks import Paragraph
 from apiglot.text.commonmark.inline import read_inline
 from apiglot.text.inline import Span, parse_spans, plain_text, rewrite_urls
 from apiglot.text.translated.emphasis import settle_unspaced_bold
@@ -62,9 +65,21 @@ class OriginalCollector:
         """Return the originals of an unchanged page. Any edit of a catalog can move the lines that they link to."""
         return self.collect(node) if self._corrections else previous
 
+    @cached_property
+    def _id_titles(self) -> dict[tuple[str, str], str]:
+        """The untranslated title for each message from an ID: "Find all" for "Hens controller find all"."""
+        titles = {}
+        for page in self._document.outline.pages:
+            for operation in page.operations if isinstance(page, TagPage) else ():
+                match operation.summary:
+                    case [Paragraph(text=msgid, context=context)] if context == ID_TITLE_CONTEXT:
+                        titles[msgid, context] = str(operation.title)
+        return titles
+
     def _build_original(self, msgid: str, context: str) -> Original:
         if (msgid, context) not in self._originals:
-            source_text = rewrite_urls(msgid.replace("\n", " "), self._document.locale.url_map)
+            source_text = self._id_titles.get((msgid, context), msgid)
+            source_text = rewrite_urls(source_text.replace("\n", " "), self._document.locale.url_map)
             source_text = settle_unspaced_bold(source_text)
             if msgid in self._document.outline.commonmark:
                 source_text = read_inline(source_text, self._document.resolve_link, images=())

@@ -23,7 +23,7 @@ from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text
 from apiglot.text.titles import find_opening_sentence, fits_heading, format_title
 
-_CONTEXT = "operation title"
+ID_TITLE_CONTEXT = "operation title"
 """The msgctxt of the words of an ID. The operation `search` must not share the entry of a label or field "Search"."""
 _NUMBER = re.compile(r"\s*(\w+[.)]) ")
 """The list marker in `1. List the trips`."""
@@ -161,4 +161,4 @@ def _spell_id(operation_id: str) -> str:
     """Return `List pets by ID` for `listPetsByID`, with its msgctxt."""
     words = filter(None, _WORD_BREAK.split(operation_id))
     text = " ".join(word.lower() if word.istitle() else word for word in words)
-    return add_contexts(text[:1].upper() + text[1:], (_CONTEXT,))
+    return add_contexts(text[:1].upper() + text[1:], (ID_TITLE_CONTEXT,))
