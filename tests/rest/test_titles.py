@@ -155,6 +155,19 @@ def test_a_title_without_its_class_name_keeps_the_message_of_the_whole_id(tmp_pa
 
 
 @pytest.mark.slow
+def test_a_translation_that_keeps_the_class_name_on_purpose_is_shown_as_written(tmp_path):
+    create_project(tmp_path, describe_loans(operationId="LoansController_create"))
+    catalog = polib.pofile(str(tmp_path / "locales/uk/LC_MESSAGES/common.po"))
+    entry = catalog.find("Loans controller create")
+    entry.msgstr, entry.flags = entry.msgid, ["ignore-same"]
+    catalog.save()
+
+    Project.load(tmp_path).generate()
+
+    assert "## Loans controller create {#post-loans " in read_page(tmp_path, "operations/shop")
+
+
+@pytest.mark.slow
 def test_the_original_of_a_translated_title_lacks_the_class_name_too(tmp_path):
     document = describe_loans(operationId="LoansController_create")
     document["paths"]["/loans"]["get"]["operationId"] = "loans_list"

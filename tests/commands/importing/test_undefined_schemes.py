@@ -42,3 +42,14 @@ def test_the_notices_fail_no_strict_check(apiglot):
 
     assert list_notices(apiglot(*export)) == NOTICES
     assert list_notices(apiglot(*export, "--check")) == NOTICES
+
+
+def test_each_source_is_judged_by_its_own_schemes(apiglot, tmp_path):
+    shed = describe_api({"/hooks": {"get": {"responses": OK}}}, security=[{"bearer": []}])
+    shed["info"]["title"] = "Shed"
+    shed["components"]["securitySchemes"] = {"bearer": {"type": "http", "scheme": "bearer"}}
+    write(tmp_path, {"shed.json": json.dumps(shed)})
+
+    result = apiglot("generate", "shop.json", "shed.json", "--format", "markdown", "--output", "api")
+
+    assert list_notices(result) == NOTICES

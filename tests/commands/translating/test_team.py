@@ -13,6 +13,7 @@ from apiglot import Project
 from apiglot.changes.reports.markdown import NO_NEWS
 from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.po.entries import PoEntry
+from apiglot.i18n.po.updating import is_wrapped
 
 from tests.commands.conftest import git
 from tests.commands.starting.test_workflows import PROJECT, run_job
@@ -261,6 +262,16 @@ def test_a_wrapped_file_gets_one_warning_even_if_it_is_fully_translated(team):
     assert "catalog-wrapped" not in team.check()
     team.save({GLASS: "Das Glas ist klar.", HOOK: "Der Haken hält. Das Glas ist klar."}, wrap=True)
     assert "warning catalog-wrapped (1)" in team.check()
+
+
+def test_a_wrapped_archive_gets_no_warning(team):
+    team.save({FUSE: FREE})
+    team.reword(FUSE, "It has none.")
+    archive = team.file.with_name("archive.po")
+    subprocess.run(["msgcat", "-o", archive, archive], check=True)
+
+    assert is_wrapped(archive.read_bytes())
+    assert "catalog-wrapped" not in team.check()
 
 
 def test_sync_does_not_warn_about_its_own_resolution(team):
