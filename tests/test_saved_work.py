@@ -70,6 +70,15 @@ def test_a_repeated_sync_and_check_load_only_the_parts_that_have_work(tmp_path):
     assert by_second_check & (never_needed | text_checks | renderer | {"pymdownx.snippets"}) == set()
 
 
+@pytest.mark.slow
+def test_a_repeated_sync_of_a_project_without_guides_does_not_load_mkdocs(tmp_path):
+    project = make_project(tmp_path, "en,uk")
+    Project.load(project).import_and_update(if_present=True)
+    assert Project.load(project).config.page_fallback
+
+    assert "mkdocs" not in list_loaded_modules(project, "sync")
+
+
 @pytest.fixture
 def render_with_labels(monkeypatch):
     spy = Mock(wraps=label_recording.render_with_labels)

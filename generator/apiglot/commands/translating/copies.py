@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from functools import partial
+from functools import cache, partial
 
 from apiglot.errors import ConfigError
-from apiglot.listing.copies import compare_copies
+from apiglot.files.ownership.signatures import is_generated_page
+from apiglot.listing.copies import CHECKSUM_KEY, compare_copies
+from apiglot.listing.files import Folder, is_page
 from apiglot.output import format_count
 from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState
+from apiglot.writers.pages.snippets import is_partial
 
 
 def describe_pending_copies(project: ProjectState) -> Iterator[str]:
@@ -18,8 +21,11 @@ def describe_pending_copies(project: ProjectState) -> Iterator[str]:
     root, config = project.root, project.config
     if not config.page_fallback:
         return
+    open_folder = cache(partial(read_folder, root, config))
     try:
-        copies = compare_copies(root, config, partial(read_folder, root, config))
+        if all(_has_only_home_page(open_folder(locale)) for locale in config.locale_codes):
+            return  # Most projects end here, and so `sync` does not have to load MkDocs.
+        copies = compare_copies(root, config, open_folder)
     except ConfigError:
         return  # Nothing tells which pages are published. `check` and the build report the settings.
     for locale, pages in copies.items():
@@ -31,3 +37,10 @@ def describe_pending_copies(project: ProjectState) -> Iterator[str]:
             parts.append(f"{format_count(states['behind'], 'page')} behind the original")
         if parts:
             yield f"{locale}: {', '.join(parts)}; see the translation status page"
+
+
+def _has_only_home_page(folder: Folder) -> bool:
+    """Return whether the only hand-written page is a home page without a checksum, which is never counted."""
+    pages = (name for name in folder.names if is_page(name) and not is_partial(name))
+    written = [name for name in pages if not is_generated_page(folder.read(name))]
+    return written == ["index.md"] and CHECKSUM_KEY.encode() not in folder.read("index.md")

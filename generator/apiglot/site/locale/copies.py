@@ -64,15 +64,13 @@ def list_own_pages(folders: SiteFolders) -> list[LocalePages]:
     copies = compare_copies(folders.root, config, lambda code: scan_folder(folders.docs / code, folders.settings(code)))
     listing = folders.listing(folders.locale)
     order = list(STATES)
-    return [
-        LocalePages(
-            locale=locale,
-            pages=tuple(sorted(pages, key=lambda page: order.index(page.state))),
-            linked=tuple(page.src_uri for page in pages if listing.has_file(page.src_uri)),
-        )
-        for locale, pages in copies.items()
-        if pages
-    ]
+    languages = []
+    for locale, pages in copies.items():
+        if pages:
+            pages.sort(key=lambda page: order.index(page.state))
+            linked = filter(listing.has_file, (page.src_uri for page in pages))
+            languages.append(LocalePages(locale=locale, pages=tuple(pages), linked=tuple(linked)))
+    return languages
 
 
 def _find_source(folders: SiteFolders) -> str:
