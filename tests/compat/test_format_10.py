@@ -80,9 +80,9 @@ def test_catalogs_and_translated_guides_are_not_rewritten(built):
 
 
 def test_the_pull_request_that_only_upgrades_passes(repository):
-    run(repository, "check")
-    run(repository, "sync")
-    run(repository, "check")
+    """These are the steps of the action, if the committed editor schemas are those of the earlier release."""
+    for command in ("update --if-translated", "generate", "check"):
+        run(repository, command)
 
     report = json.loads(run(repository, "diff main --format json"))
 
