@@ -148,7 +148,7 @@ def test_withholding_takes_exactly_the_private_texts(tmp_path, part, way):
     check_outputs(tmp_path / "project", SEED, part, way, outputs)
 
 
-@pytest.mark.repeats("test_withholding_takes_exactly_the_private_texts")
 @pytest.mark.parametrize(("part", "way"), CASES)
+@pytest.mark.repeats("test_withholding_takes_exactly_the_private_texts")
 def test_withholding_holds_in_every_output_with_other_files(tmp_path, part, way):
     check_outputs(tmp_path / "project", SEED + CASES.index((part, way)), part, way, EVERY_OUTPUT)

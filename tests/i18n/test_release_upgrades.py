@@ -74,11 +74,11 @@ def count_words(entries):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("data")
 @pytest.mark.repeats(
     "test_regrouped_paragraphs_keep_their_translations_as_outdated",
     "test_the_most_similar_version_supplies_the_outdated_translation",
 )
-@pytest.mark.usefixtures("data")
 def test_a_reviewed_translation_survives_every_release(tmp_path):
     releases = {release: require_data(path) for release, path in kubernetes_releases().items()}
     project = tmp_path / "project"
@@ -112,8 +112,8 @@ def has_lost_translation(entry, entries, before, now):
 
 
 @pytest.mark.slow
-@pytest.mark.repeats("test_built_in_sentences_are_reused_from_the_middle_of_a_passage")
 @pytest.mark.usefixtures("data")
+@pytest.mark.repeats("test_built_in_sentences_are_reused_from_the_middle_of_a_passage")
 def test_most_of_the_newest_release_has_a_starting_point_without_its_own_built_in_text(tmp_path):
     documents = [require_data(path) for path in kubernetes_releases().values()]
     settings = {"locales": ["en", "uk"]}
