@@ -31,7 +31,9 @@ def map_selected_types(node: SchemaNode) -> dict[str, str]:
     selected = {}
     for value, name in targets.items():
         enum = list_enum_values(SchemaNode(Ref(name), None, node.definitions), discriminator.field)
-        if (name in possible or not is_inherited) and (not enum or value in enum):
+        is_sibling = is_inherited and name not in possible
+        is_refused = bool(enum) and value not in enum
+        if not (is_sibling or is_refused):
             selected[value] = name
     return selected
 

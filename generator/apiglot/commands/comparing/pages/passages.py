@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from difflib import SequenceMatcher
 from functools import cache
 from itertools import chain, groupby
@@ -95,6 +95,10 @@ class Hunk(NamedTuple):
     def is_back_reference(self) -> bool:
         """Whether it has only lists such as "Appears in"."""
         return all(passage.is_back_reference for passage in (*self.before, *self.after))
+
+    def select(self, is_kept: Callable[[Passage], bool]) -> Hunk:
+        """Return the hunk with only some passages of each side."""
+        return Hunk(list(filter(is_kept, self.before)), list(filter(is_kept, self.after)))
 
 
 def split_passages(html: str) -> list[Passage]:

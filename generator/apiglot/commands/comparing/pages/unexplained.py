@@ -228,12 +228,12 @@ class _Selection:
 
     def _drop_reworded(self, hunk: Hunk) -> Hunk:
         """Remove paragraphs that a finding on a text has, such as an introduction or the summary of a type."""
-        before, after = ([passage for passage in side if passage.role != "term"] for side in hunk)
+        before, after = hunk.select(lambda passage: passage.role != "term")
         is_old_told = all(_join_words(join_runs(passage.runs)) in self._old_texts for passage in before)
         is_new_told = all(_join_words(join_runs(passage.runs)) in self._new_texts for passage in after)
         if not (is_old_told and is_new_told):
             return hunk
-        return Hunk(*([passage for passage in side if passage.role == "term"] for side in hunk))
+        return hunk.select(lambda passage: passage.role == "term")
 
     def _create_passage(self, before: Runs, after: Runs, place: PassagePosition) -> PassageChange:
         locale = self._revision.locale.folder
@@ -281,7 +281,7 @@ def _drop_common(hunk: Hunk) -> Hunk:
     old, new = (Counter(passage.runs for passage in side) for side in hunk)
     if old == new:  # Their order is the change.
         return hunk
-    return Hunk(*([passage for passage in side if old[passage.runs] != new[passage.runs]] for side in hunk))
+    return hunk.select(lambda passage: old[passage.runs] != new[passage.runs])
 
 
 def _name_entry(hunk: Hunk) -> str:
