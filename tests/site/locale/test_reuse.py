@@ -147,8 +147,8 @@ def test_file_that_is_no_text_is_copied_as_ever(site: Site, name: bytes):
     data = b'--8<-- "' + name + b'"'
     (site.project / "docs/en/data.bin").write_bytes(data)
 
-    assert {"en"} == built(site)
-    assert data == (site.site_dir / "en/data.bin").read_bytes()
+    assert {"en", "uk"} == built(site)
+    assert data == (site.site_dir / "en/data.bin").read_bytes() == (site.site_dir / "uk/data.bin").read_bytes()
 
 
 def test_project_with_a_hook_is_always_built(site: Site):

@@ -80,8 +80,7 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig, folders: SiteF
         **{f"the MkDocs setting {name}": value for name, value in describe_settings(config).items()},
         **{relative_path(path, project): digest for path, digest in common_files.items()},
         # Links depend on the pages that exist, and the language switcher also on those of the other locales.
-        "the list of pages": pages_of_all_locales,
-        "the list of published files": _describe_listings(folders),
+        "the list of pages": (pages_of_all_locales, _describe_listings(folders)),
         "the list of offered languages": sorted(find_hidden_locales(project)),
         "the date, which the theme's overrides may show,": "" if is_standard else get_build_date(),
     }
