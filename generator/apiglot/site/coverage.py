@@ -45,8 +45,6 @@ class LocalePages(Record, frozen=True, kw_only=True):
     locale: str
     pages: tuple[PageCopy, ...]
     """Those that need a translator come first."""
-    linked: tuple[str, ...]
-    """The `src_uri` of those that the site with the coverage page has too."""
 
 
 def progress_path(locale: str) -> str:
@@ -133,9 +131,9 @@ class _CoverageMarkdown:
         return markdown.front_matter({"title": unescaped(title), "description": unescaped(description)})
 
     @staticmethod
-    def page_link(src_uri: str, is_linked: bool) -> str:  # noqa: FBT001 - a template calls it
+    def page_link(src_uri: str) -> str:
         # A file name can have `#`, `?` or `:`, which would end the path of a link.
-        return markdown.code_span(src_uri, quote(src_uri) if is_linked else "")
+        return markdown.code_span(src_uri, quote(src_uri))
 
     @staticmethod
     def language(locale: str) -> str:

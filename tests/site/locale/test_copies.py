@@ -67,6 +67,15 @@ def test_an_unpublished_original_is_neither_linked_nor_listed(project: Path):
     assert "loans.md" not in (project / "site/uk/coverage/index.html").read_text(encoding="utf-8")
 
 
+def test_a_page_that_a_hook_withholds_is_not_listed(project: Path):
+    hook = "def on_files(files, config):\n    files.remove(files.get_file_from_path('merger.md'))\n"
+    settings = (project / "mkdocs.yml").read_text(encoding="utf-8") + "hooks: [withhold.py]\n"
+    page = build_page(project, "uk/coverage", {"docs/en/merger.md": OLD, "withhold.py": hook, "mkdocs.yml": settings})
+
+    assert ["loans.md"] == [name for name, _, _ in list_rows(page)]
+    assert [] == [path for path in project.glob("site/*/coverage/*") if b"merger" in path.read_bytes()]
+
+
 def test_the_status_page_lists_the_work_first_and_follows_another_language(project: Path):
     pages = {"docs/en/a.md": OLD, "docs/uk/a.md": "# Так\n", "docs/en/b (1)#_c_.md": OLD, "docs/en/loans.md": NEW}
     page = build_page(project, "en/coverage", pages)

@@ -6,12 +6,19 @@ from collections.abc import Callable, Iterator
 from html import escape
 from pathlib import Path
 
-from mkdocs.structure.files import File
+from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
 from apiglot.fragments.theme_strings import ORIGINAL
 from apiglot.i18n.languages.locale_matching import language_tag
-from apiglot.listing.copies import CHECKSUM_KEY, compare_copies, compute_checksum, list_copy_locales, read_checksum
+from apiglot.listing.copies import (
+    CHECKSUM_KEY,
+    PageCopy,
+    compare_copies,
+    compute_checksum,
+    list_copy_locales,
+    read_checksum,
+)
 from apiglot.listing.copy_labels import ORIGINAL_CHANGED, STATES
 from apiglot.listing.files import is_page, scan_folder
 from apiglot.mkdocs_helpers import get_relative_url
@@ -55,21 +62,25 @@ def iter_tracked_originals(folders: SiteFolders) -> Iterator[Path]:
         yield from (folders.docs / source / name for name in pages if CHECKSUM_KEY.encode() in own.read(name))
 
 
-def list_own_pages(folders: SiteFolders) -> list[LocalePages]:
+def compare_own_pages(folders: SiteFolders) -> dict[str, list[PageCopy]]:
     """Return the hand-written pages of each language for the coverage page, which has them with `page_fallback`."""
     config = folders.project
     if config is None or not config.page_fallback:
-        return []
+        return {}
     # The folders are listed anew, because the preview builds this page after a file was added to any of them.
-    copies = compare_copies(folders.root, config, lambda code: scan_folder(folders.docs / code, folders.settings(code)))
-    listing = folders.listing(folders.locale)
+    return compare_copies(folders.root, config, lambda code: scan_folder(folders.docs / code, folders.settings(code)))
+
+
+def list_own_pages(folders: SiteFolders, files: Files) -> list[LocalePages]:
+    """Return the rows of the coverage page. They name only pages of this build, since a plugin may withhold others."""
+    built = {file.src_uri for file in files.documentation_pages()}
     order = list(STATES)
     languages = []
-    for locale, pages in copies.items():
+    for locale, copies in compare_own_pages(folders).items():
+        pages = [page for page in copies if page.src_uri in built]
+        pages.sort(key=lambda page: order.index(page.state))
         if pages:
-            pages.sort(key=lambda page: order.index(page.state))
-            linked = filter(listing.has_file, (page.src_uri for page in pages))
-            languages.append(LocalePages(locale=locale, pages=tuple(pages), linked=tuple(linked)))
+            languages.append(LocalePages(locale=locale, pages=tuple(pages)))
     return languages
 
 

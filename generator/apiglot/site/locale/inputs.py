@@ -22,7 +22,7 @@ from apiglot.listing.files import is_page
 from apiglot.mkdocs_helpers import get_build_date, markdown_extensions
 from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
-from apiglot.site.locale.copies import iter_tracked_originals, list_own_pages
+from apiglot.site.locale.copies import compare_own_pages, iter_tracked_originals
 from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.settings import list_snippet_folders
 from apiglot.site.locale.settings_key import IncomparableSettingError, describe_settings
@@ -85,7 +85,7 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig, folders: SiteF
         "the date, which the theme's overrides may show,": "" if is_standard else get_build_date(),
     }
     texts = {path: digest for path, digest in files.digests.items() if path not in common_files}
-    texts["the pages on the coverage page"] = digest_values(msgspec.to_builtins(list_own_pages(folders)))
+    texts["the pages on the coverage page"] = digest_values(msgspec.to_builtins(compare_own_pages(folders)))
     return LocaleInputs(
         common={name: digest_values(value) for name, value in common_inputs.items()},
         texts=texts,

@@ -183,8 +183,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
     on_files = CombinedEvent(_borrow_files, _mark_uncommitted_pages, _complete_files, _add_link_targets)
 
     def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
-        """Keep the navigation until the titles of its pages are known."""
+        """Keep the navigation until the titles of its pages are known, and the files for the coverage page."""
         self.nav = nav
+        self._files = files
         # No page has been read, so a title is from `nav`, and may be a translation.
         self._titled_by_source = [page for page in nav.pages if is_borrowed(page) and page.title is None]
         return nav
@@ -194,7 +195,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         is_built_in_coverage_page = page.file.src_uri == COVERAGE_PAGE and page.file.generated_by
         if is_built_in_coverage_page:
             jinja = create_environment(find_template_folders(self.project), self.translations)
-            return render_coverage_page(read_progress(self.project, self.locale), jinja, list_own_pages(self.folders))
+            own_pages = list_own_pages(self.folders, self._files)
+            return render_coverage_page(read_progress(self.project, self.locale), jinja, own_pages)
         return None
 
     def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
