@@ -67,6 +67,12 @@ def test_an_unpublished_original_is_neither_linked_nor_listed(project: Path):
     assert "loans.md" not in (project / "site/uk/coverage/index.html").read_text(encoding="utf-8")
 
 
+def test_a_link_to_an_original_that_has_a_checksum_gets_no_notice(project: Path):
+    (project / "docs/uk/fees.md").symlink_to("../en/fees.md")
+
+    assert [] == build_page(project, "uk/fees", {"docs/en/fees.md": copy_of(OLD)}).find_class("notice")
+
+
 def test_a_page_that_a_hook_withholds_is_not_listed(project: Path):
     hook = "def on_files(files, config):\n    files.remove(files.get_file_from_path('merger.md'))\n"
     settings = (project / "mkdocs.yml").read_text(encoding="utf-8") + "hooks: [withhold.py]\n"
