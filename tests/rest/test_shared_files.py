@@ -51,7 +51,10 @@ def test_any_published_use_keeps_a_type(tmp_path, operation, first):
 def test_a_discriminator_keeps_the_subtypes_that_it_selects_by_name(tmp_path):
     plant = "{name: Plant, discriminator: {field: sort}, fields: [{name: sort, type: string}]}"
     bulb = "{name: Bulb, type: Plant, fields: [{name: width, type: integer}]}"
-    seeds = Seeds(tmp_path, post("audit", "Seed") + post("sow", "Plant"), [SEED, plant, bulb], settings="hide: [audit]")
+    # Only a hidden operation names this subtype.
+    clone = "{name: Clone, type: Plant, fields: [{name: lab, type: string}]}"
+    operations = post("audit", "Seed") + post("clone", "Clone") + post("sow", "Plant")
+    seeds = Seeds(tmp_path, operations, [SEED, plant, bulb, clone], settings="hide: [audit, clone]")
 
     assert ["Bulb", "Plant"] == list(seeds.document["components"]["schemas"])
 
@@ -63,6 +66,14 @@ def test_a_hidden_field_does_not_keep_its_type(tmp_path, operations, settings):
 
     assert ["order"] == seeds.list_type_pages()
     assert "Depth" not in seeds.published
+
+
+def test_the_catalog_refers_to_the_folder_of_a_renamed_page(tmp_path):
+    """No file has the page's name, and that of the real file is private."""
+    Seeds(tmp_path, INTERNAL[0], [SEED, "{name: Order, type: string, description: What to sow.}"])
+
+    catalog = (tmp_path / "locales/uk/LC_MESSAGES/common.po").read_text(encoding="utf-8")
+    assert "#. Order\n#: model/definitions/ " in catalog
 
 
 def test_a_renamed_page_does_not_take_the_url_of_another(tmp_path):

@@ -39,6 +39,7 @@ from apiglot.model.paths import Stems, safe_segment, to_kebab_case
 from apiglot.model.rest import find_rest_pages, is_only_rest_by_hand
 from apiglot.model.types import Array, Map, Object, Ref, Type
 from apiglot.model.views.boilerplate import trim_field_description, trim_operation_description
+from apiglot.model.views.restoring import RenamedPage
 from apiglot.model.views.syntax import find_commonmark_pages, list_rest_sources
 from apiglot.record import Record
 
@@ -133,6 +134,8 @@ class TextPlaces:
     def of(self, page: Page) -> TextPlace:
         """Return the place of the texts on a page."""
         file = f"{_MODEL}/{self._stems.of(page)}.yaml"
+        if isinstance(page, RenamedPage):
+            file = f"{_MODEL}/definitions/"  # The real file is named after a private type.
         name = page.definitions[0].name
         is_meta_type = isinstance(page, CommonDefinition) and name.startswith(_APIMACHINERY)
         if page.group is None or is_meta_type:

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Container
 from itertools import count
 from typing import TypeVar
 
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Resource
 from apiglot.model.order import sort_for_reading
@@ -20,6 +20,10 @@ from apiglot.model.subtypes import Subtypes
 from apiglot.model.views.pruning import ROOT, TypeGraph, build_type_graph, find_reachable
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
+
+
+class RenamedPage(CommonDefinition, frozen=True, kw_only=True):
+    """A page that has lost the first type of its file, so that its stem names no model file. Only views have it."""
 
 
 def restore_needed_types(pruned: Api, full: Api, unused: Collection[str], hide: Callable[[Api], Api]) -> Api:
@@ -82,7 +86,7 @@ def _remove_traces(page: CommonDefinition, former_first: Definition) -> CommonDe
     for definition in page.definitions:
         heading, label = definition.heading.removeprefix(prefix), definition.label.removeprefix(prefix)
         definitions.append(replace(definition, heading=heading, label=label))
-    return replace(page, slug="", links=(), definitions=tuple(definitions))
+    return RenamedPage(**asdict(replace(page, slug="", links=(), definitions=tuple(definitions))))
 
 
 def _claim_stem(page: CommonDefinition, api: Api, taken_stems: set[str]) -> CommonDefinition:
