@@ -5,6 +5,7 @@ import re
 
 import polib
 import pytest
+from apiglot.project import Project
 from jsonschema import Draft202012Validator
 
 from tests.model.short_forms.lamp import PAGE
@@ -195,3 +196,63 @@ def test_the_schemas_and_examples_of_a_kind_have_its_inherited_fields(tmp_path):
     assert "The supply." in fields["volts"]["description"]
     assert ("volts: 5" in seeds.published, "fuse" in seeds.published) == (True, False)
     assert [] == seeds.list_warnings()
+
+
+def test_a_kind_can_name_a_further_parent_by_its_short_name(tmp_path):
+    kind = """\
+{group: light.example.com, version: v1, kind: Lamp, plural: lamps, scope: Cluster, operations: none,
+ definitions: [{name: Lamp, fields: [{name: spec, type: LampSpec}]},
+  {name: LampSpec, type: Device, bases: [Fused, Unknown], fields: [{name: serial, type: string}]},
+  {name: Device, fields: [{name: volts, type: integer}]},
+  {name: Fused, fields: [{name: fuse, type: integer}, {name: serial, type: string, internal: true}]}]}
+"""
+    page = Seeds(tmp_path, SOW, [SEED, BULB, TULIP], files={f"model/{PAGE}": kind}).read(PAGE.removesuffix(".yaml"))
+
+    assert {"volts", "fuse"} == set(list_fields(page, "LampSpec"))
+
+
+@pytest.mark.parametrize(("mapping", "value"), [("[]", "Tuber"), ("[[bulb, Bulb], [tuber, Tuber]]", "tuber")])
+def test_the_name_of_a_choice_between_subtypes_is_no_discriminator_value(tmp_path, mapping, value):
+    seed = SEED.replace("fields:", f"discriminator: {{field: species, mapping: {mapping}}}, fields:")
+    tuber = "{name: Tuber, type: Seed, fields: [{name: eyes, type: integer}]}"
+    types = [seed, BULB, tuber, "{name: AnySeed, type: 'oneOf(Bulb, Tuber)'}"]
+    page = Seeds(tmp_path, post("sow", "AnySeed"), types).read("operations/seeds")
+
+    assert f'{{"species": "{value}", "price": 0}}' in page
+
+
+def test_search_does_not_reach_a_withheld_field_through_the_parent_of_a_nested_subtype(tmp_path):
+    tuber = "{name: Tuber, type: Seed, fields: [{name: eyes, type: integer}]}"
+    Seeds(tmp_path, SOW, [SEED, BULB, TULIP, tuber], settings="hide: [Bulb.price]")
+
+    (page,) = (page for page in Project(tmp_path).outline.pages if page.src_uri.endswith("definitions/seed.md"))
+    assert ["Tuber"] == [section.title for section in page.sections if section.type and section.type.targets]
+
+
+def test_a_rule_of_a_further_parent_does_not_name_a_withheld_field(tmp_path):
+    seed = SEED.replace("fields:", "required_sets: [{rule: at-least-one, members: [[price], [species]]}], fields:")
+    seeds = Seeds(tmp_path, SOW, [seed, TULIP.replace("type: Bulb", "bases: [Seed]")], settings="hide: [Tulip.price]")
+
+    assert "price" not in seeds.read("operations/seeds") + str(seeds.document["components"]["schemas"]["Tulip"])
+
+
+def test_a_subtype_inherits_nothing_through_a_hidden_parent(tmp_path):
+    seeds = Seeds(tmp_path, SOW, [SEED, BULB, TULIP], settings="hide: [Bulb]")
+
+    assert ["colour"] == list_fields(seeds.read("operations/seeds"), "post-sow-body-fields")
+
+
+def test_an_imported_subtype_does_not_get_back_a_field_that_an_overlay_removes(tmp_path):
+    own = {"properties": {"width": {"type": "integer"}}}
+    schemas = {
+        "Seed": {"type": "object", "properties": {"price": {"type": "number"}}},
+        "Bulb": {"allOf": [{"$ref": "#/components/schemas/Seed"}, own]},
+    }
+    write(tmp_path, {"api.json": json.dumps({"openapi": "3.0.3", "paths": {}, "components": {"schemas": schemas}})})
+    root = tmp_path / "project"
+    done("init", root, tmp_path / "api.json", "--locales", "en")
+    write(root, {"model/overlay/definitions/bulb.yaml": "patch: {definitions: {Bulb: {fields: {price: null}}}}"})
+    done("sync", "--project", root)
+
+    page = (root / "docs/en/reference/definitions/bulb.md").read_text(encoding="utf-8")
+    assert ["width"] == list_fields(page, "Bulb")

@@ -29,6 +29,7 @@ from apiglot.kubernetes.examples.requirements import FieldRequirements, find_req
 from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api, Definition, Field, Resource
+from apiglot.model.inheritance import get_withheld_fields
 from apiglot.model.order import group_by_branch, is_list
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.subtypes import Subtypes
@@ -95,7 +96,6 @@ class TypeSections:
         for definition in definitions:
             anchor = anchors[definition.name]
             is_rest = definition.name in self._rest_types
-            is_object = isinstance(definition.type, Object)
             former_anchors = dict.fromkeys(map(anchor_id, definition.former_headings))
             section = Section(
                 anchor=anchor,
@@ -108,7 +108,7 @@ class TypeSections:
                 paths=self._paths.get(definition.name),
                 under=parent_anchors.get(definition.name, ""),
                 uses=tuple(map(_add_caveat, self._uses[definition.name])),
-                type=None if is_object else self._describe_type(definition.type, definition),
+                type=self._describe_own_type(definition),
                 fields=tuple(self._build_entries(definition, anchor, used_anchors)),
                 subtypes=self._describe_subtypes(definition),
                 qualifiers=self._find_qualifiers(definition),
@@ -116,6 +116,14 @@ class TypeSections:
             )
             sections.append(section)
         return tuple(sections)
+
+    def _describe_own_type(self, definition: Definition) -> TypeText | None:
+        """Return the type that a definition extends or stands for, unless it is a plain object."""
+        if isinstance(definition.type, Object):
+            return None
+        type_ = self._describe_type(definition.type, definition)
+        # Search follows `targets`, and would find the withheld fields in the parent. The subtype lists the others.
+        return replace(type_, targets=()) if get_withheld_fields(definition) and not type_.options else type_
 
     def _describe_subtypes(self, parent: Definition) -> tuple[TypeText, ...]:
         """Return the types that the discriminator of a REST type selects, such as `Cat` and `Dog` for `Pet`."""

@@ -7,12 +7,13 @@ In a file for the kind Lamp of `example.org/v1` with `operations: standard`, `La
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import partial
 from typing import TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Definition, Operation, Parameter, Resource, Source
+from apiglot.model.api import CommonDefinition, Definition, Operation, Parameter, Resource, Source
 from apiglot.model.order import is_list
 from apiglot.model.short_forms.implied import OBJECT_FIELDS, build_list_definition
 from apiglot.model.short_forms.operation_sets import OperationSets, quote_status_codes
@@ -56,8 +57,8 @@ class Expander:
         types_in_file = [definition.name for definition in read_definitions(file, type_)]
         resolve = partial(self._names.resolve, own=types_in_file, in_kubernetes=self._has_kinds)
         if type_ is not Resource or not names_operation_set(file):
-            return _convert(file, type_, resolve)
-        resource = _read_short_resource(file, resolve)
+            return _resolve_bases(_convert(file, type_, resolve), resolve)
+        resource = _resolve_bases(_read_short_resource(file, resolve), resolve)
         list_type = _find_list_type(resource)
         operations = []
         for operation, used in self._sets.expand(file.get("operations"), resource, list_type, parameters, resolve):
@@ -79,6 +80,21 @@ def _convert(file: WrittenEntry, type_: type[_File], resolve: Callable[[str], st
         for operation in operations:
             quote_status_codes(operation)
     return file.convert(type_, resolve)
+
+
+def _resolve_bases(record: _File, resolve: Callable[[str], str]) -> _File:
+    """Give the `bases` of a hand-written page their full names. They are strings, so converting leaves them short."""
+    if not isinstance(record, Resource | CommonDefinition) or record.source:
+        return record
+
+    def resolve_base(name: str) -> str:
+        # An unknown base has never been an error, so it stays as written.
+        with suppress(ValueError):
+            return name if "." in name else resolve(name)
+        return name
+
+    definitions = (replace(child, bases=tuple(map(resolve_base, child.bases))) for child in record.definitions)
+    return replace(record, definitions=tuple(definitions))
 
 
 def _read_short_resource(file: WrittenEntry, resolve: Callable[[str], str]) -> Resource:

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource
 from apiglot.model.inheritance import extend_type, get_withheld_fields, is_subtype, resolve_inheritance
 from apiglot.model.types import Object, Ref
+from apiglot.model.views.hiding import remove_fields
 from apiglot.model.views.retargeting import rewrite_definitions
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
@@ -64,12 +65,7 @@ def complete_subtypes(api: Api) -> Api:
         # A type that lists every inherited field is made of copies, and is shown as it was written.
         if child.name not in written or inherited <= listed:
             return child
-        extended = extend_type(child, parents)
-        return replace(
-            extended,
-            fields=tuple(field for field in extended.fields if field.name not in withheld),
-            pattern_fields=tuple(field for field in extended.pattern_fields if field.name not in withheld),
-        )
+        return remove_fields(extend_type(child, parents), withheld)
 
     if not any(map(is_subtype, definitions.values())):
         return api
