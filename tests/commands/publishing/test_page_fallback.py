@@ -283,6 +283,25 @@ def test_a_page_with_a_ukrainian_name_keeps_its_copy_and_its_urls(library: Libra
     assert "%25" not in library.read("sitemap.xml") + library.read("uk/старт/index.html")
 
 
+def test_the_links_of_a_markdown_copy_lead_where_those_of_its_page_do(library: Library):
+    links = '![A](logo.svg "A") [B](<late fees.md>) [C](blog/posts/open.md#x) [D](../fees/) ![E][e]\n\n[e]: logo.svg\n'
+    library.build(
+        {
+            "mkdocs.yml": BASE + BLOG,
+            "docs/en/all.md": f"---\nredirect_from: old/all.md\n---\n{links}",
+            "docs/en/late fees.md": "# Late fees\n",
+            "docs/en/blog/posts/open.md": post(text="# Open\n\n## X\n\n[Fees](../../fees.md)\n"),
+        }
+    )
+
+    assert library.read("uk/all/index.md") == (
+        '![A](../logo.svg "A") [B](../late%20fees/) [C](../blog/2024/01/01/open/#x) [D](../fees/) ![E][e]\n'
+        "\n[e]: ../logo.svg\n"
+    )
+    assert "![A](../../logo.svg " in library.read("uk/old/all/index.md")
+    assert "[Fees](../../../../../fees/)" in library.read("uk/blog/2024/01/01/open/index.md")
+
+
 def test_no_notice_links_to_an_excluded_translators_guide(library: Library):
     library.run("sync")
     for catalog in (library.root / "locales/uk/LC_MESSAGES").glob("*.po"):

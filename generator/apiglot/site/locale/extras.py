@@ -21,7 +21,6 @@ from mkdocs.structure.pages import Page
 
 from apiglot.compat.theme import ReleasedPageLinks
 from apiglot.config import is_locale_code
-from apiglot.document.structure.sitemap import folder_uri
 from apiglot.fragments import theme_strings
 from apiglot.fragments.release import add_release, add_release_to_markdown
 from apiglot.fragments.theme_strings import Translator
@@ -29,10 +28,11 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.indexes.records import PageIndex
 from apiglot.indexes.urls import relative_url
-from apiglot.listing.files import COVERAGE_PAGE, is_page
+from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.listing.former_urls import read_former_urls
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
+from apiglot.site.locale.borrowed_files import ABOVE_LOCALE
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.navigation import iter_pages
@@ -41,7 +41,7 @@ from apiglot.site.locale.private_api import create_theme_context
 from apiglot.site.records import SCHEMAS
 from apiglot.text.translated.isolation import isolate_values
 from apiglot.writers import markdown
-from apiglot.writers.pages.plain_markdown import to_plain_markdown
+from apiglot.writers.pages.plain_markdown import CopyUrls, to_plain_markdown
 from apiglot.writers.pages.snippets import Snippet
 
 COPY = "index.md"
@@ -106,8 +106,9 @@ class Extras:
         """
         if not self._enabled:
             return
-        text = add_release_to_markdown(self._copy_page(page, index, attribution), release)
         for name in self.list_copies(page, index):
+            # Relative links differ between the URLs.
+            text = add_release_to_markdown(self._copy_page(page, name, index, attribution), release)
             write_file(self._site / name, text)
         self.add_article(page, index)
 
@@ -159,24 +160,20 @@ class Extras:
         urls = sorted(self._articles, key=lambda url: (positions.get(url, last), url))
         return [self._articles[url] for url in urls]
 
-    def _copy_page(self, page: Page, index: PageIndex | None, attribution: str) -> str:
-        """Return a page as plain Markdown. A generated page ends with the origin of its translations."""
-        text = to_plain_markdown(page.markdown or "", page.file.src_uri, self._include, self._punctuation)
-        parts = [self._link_to_source(text, page) if self._folders.lender else text]
+    def _copy_page(self, page: Page, name: str, index: PageIndex | None, attribution: str) -> str:
+        """Return the copy with the path `name`. A generated page ends with the origin of its translations."""
+        urls = CopyUrls(folder=quote(name.removesuffix(COPY)), find=self._find_url)
+        text = to_plain_markdown(page.markdown or "", page.file.src_uri, self._include, self._punctuation, urls)
+        parts = [text.replace(ABOVE_LOCALE, "../")]
         if index and index.coverage and index.coverage.built_in:
             parts.append(f"*{markdown.inline(self._translate(theme_strings.MODEL_WRITTEN))}*\n")
         if index and attribution:
             parts.append(f"{attribution}\n")
         return "\n".join(parts)
 
-    def _link_to_source(self, copy: str, page: Page) -> str:
-        """Point a copy's links to the source language where those of the page lead there."""
-        for src_uri in filter(is_page, self._folders.listing(self._locale).left_in_source):
-            url = folder_uri(src_uri)
-            in_source = get_relative_url(f"{self._folders.lender}/{quote(url)}", f"{self._locale}/{page.url}")
-            for end in ")#":
-                copy = copy.replace(f"]({get_relative_url(url, unquote(page.url))}{end}", f"]({in_source}{end}")
-        return copy
+    def _find_url(self, src_uri: str) -> str | None:
+        file = self._files.get_file_from_path(src_uri)
+        return file.url if file else None
 
     def _list_schemas(self, config: MkDocsConfig) -> Iterator[str]:
         if config.extra.get(SCHEMAS):

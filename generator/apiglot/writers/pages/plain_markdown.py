@@ -16,7 +16,8 @@ import re
 from collections import deque
 from collections.abc import Callable
 from functools import cache, lru_cache, partial
-from urllib.parse import quote
+from typing import NamedTuple
+from urllib.parse import quote, unquote
 
 from apiglot.document.relative_paths import relate_path
 from apiglot.document.structure.sitemap import folder_uri
@@ -38,14 +39,17 @@ _CELL_ATTRIBUTES = re.compile(rf"(?P<kept>\\.|{_CODE})| {_ATTRIBUTE_LIST}(?= \|)
 _SPANS = re.compile(
     r"(?P<escape>\\.)|(?:"
     rf"(?P<kept>{_CODE}|\*(?=\{{))"  # Code, or the end of emphasis.
-    r"|\]\((?P<target>[^()\s]+)\)"  # `](pod.md)`
+    r"|\]\((?P<target><[^<>]+>|[^()\s]+)(?P<title> +(?:\"[^\"]*\"|'[^']*'))?\)"  # `](pod.md)`, `](<a b.png> "A")`
     r"|(?P<url><https?:[^<>\s]+>)"  # `<https://example.org>`
     rf")(?:{_ATTRIBUTE_LIST})?"
 )
 # A quick test for such a list.
 _INLINE_ATTRIBUTES = re.compile(r"\{(?<=[`*)>]\{)")
 _DEFERRED_LINK = re.compile(rf"(?P<kept>\\.|{_CODE})|{START_TAG}(?P<label>(?>`[^`]*`|.)*?)</a>")
-_LINK_DEFINITION = re.compile(r"(\[[^\]]+\]:\s+)(\S+)(.*)")  # `[pod]: pod.md "Title"`
+_LINK_DEFINITION = re.compile(r"(\[(?!\^)[^\]]+\]:\s+)(<[^<>]+>|\S+)(.*)")  # `[pod]: pod.md "Title"`, but no footnote
+# A quick test for a link that may name a file.
+_RELATIVE_LINK = re.compile(r"\](?:\(|:\s+)(?!#|https?:)")
+_TARGET = re.compile(r"<?(?P<path>[^?#>]*)(?P<rest>[^>]*)>?")  # `pod.md#spec`
 _FENCE = re.compile(r"`{3,}(?!.*`)|~{3,}")
 # The first line of a collapsible section or an admonition: `??? more "Title"`, `!!! note`.
 _FOLD = re.compile(r'(?:\?\?\?\+?|!!!) [\w -]*?(?:"(.*)")?$')
@@ -58,13 +62,26 @@ _INDENT = "    "
 _SYNTAX_STARTS = frozenset("`~:?!{<-#|")
 
 
+class CopyUrls(NamedTuple):
+    """Where a site publishes a copy and the files that it links to. The URLs are encoded and relative to the locale."""
+
+    folder: str
+    """The URL of the folder that has the copy."""
+    find: Callable[[str], str | None]
+    """Returns the URL of a `src_uri`, or None if the site has no such file."""
+
+
 def strip_front_matter(page: str) -> str:
     """Return a page without its YAML front matter."""
     return _FRONT_MATTER.sub("", page)
 
 
 def to_plain_markdown(
-    markdown: str, src_uri: str, include: Callable[[Snippet], str], punctuation: Punctuation = ENGLISH_PUNCTUATION
+    markdown: str,
+    src_uri: str,
+    include: Callable[[Snippet], str],
+    punctuation: Punctuation = ENGLISH_PUNCTUATION,
+    urls: CopyUrls | None = None,
 ) -> str:
     """Return a page's Markdown without MkDocs syntax.
 
@@ -73,16 +90,18 @@ def to_plain_markdown(
         src_uri: Its path in the locale's folder.
         include: Returns the text of a snippet, with any snippets inside it expanded. Its errors are passed on.
         punctuation: That of the page's language.
+        urls: Those of a site. Without them, only links to pages change, and each page has its usual URL.
     """
-    return _Converter(src_uri, include, punctuation).convert(markdown)
+    links = _Links(src_uri, urls or CopyUrls(quote(folder_uri(src_uri)), find=lambda _: None))
+    return _Converter(links, include, punctuation).convert(markdown)
 
 
 class _Converter:
     """Converts one page, line by line."""
 
-    def __init__(self, src_uri: str, include: Callable[[Snippet], str], punctuation: Punctuation) -> None:
+    def __init__(self, links: _Links, include: Callable[[Snippet], str], punctuation: Punctuation) -> None:
         self._punctuation = punctuation
-        self._src_uri = src_uri
+        self._links = links
         self._include = include
         self._lines: list[str] = []
         self._folds: list[int] = []
@@ -134,7 +153,7 @@ class _Converter:
         while pending and pending[0].startswith(marker):
             content.append(pending.popleft().removeprefix(marker).removeprefix(" "))
         margin = self._leave_folds(indent)
-        converted = to_plain_markdown("\n".join(content), self._src_uri, self._include, self._punctuation)
+        converted = _Converter(self._links, self._include, self._punctuation).convert("\n".join(content))
         self._lines += (f"{margin}> {line}".rstrip() for line in converted.splitlines())
 
     def _leave_folds(self, indent: int) -> str:
@@ -215,10 +234,9 @@ class _Converter:
 
     def _convert_text(self, line: str) -> str:
         """Remove inline attribute lists, and rewrite links."""
-        if ".md" in line:
-            return _rewrite_links(line, self._src_uri)
-        # Without a link to a file, the result is the same on every page.
-        return _convert_spans(line, src_uri="") if "{" in line and _INLINE_ATTRIBUTES.search(line) else line
+        if ".md" in line or _RELATIVE_LINK.search(line):
+            return self._links.rewrite(line)
+        return _strip_span_attributes(line) if "{" in line and _INLINE_ATTRIBUTES.search(line) else line
 
 
 def _is_invisible(line: str, *, follows_text: bool) -> bool:
@@ -228,41 +246,61 @@ def _is_invisible(line: str, *, follows_text: bool) -> bool:
     return _ONLY_ANCHORS.fullmatch(line) is not None
 
 
-def _rewrite_links(line: str, src_uri: str) -> str:
-    if ATTRIBUTE in line:
-        line = _DEFERRED_LINK.sub(lambda link: link["kept"] or _convert_deferred_link(link, src_uri), line)
-    if definition := _LINK_DEFINITION.fullmatch(line):
-        label, target, title = definition.groups()
-        return f"{label}{_find_url(target, src_uri)}{title}"
-    return _convert_spans(line, src_uri)
+class _Links:
+    """Points the links of one page to the URLs of the files that they name."""
+
+    def __init__(self, src_uri: str, urls: CopyUrls) -> None:
+        self._source_folder = posixpath.dirname(src_uri)
+        self._urls = urls
+        self._found: dict[str, str] = {}
+
+    def rewrite(self, line: str) -> str:
+        """Return a line with its links rewritten, and without inline attribute lists."""
+        if ATTRIBUTE in line:
+            line = _DEFERRED_LINK.sub(lambda link: link["kept"] or self._convert_deferred_link(link), line)
+        if definition := _LINK_DEFINITION.fullmatch(line):
+            label, target, title = definition.groups()
+            return f"{label}{self._recall_url(target)}{title}"
+        return _convert_spans(line, self._recall_url)
+
+    def _convert_deferred_link(self, match: re.Match[str]) -> str:
+        """Return a Markdown link that leads up to the top of the site, and from there to the page."""
+        link = read_deferred_link(match)
+        to_top = "../" * (self._urls.folder.count("/") + 1)
+        return f"[{match['label']}]({to_top}{link.locale}/{quote(folder_uri(link.src_uri))}{link.fragment})"
+
+    def _recall_url(self, target: str) -> str:
+        if target not in self._found:
+            self._found[target] = self._find_url(target)
+        return self._found[target]
+
+    def _find_url(self, target: str) -> str:
+        """As in MkDocs, a target that names no file, such as `../fees/`, is a URL already."""
+        parts = _TARGET.fullmatch(target)
+        if not parts or not parts["path"] or ":" in parts["path"]:
+            return target
+        src_uri = posixpath.normpath(posixpath.join(self._source_folder, unquote(parts["path"])))
+        url = self._urls.find(src_uri)
+        if url is None and src_uri.endswith(".md"):
+            url = quote(folder_uri(src_uri)) or "./"
+        if url is None:
+            return target
+        slash = "/" if url.endswith("/") else ""
+        return relate_path(f"/{url}", f"/{self._urls.folder}") + slash + parts["rest"]
 
 
-def _convert_deferred_link(match: re.Match[str], src_uri: str) -> str:
-    """Return a Markdown link that leads up to the top of the site, and from there to the page."""
-    link = read_deferred_link(match)
-    to_top = "../" * (folder_uri(src_uri).count("/") + 1)
-    return f"[{match['label']}]({to_top}{link.locale}/{quote(folder_uri(link.src_uri))}{link.fragment})"
-
-
-@lru_cache(maxsize=1024)
-def _convert_spans(line: str, src_uri: str) -> str:
+def _convert_spans(line: str, find_url: Callable[[str], str]) -> str:
     def convert(span: re.Match[str]) -> str:
         if span["target"]:
-            return f"]({_find_url(span['target'], src_uri)})"
+            return f"]({find_url(span['target'])}{span['title'] or ''})"
         return span["escape"] or span["kept"] or span["url"]
 
     return _SPANS.sub(convert, line)
 
 
-@lru_cache(maxsize=16_384)
-def _find_url(target: str, src_uri: str) -> str:
-    """Turn a link to a Markdown file into a link to its page."""
-    path, hash_, anchor = target.partition("#")
-    if not path.endswith(".md") or ":" in path:
-        return target
-    url = folder_uri(posixpath.normpath(posixpath.join(posixpath.dirname(src_uri), path)))
-    relative_url = relate_path(f"/{url}", f"/{folder_uri(src_uri)}")
-    return f"{relative_url}/{hash_}{anchor}"
+@lru_cache(maxsize=1024)
+def _strip_span_attributes(line: str) -> str:
+    return _convert_spans(line, find_url=str)
 
 
 @lru_cache(maxsize=1024)
