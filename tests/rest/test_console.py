@@ -23,6 +23,7 @@ SCRIPT = "window.Scalar = {};"
 PLANT = {"post": {"summary": "Plant a plot", "tags": ["plots"], "responses": OK}}
 DOCUMENT = describe_api({"/plots": PLANT}, webhooks={"ripe": PLANT}, servers=[{"url": "https://plots.example/v1"}])
 PAGE = "uk/reference/operations/plots/index.html"
+DOWNLOADS = "//a[@download]/@href"
 
 
 def configure(folder, settings="console: scalar.js"):
@@ -68,6 +69,19 @@ def test_the_console_comes_and_goes_with_its_setting(folder):
 
     Project.load(folder).build()
     assert find_files(site, "console/") == list(site.glob("*/console/*")) == []
+
+
+@pytest.mark.slow
+def test_the_console_and_the_download_are_found_without_directory_urls(folder):
+    write_sources(folder, {"mkdocs.uk.yml": "use_directory_urls: false\n"})
+
+    configure(folder).build(locales=["uk"])
+
+    page = (folder / "site/uk/reference/operations/plots.html").read_bytes()
+    assert list_links(page) == ["../../console/index.html#operation=POST+/plots"]
+    pages = (folder / "site/uk").rglob("*.html")
+    downloads = {(page.parent / url).resolve() for page in pages for url in lxml.html.parse(page).xpath(DOWNLOADS)}
+    assert downloads == {(folder / "site/uk/openapi.json").resolve()}
 
 
 @pytest.mark.slow

@@ -14,7 +14,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.pages import Page
 
 from apiglot.document import phrases
-from apiglot.indexes.urls import relative_url
+from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.records import CONSOLE_PAGE, CONSOLE_TAB
 
@@ -34,7 +34,7 @@ def add_console_links(
 ) -> str:
     """Return a page's content with a link for each operation that the console has. `requests` is by anchor."""
     offered = {request for download in list_downloads(config) for request in download.requests}
-    url = relative_url(CONSOLE_PAGE, page.url)
+    url = get_relative_url(CONSOLE_PAGE, page.url)
     if config.use_directory_urls:
         url = url.removesuffix("index.html")
 

@@ -13,7 +13,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.pages import Page
 
 from apiglot.document.structure.sitemap import INDEX
-from apiglot.indexes.urls import relative_url
+from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.home import INTRODUCTION
 from apiglot.site.records import Download
 
@@ -46,7 +46,7 @@ def add_download_links(html: str, page: Page, env: jinja2.Environment, config: M
     downloads = [download for download in list_downloads(config) if download.page == shown_src_uri]
     if not downloads:
         return html
-    urls = {download.path: relative_url(download.path, page.url) for download in downloads}
+    urls = {download.path: get_relative_url(download.path, page.url) for download in downloads}
     links = env.get_template("partials/downloads.html").render(downloads=downloads, urls=urls).strip()
     title, end_tag, rest = html.partition("</h1>")
     return f"{title}{end_tag}\n{links}{rest}" if end_tag else f"{links}\n{html}"
