@@ -103,6 +103,7 @@ def test_an_untranslated_page_is_part_of_the_readers_language(library: Library):
     ]
     assert library.read("uk/logo.svg") == SVG
     assert library.select("uk/reference/operations/books/", "//article//a[.='fees']/@href") == ["../../../fees/"]
+    assert "[fees](../../../../uk/fees/)" in library.read("uk/reference/operations/books/index.md")
     assert library.select("uk/fees/", "//link[@rel='canonical']/@href") == ["https://example.org/api/en/fees/"]
     assert "ще не перекладено" in library.select("uk/fees/", "//p[@class='notice']/text()")[0]
     assert language_of("//p[@class='notice']") == language_of(f"//*[contains(text(), '{TRANSLATION}')]") == {"uk"}
@@ -132,6 +133,13 @@ def test_nothing_is_published_that_the_source_language_withholds(library: Librar
 
     assert library.list_leaks() == []
     assert (library.site / "uk/all/index.html").is_file()
+
+
+def test_a_description_does_not_link_to_a_draft_that_only_the_build_knows(library: Library):
+    library.build({"mkdocs.en.yml": "draft_docs: !ENV [LIBRARY_DRAFTS, fees.md]\n"}, "--locale", "uk")
+
+    assert library.select("uk/reference/operations/books/", "//article//a[.='fees']/@href") == []
+    assert "See the fees." in library.read("uk/reference/operations/books/index.md")
 
 
 def test_a_cached_build_follows_the_source_language(library: Library, monkeypatch: pytest.MonkeyPatch):

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 from html import unescape
 from pathlib import Path
 from typing import Any
@@ -36,6 +37,7 @@ from apiglot.site.locale.borrowed_files import ABOVE_LOCALE
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.navigation import iter_pages
+from apiglot.site.locale.own_links import resolve_deferred_link
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
 from apiglot.site.locale.private_api import create_theme_context
 from apiglot.site.records import SCHEMAS
@@ -162,7 +164,11 @@ class Extras:
 
     def _copy_page(self, page: Page, name: str, index: PageIndex | None, attribution: str) -> str:
         """Return the copy with the path `name`. A generated page ends with the origin of its translations."""
-        urls = CopyUrls(folder=quote(name.removesuffix(COPY)), find=self._find_url)
+        urls = CopyUrls(
+            folder=quote(name.removesuffix(COPY)),
+            find=self._find_url,
+            resolve=partial(resolve_deferred_link, folders=self._folders),
+        )
         text = to_plain_markdown(page.markdown or "", page.file.src_uri, self._include, self._punctuation, urls)
         parts = [text.replace(ABOVE_LOCALE, "../")]
         if index and index.coverage and index.coverage.built_in:

@@ -13,9 +13,18 @@ from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.borrowed_pages import is_borrowed
 from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.home import INTRODUCTION
-from apiglot.writers.deferred_links import ATTRIBUTE, START_TAG, read_deferred_link
+from apiglot.writers.deferred_links import ATTRIBUTE, START_TAG, DeferredLink, read_deferred_link
 
 _START_TAG = re.compile(START_TAG)
+
+
+def resolve_deferred_link(link: DeferredLink, folders: SiteFolders) -> DeferredLink | None:
+    """Return a link that stays in the reader's language if that borrows the page, or None for an unpublished page."""
+    if link.locale == folders.lender and link.src_uri in folders.listing(folders.locale).borrowed:
+        return link._replace(locale=folders.locale)
+    # `sync` cannot know every draft, as with `draft_docs: !ENV DRAFTS`.
+    is_excluded = link.locale in folders.codes and link.src_uri in folders.listing(link.locale).excluded
+    return None if is_excluded else link
 
 
 def add_deferred_urls(html: str, page: Page, folders: SiteFolders) -> str:
@@ -23,11 +32,8 @@ def add_deferred_urls(html: str, page: Page, folders: SiteFolders) -> str:
     locale = folders.locale
 
     def add_url(start_tag: re.Match[str]) -> str:
-        link = read_deferred_link(start_tag)
-        if link.locale == folders.lender and link.src_uri in folders.listing(locale).borrowed:
-            link = link._replace(locale=locale)
-        # `sync` cannot know every draft, as with `draft_docs: !ENV DRAFTS`.
-        elif link.locale in folders.codes and link.src_uri in folders.listing(link.locale).excluded:
+        link = resolve_deferred_link(read_deferred_link(start_tag), folders)
+        if link is None:
             return "<a>"
         file = File(link.src_uri, None, "", page.file.use_directory_urls)
         url = get_relative_url(f"{link.locale}/{file.url}", f"{locale}/{page.url}")

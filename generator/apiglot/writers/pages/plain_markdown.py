@@ -22,7 +22,7 @@ from urllib.parse import quote, unquote
 from apiglot.document.relative_paths import relate_path
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
-from apiglot.writers.deferred_links import ATTRIBUTE, START_TAG, read_deferred_link
+from apiglot.writers.deferred_links import ATTRIBUTE, START_TAG, DeferredLink, read_deferred_link
 from apiglot.writers.markdown import APART, remove_original_slots, unescape_snippet_line
 from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
@@ -69,6 +69,8 @@ class CopyUrls(NamedTuple):
     """The URL of the folder that has the copy."""
     find: Callable[[str], str | None]
     """Returns the URL of a `src_uri`, or None if the site has no such file."""
+    resolve: Callable[[DeferredLink], DeferredLink | None]
+    """Returns where a deferred link leads, or None if its page is not published."""
 
 
 def strip_front_matter(page: str) -> str:
@@ -92,8 +94,8 @@ def to_plain_markdown(
         punctuation: That of the page's language.
         urls: Those of a site. Without them, only links to pages change, and each page has its usual URL.
     """
-    links = _Links(src_uri, urls or CopyUrls(quote(folder_uri(src_uri)), find=lambda _: None))
-    return _Converter(links, include, punctuation).convert(markdown)
+    urls = urls or CopyUrls(quote(folder_uri(src_uri)), find=lambda _: None, resolve=lambda link: link)
+    return _Converter(_Links(src_uri, urls), include, punctuation).convert(markdown)
 
 
 class _Converter:
@@ -265,7 +267,9 @@ class _Links:
 
     def _convert_deferred_link(self, match: re.Match[str]) -> str:
         """Return a Markdown link that leads up to the top of the site, and from there to the page."""
-        link = read_deferred_link(match)
+        link = self._urls.resolve(read_deferred_link(match))
+        if link is None:
+            return match["label"]
         to_top = "../" * (self._urls.folder.count("/") + 1)
         return f"[{match['label']}]({to_top}{link.locale}/{quote(folder_uri(link.src_uri))}{link.fragment})"
 
