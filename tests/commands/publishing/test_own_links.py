@@ -94,7 +94,8 @@ LABELS = {
 def written(tmp_path_factory: pytest.TempPathFactory, apiglot: Apiglot) -> Path:
     """A project whose guide is in English and Ukrainian, but not in German."""
     root = Project.create(tmp_path_factory.mktemp("links") / "api", locales=("en", "uk", "de")).root
-    write(root, FILES)
+    settings = (root / "apiglot.yml").read_text(encoding="utf-8")
+    write(root, {**FILES, "apiglot.yml": settings.replace("page_fallback: true", "page_fallback: false")})
     assert apiglot("--project", root, "sync").exit_code == 0
     for code, translation in (("uk", "Див. [посібник](guides/paging.md)."), ("de", "Siehe [Hilfe](guides/paging.md).")):
         catalog = polib.pofile(str(root / f"locales/{code}/LC_MESSAGES/common.po"))
