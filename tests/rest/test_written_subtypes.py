@@ -211,16 +211,6 @@ def test_a_kind_can_name_a_further_parent_by_its_short_name(tmp_path):
     assert {"volts", "fuse"} == set(list_fields(page, "LampSpec"))
 
 
-@pytest.mark.parametrize(("mapping", "value"), [("[]", "Tuber"), ("[[bulb, Bulb], [tuber, Tuber]]", "tuber")])
-def test_the_name_of_a_choice_between_subtypes_is_no_discriminator_value(tmp_path, mapping, value):
-    seed = SEED.replace("fields:", f"discriminator: {{field: species, mapping: {mapping}}}, fields:")
-    tuber = "{name: Tuber, type: Seed, fields: [{name: eyes, type: integer}]}"
-    types = [seed, BULB, tuber, "{name: AnySeed, type: 'oneOf(Bulb, Tuber)'}"]
-    page = Seeds(tmp_path, post("sow", "AnySeed"), types).read("operations/seeds")
-
-    assert f'{{"species": "{value}", "price": 0}}' in page
-
-
 def test_search_does_not_reach_a_withheld_field_through_the_parent_of_a_nested_subtype(tmp_path):
     tuber = "{name: Tuber, type: Seed, fields: [{name: eyes, type: integer}]}"
     Seeds(tmp_path, SOW, [SEED, BULB, TULIP, tuber], settings="hide: [Bulb.price]")

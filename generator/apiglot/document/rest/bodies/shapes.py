@@ -16,7 +16,7 @@ from typing import Any
 from apiglot.document.rest.bodies.raw_parts import RawPart, read_positions, read_rule
 from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import Definition, Field, Keywords
-from apiglot.model.inheritance import get_withheld_fields, list_ancestors
+from apiglot.model.inheritance import get_withheld_fields
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.model.views.narrowing import narrow_parent
@@ -109,13 +109,14 @@ class Shape:
         for index, layer in enumerate(self.layers):
             if layer.discriminator is None:
                 continue
-            if not isinstance(layer, Definition) or isinstance(layer.type, OneOf):
+            is_beside_choice = not isinstance(layer, Definition) or isinstance(layer.type, OneOf)
+            if is_beside_choice:
                 # The chosen type of a `oneOf` is a later layer. The mapping may lead to any type of this shape.
                 implicit_values = _list_sendable_names(self.layers[index + 1 :])[:1]
                 selectable_types = [owner.name for owner in self.definitions]
             else:
                 # The discriminator is on a parent type. The subtype comes first, and no ancestor's value selects it.
-                implicit_values = _list_sendable_names(self._list_family(layer))[:1]
+                implicit_values = _list_sendable_names(self.layers)[:1]
                 selectable_types = implicit_values
             mapped_values: list[str] = []
             for name in selectable_types:
@@ -123,11 +124,6 @@ class Shape:
             # Without a mapping, the value is the name of the chosen alternative or of the subtype.
             selectors.setdefault(layer.discriminator.field, tuple(mapped_values or implicit_values))
         return selectors
-
-    def _list_family(self, parent: Definition) -> tuple[Definition, ...]:
-        """Return a parent's layer and those that extend it. `AnyPet`, a `Cat` or a `Dog`, does not extend `Pet`."""
-        named = {owner.name: owner for owner in self.definitions}
-        return tuple(owner for owner in self.definitions if parent in (owner, *list_ancestors(owner, named)))
 
 
 class ShapeFinder:
