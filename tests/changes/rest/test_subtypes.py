@@ -128,3 +128,13 @@ def test_a_subtype_that_may_only_be_renamed_is_no_error():
     old = Hierarchy("parent", kinds=())
 
     assert "may-break" == judge(old, replace(old, subtypes={"Feline": SUBTYPES["Cat"], "Dog": SUBTYPES["Dog"]}))
+
+
+def test_a_value_that_the_parent_loses_is_no_second_error_of_the_union():
+    old = Hierarchy("springdoc", kinds=(), is_mapped=True)
+    new = replace(old, subtypes={"Feline": SUBTYPES["Cat"], "Dog": SUBTYPES["Dog"]})
+
+    errors = list_errors(old.write_document("request"), new.write_document("request"))
+
+    assert ["discriminator-value-removed"] == [rule for rule, _ in errors]
+    assert "breaking" == judge(old, replace(new, parent="Animal"))

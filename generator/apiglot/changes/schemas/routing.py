@@ -20,6 +20,7 @@ from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.selection import map_selected_types
 from apiglot.changes.schemas.unions import Alternative, expand_alternatives, is_split, narrow_field
 from apiglot.model.api import Discriminator
+from apiglot.model.inheritance import list_ancestors
 from apiglot.model.types import Json, Object, OneOf, Ref
 
 Accepts = Callable[[SchemaNode, SchemaNode], bool]
@@ -73,6 +74,8 @@ def _route_subtypes(old: SchemaNode, new: SchemaNode, field: str, accepts: Accep
         if value in stated or new_targets.get(value) == name:  # A shared definition reports its own changes.
             continue
         if value not in new_targets:
+            if _is_removed_from_parent(value, name, old, new):
+                continue
             return Routing(unselected=f"{Json(value)} no longer selects an alternative")
         before = SchemaNode(Ref(name), None, old.definitions)
         after = SchemaNode(Ref(new_targets[value]), None, new.definitions)
@@ -80,6 +83,18 @@ def _route_subtypes(old: SchemaNode, new: SchemaNode, field: str, accepts: Accep
             return Routing(refused=(Alternative(before, before), Alternative(after, after)))
     has_parent = isinstance(old.type, Object) or isinstance(new.type, Object)
     return Routing(keeps_subtypes=has_parent and _selects_everything(old, field, old_targets))
+
+
+def _is_removed_from_parent(value: str, subtype: str, old: SchemaNode, new: SchemaNode) -> bool:
+    """Return whether a value left the mapping of a subtype's parent, which then reports that itself."""
+    # The name of a type needs no entry in the mapping, so the parent is silent about that one.
+    if value in new.definitions or subtype not in old.definitions:
+        return False
+    for parent in list_ancestors(old.definitions[subtype], old.definitions):
+        before, after = (map_values(SchemaNode(Ref(parent.name), None, side.definitions)) for side in (old, new))
+        if after and value in before and value not in after:
+            return True
+    return False
 
 
 def _selects_everything(node: SchemaNode, field: str, targets: dict[str, str]) -> bool:
