@@ -7,12 +7,16 @@ import json
 import re
 
 import pytest
+from apiglot.changes.reports.html import render_html
 from apiglot.changes.reports.json import render_json
 from apiglot.changes.reports.markdown import render_markdown
 from apiglot.changes.reports.text import render_text, strip_styles
 from apiglot.commands.comparing.comparison import run_comparison
 from apiglot.commands.comparing.request import DiffRequest
 
+from tests.commands.comparing.bakery import diff
+from tests.commands.comparing.pages.lamps import commit
+from tests.commands.conftest import git
 from tests.small_sources import write
 
 pytestmark = pytest.mark.slow
@@ -69,13 +73,14 @@ MODEL = {
 
 @pytest.fixture
 def compare(tmp_path):
-    def run(*edits, locales="en"):
-        """Return the report on some replacements in the model."""
-        edited = dict(MODEL)
+    def run(*edits, locales="en", more=()):
+        """Return the report on some replacements in the model, which can have `more` files."""
+        original = MODEL | dict(more)
+        edited = dict(original)
         for old, new in edits:
             (path,) = (path for path, text in edited.items() if old in text)
             edited[path] = edited[path].replace(old, new, 1)
-        for name, files in (("base", MODEL), ("revision", edited)):
+        for name, files in (("base", original), ("revision", edited)):
             model = {f"model/{path}": text for path, text in files.items()}
             write(tmp_path / name, model | {"apiglot.yml": f"locales: [{locales}]\n"})
         request = DiffRequest(base=str(tmp_path / "base"), revision=str(tmp_path / "revision"))
@@ -105,12 +110,49 @@ def test_a_published_operation_and_a_new_license_are_named(compare):
     assert "<details><summary>Other changes" in comment
     assert ["DELETE /admin/records"] == json.loads(render_json(report))["page_diff"]["published_operations"]
     assert re.search(r"published +DELETE /admin/records", "\n".join(map(strip_styles, render_text(report))))
+    assert "<code>DELETE /admin/records</code> is now published" in render_html(report)
 
 
 def test_a_hidden_operation_is_named_although_its_page_is_gone(compare):
-    comment = render_markdown(compare(("path: /walks,", "path: /walks, internal: true,")))
+    report = compare(("path: /walks,", "path: /walks, internal: true,"))
 
-    assert ["GET /walks"] == list_items(comment, "newly hidden operation")
+    assert ["GET /walks"] == list_items(render_markdown(report), "newly hidden operation")
+    assert "<code>GET /walks</code> is now hidden" in render_html(report)
+    assert () == report.pages.published_operations
+
+
+def test_a_part_that_becomes_internal_is_named_without_its_text(compare):
+    edits = [("name: flavor,", "name: flavor, internal: true,"), ("key: limit,", "key: limit, internal: true,")]
+    edits.append(("- summary: Feed the pets\n", "- summary: Feed the pets\n  internal: true\n"))
+
+    comment = render_markdown(compare(*edits))
+
+    removed = re.findall(r"\[-(.*?)-\]", " ".join(list_items(comment, "Other changes")))
+    assert {"Feed the pets", "flavor string", "limit integer"} <= set(removed)
+    assert not any(text in comment for text in ("The taste", "How many", "feed(once)"))
+
+
+def test_a_field_that_is_reworded_as_it_is_published_is_shown(compare):
+    more = {"definitions/meal.yaml": MEAL + "  - {name: cost, type: integer, internal: true, description: TODO}\n"}
+
+    comment = render_markdown(compare(("internal: true, description: TODO", "description: In cents."), more=more))
+
+    assert ["Meal: Fields > cost: {+cost integer+}"] == list_items(comment, "Other changes")
+
+
+def test_a_site_with_only_directives_has_the_changes_of_their_output(tmp_path, monkeypatch):
+    files = {f"api/model/{path}": text for path, text in MODEL.items()}
+    files["api/apiglot.yml"] = "locales: [en]\nsite: false\n"
+    files["mkdocs.yml"] = "site_name: Pets\nplugins: [apiglot: {project: api, pages: false}]\n"
+    write(tmp_path, files | {"docs/index.md": "# Home\n\n::: apiglot Bowl\n"})
+    git(tmp_path, "init", "-qb", "main")
+    commit(tmp_path)
+    write(tmp_path, {"api/model/pets/bowl-v1.yaml": BOWL.replace("steel", "glass").replace("default: 3", "default: 4")})
+    monkeypatch.chdir(tmp_path / "api")
+
+    (item,) = list_items(diff("main", "--format", "markdown").stdout, "Other changes")
+
+    assert "[-steel-] {+glass+}" in item
 
 
 FINDINGS = [
@@ -163,6 +205,18 @@ def test_a_new_entry_has_its_description_once(compare):
         "Meals: Fast: {+Fast ¶ Skips one.+}",
         "Meals: List meals > 410 Gone: {+Eaten.+}",
     ] == sorted(list_items(comment, "New descriptions"))
+
+
+def test_a_field_that_a_subtype_inherits_is_not_told_again(compare):
+    snack = "definitions: [{name: Snack, type: Meal, fields: [{name: crunchy, type: boolean}]}]"
+    more = {"definitions/snack.yaml": snack, "discovery.yaml": DISCOVERY.replace("type: Meal}", "type: Snack}")}
+    warm = "{name: warm, type: boolean, description: Served warm.}"
+    edits = [("maximum: 900", "maximum: 800"), ("{name: flavor, type: string, description: The taste.}", warm)]
+
+    comment = render_markdown(compare(*edits, more=more))
+
+    assert [] == list_items(comment, "Other changes")
+    assert ["Meal: Fields > warm, Snack: Fields > warm: {+Served warm.+}"] == list_items(comment, "New descriptions")
 
 
 def test_a_shared_parameter_is_one_entry(compare):

@@ -44,7 +44,7 @@ from apiglot.commands.comparing.pages.translations import (
 from apiglot.commands.comparing.pages.unexplained import LocaleChanges, find_unexplained
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import ApiglotError, RenderError
-from apiglot.model.api import Api
+from apiglot.model.api import Api, Definition
 from apiglot.output import format_count, format_list
 from apiglot.workspace.state import ProjectState, path_in_repository
 
@@ -197,7 +197,7 @@ class _Comparison:
             pages, passages = comparison.compare(self._list_including_pages(locale))
             part = PageDiff(pages=tuple(pages), passages=tuple(passages), added=tuple(comparison.read_added_pages()))
             if explains:
-                changed = LocaleChanges(*documents, comparison.model_hunks, passages)
+                changed = LocaleChanges(*documents, self._map_definitions(), comparison.model_hunks, passages)
                 part = replace(part, unexplained=find_unexplained(changed, self._changes))
         revision_reader = readers[-1]
         if revision_reader.document.locale.translations.has_messages:
@@ -210,8 +210,13 @@ class _Comparison:
         mixed = [page for page in self._new_site.list_mixed_pages(locale) if page.location.src_uri in existing]
         pages, passages, model_hunks = compare_mixed_pages(mixed, locale, self._steps, finders)
         if explains and not self._new_site.has_reference:  # Otherwise these pages only repeat the reference.
-            part = replace(part, unexplained=find_unexplained(LocaleChanges(*documents, model_hunks), self._changes))
+            changed = LocaleChanges(*documents, self._map_definitions(), model_hunks)
+            part = replace(part, unexplained=find_unexplained(changed, self._changes))
         return replace(part, pages=_merge_pages((*part.pages, *pages)), passages=(*part.passages, *passages))
+
+    def _map_definitions(self) -> dict[str, Definition]:
+        definitions = (*self._base_step.edition.api.definitions(), *self._revision_step.edition.api.definitions())
+        return {definition.name: definition for definition in definitions}
 
     def _list_including_pages(self, locale: str) -> Iterator[IncludingPage]:
         """Yield the hand-written pages with the files that they include on both sides."""

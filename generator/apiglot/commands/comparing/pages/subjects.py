@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple
 
 from apiglot.changes.change import Change, is_at_or_below
@@ -17,9 +17,12 @@ from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.shared_changes import get_part
 from apiglot.document.anchors import anchor_id
 from apiglot.document.nodes import Details, Entry, OperationPage, OperationSection, Page, ResourcePage, Sample, Section
+from apiglot.model.api import Definition
+from apiglot.model.inheritance import list_ancestors
 
-Status = Literal["unexplained", "explained", "new", "derived"]
-"""A finding calls a `new` entry new, but does not describe it. A `derived` one is generated or a copy."""
+Status = Literal["unexplained", "reworded", "explained", "new", "derived"]
+"""A `reworded` entry has only a finding on its description. A finding calls a `new` one new, but does not describe it.
+A `derived` one is generated or a copy."""
 Description = Literal["", "own", "shared"]
 
 _ADDITIONS = frozenset(
@@ -61,7 +64,8 @@ def is_listed(change: Change) -> bool:
 class Findings:
     """The findings of a comparison, by the types, fields and parts of operations that they are about."""
 
-    def __init__(self, changes: Iterable[Change]) -> None:
+    def __init__(self, changes: Iterable[Change], definitions: Mapping[str, Definition]) -> None:
+        self._definitions = definitions
         self._in_types: dict[str, Status] = {}
         """By the full name of a type, or by that and the name of a field."""
         self._in_operations: defaultdict[str, dict[str, Status]] = defaultdict(dict)
@@ -77,6 +81,8 @@ class Findings:
         # An update of an embedded Kubernetes type is one finding, however many fields it brings.
         is_unwanted = change.embedded or (change.level == "hidden" and not change.cause)
         status: Status = "new" if change.rule in _ADDITIONS and not is_unwanted else "explained"
+        if change.rule == "description-changed" and not is_unwanted:
+            status = "reworded"
         for request in change.operations:
             _set_status(self._in_operations[request], _find_suffix(change).lower(), status)
             if change.rule.startswith("response-"):  # Responses with the same body share its entry.
@@ -126,8 +132,17 @@ class Findings:
         description: Description = "own" if _has_text(section.details) else ""
         yield section.anchor, Subject(status, name=section.definition, description=description)
         for field in section.fields:
-            own_status = self._in_types.get(_name_field(section.definition, field.name))
+            own_status = self._judge_field(section.definition, field.name)
             yield field.anchor, _describe_entry(field, own_status or self._judge_by_type(field), section.anchor)
+
+    def _judge_field(self, type_name: str, field: str) -> Status | None:
+        """A hand-written subtype shows the fields of its parent, but their findings name only the parent."""
+        definition = self._definitions.get(type_name)
+        ancestors = list_ancestors(definition, self._definitions) if definition else []
+        for owner in (type_name, *(ancestor.name for ancestor in ancestors)):
+            if status := self._in_types.get(_name_field(owner, field)):
+                return status
+        return None
 
     def _judge_by_type(self, entry: Entry) -> Status:
         """An entry repeats the constraints of its named type."""
@@ -201,7 +216,7 @@ def _name_field(type_name: str, field: str) -> str:
 
 
 def _set_status(statuses: dict[str, Status], key: str, status: Status) -> None:
-    if statuses.get(key) != "new":
+    if key not in statuses or statuses[key] == "reworded" or status == "new":
         statuses[key] = status
 
 

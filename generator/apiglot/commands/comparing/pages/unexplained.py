@@ -23,6 +23,7 @@ from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import Page, ParametersPage, ResourcePage
 from apiglot.document.structure.sitemap import EXAMPLE_ANCHOR
+from apiglot.model.api import Definition
 
 _DERIVED_CLASSES = frozenset(
     {
@@ -59,7 +60,11 @@ class _Sides(NamedTuple):
     new: Mapping[str, Subject]
 
     def get(self, anchor: str) -> Subject:
-        return self.new.get(anchor) or self.old.get(anchor) or Subject("unexplained")
+        subject = self.new.get(anchor) or self.old.get(anchor) or Subject("unexplained")
+        if subject.status != "reworded":
+            return subject
+        # A field is often reworded as it is published, and that finding does not say that readers now see it.
+        return subject._replace(status="unexplained" if self.is_on_one_side(anchor) else "explained")
 
     def is_on_one_side(self, anchor: str) -> bool:
         return (anchor in self.old) != (anchor in self.new)
@@ -70,6 +75,8 @@ class LocaleChanges(NamedTuple):
 
     base: Document
     revision: Document
+    definitions: Mapping[str, Definition]
+    """The types of both models, by name."""
     hunks: Mapping[str, list[Hunk]]
     """By page, without those in partials."""
     passages: Sequence[PassageChange] = ()
@@ -89,9 +96,9 @@ class _Selection:
     """Judges each changed entry of one locale."""
 
     def __init__(self, pages: LocaleChanges, changes: Sequence[Change], *, shows_derived: bool) -> None:
-        self._base, self._revision, hunks, self._passages = pages
+        self._base, self._revision, definitions, hunks, self._passages = pages
         self._shows_derived = shows_derived
-        self._findings = Findings(changes)
+        self._findings = Findings(changes, definitions)
         self._find_sides = cache(self._map_subjects)
         reworded = [change for change in changes if change.rule in _PROSE_RULES and is_listed(change)]
         self._old_texts = "\n".join(_join_words(change.base) for change in reworded)
@@ -216,13 +223,17 @@ class _Selection:
     def _describe(self, src_uri: str, entry: _Entry, hunk: Hunk, *, is_edit: bool) -> list[PassageChange]:
         """Return the passage that shows an entry, or nothing if no news is left in it."""
         first = (hunk.after or hunk.before)[0]
-        if is_edit:
+        sides = self._find_sides(src_uri)
+        if entry.anchor in sides.old and entry.anchor not in sides.new and not hunk.after:
+            # No finding calls it removed, so it may have become internal. A comment must not keep its text public.
+            hunk = hunk.select(lambda passage: passage.role in ("heading", "term"))
+        elif is_edit:
             hunk = self._drop_reworded(_drop_common(hunk))
         else:
             hunk = Hunk((), _find_description(hunk.after))
         if not (hunk.before or hunk.after):
             return []
-        row_name = self._find_sides(src_uri).get(entry.anchor).label or (entry.row.name if entry.row else "")
+        row_name = sides.get(entry.anchor).label or (entry.row.name if entry.row else "")
         label = " > ".join(filter(None, (first.heading, row_name)))
         return [self._create_passage(*hunk.texts, PassagePosition(src_uri=src_uri, anchor=entry.anchor, label=label))]
 
