@@ -72,9 +72,7 @@ class ValueSampler:
     def _iter_binding(self, schemas: list[Any]) -> Iterator[JsonSchema]:
         """Yield the schemas that apply to a value, with one branch of each choice."""
         pending = list(schemas)
-        for schema in pending:
-            if not isinstance(schema, dict):
-                continue
+        for schema in _iter_distinct(pending):
             yield schema
             if "$ref" in schema:
                 pending.append(schema["$ref"].json)
@@ -129,12 +127,19 @@ class ValueSampler:
         return properties
 
 
+def _iter_distinct(pending: list[Any]) -> Iterator[JsonSchema]:
+    """Yield each schema of a growing list once. A parent that lists its subtypes would else come up again and again."""
+    seen: set[int] = set()
+    for schema in pending:
+        if isinstance(schema, dict) and id(schema) not in seen:
+            seen.add(id(schema))
+            yield schema
+
+
 def _iter_suggesting(schemas: list[Any]) -> Iterator[JsonSchema]:
     """Yield every schema that says something about a value, whether or not the value must satisfy it."""
     pending = list(schemas)
-    for schema in pending:
-        if not isinstance(schema, dict):
-            continue
+    for schema in _iter_distinct(pending):
         yield schema
         if "$ref" in schema:
             pending.append(schema["$ref"].json)
