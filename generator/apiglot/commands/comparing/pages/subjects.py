@@ -78,11 +78,7 @@ class Findings:
             self._add(change)
 
     def _add(self, change: Change) -> None:
-        # An update of an embedded Kubernetes type is one finding, however many fields it brings.
-        is_unwanted = change.embedded or (change.level == "hidden" and not change.cause)
-        status: Status = "new" if change.rule in _ADDITIONS and not is_unwanted else "explained"
-        if change.rule == "description-changed" and not is_unwanted:
-            status = "reworded"
+        status = _find_status(change)
         for request in change.operations:
             _set_status(self._in_operations[request], _find_suffix(change).lower(), status)
             if change.rule.startswith("response-"):  # Responses with the same body share its entry.
@@ -213,6 +209,16 @@ def _name_request(operation: OperationSection) -> str:
 def _name_field(type_name: str, field: str) -> str:
     """An inline object is named after its field, so the two have one key."""
     return f"{type_name}.{field}" if field else type_name
+
+
+def _find_status(change: Change) -> Status:
+    # An update of an embedded Kubernetes type is one finding, however many fields it brings.
+    is_unwanted = change.embedded or (change.level == "hidden" and not change.cause)
+    if is_unwanted:
+        return "explained"
+    if change.rule in _ADDITIONS:
+        return "new"
+    return "reworded" if change.rule == "description-changed" else "explained"
 
 
 def _set_status(statuses: dict[str, Status], key: str, status: Status) -> None:
