@@ -57,3 +57,9 @@ def test_an_enum_that_moves_to_the_items_is_reported_only_where_it_differs():
     changes = compare("COAT", "items: {type: string, enum: [long, short, curly]}")
 
     assert ["enum-value-added", "type-changed"] == [change.rule for change in changes]
+
+
+def test_a_header_that_becomes_a_list_is_not_excused():
+    old, new = (build(keywords, **{"in": "header"}) for keywords in ("COAT", "type: array, items: {COAT}"))
+
+    assert "breaking" == worst_effect(find_changes(old, new))

@@ -138,3 +138,12 @@ def test_a_value_that_the_parent_loses_is_no_second_error_of_the_union():
 
     assert ["discriminator-value-removed"] == [rule for rule, _ in errors]
     assert "breaking" == judge(old, replace(new, parent="Animal"))
+
+
+def test_a_type_between_a_parent_and_its_subtype_may_be_merged_into_that_subtype():
+    old, new = (Hierarchy("parent", kinds=()).write_document("request") for _ in range(2))
+    types = old["components"]["schemas"]
+    types["Feline"] = types["Cat"]
+    types["Cat"] = {"allOf": [refer("Feline"), schema("type: object", SUBTYPES["Cat"])]}
+
+    assert [] == list_errors(old, new)

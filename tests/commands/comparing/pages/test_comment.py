@@ -13,6 +13,7 @@ from apiglot.changes.reports.markdown import render_markdown
 from apiglot.changes.reports.text import render_text, strip_styles
 from apiglot.commands.comparing.comparison import run_comparison
 from apiglot.commands.comparing.request import DiffRequest
+from msgspec.structs import replace
 
 from tests.commands.comparing.bakery import diff
 from tests.commands.comparing.pages.lamps import commit
@@ -246,6 +247,18 @@ def test_findings_keep_their_room(compare):
     assert len(comment) <= limit
     assert all(line in comment for line in render_markdown(alone).splitlines() if line.startswith("- "))
     assert "Left out to fit the size limit: 2 changed passages." in comment
+
+
+def test_many_published_operations_do_not_displace_findings(compare):
+    report = compare(*FINDINGS)
+    requests = tuple(f"GET /admin/records/{number}" for number in range(300))
+    limit = len(render_markdown(report)) + 1000
+    report = replace(report, pages=replace(report.pages, published_operations=requests))
+
+    comment = render_markdown(report, limit=limit)
+
+    assert list_items(comment, "newly published operation")[:10] == list(requests[:10])
+    assert "A single serving." in comment
 
 
 def test_a_wording_that_takes_the_partial_of_another_is_no_change_of_that_one(tmp_path):
