@@ -174,6 +174,8 @@ class Findings:
             status = "derived"
         elif body and response:
             status = findings.get(response[0]) or findings.get(_RESPONSE_BODIES)
+            if status == "reworded":  # A shared entry also comes and goes with the other responses.
+                status = "explained"
         elif body:
             status = findings.get("-body") or findings.get("-consumes")
         else:
