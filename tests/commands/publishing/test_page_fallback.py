@@ -168,6 +168,8 @@ def test_a_blog_builds_with_its_authors_and_without_its_drafts(library: Library)
             "docs/uk/blog/.authors.yml": author.format("translators"),
             "docs/en/blog/posts/open.md": post("authors: [team]", "# Open\n"),
             "docs/en/blog/posts/draft.md": post("draft: true"),
+            "docs/en/blog/posts/ready.md": post(text="# Ready\n"),
+            "docs/uk/blog/posts/ready.md": post("draft: true"),
             "docs/en/blog/posts/later/.meta.yml": "draft: true\n",
             "docs/uk/blog/posts/later/.meta.yml": "tags: [a]\n",
             "docs/en/blog/posts/later/plan.md": post(),
@@ -175,6 +177,7 @@ def test_a_blog_builds_with_its_authors_and_without_its_drafts(library: Library)
     )
 
     assert library.list_leaks() == []
+    assert not (library.site / "uk/blog/2024/01/01/ready").exists()
     assert "The team" in library.read("uk/blog/2024/01/01/open/index.html")
     assert library.select("uk/blog/2024/01/01/open/", "//link[@rel='canonical']/@href") == [
         "../../../../../../en/blog/2024/01/01/open/"
@@ -261,6 +264,13 @@ def test_a_languages_own_page_or_redirect_keeps_its_url(library: Library):
 def test_a_languages_own_nav_need_not_list_borrowed_pages(library: Library):
     nav = 'nav: [index.md, {Усе про позики: loans.md}]\nnot_in_nav: "reference/\\ncoverage.md"\n'
     library.build({"mkdocs.uk.yml": f"{nav}validation: {{omitted_files: warn}}\n"})
+
+    assert not library.select("uk/loans/", "//nav//a[contains(@href, 'fees')]")
+    assert library.select("uk/fees/", "//h1/text()") == ["Fees"]
+
+
+def test_a_page_outside_the_sidebar_of_the_source_language_stays_outside(library: Library):
+    library.build({"mkdocs.en.yml": "not_in_nav: fees.md\n"}, "--locale", "uk")
 
     assert not library.select("uk/loans/", "//nav//a[contains(@href, 'fees')]")
     assert library.select("uk/fees/", "//h1/text()") == ["Fees"]
