@@ -22,6 +22,15 @@ class RelativePath(str):
     __slots__ = ()
 
 
+def merge_settings(parent: dict[str, Any], child: dict[str, Any]) -> dict[str, Any]:
+    """Merge mappings recursively, as `INHERIT` does."""
+    merged = dict(parent)
+    for name, value in child.items():
+        is_nested = isinstance(value, dict) and isinstance(parent.get(name), dict)
+        merged[name] = merge_settings(parent[name], value) if is_nested else value
+    return merged
+
+
 class SiteSettings:
     """The settings of one locale.
 

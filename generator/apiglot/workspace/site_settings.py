@@ -13,7 +13,7 @@ import yaml
 
 from apiglot.errors import ConfigError
 from apiglot.files.plan import relative_path
-from apiglot.listing.settings import UNKNOWN, RelativePath, SiteSettings
+from apiglot.listing.settings import UNKNOWN, RelativePath, SiteSettings, merge_settings
 
 _SHARED_FILE = "mkdocs.yml"
 _UNKNOWN_PARENT = dict.fromkeys(("hooks", "validation", "markdown_extensions"), UNKNOWN)
@@ -58,15 +58,6 @@ def read_site_settings(root: Path, locale: str, *, with_defaults: bool = False) 
         values = merge_settings(values, layer)
         files |= dict.fromkeys(layer, file)
     return SiteSettings(values, files)
-
-
-def merge_settings(parent: dict[str, Any], child: dict[str, Any]) -> dict[str, Any]:
-    """Merge mappings recursively, as `INHERIT` does."""
-    merged = dict(parent)
-    for name, value in child.items():
-        is_nested = isinstance(value, dict) and isinstance(parent.get(name), dict)
-        merged[name] = merge_settings(parent[name], value) if is_nested else value
-    return merged
 
 
 def _read_with_parents(

@@ -16,6 +16,7 @@ from mkdocs.exceptions import ConfigurationError
 from apiglot.config import PSEUDO_LOCALE, load_config
 from apiglot.errors import ConfigError
 from apiglot.i18n.translations import pseudo
+from apiglot.listing.settings import merge_settings
 from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load
 from apiglot.site.languages import theme_language
 from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MkDocsOptions, config_path
@@ -39,7 +40,7 @@ def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, con
         ConfigError: mkdocs.yml is missing, or a file is not a YAML mapping.
     """
     shared, overrides = _read_layers(project, locale, options, config)
-    settings = _merge(_localize(shared, project, locale), overrides)
+    settings = merge_settings(_localize(shared, project, locale), overrides)
     if options.site_url:
         settings["site_url"] = _append_locale(options.site_url, locale)
     if options.use_directory_urls is not None:
@@ -146,17 +147,6 @@ def _append_locale(url: str, locale: str) -> str:
     # Apiglot 0.1 asked for a URL that already ends in the locale.
     root = url.rstrip("/").removesuffix(f"/{locale}")
     return f"{root}/{locale}/"
-
-
-def _merge(base: Settings, overrides: Settings) -> Settings:
-    """Merge mappings recursively, as `INHERIT` does."""
-    merged = dict(base)
-    for key, value in overrides.items():
-        if isinstance(value, dict) and isinstance(base.get(key), dict):
-            merged[key] = _merge(base[key], value)
-        else:
-            merged[key] = value
-    return merged
 
 
 def _decode(data: bytes) -> str:

@@ -17,9 +17,8 @@ from apiglot.document.structure.sitemap import folder_uri
 from apiglot.errors import ConfigError
 from apiglot.listing.files import Folder, find_lender, list_locale_files, split_page
 from apiglot.listing.former_urls import resolve_former_urls
-from apiglot.listing.settings import SiteSettings
+from apiglot.listing.settings import SiteSettings, merge_settings
 from apiglot.site.records import config_path
-from apiglot.workspace.site_settings import merge_settings
 from apiglot.writers.pages.snippets import PARTIALS
 
 PAGE_SUFFIXES = (".md", ".html")

@@ -14,8 +14,8 @@ import yaml
 
 from apiglot.commands.comparing.sides.trees import Tree
 from apiglot.errors import ConfigError
+from apiglot.listing.settings import merge_settings
 from apiglot.text.literals import is_url
-from apiglot.workspace.site_settings import merge_settings
 
 _MAX_PARENTS = 8
 
