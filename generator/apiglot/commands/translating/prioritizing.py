@@ -16,7 +16,6 @@ from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.review.coverage import LocaleStats, measure_locales, needs_review
 from apiglot.i18n.review.priorities import PriorityGroup, group_into_steps, is_outdated
 from apiglot.i18n.translations import Translations
-from apiglot.listing import copy_labels
 from apiglot.workspace.state import ProjectState
 
 
@@ -46,8 +45,7 @@ def collect_stats(project: ProjectState, locales: Sequence[str]) -> Stats:
     shown = find_shown_messages(project)
     coverage = measure_locales(project.visible.api, shown, map(languages.translations, selected))
 
-    # The labels about translated pages are always listed, but most sites never show them.
-    unused = find_unused_labels(project) | {("", copy_labels.ORIGINAL_CHANGED), *copy_labels.ON_STATUS_PAGE}
+    unused = find_unused_labels(project)
     in_use = [message for message in list_worded_messages(project) if message.key not in unused]
     stats = Stats(coverage, _order_work(project, selected, in_use, _is_untranslated))
     stats.review_steps = _order_work(project, selected, shown, _is_translated_but_unreviewed)
