@@ -85,7 +85,9 @@ def pseudo_project(sample: Path, tmp_path_factory: pytest.TempPathFactory) -> Pa
         shutil.copytree(sample / folder, copy / folder)
     shutil.copytree(sample / "docs" / "en", copy / "docs" / "en")
     settings = copy / "apiglot.yml"
-    settings.write_text(re.sub(r"locales: .*", "locales: [en, xx]", settings.read_text(encoding="utf-8")))
+    # Guides come from no catalog, so the pseudo-locale must not borrow them.
+    text = settings.read_text(encoding="utf-8").replace("page_fallback: true", "page_fallback: false")
+    settings.write_text(re.sub(r"locales: .*", "locales: [en, xx]", text))
     for words in (("update",), ("build", "--locale", "xx")):
         result = CliRunner().invoke(main, ["--project", str(copy), *words])
         assert 0 == result.exit_code, result.output
