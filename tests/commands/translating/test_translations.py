@@ -185,7 +185,7 @@ def half(sample: Path, apiglot: Apiglot, tmp_path_factory: pytest.TempPathFactor
         shutil.copytree(sample / folder, copy / folder)
     (copy / "apiglot.yml").write_text(
         "locales: [en, uk]\ntranslate_uri: https://example.org/edit/{path}?{domain},{locale}#L{line}\n"
-        "translations: {built_in: false}\n"
+        "translations: {built_in: false}\npage_fallback: true\n"
     )
     for path in sorted((copy / "locales/uk/LC_MESSAGES").glob("*.po")):
         if path.stem not in {"ui", "flowcontrol"}:
