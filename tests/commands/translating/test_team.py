@@ -85,7 +85,8 @@ class Team:
         option = {"merge": "--no-ff", "squash": "--squash", "rebase": "--ff-only"}[method]
         self.git(f"merge --no-edit {option} {branch}")
         if method == "squash":
-            self.commit()
+            # With the usual message, and within the same second, it could be the very commit that the branch has.
+            self.git("commit -q -m Squash")
 
     def read_published(self):
         lookup = Project.load(self.project).languages.translations("de").lookup
