@@ -140,7 +140,7 @@ def test_back_and_the_language_switch_keep_the_filter_and_the_row_chosen_by_keyb
     shown.get_by_label("Filter fields").fill("audi")
     expect(shown.locator(".fields output")).to_have_text("1")
     shown.keyboard.press("ArrowDown")
-    assert shown.url.endswith(f"#path={AUDIENCE}&filter=audi&only=required")
+    shown.wait_for_url(lambda url: url.endswith(f"#path={AUDIENCE}&filter=audi&only=required"))
 
     shown.locator(".fields-path a").first.click()
     arrived(shown, "spec")
@@ -263,7 +263,7 @@ def test_without_script_and_on_paper_the_paths_stand_under_the_titles(opened: Op
     line = shown.locator("[id='TokenRequest'] + .paths")
     expect(line).to_have_text("In CSIDriver: spec.tokenRequests")
     line.locator("a").click()
-    assert shown.url.endswith("#CSIDriverSpec-tokenRequests")
+    shown.wait_for_url(f"**/en/{RESOURCE}#CSIDriverSpec-tokenRequests")
 
 
 def test_badges_are_those_of_the_path(data, once, browser):

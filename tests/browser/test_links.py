@@ -34,7 +34,7 @@ def test_name_of_a_field_leads_to_the_field(opened: Opener):
     shown = opened().open(f"uk/{RESOURCE}")
     shown.locator("[id='CSIDriverSpec-attachRequired'] > a").first.click()
 
-    assert shown.url.endswith(f"uk/{RESOURCE}#CSIDriverSpec-attachRequired")
+    shown.wait_for_url(f"**/uk/{RESOURCE}#CSIDriverSpec-attachRequired")
 
 
 def test_link_into_a_fold_opens_it(opened: Opener):
@@ -139,7 +139,7 @@ def test_text_that_is_said_elsewhere_is_a_link_there_without_script(opened: Open
     assert "If present, modifications are not persisted." in shown.locator(AGAIN).locator("..").inner_text()
     shown.locator(AGAIN).click()
 
-    assert shown.url.endswith(f"en/{RESOURCE}#create-query-dryRun")
+    shown.wait_for_url(f"**/en/{RESOURCE}#create-query-dryRun")
 
 
 @pytest.mark.parametrize(("locale", "text"), [("en", "error response"), ("uk", "помилкою"), ("ko", "오류")])
