@@ -86,6 +86,16 @@ def test_nothing_is_wider_than_a_phone(opened: Opener, page: str):
     assert [] == shown.evaluate(WIDER)
 
 
+def test_the_permalink_of_a_title_that_fills_its_line_stays_on_a_phone(opened: Opener):
+    shown = opened(viewport={"width": 360, "height": 760}).open(f"en/{CHANGES}")
+    filled = '<span style="display: inline-block; width: 100%">Title</span>'
+    shown.locator("h1").evaluate(
+        "(h1, text) => h1.innerHTML = text + h1.querySelector('.headerlink').outerHTML", filled
+    )
+
+    assert 360 == shown.evaluate("document.documentElement.scrollWidth")
+
+
 @pytest.mark.parametrize(
     ("locale", "page", "newest"),
     [("en", OLD, NEWEST), ("uk", DEPRECATED, "reference/example/widget-v1/")],
