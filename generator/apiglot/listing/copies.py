@@ -87,7 +87,7 @@ def is_starting_home_page(src_uri: str, page: bytes, locale: str) -> bool:
 
 def list_copy_locales(config: ConfigFile) -> list[str]:
     """Return the locales in which people translate the hand-written pages of the source language."""
-    if not config.site or config.source_locale not in config.locale_codes:
+    if not config.site:
         return []
     return [code for code in config.locale_codes if code not in {config.source_locale, PSEUDO_LOCALE}]
 

@@ -1,11 +1,11 @@
-"""List the files that a language publishes, for the commands that build no site."""
+"""Read the folder of a language, for the commands that build no site."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 from apiglot.config import ConfigFile
-from apiglot.listing.files import Folder, LocaleListing, find_lender, list_locale_files, scan_folder
+from apiglot.listing.files import Folder, scan_folder
 from apiglot.workspace.site_settings import read_site_settings
 
 
@@ -16,14 +16,3 @@ def read_folder(root: Path, config: ConfigFile, locale: str) -> Folder:
         ConfigError: Its MkDocs settings cannot be read.
     """
     return scan_folder(root / config.paths.docs / locale, read_site_settings(root, locale))
-
-
-def read_listing(root: Path, config: ConfigFile, locale: str) -> LocaleListing:
-    """Return the files of a locale as they are on disk now.
-
-    Raises:
-        ConfigError: Its MkDocs settings cannot be read, or those of the language that it borrows from.
-    """
-    lender = find_lender(config, locale)
-    source = read_folder(root, config, lender) if lender else None
-    return list_locale_files(read_folder(root, config, locale), source)
