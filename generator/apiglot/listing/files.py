@@ -11,6 +11,7 @@ import posixpath
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import UTC, date, datetime, time
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -52,19 +53,24 @@ class Folder:
         for options in list_options(self.settings, "blog"):
             if options.get("draft") is not True:
                 _, prefix = locate_blog(options)
-                yield from (name for name in names if name.startswith(prefix) and self._is_draft(name))
+                posts = (name for name in names if name.startswith(prefix) and is_page(name))
+                yield from (name for name in posts if self._is_draft(name, options))
 
-    def _is_draft(self, name: str) -> bool:
-        """Return whether a page has `draft: true`, in its front matter or else in the nearest `.meta.yml`."""
-        if not is_page(name):
-            return False
-        draft = split_page(self.read(name))[1].get("draft")
-        meta_files = sorted(self.meta_files, key=len, reverse=True)
-        for file in meta_files:
-            if draft is None and name.startswith(posixpath.dirname(file)):
-                with suppress(yaml.YAMLError, AttributeError):  # The plugin reports the file.
-                    draft = yaml.safe_load(self.read(file)).get("draft")
+    def _is_draft(self, name: str, options: Mapping[str, Any]) -> bool:
+        """Return whether a post has `draft: true`, or has no `draft` and waits for its date."""
+        draft = self._read_meta(name, "draft")
+        if draft is None and options.get("draft_if_future_date") is True:
+            return _is_in_future(self._read_meta(name, "date"))
         return draft is True
+
+    def _read_meta(self, name: str, key: str) -> object:
+        """Return a value of a page's front matter, or else of the nearest `.meta.yml`."""
+        value = split_page(self.read(name))[1].get(key)
+        for file in sorted(self.meta_files, key=len, reverse=True):
+            if value is None and name.startswith(posixpath.dirname(file)):
+                with suppress(yaml.YAMLError, AttributeError):  # The plugin reports the file.
+                    value = yaml.safe_load(self.read(file)).get(key)
+        return value
 
     @cached_property
     def meta_files(self) -> frozenset[str]:
@@ -157,6 +163,15 @@ def _iter_files(folder: str | Path, prefix: str = "") -> Iterator[str]:
 def is_page(src_uri: str) -> bool:
     """Return whether MkDocs converts a file, and does not only copy it."""
     return src_uri.endswith(_PAGE_SUFFIXES)
+
+
+def _is_in_future(post_date: object) -> bool:
+    """Read `2030-01-31` or `{created: 2030-01-31 09:00:00}` as Material's blog does, in UTC unless it has a zone."""
+    created = post_date.get("created") if isinstance(post_date, dict) else post_date
+    if not isinstance(created, date):
+        return False
+    moment = created if isinstance(created, datetime) else datetime.combine(created, time())
+    return moment.replace(tzinfo=moment.tzinfo or UTC) > datetime.now(UTC)
 
 
 def _can_be_lent(name: str, source: Folder) -> bool:

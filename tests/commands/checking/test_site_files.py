@@ -74,6 +74,41 @@ def test_a_link_to_an_unpublished_page_is_a_warning(tmp_path: Path, setting: str
 
 
 @pytest.mark.parametrize(
+    ("options", "front_matter", "warnings"),
+    [
+        ("draft_if_future_date: true", "date: 2999-01-01", 1),
+        ("draft_if_future_date: true", "date: {created: 2999-01-01 10:00:00}", 1),
+        ("draft_if_future_date: true", "date: 2999-01-01T10:00:00+02:00", 1),
+        ("draft_if_future_date: true", "date: 2999-01-01\ndraft: false", 0),
+        ("draft_if_future_date: true", "date: {created: 2020-01-01, updated: 2999-01-01}", 0),
+        ("draft_if_future_date: true", "date: soon", 0),
+        ("draft_if_future_date: true, draft: true", "date: 2999-01-01", 0),
+        ("", "date: 2999-01-01", 0),
+    ],
+)
+def test_a_link_to_a_scheduled_post_is_a_warning(tmp_path: Path, options: str, front_matter: str, warnings: int):
+    files = {
+        "mkdocs.yml": f"theme: material\nplugins: [apiglot, {{blog: {{{options}}}}}]\n",
+        "docs/en/blog/posts/a.md": f"---\n{front_matter}\n---\n# A\n",
+        "docs/en/a.md": "[A](blog/posts/a.md)\n",
+    }
+
+    assert [finding[:2] for finding in check(tmp_path, files)] == [("warning", "link-excluded")] * warnings
+
+
+def test_an_absolute_path_is_checked_if_mkdocs_looks_it_up(tmp_path: Path):
+    page = "![a](/a.svg) [b](//example.org/b.md) [home](/)\n![c](/assets/c.svg)\n[d](/.d.md)\n"
+    files = {"docs/en/howto/a.md": page} | dict.fromkeys(("docs/en/a.svg", "docs/assets/c.svg", "docs/en/.d.md"), "")
+    settings = "theme: material\nvalidation: {links: {absolute_links: relative_to_docs}}\n"
+
+    assert check(tmp_path, files) == []
+    assert [finding[:3] for finding in check(tmp_path, files | {"mkdocs.yml": settings})] == [
+        ("warning", "link-broken", "docs/en/howto/a.md:2"),
+        ("warning", "link-excluded", "docs/en/howto/a.md:3"),
+    ]
+
+
+@pytest.mark.parametrize(
     ("files", "advice"),
     [
         ({"docs/assets/logo.svg": ""}, "move it to docs/en/assets/logo.svg, and set `page_fallback: true`"),

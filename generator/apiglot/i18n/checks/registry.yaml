@@ -246,13 +246,14 @@ Links and site settings:
     trigger: A relative link, an entry of `nav`, or an included partial or snippet points to a missing file, or a link
       to a missing anchor of a generated page, and `validation` or `check_paths` in mkdocs.yml does not tolerate that.
       `check` runs no plugins or hooks. If one of yours may provide the file, this is a warning that names it, and
-      `apiglot build --strict` decides. The build also checks the anchors of your own pages.
+      `apiglot build --strict` decides. The build also checks the anchors of your own pages. With
+      `absolute_links` set to `relative_to_docs`, a missing `/assets/a.png` gets a warning.
     fix: Correct the path, or add the file. A partial is named after the `key` of its parameter. If only the source
       language has the file, set [`page_fallback`](navigation.md#fallback).
   link-excluded:
     severity: warning
     trigger: A relative link or an entry of `nav` points to a file that exists but is not published, such as a page in
-      `exclude_docs` or `draft_docs`. A strict build accepts such a dead link.
+      `exclude_docs` or `draft_docs`, or a blog's draft or scheduled post. A strict build accepts such a dead link.
     fix: Remove the link, or publish the file.
   asset-unpublished:
     severity: warning

@@ -14,6 +14,7 @@ from urllib.parse import unquote
 from lxml import etree
 from markdown import Markdown
 from markdown.extensions.toc import slugify
+from msgspec.structs import replace
 
 from apiglot.commands.checking.cached_results import CachedResults
 from apiglot.commands.checking.site.assets import check_assets
@@ -170,7 +171,10 @@ class _LocalePages:
         address, _, anchor = link.partition("#")
         target = unquote(address.partition("?")[0])
         has_scheme = ":" in target.partition("/")[0]
-        if target.startswith("/") or has_scheme:
+        if target.startswith("//") or has_scheme:
+            return
+        if target.startswith("/"):
+            yield from self._check_absolute_link(path, link, target)
             return
         files = self._files
         page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
@@ -181,6 +185,16 @@ class _LocalePages:
         if lacks_anchor and files.settings.find_level("links", "anchors", default="warn") == "warn":
             line = _find_line(files.contents[path], link)
             yield create_finding(CHECK, files.locate(path), f"{link} points to a missing anchor; {_FIX}", line=line)
+
+    def _check_absolute_link(self, path: str, link: str, target: str) -> Iterator[Finding]:
+        """Warn about a missing `/assets/a.png` if MkDocs looks for it in the locale's folder. Otherwise it is a URL."""
+        files = self._files
+        page = files.locale + posixpath.normpath(target)
+        is_looked_up = files.settings.find_level("links", "absolute_links", default="info") == "relative_to_docs"
+        if is_looked_up and not files.has_file(page):
+            for finding in self._report_missing(path, link, target, page):
+                # MkDocs leaves such a link as it is, and the server may have the file outside the site.
+                yield replace(finding, severity="warning")
 
     def _report_missing(self, path: str, link: str, target: str, page: str) -> Iterator[Finding]:
         """Report a link whose `target`, which is the file `page`, is not published."""
