@@ -6,6 +6,7 @@ import json
 import shutil
 from pathlib import Path
 from typing import Any
+from urllib.parse import unquote, urljoin
 
 import lxml.html
 import pytest
@@ -184,6 +185,38 @@ def test_a_blog_builds_with_its_authors_and_without_its_drafts(library: Library)
     ]
 
 
+@pytest.mark.parametrize("setting", ["true", "false"])
+def test_links_to_a_post_use_its_url_in_each_language(library: Library, setting: str):
+    library.build(
+        {
+            "apiglot.yml": f"locales: [en, uk]\npage_fallback: {setting}\n",
+            "mkdocs.yml": BASE + BLOG,
+            "mkdocs.uk.yml": "plugins: {blog: {post_url_format: '{slug}'}}\n",
+            "model/discovery.yaml": LIBRARY["model/discovery.yaml"].replace("fees.md", "blog/posts/b.md"),
+            "docs/uk/loans.md": "# Позики\n",
+            "docs/en/blog/posts/a.md": post("categories: [News, API]", "# Open\n"),
+            "docs/uk/blog/posts/a.md": post("categories: [Новини, API]\ntranslated_from: v00000000", "# Так\n"),
+            "docs/en/blog/posts/b.md": post(text="# Old\n").replace("2024", "2020"),
+        }
+    )
+
+    def follow(url: str, xpath: str = "//a[@class='md-select__link'][not(@aria-current)]/@href") -> str:
+        (link,) = set(library.select(url, xpath))
+        return unquote(urljoin(url, link))
+
+    original, books = "en/blog/2024/01/01/open/", "uk/reference/operations/books/"
+    assert follow("uk/blog/так/") == follow("uk/blog/так/", "//p[@class='notice']/a/@href") == original
+    assert follow(original) == "uk/blog/так/"
+    untranslated = "uk/blog/old/" if setting == "true" else "en/blog/2020/01/01/old/"
+    assert follow(books, "//a[.='fees']/@href") == untranslated
+    assert f"/{untranslated})" in library.read(f"{books}index.md")
+    assert follow("en/blog/category/api/") == "uk/blog/category/api/"
+    assert follow("en/blog/category/news/") == "uk/"
+    assert follow("en/blog/archive/2020/") == ("uk/blog/archive/2020/" if setting == "true" else "uk/")
+    if setting == "true":
+        assert library.select("uk/blog/old/", "//link[@rel='canonical']/@href") == ["../../../en/blog/2020/01/01/old/"]
+
+
 def test_a_plugin_of_the_source_language_alone_turns_the_fallback_off(library: Library):
     files = {
         "mkdocs.en.yml": "plugins: {blog: {draft_if_future_date: true}}\n",
@@ -318,6 +351,15 @@ def test_the_links_of_a_markdown_copy_lead_where_those_of_its_page_do(library: L
     )
     assert "![A](../../logo.svg " in library.read("uk/old/all/index.md")
     assert "[Fees](../../../../../fees/)" in library.read("uk/blog/2024/01/01/open/index.md")
+
+
+@pytest.mark.parametrize(("rule", "url"), [("relative_to_docs", "../logo.svg"), ("info", "/logo.svg")])
+def test_a_markdown_copy_resolves_an_absolute_path_if_its_page_does(library: Library, rule: str, url: str):
+    settings = BASE.replace("anchors: warn", f"links: {{absolute_links: {rule}}}") + PLUGINS
+    library.build({"mkdocs.yml": settings, "docs/en/a.md": "![A](/logo.svg)\n"})
+
+    assert library.select("uk/a/", "//article//img/@src") == [url]
+    assert library.read("uk/a/index.md") == f"![A]({url})\n"
 
 
 def test_no_notice_links_to_an_excluded_translators_guide(library: Library):

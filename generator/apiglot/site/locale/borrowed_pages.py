@@ -17,6 +17,7 @@ from mkdocs.structure.toc import AnchorLink
 from apiglot.fragments.notices import Notices
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.locale.blog_pages import BlogPages
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
 from apiglot.site.locale.private_api import wrap_sidebar_title
 from apiglot.site.locale.settings import list_snippet_folders
@@ -44,9 +45,9 @@ class BorrowedPages:
         self._source = folders.lender
         self._locale = folders.locale
 
-    def set_canonical_url(self, page: Page) -> None:
+    def set_canonical_url(self, page: Page, blog: BlogPages) -> None:
         """Name the source page as the one to index."""
-        url = str(page.meta.get("canonical") or page.url).removeprefix("./")
+        url = str(page.meta.get("canonical") or blog.find_url(self._source, page) or page.url).removeprefix("./")
         # The key keeps the page out of sitemaps and hreflang. Without a value, the theme prints `canonical_url`.
         page.meta["canonical"] = ""
         own_site = self._config.site_url or ""

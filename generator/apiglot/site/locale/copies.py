@@ -43,14 +43,20 @@ def is_behind(page: Page, folders: SiteFolders) -> bool:
     return bool(original) and not is_link and compute_checksum(original) != recorded
 
 
-def describe_changed_original(page: Page, folders: SiteFolders, translate: Callable[[str], str]) -> str:
-    """Return the HTML of the notice for a page that is behind."""
+def describe_changed_original(
+    page: Page, folders: SiteFolders, find_path: Callable[[str, str], str], translate: Callable[[str], str]
+) -> str:
+    """Return the HTML of the notice for a page that is behind. `find_path` is that of `BlogPages`."""
     notice = escape(translate(ORIGINAL_CHANGED))
-    # A plugin may make the URL from the translated title, as a blog does. That of the original is then unknown.
-    if page.file.url != File(page.file.src_uri, None, "", page.file.use_directory_urls).url:
-        return notice
     source = _find_source(folders)
-    url = get_relative_url(f"{source}/{page.url}", f"{folders.locale}/{page.url}")
+    own_url, source_url = (
+        File(find_path(locale, page.file.src_uri), None, "", page.file.use_directory_urls).url
+        for locale in (folders.locale, source)
+    )
+    # Another plugin may have made the URL from the translated title. That of the original is then unknown.
+    if page.file.url != own_url:
+        return notice
+    url = get_relative_url(f"{source}/{source_url}", f"{folders.locale}/{page.url}")
     return f'{notice} <a href="{escape(url)}" hreflang="{language_tag(source)}">{escape(translate(ORIGINAL))}</a>'
 
 

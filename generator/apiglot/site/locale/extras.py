@@ -33,6 +33,7 @@ from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.listing.former_urls import read_former_urls
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
+from apiglot.site.locale.blog_pages import BlogPages
 from apiglot.site.locale.borrowed_files import ABOVE_LOCALE
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.locale.folders import SiteFolders
@@ -62,14 +63,17 @@ class PageLinks(ReleasedPageLinks):
 class Extras:
     """Collects and writes the extra files of one locale. Call `start` before any other method."""
 
-    def __init__(self, config: MkDocsConfig, folders: SiteFolders, translate: Translator) -> None:
+    def __init__(self, config: MkDocsConfig, folders: SiteFolders, blog: BlogPages, translate: Translator) -> None:
         self._folders = folders
+        self._blog = blog
         self._locale = folders.locale
         self._translate = translate
         self._punctuation = find_punctuation(folders.locale)
         self._site = Path(config.site_dir)
         # Without directory URLs, pages share a directory and their index.md files would collide.
         self._enabled = config.use_directory_urls
+        absolute_links = folders.settings(folders.locale).find_level("links", "absolute_links", default="info")
+        self._looks_up_absolute = absolute_links == "relative_to_docs"
         self._articles: dict[str, Article] = {}
         self.print_views: dict[str, list[str]] = {}
         """The paths of the print views that were written, by the URL of their group."""
@@ -167,7 +171,7 @@ class Extras:
         urls = CopyUrls(
             folder=quote(name.removesuffix(COPY)),
             find=self._find_url,
-            resolve=partial(resolve_deferred_link, folders=self._folders),
+            resolve=partial(resolve_deferred_link, folders=self._folders, blog=self._blog),
         )
         text = to_plain_markdown(page.markdown or "", page.file.src_uri, self._include, self._punctuation, urls)
         parts = [text.replace(ABOVE_LOCALE, "../")]
@@ -178,7 +182,7 @@ class Extras:
         return "\n".join(parts)
 
     def _find_url(self, src_uri: str) -> str | None:
-        file = self._files.get_file_from_path(src_uri)
+        file = self._files.get_file_from_path(src_uri.removeprefix("/") if self._looks_up_absolute else src_uri)
         return file.url if file else None
 
     def _list_schemas(self, config: MkDocsConfig) -> Iterator[str]:

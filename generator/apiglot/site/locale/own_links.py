@@ -10,6 +10,7 @@ from mkdocs.structure.pages import Page
 
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.locale.blog_pages import BlogPages
 from apiglot.site.locale.borrowed_pages import is_borrowed
 from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.home import INTRODUCTION
@@ -18,21 +19,22 @@ from apiglot.writers.deferred_links import ATTRIBUTE, START_TAG, DeferredLink, r
 _START_TAG = re.compile(START_TAG)
 
 
-def resolve_deferred_link(link: DeferredLink, folders: SiteFolders) -> DeferredLink | None:
+def resolve_deferred_link(link: DeferredLink, folders: SiteFolders, blog: BlogPages) -> DeferredLink | None:
     """Return a link that stays in the reader's language if that borrows the page, or None for an unpublished page."""
     if link.locale == folders.lender and link.src_uri in folders.listing(folders.locale).borrowed:
-        return link._replace(locale=folders.locale)
+        link = link._replace(locale=folders.locale)
     # `sync` cannot know every draft, as with `draft_docs: !ENV DRAFTS`.
-    is_excluded = link.locale in folders.codes and link.src_uri in folders.listing(link.locale).excluded
-    return None if is_excluded else link
+    elif link.locale in folders.codes and link.src_uri in folders.listing(link.locale).excluded:
+        return None
+    return link._replace(src_uri=blog.find_path(link.locale, link.src_uri))
 
 
-def add_deferred_urls(html: str, page: Page, folders: SiteFolders) -> str:
+def add_deferred_urls(html: str, page: Page, folders: SiteFolders, blog: BlogPages) -> str:
     """Give the links of writers/deferred_links.py their URLs, relative to the page that shows them."""
     locale = folders.locale
 
     def add_url(start_tag: re.Match[str]) -> str:
-        link = resolve_deferred_link(read_deferred_link(start_tag), folders)
+        link = resolve_deferred_link(read_deferred_link(start_tag), folders, blog)
         if link is None:
             return "<a>"
         file = File(link.src_uri, None, "", page.file.use_directory_urls)

@@ -50,6 +50,7 @@ from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.site.coverage import find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
+from apiglot.site.locale.blog_pages import BlogPages
 from apiglot.site.locale.borrowed_files import ABOVE_LOCALE, add_borrowed_files, add_link_targets, add_source_snippets
 from apiglot.site.locale.borrowed_pages import BorrowedPages, is_borrowed
 from apiglot.site.locale.console_links import add_console_links
@@ -131,7 +132,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         configure_theme(config, self.project, self.locale, self.translations.ui)
         self.search = SiteSearch(config)
         self.data_files: dict[str, list[str]] = {}
-        self.extras = Extras(config, self.folders, self.translations.ui)
+        self.blog = BlogPages(self.folders, config)
+        self.extras = Extras(config, self.folders, self.blog, self.translations.ui)
         self.notices = Notices(self.locale, self.translations.ui)
         self.borrowed = BorrowedPages(self.folders, config, self.notices)
         return config
@@ -210,7 +212,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             plain_title = str(title) if "generated_by" in page.meta else unescape(str(title))
             page.meta["title"] = escape(plain_title)
         if is_borrowed(page):
-            self.borrowed.set_canonical_url(page)
+            self.borrowed.set_canonical_url(page, self.blog)
             markdown = self.borrowed.include_own_partials(markdown)
         elif is_behind(page, self.folders):
             page.meta[BEHIND] = True
@@ -226,7 +228,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         return self._finish_content(html, page)
 
     def _finish_content(self, html: str, page: Page) -> str:
-        return add_deferred_urls(_drop_inert_markup(html).replace(ABOVE_LOCALE, "../"), page, self.folders)
+        return add_deferred_urls(_drop_inert_markup(html).replace(ABOVE_LOCALE, "../"), page, self.folders, self.blog)
 
     def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
         """Arrange the navigation, now that every page has its title, and set up the theme's templates."""
@@ -293,7 +295,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if is_borrowed(page):
             self.borrowed.mark_content(page)
         elif BEHIND in page.meta:
-            notice = describe_changed_original(page, self.folders, self.translations.ui)
+            notice = describe_changed_original(page, self.folders, self.blog.find_path, self.translations.ui)
             page.content = self.notices.add_page_notice(page.content or "", notice)
         if index:
             nest_contents(page.toc, index.toc_parents)
@@ -313,7 +315,10 @@ class LocalePlugin(BasePlugin[NoSettings]):
             page.content = add_console_links(page, index.requests, config, self.translations.ui)
         page.content = add_download_links(page.content or "", page, self.env, config)
         variables = cast("dict[str, Any]", context)
-        variables["locales_without"] = _find_locales_without(page, self.folders, config)
+        urls = {locale: self.blog.find_url(locale, page) for locale in self.folders.codes}
+        lacking = {locale for locale, url in urls.items() if url is None}
+        variables["locale_urls"] = urls
+        variables["locales_without"] = _find_locales_without(page, self.folders, config) | lacking
         variables["page_links"] = self.extras.find_links(page)
         return context
 

@@ -9,10 +9,12 @@ see templates/theme/assets/search/worker.js, which tests/browser/test_search.py 
 
 from __future__ import annotations
 
+import copy
 import os
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import cache, partial
 from pathlib import Path
 from types import SimpleNamespace
@@ -193,12 +195,38 @@ def add_blog_authors(config: MkDocsConfig, docs_dir: str) -> None:
 
     The plugin reads them only from its own `docs_dir`, in `on_config`, and aborts at a post by any other author.
     """
-    for plugin in config.plugins.values():
-        blog: Any = plugin
-        if type(blog).__name__ == "BlogPlugin" and blog.config.enabled and blog.config.authors:
+    for blog in _list_blogs(config):
+        if blog.config.enabled and blog.config.authors:
             own_authors = blog.authors
             blog.on_config(SimpleNamespace(docs_dir=docs_dir))
             blog.authors = {**blog.authors, **own_authors}
+
+
+def list_blog_paths(config: MkDocsConfig, options: dict[str, Any], posts: Iterable[File]) -> dict[str, str]:
+    """Return where a blog with other options puts some posts, their archives and their categories (Material 9).
+
+    Each `src_uri` has the path of an ordinary page at the same URL. The plugin tells that only for its own build.
+    """
+    blogs = _list_blogs(config)
+    if not blogs:
+        return {}
+    blog = copy.copy(blogs[0])
+    blog.load_config(options, config.config_file_path)
+    paths = {}
+    for file in posts:
+        # An invalid post or option raises errors of many types. The build of its own language reports it.
+        with suppress(Exception):
+            post = blog._resolve_post(file, config)  # noqa: SLF001
+            paths[file.src_uri] = blog._format_path_for_post(post, config)  # noqa: SLF001
+            views = [blog._format_path_for_archive(post, config)] if blog.config.archive else []  # noqa: SLF001
+            if blog.config.categories:
+                views += map(blog._format_path_for_category, post.config.categories)  # noqa: SLF001
+            paths |= {view: view for view in map(posixpath.normpath, views)}
+    return paths
+
+
+def _list_blogs(config: MkDocsConfig) -> list[Any]:
+    return [plugin for plugin in config.plugins.values() if type(plugin).__name__ == "BlogPlugin"]
 
 
 def wrap_sidebar_title(item: StructureItem, wrap: Callable[[str], str]) -> None:
