@@ -1,6 +1,7 @@
 """What is marked `x-internal` is in no output, unless a setting shows it."""
 
 import re
+from copy import deepcopy
 
 import pytest
 import yaml
@@ -102,6 +103,29 @@ def test_no_output_has_an_internal_part(tmp_path):
         if output.has_descriptions and output.name != "schemas":
             assert all(word in "".join(texts.values()) for word in ("Plant a plot", "Pears", "Standalone")), output.name
     assert not SECRET.search((project / "locales/common.pot").read_text())
+
+
+def test_the_example_of_an_internal_subtype_goes_with_its_name_and_summary(apiglot, tmp_path):
+    schemas = {
+        "Tree": {"properties": {"kind": STRING}, "discriminator": {"propertyName": "kind"}},
+        "Pear": {"allOf": [ref("Tree"), {"properties": {"age": STRING}}]},
+        "ZqMarked": MARK | {"allOf": [ref("Tree"), {"properties": {"zqField": STRING}}]},
+    }
+    secret = {"summary": "zq", "value": {"kind": "ZqMarked", "zqField": "zq"}}
+    examples = {
+        "pear": {"summary": "An old pear", "value": {"kind": "Pear", "age": "old"}},
+        "zqInline": secret,
+        "zqShared": {"$ref": "#/components/examples/zq"},
+    }
+    paths = {"/trees": {"post": {"requestBody": json_body(ref("Tree"), examples=examples), "responses": OK}}}
+    document = describe_api(paths, schemas)
+    document["components"]["examples"] = {"zq": deepcopy(secret)}
+    project = create_project(tmp_path, document)
+
+    apiglot("--project", project, "generate", "--format", "source", "--output", project / "out/{locale}.yaml")
+
+    for text in (read_pages(project), (project / "out/uk.yaml").read_text()):
+        assert ("An old pear" in text, SECRET.search(text)) == (True, None)
 
 
 def test_a_setting_shows_internal_parts(tmp_path):

@@ -117,6 +117,61 @@ def test_a_hidden_field_is_removed_from_the_values_of_its_type(keyword):
     assert getattr(definition(public, "Order"), keyword).value == {"id": "a"}
 
 
+CARD = {"by": "Card", "digits": "1"}
+VOUCHER = {"by": "Voucher", "code": "2"}
+CHOICE = {"oneOf": [ref("Card"), ref("Voucher")]}
+SELECTOR = {"discriminator": {"propertyName": "by"}}
+MAPPED = {"discriminator": {"propertyName": "by", "mapping": {"gift": ref("Voucher")["$ref"]}}}
+
+
+def take_payments(item, parent, voucher, examples):
+    """Import an Order whose field `paid` is a list of Cards and Vouchers, which extend Payment."""
+    return shop(
+        Order=record(paid={"type": "array", "items": item, "example": examples}),
+        Payment=record(by=TEXT) | parent,
+        Choice=CHOICE,
+        Card={"allOf": [ref("Payment"), record(digits=TEXT)]},
+        Voucher={"allOf": [ref("Payment"), record(code=TEXT)]} | voucher,
+    )
+
+
+@pytest.mark.parametrize(
+    ("item", "parent", "example"),
+    [
+        (CHOICE, {}, VOUCHER),
+        (ref("Choice"), {}, VOUCHER),
+        (ref("Payment"), SELECTOR, VOUCHER),
+        (ref("Payment"), SELECTOR, {"by": "Voucher"}),
+        (ref("Payment"), MAPPED, {"by": "gift"}),
+    ],
+)
+def test_the_example_of_a_withheld_subtype_is_withheld(item, parent, example):
+    internal = withhold_internal(take_payments(item, parent, INTERNAL, [CARD, example]))
+    hidden = withhold_hidden(take_payments(item, parent, {}, [CARD, example]), lambda name: name == "Voucher")
+
+    assert [[CARD], [CARD]] == [definition(shown.api, "Order").fields[0].example.value for shown in (internal, hidden)]
+
+
+def test_a_subtype_that_no_mapping_lists_withholds_a_field_only_from_its_own_examples():
+    model = take_payments(ref("Payment"), SELECTOR, {}, [CARD | {"code": "1"}, VOUCHER])
+
+    public = withhold_hidden(model, lambda name: name == "Voucher.code").api
+
+    assert definition(public, "Order").fields[0].example.value == [CARD | {"code": "1"}, {"by": "Voucher"}]
+
+
+def test_a_discriminator_does_not_select_an_unrelated_type_of_the_same_name():
+    model = shop(Order=record(by=TEXT) | SELECTOR | {"example": {"by": "Audit"}}, Audit=record(by=TEXT) | INTERNAL)
+
+    assert definition(withhold_internal(model).api, "Order").example.value == {"by": "Audit"}
+
+
+def test_the_example_of_a_public_subtype_stays_if_its_parent_is_hidden():
+    public = withhold_hidden(take_payments(ref("Card"), SELECTOR, {}, [CARD]), lambda name: name == "Payment").api
+
+    assert definition(public, "Order").fields[0].example.value == [CARD]
+
+
 def test_an_example_keeps_its_serialized_form_only_if_it_has_no_hidden_field():
     order = definition(shop(Order=record(id=TEXT, margin=TEXT)), "Order")
     values = ValueFilter({"Order": order}, {"Order.margin"}, obeys_marks=False)

@@ -4,7 +4,8 @@ If `Order.margin` is hidden, the example `{"id": "a", "margin": "9%"}` of an Ord
 walks a value and its schema together, so a `margin` of an unrelated type stays. A "mark" is `x-internal`.
 
 Several schemas can describe one value: its type, the parents and subtypes of that type, and the alternatives of a
-`oneOf` that fit the value best. A key is removed if any of those schemas hides it.
+`oneOf` that fit the value best. A key is removed if any of those schemas hides it. An object is removed whole if it
+is of a hidden type, even one that extends a public type.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
 from apiglot.model.api import Definition, Example, Field, Keywords
+from apiglot.model.inheritance import is_subtype, list_ancestors
 from apiglot.model.types import Array, Json, Map, OneOf, Ref, Type
 
 _Keywords = TypeVar("_Keywords", bound=Keywords)
@@ -55,6 +57,11 @@ def _find_member_type(key: str, definitions: list[Definition], maps: list[Map]) 
     for field in fields:
         types += (field.type, *_list_tuple_types(field))
     return OneOf(tuple(types))
+
+
+def _list_owners(key: str, definitions: list[Definition]) -> list[Definition]:
+    """Return the types that list a field."""
+    return [definition for definition in definitions if any(field.name == key for field in definition.fields)]
 
 
 def _list_related_types(definition: Definition) -> list[Type]:
@@ -182,20 +189,51 @@ class ValueFilter:
         return [item for item in filtered if item is not UNSET]
 
     def _filter_object(self, type_: Type, members: dict[str, Any]) -> dict[str, Any] | UnsetType:
-        schemas = list(self._iter_schemas(type_, keys=members, seen=set()))
+        seen: set[str] = set()
+        schemas = list(self._iter_schemas(type_, keys=members, seen=seen))
+        if selected := self._find_selected_type(schemas, members):
+            if selected in self._hidden:
+                return UNSET
+            schemas += self._iter_schemas(Ref(selected), keys=members, seen=seen)
         definitions = [schema for schema in schemas if isinstance(schema, Definition)]
         maps = [schema for schema in schemas if isinstance(schema, Map)]
-        if definitions and all(definition.name in self._hidden for definition in definitions):
+        if self._are_all_hidden(definitions):
             return UNSET
 
         kept = {}
         for key, member in members.items():
             if any(f"{definition.name}.{key}" in self._hidden for definition in definitions):
                 continue
+            owners = _list_owners(key, definitions)
+            if self._are_all_hidden(owners):
+                if self._has_public_subtype(owners, definitions):
+                    continue
+                return UNSET  # Without a discriminator, only its fields tell a hidden alternative from a public one.
             filtered = self.filter_value(_find_member_type(key, definitions, maps), member)
             if filtered is not UNSET:
                 kept[key] = filtered
         return kept
+
+    def _are_all_hidden(self, definitions: list[Definition]) -> bool:
+        return bool(definitions) and all(definition.name in self._hidden for definition in definitions)
+
+    def _has_public_subtype(self, parents: list[Definition], definitions: list[Definition]) -> bool:
+        """Return whether one of the `definitions` is public, and extends one of the `parents`."""
+        public = (child for child in definitions if is_subtype(child) and child.name not in self._hidden)
+        return any(ancestor in parents for child in public for ancestor in list_ancestors(child, self._definitions))
+
+    def _find_selected_type(self, schemas: list[Definition | Type], members: dict[str, Any]) -> str | None:
+        """Return the type that an object's discriminating field selects, by a mapping or by its name."""
+        for parent in schemas:
+            if not (isinstance(parent, Definition) and parent.discriminator):
+                continue
+            value = str(members.get(parent.discriminator.field))
+            if mapped := dict(parent.discriminator.mapping).get(value):
+                return mapped
+            named = self._definitions.get(value)
+            if named and (named in schemas or parent in list_ancestors(named, self._definitions)):
+                return value
+        return None
 
     def _iter_schemas(self, type_: Type, keys: Container[str], seen: set[str]) -> Iterator[Definition | Type]:
         """Yield the definitions, list types and map types that can describe a value.

@@ -8,12 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator
 
+from apiglot.model.types import Json
 from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.places import LIST, METHODS, REF, ProseDocument, SourceNode, list_operation_tags
 from apiglot.sources.schemas.keywords import INTERNAL, read_mark
 from apiglot.text.origins import Origin
 
 NodeId = tuple[SourceFile, Pointer]
+EXAMPLE_VALUE_KEYS = ("value", "dataValue")
 _MARKABLE = frozenset({"path", "operation", "parameter", "body", "response", "schema", "example", "server"})
 
 
@@ -31,12 +33,22 @@ class NodeGraph:
     """
 
     def __init__(
-        self, document: ProseDocument, withheld: set[Origin], exempt: set[Origin], *, obeys_marks: bool
+        self,
+        document: ProseDocument,
+        withheld: set[Origin],
+        exempt: set[Origin],
+        withheld_values: set[Json],
+        *,
+        obeys_marks: bool,
     ) -> None:
-        """Take a document, the parts that the model withheld, and those that it publishes despite a mark."""
+        """Take a document, the parts that the model withheld, and those that it publishes despite a mark.
+
+        An example that has one of the `withheld_values` goes whole, since its name and summary describe that value.
+        """
         self._document = document
         self._withheld = withheld
         self._exempt = exempt
+        self._withheld_values = withheld_values
         self._obeys_marks = obeys_marks
         self._verdicts: dict[NodeId, bool] = {}
         self.nodes = self.reach([document.root], components=())
@@ -91,6 +103,8 @@ class NodeGraph:
     def _judge(self, node: SourceNode) -> bool:
         if self.is_marked(node) or node.origin in self._withheld:
             return True
+        if node.kind == "example" and self._has_withheld_value(node):
+            return True
         target = self._document.follow(node)
         if target and self.is_internal(target):
             return True
@@ -99,6 +113,10 @@ class NodeGraph:
         if node.origin in self._exempt:
             return False
         return any(map(self.are_all_internal, self._list_essential_groups(node)))
+
+    def _has_withheld_value(self, example: SourceNode) -> bool:
+        values = (example.value[key] for key in EXAMPLE_VALUE_KEYS if key in example.value)
+        return any(Json(value) in self._withheld_values for value in values)
 
     def are_all_internal(self, nodes: list[SourceNode]) -> bool:
         """Return whether there is at least one node, and no public one."""

@@ -23,7 +23,7 @@ from apiglot.model.types import Json
 from apiglot.model.views.withholding import Withheld
 from apiglot.sources.positions import Positions
 from apiglot.sources.prose.files import Located, Pointer, SourceFile, is_openapi
-from apiglot.sources.prose.internal_nodes import NodeGraph, NodeId, identify
+from apiglot.sources.prose.internal_nodes import EXAMPLE_VALUE_KEYS, NodeGraph, NodeId, identify
 from apiglot.sources.prose.places import MAP, REF, ProseDocument, SourceNode, list_operation_tags
 from apiglot.sources.schemas.keywords import INTERNAL
 from apiglot.text.origins import Origin, get_origins
@@ -120,7 +120,10 @@ class InternalParts:
         self._document = document
         self._unpublished = unpublished
         self._filtered_values = unpublished.values
-        self._graph = NodeGraph(document, unpublished.parts, unpublished.exempt, obeys_marks=unpublished.obeys_marks)
+        withheld_values = {value for value, kept in unpublished.values.items() if kept is UNSET}
+        self._graph = NodeGraph(
+            document, unpublished.parts, unpublished.exempt, withheld_values, obeys_marks=unpublished.obeys_marks
+        )
 
         nodes = self._graph.nodes
         internal = [node for node in nodes if self._graph.is_internal(node)]
@@ -441,7 +444,7 @@ def _is_unnamed_target(node: SourceNode) -> bool:
 
 def _collect_values(node: SourceNode) -> dict[Pointer, Any]:
     """Return the examples, defaults and constants of a node, by their pointers relative to it."""
-    keys = ("value", "dataValue") if node.kind == "example" else ("example", "default", "const")
+    keys = EXAMPLE_VALUE_KEYS if node.kind == "example" else ("example", "default", "const")
     values: dict[Pointer, Any] = {(key,): node.value[key] for key in keys if key in node.value}
     examples = node.value.get("examples")
     # In any other kind, each of the `examples` is a node.
