@@ -198,6 +198,24 @@ def test_the_schemas_and_examples_of_a_kind_have_its_inherited_fields(tmp_path):
     assert [] == seeds.list_warnings()
 
 
+@pytest.mark.parametrize("parent", ["type: Device", "bases: [Device]"])
+@pytest.mark.parametrize("is_generated", [True, False])
+@pytest.mark.parametrize(("mark", "settings"), [("", "hide: ['*.Device']"), ("internal: true,", "")])
+def test_the_example_of_a_kind_has_no_field_of_a_withheld_parent(tmp_path, parent, is_generated, mark, settings):
+    manifest = "{apiVersion: light.example.com/v1, kind: Lamp, metadata: {name: desk}, spec: {watts: 5, fuse: 1337}}"
+    kind = f"""\
+{{group: light.example.com, version: v1, kind: Lamp, plural: lamps, scope: Cluster, operations: none,
+ example: '{"" if is_generated else manifest}',
+ definitions: [{{name: Lamp, fields: [{{name: spec, type: LampSpec}}]}},
+  {{name: LampSpec, {parent}, fields: [{{name: watts, type: integer, example: 5}}]}},
+  {{name: Device, {mark} fields: [{{name: fuse, type: integer, example: 1337}}]}}]}}
+"""
+    seeds = Seeds(tmp_path, SOW, [SEED, BULB, TULIP], settings=settings, files={f"model/{PAGE}": kind})
+
+    assert ("watts: 5" in seeds.published, "fuse" in seeds.published) == (True, False)
+    assert is_generated != ("name: desk" in seeds.published)
+
+
 def test_a_kind_can_name_a_further_parent_by_its_short_name(tmp_path):
     kind = """\
 {group: light.example.com, version: v1, kind: Lamp, plural: lamps, scope: Cluster, operations: none,

@@ -33,7 +33,7 @@ from apiglot.model.storage.files import load_model
 from apiglot.model.views.boilerplate import strip_internal_texts
 from apiglot.model.views.corrections import correct_parameters
 from apiglot.model.views.handwritten import complete_subtypes
-from apiglot.model.views.hiding import Visible, apply_hide_rules, include_inherited
+from apiglot.model.views.hiding import Visible, collect_hidden_names
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.model.views.servers import list_callable_sources, resolve_servers
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
@@ -230,7 +230,9 @@ class ModelState:
         self._require_server_sources()
         shown = self.visible
         api = add_examples(self, shown.api)
-        return build_outline(api, self.config, whole=self.whole, subsets=shown.subsets, contexts=self.contexts)
+        return build_outline(
+            api, self.config, whole=self.whole, hidden=shown.hidden, subsets=shown.subsets, contexts=self.contexts
+        )
 
     def _require_server_sources(self) -> None:
         """Refuse a misspelled key of `servers`, which would leave the wrong server on the pages."""
@@ -279,11 +281,9 @@ def create_manifest_filter(project: ModelState) -> ManifestFilter:
     definitions: dict[str, Definition] = {}
     hidden: set[str] = set()
     if project.config.hide:
-        # Unlike `visible`, this model still has the types that are linked or merged.
         whole = project.whole
         definitions |= {definition.name: definition for definition in whole.definitions()}
-        is_hidden = include_inherited(whole, compile_globs(project.config.hide))
-        hidden.update(apply_hide_rules(whole, is_hidden).hidden)
+        hidden = collect_hidden_names(whole, compile_globs(project.config.hide), project.visible.hidden)
     if internal := (*project.internal.types, *project.internal.fields):
         definitions |= {definition.name: definition for definition in project.api.definitions()}
         hidden.update(internal)

@@ -6,7 +6,7 @@ built once, in English. Each comment is stored with its UI strings, which `local
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import TypeVar
 
 from msgspec import UNSET
@@ -22,19 +22,17 @@ from apiglot.kubernetes.examples.skeleton import build_skeleton
 from apiglot.model.api import Api, Definition, Keywords, Resource
 from apiglot.model.types import Ref, Type, iter_references
 from apiglot.model.views.hidden_values import ValueFilter
-from apiglot.model.views.hiding import apply_hide_rules, include_inherited
 
 _Keywords = TypeVar("_Keywords", bound=Keywords)
 _Words = tuple[Link | TypeWord, ...]
 _GENERATED_COMMENTS = {phrase.msgid: phrase for phrase in (*phrases.SCALAR_TYPES.values(), phrases.INTEGER_OR_STRING)}
 
 
-def discourage_hidden_fields(whole: Api, is_hidden: Callable[[str], bool]) -> dict[str, Definition]:
+def discourage_hidden_fields(whole: Api, hidden: Collection[str]) -> dict[str, Definition]:
     """Return all types by name. Hidden fields are marked deprecated, so a manifest gets one only if it needs it.
 
     They are also removed from the examples of the objects that have them.
     """
-    hidden = set(apply_hide_rules(whole, include_inherited(whole, is_hidden)).hidden)
     original = {definition.name: definition for definition in whole.definitions()}
     if not hidden:
         return original

@@ -7,7 +7,7 @@ This module decides which pages exist and fills in their headers and indexes. `S
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from itertools import groupby
 
 from msgspec.structs import replace
@@ -77,6 +77,7 @@ from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, R
 from apiglot.model.paths import RESERVED
 from apiglot.model.types import has_stage, stability
 from apiglot.model.views.handwritten import apply_required_badges, complete_subtypes
+from apiglot.model.views.hiding import collect_hidden_names
 from apiglot.model.views.named_values import copy_named_values
 from apiglot.model.views.repeats import Subset
 from apiglot.sources.assembly import go_import
@@ -92,6 +93,7 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
     *,
     max_page_size: int = MAX_PAGE_SIZE,
     whole: Api | None = None,
+    hidden: Collection[str] = (),
     subsets: Mapping[str, Subset] | None = None,
     contexts: Contexts | None = None,
 ) -> Outline:
@@ -102,13 +104,16 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
         settings: The project's settings.
         max_page_size: The estimated bytes of HTML above which a page is split into subpages.
         whole: The model with those elements, which examples must satisfy. Default: `api`.
+        hidden: The full names of the hidden types and fields.
         subsets: The types whose fields another type describes, by full name.
         contexts: The message contexts. Default: those of the settings.
     """
     settings = settings or ConfigFile()
     contexts = contexts or Contexts(settings.splits)
     shown = copy_named_values(complete_subtypes(attach_contexts(apply_required_badges(api), contexts)))
-    builder = _OutlineBuilder(shown, settings, max_page_size, whole or shown, subsets or {}, contexts=contexts)
+    builder = _OutlineBuilder(
+        shown, settings, max_page_size, whole or shown, subsets or {}, hidden=hidden, contexts=contexts
+    )
     return builder.build()
 
 
@@ -123,6 +128,7 @@ class _OutlineBuilder:
         whole: Api,
         subsets: Mapping[str, Subset],
         *,
+        hidden: Collection[str],
         contexts: Contexts,
     ) -> None:
         self._api = api
@@ -152,7 +158,8 @@ class _OutlineBuilder:
         # An example must be valid for the whole API, including the types and fields that the pages hide.
         self._definitions_with_hidden = {definition.name: definition for definition in whole.definitions()}
         if settings.hide:
-            self._definitions_with_hidden = discourage_hidden_fields(whole, compile_globs(settings.hide))
+            hidden = collect_hidden_names(whole, compile_globs(settings.hide), hidden)
+            self._definitions_with_hidden = discourage_hidden_fields(whole, hidden)
 
     def build(self) -> Outline:
         """Return every page, partial and redirect."""

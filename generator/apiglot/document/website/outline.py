@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -40,6 +40,7 @@ def build_website_outline(  # noqa: PLR0913 - the arguments of `build_outline`
     settings: ConfigFile,
     *,
     whole: Api | None = None,
+    hidden: Collection[str] = (),
     subsets: Mapping[str, Subset] | None = None,
     contexts: Contexts | None = None,
 ) -> Outline:
@@ -48,7 +49,9 @@ def build_website_outline(  # noqa: PLR0913 - the arguments of `build_outline`
     # The site never splits a kind into subpages.
     sizes = (estimate_page_size(resource) for resource in moved.resources if is_built_in_kind(resource))
     limit = max((MAX_PAGE_SIZE, *sizes))
-    outline = build_outline(moved, settings, max_page_size=limit, whole=whole, subsets=subsets, contexts=contexts)
+    outline = build_outline(
+        moved, settings, max_page_size=limit, whole=whole, hidden=hidden, subsets=subsets, contexts=contexts
+    )
     descriptions = dict(_find_standard_descriptions(api))
     pages = [_adapt_page(page, descriptions) for page in omit_parameters_page(outline).pages]
     pages.append(_build_group_versions(api))

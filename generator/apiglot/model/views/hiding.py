@@ -62,6 +62,17 @@ def include_inherited(api: Api, is_hidden: Callable[[str], bool]) -> Callable[[s
     return lambda name: name in copies or is_hidden(name)
 
 
+def collect_hidden_names(whole: Api, is_hidden: Callable[[str], bool], left_out: Iterable[str]) -> set[str]:
+    """Return the full names of the types and fields that no example may show.
+
+    Args:
+        whole: The model for validation. Unlike that of the pages, it has the types that are linked or merged.
+        is_hidden: The `hide` setting.
+        left_out: The `Visible.hidden` of the pages. In `whole`, the fields of a hidden parent pass for a subtype's own.
+    """
+    return {*apply_hide_rules(whole, include_inherited(whole, is_hidden)).hidden, *left_out}
+
+
 def apply_hide_rules(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
     """Remove hidden types and fields, and their recorded changes.
 

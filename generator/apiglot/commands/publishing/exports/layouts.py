@@ -49,6 +49,7 @@ def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
         owners,
         project.config,
         whole=project.whole,
+        hidden=project.visible.hidden,
         subsets=project.visible.subsets,
         contexts=project.contexts,
     )
