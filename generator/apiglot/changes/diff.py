@@ -21,7 +21,7 @@ from apiglot.changes.schemas.structure import compare_definitions
 from apiglot.changes.schemas.unreferenced import compare_unreferenced_subtypes
 from apiglot.changes.verdicts.causes import hide_implied_changes
 from apiglot.model.api import Api, Source, Tag
-from apiglot.model.views.handwritten import inherit_fields
+from apiglot.model.views.handwritten import fill_refined_fields, inherit_fields
 from apiglot.model.views.idioms import resolve_idioms
 
 
@@ -37,6 +37,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     if base == revision:
         return
     base, revision = blank_unread_defaults(base, revision)
+    base, revision = fill_refined_fields(base, revision)
     base = resolve_idioms(inherit_fields(base), moves_enums=False)
     revision = resolve_idioms(inherit_fields(revision), moves_enums=False)
     models = ModelPair(align_alternatives(base, revision), revision)

@@ -220,6 +220,49 @@ def test_a_field_that_a_subtype_inherits_is_not_told_again(compare):
     assert ["Meal: Fields > warm, Snack: Fields > warm: {+Served warm.+}"] == list_items(comment, "New descriptions")
 
 
+def describe_snack(parent, keys):
+    """Return the files of a subtype of Meal, which lists `grams` if there are `keys` to add."""
+    grams = f", {{name: grams, type: integer, {keys}}}" if keys else ""
+    snack = f"definitions: [{{name: Snack, {parent}, fields: [{{name: crunchy, type: boolean}}{grams}]}}]"
+    return {"definitions/snack.yaml": snack, "discovery.yaml": DISCOVERY.replace("type: Meal", "type: Snack")}
+
+
+@pytest.mark.parametrize("parent", ["type: Meal", "bases: [Meal]"])
+@pytest.mark.parametrize(
+    ("before", "after", "rules"),
+    [
+        ("", "description: A bite.", ["description-changed"]),
+        ("description: A bite.", "", ["description-changed"]),
+        ("", "required: true", ["field-became-required"]),
+        ("", "maximum: 50", ["bound-tightened"]),
+        ("", "default: 5", ["default-changed"]),
+        ("default: 100, maximum: 900, description: The weight.", "description: A bite.", ["description-changed"]),
+    ],
+)
+def test_a_refined_field_keeps_the_keys_that_it_inherits(compare, parent, before, after, rules):
+    old, new = describe_snack(parent, before), describe_snack(parent, after)
+
+    report = compare((old["definitions/snack.yaml"], new["definitions/snack.yaml"]), more=old)
+
+    assert rules == [change.rule for change in report.changes]
+
+
+def test_the_edit_of_a_parent_is_not_told_again_for_a_refined_field(compare):
+    report = compare(("maximum: 900", "maximum: 800"), more=describe_snack("type: Meal", "description: A bite."))
+
+    assert ["Meal.grams maximum"] == [change.path for change in report.changes]
+    assert [] == list_items(render_markdown(report), "Other changes")
+
+
+@pytest.mark.parametrize("edit", [("default: 100", "default: 120"), ("maximum: 900", "maximum: 950")])
+def test_a_field_that_is_published_is_shown_despite_a_finding_on_its_keywords(compare, edit):
+    more = {"definitions/meal.yaml": MEAL.replace("name: grams,", "name: grams, internal: true,")}
+
+    comment = render_markdown(compare(("grams, internal: true,", "grams,"), edit, more=more))
+
+    assert any(item.startswith("Meal: Fields > grams: {+grams") for item in list_items(comment, "Other changes"))
+
+
 def test_a_shared_parameter_is_one_entry(compare):
     comment = render_markdown(compare(("How many.", "HOW many.")))
 

@@ -20,14 +20,19 @@ from apiglot.document.nodes import Details, Entry, OperationPage, OperationSecti
 from apiglot.model.api import Definition
 from apiglot.model.inheritance import list_ancestors
 
-Status = Literal["unexplained", "reworded", "explained", "new", "derived"]
-"""A `reworded` entry has only a finding on its description. A finding calls a `new` one new, but does not describe it.
-A `derived` one is generated or a copy."""
+Status = Literal["unexplained", "edited", "explained", "new", "derived"]
+"""An `edited` entry has only findings on its texts or keywords. A finding calls a `new` one new, but does not describe
+it. A `derived` one is generated or a copy."""
 Description = Literal["", "own", "shared"]
 
 _ADDITIONS = frozenset(
     f"{name}-added" for name in ("definition", "field", "operation", "parameter", "body", "response")
 )
+_EDITS = (
+    *("description-", "title-", "example-", "deprecation-"),
+    *("default-", "bound-", "enum-", "pattern-", "field-became-", "parameter-became-"),
+)
+"""The prefixes of the rules that never make an entry come or go."""
 _PARAMETER = re.compile(r"(?P<location>path|query|header|cookie) (?P<name>\S+)")
 """Matches the start of `query limit maximum`."""
 _RESPONSE = re.compile(r"response (?P<code>\w+)(?: header (?P<header>\S+))?")
@@ -174,7 +179,7 @@ class Findings:
             status = "derived"
         elif body and response:
             status = findings.get(response[0]) or findings.get(_RESPONSE_BODIES)
-            if status == "reworded":  # A shared entry also comes and goes with the other responses.
+            if status == "edited":  # A shared entry also comes and goes with the other responses.
                 status = "explained"
         elif body:
             status = findings.get("-body") or findings.get("-consumes")
@@ -220,11 +225,11 @@ def _find_status(change: Change) -> Status:
         return "explained"
     if change.rule in _ADDITIONS:
         return "new"
-    return "reworded" if change.rule == "description-changed" else "explained"
+    return "edited" if change.rule.startswith(_EDITS) else "explained"
 
 
 def _set_status(statuses: dict[str, Status], key: str, status: Status) -> None:
-    if key not in statuses or statuses[key] == "reworded" or status == "new":
+    if key not in statuses or statuses[key] == "edited" or status == "new":
         statuses[key] = status
 
 

@@ -61,9 +61,9 @@ class _Sides(NamedTuple):
 
     def get(self, anchor: str) -> Subject:
         subject = self.new.get(anchor) or self.old.get(anchor) or Subject("unexplained")
-        if subject.status != "reworded":
+        if subject.status != "edited":
             return subject
-        # A field is often reworded as it is published, and that finding does not say that readers now see it.
+        # A field is often edited as it is published, and that finding does not say that readers now see it.
         return subject._replace(status="unexplained" if self.is_on_one_side(anchor) else "explained")
 
     def is_on_one_side(self, anchor: str) -> bool:
