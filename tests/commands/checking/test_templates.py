@@ -73,6 +73,13 @@ def test_a_template_that_uses_only_itself_is_found(imported: Path, apiglot: Apig
     assert "templates/parts/own.md.j2: has no effect" in checked(imported, apiglot)
 
 
+def test_an_unchanged_copy_of_a_built_in_template_uses_no_other(imported: Path, apiglot: Apiglot):
+    written(imported, "root/index.html", bundled_path("templates", "root", "index.html").read_text(encoding="utf-8"))
+    written(imported, "root/style.html")
+
+    assert "templates/root/style.html: has no effect" in checked(imported, apiglot)
+
+
 def test_files_of_the_theme_and_notes_are_left_alone(imported: Path, apiglot: Apiglot):
     settings = imported / "mkdocs.yml"
     text = settings.read_text(encoding="utf-8")

@@ -36,11 +36,10 @@ def check_templates(project: ProjectState) -> Iterator[Finding]:
         for name, data in files.items()
         if not f"{folder}/{name}".startswith(theme) and not _is_housekeeping_file(name)
     }
+    changed = {name: data for name, data in templates.items() if not is_built_in_template(name, data)}
     replaceable = list_builtin_templates()
-    additional = sorted(
-        name for name in templates.keys() - set(replaceable) if not is_built_in_template(name, templates[name])
-    )
-    used = _templates_in_use(templates) if additional else frozenset()
+    additional = sorted(changed.keys() - set(replaceable))
+    used = _templates_in_use(changed) if additional else frozenset()
     if used is None:  # Any of them may be in use.
         return
     for name in additional:
