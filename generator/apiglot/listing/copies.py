@@ -120,21 +120,23 @@ def compare_copies(root: Path, config: ConfigFile, open_folder: Callable[[str], 
         borrowed = list_locale_files(own, source if find_lender(config, locale) else None).borrowed
         for src_uri, checksum in checksums.items():
             is_link = realpath(docs / locale / src_uri) == realpath(docs / config.source_locale / src_uri)
-            state = "untranslated" if src_uri in borrowed else _judge_copy(own, locale, src_uri, checksum)
-            is_ours = state != "behind" and is_starting_home_page(src_uri, originals[src_uri], config.source_locale)
-            if state and not is_link and not is_ours:
-                pages.append(PageCopy(src_uri=src_uri, state=state, checksum=checksum))
+            state = "untranslated" if src_uri in borrowed else _judge_copy(own, src_uri, checksum)
+            if state is None or is_link:
+                continue
+            if state != "behind" and is_starting_home_page(src_uri, originals[src_uri], config.source_locale):
+                continue
+            # This comes last because it reads the language's built-in labels.
+            if state == "unknown" and is_starting_home_page(src_uri, own.read(src_uri), locale):
+                continue
+            pages.append(PageCopy(src_uri=src_uri, state=state, checksum=checksum))
     return copies
 
 
-def _judge_copy(own: Folder, locale: str, src_uri: str, checksum: str) -> CopyState | None:
+def _judge_copy(own: Folder, src_uri: str, checksum: str) -> CopyState | None:
     """Return the state of a language's own page, or None if it publishes no translation there."""
     if src_uri not in own.published:
         return None
-    copy = own.read(src_uri)
-    if is_starting_home_page(src_uri, copy, locale):
-        return None
-    recorded = read_checksum(read_front_matter(copy))
+    recorded = read_checksum(read_front_matter(own.read(src_uri)))
     if not recorded:
         return "unknown"
     return "current" if recorded == checksum else "behind"

@@ -6,6 +6,7 @@ of `!ENV` or `!!python/name` is `UNKNOWN`. The files combine as in site/locale/c
 
 from __future__ import annotations
 
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -81,7 +82,7 @@ def _read_with_parents(
 
 def _parse_file(file: Path, where: str, loader: type[_Loader]) -> dict[str, Any]:
     try:
-        values = yaml.load(file.read_bytes(), loader)  # noqa: S506 - a SafeLoader
+        values = _load_yaml(file.read_bytes(), loader)  # type: ignore[arg-type]  # A class is hashable.
     except yaml.MarkedYAMLError as error:
         line = f":{error.problem_mark.line + 1}" if error.problem_mark else ""
         raise ConfigError(f"is not valid YAML: {error.problem}; correct the file", where=where + line) from None
@@ -90,4 +91,10 @@ def _parse_file(file: Path, where: str, loader: type[_Loader]) -> dict[str, Any]
         raise ConfigError(f"cannot be read: {reason}; correct the file", where=where) from None
     if values is not None and not isinstance(values, dict):
         raise ConfigError("has no mapping of settings; write each as `name: value`", where=where)
-    return values or {}
+    return dict(values or {})
+
+
+@lru_cache(maxsize=32)
+def _load_yaml(content: bytes, loader: type[_Loader]) -> Any:
+    """Parse a file once, although several checks ask for it in each locale. The result must not be changed."""
+    return yaml.load(content, loader)  # noqa: S506 - a SafeLoader

@@ -182,7 +182,7 @@ class Extras:
         return "\n".join(parts)
 
     def _find_url(self, src_uri: str) -> str | None:
-        file = self._files.get_file_from_path(src_uri.removeprefix("/") if self._looks_up_absolute else src_uri)
+        file = self._files.src_uris.get(src_uri.removeprefix("/") if self._looks_up_absolute else src_uri)
         return file.url if file else None
 
     def _list_schemas(self, config: MkDocsConfig) -> Iterator[str]:

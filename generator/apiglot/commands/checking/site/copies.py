@@ -46,6 +46,8 @@ def check_copies(project: ProjectState) -> Iterator[Finding]:
 
 def _find_key(copy: bytes) -> int:
     """Return the line of the key in the front matter, even if that is not valid YAML, or 0 if it has none."""
+    if CHECKSUM_KEY.encode() not in copy:
+        return 0
     lines = copy.removeprefix(b"\xef\xbb\xbf").splitlines()
     number = next((number for number, line in enumerate(lines, 1) if _KEY_LINE.match(line)), 0)
     if CHECKSUM_KEY in read_front_matter(copy):
