@@ -386,9 +386,12 @@ def interrupt_and_resume(project, server, stop):
     server.respond = respond
     command = [sys.executable, "-c", "from apiglot.cli import main; main()", *arguments(server)]
     with subprocess.Popen(command, cwd=project, stderr=subprocess.PIPE, text=True) as process:
-        deadline = time.monotonic() + 100
+        deadline, seen = time.monotonic() + 100, 0
         while time.monotonic() < deadline and process.poll() is None:
             time.sleep(0.2)
+            # A busy machine needs longer, so only a run that has stalled is given up.
+            if len(server.chats) > seen:
+                deadline, seen = time.monotonic() + 100, len(server.chats)
             if sum(file.read_bytes().count(b"#, fuzzy") for file in project.glob("locales/uk/*/*.po")) >= half:
                 break
         process.send_signal(stop)
