@@ -12,6 +12,7 @@ import re
 import shlex
 from collections.abc import Callable, Collection, Iterator
 from fnmatch import translate
+from functools import lru_cache
 from pathlib import Path, PurePosixPath
 from typing import Any, Literal
 
@@ -434,6 +435,7 @@ def load_config(project: Path) -> ConfigFile:
     return parse_config(text)
 
 
+@lru_cache(maxsize=8)  # The build of each locale asks for the settings once for every other locale.
 def parse_config(text: str, *, where: str = FILE_NAME) -> ConfigFile:
     """Parse and validate the text of an apiglot.yml, which may be empty.
 

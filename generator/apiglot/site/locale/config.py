@@ -7,6 +7,8 @@ that ends in `/uk/`; mkdocs.uk.yml; the command line.
 from __future__ import annotations
 
 import codecs
+from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -27,7 +29,13 @@ Settings = dict[str, Any]
 _MATERIAL_INDEX_OPTIONS = frozenset({"lang", "separator", "pipeline", "fields", "jieba_dict", "jieba_dict_user"})
 
 
-def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, config: MkDocsConfig) -> Settings:
+def read_locale_settings(
+    project: Path,
+    locale: str,
+    options: MkDocsOptions,
+    config: MkDocsConfig,
+    read_shared: Callable[[], Settings] | None = None,
+) -> Settings:
     """Return the settings of one locale, not yet validated.
 
     Args:
@@ -35,11 +43,13 @@ def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, con
         locale: The locale.
         options: Overrides from the command line.
         config: The configuration that the settings are for; `!relative` tags refer to it.
+        read_shared: Returns the settings of mkdocs.yml, so that a caller can parse it once for many locales.
 
     Raises:
         ConfigError: mkdocs.yml is missing, or a file is not a YAML mapping.
     """
-    shared, overrides = _read_layers(project, locale, options, config)
+    read_shared = read_shared or partial(read_settings, project / options.config_file, config)
+    shared, overrides = _read_layers(project, locale, read_shared, config)
     settings = merge_settings(_localize(shared, project, locale), overrides)
     if options.site_url:
         settings["site_url"] = _append_locale(options.site_url, locale)
@@ -48,7 +58,9 @@ def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, con
     return _adapt_to_materialx(settings) if find_installed_theme() == MATERIALX else settings
 
 
-def _read_layers(project: Path, locale: str, options: MkDocsOptions, config: MkDocsConfig) -> tuple[Settings, Settings]:
+def _read_layers(
+    project: Path, locale: str, read_shared: Callable[[], Settings], config: MkDocsConfig
+) -> tuple[Settings, Settings]:
     """Return the settings that a locale inherits from mkdocs.yml, and those of mkdocs.<locale>.yml."""
     path = config_path(project, locale)
     overrides = read_settings(path, config, inherit=False) if path.is_file() else {}
@@ -61,7 +73,7 @@ def _read_layers(project: Path, locale: str, options: MkDocsOptions, config: MkD
         inherits_shared = True
     # The two files stay apart, so that the locale's values can go between them. MkDocs resolves any other parent.
     if inherits_shared:
-        return read_settings(project / options.config_file, config), overrides
+        return read_shared(), overrides
     return {}, read_settings(path, config)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache, partial
 from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
@@ -12,7 +13,7 @@ from apiglot.errors import ConfigError
 from apiglot.listing.files import Folder, LocaleListing, find_lender, list_locale_files, scan_folder
 from apiglot.listing.plugins import find_obstacle
 from apiglot.listing.settings import SiteSettings
-from apiglot.site.locale.config import read_locale_settings
+from apiglot.site.locale.config import read_locale_settings, read_settings
 from apiglot.site.records import MkDocsOptions
 
 
@@ -41,6 +42,7 @@ class SiteFolders:
         self.root = Path(config.config_file_path or "").parent
         # A site can use the theme without an apiglot.yml.
         self.project = load_config(self.root) if (self.root / FILE_NAME).is_file() else None
+        self._read_shared = cache(partial(read_settings, self.root / options.config_file, config))
         self._settings: dict[str, SiteSettings] = {}
         self._folders: dict[str, Folder] = {}
         self._listings: dict[str, LocaleListing] = {}
@@ -85,4 +87,4 @@ class SiteFolders:
         return find_lender(self.project, locale) if self.project else ""
 
     def _read_settings(self, locale: str) -> SiteSettings:
-        return SiteSettings(read_locale_settings(self.root, locale, self._options, self._config))
+        return SiteSettings(read_locale_settings(self.root, locale, self._options, self._config, self._read_shared))
