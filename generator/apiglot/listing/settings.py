@@ -89,6 +89,11 @@ class SiteSettings:
         # MkDocs applies a rule directly below `validation` to both subjects.
         return of_subject.get(rule) or validation.get(rule) or default
 
+    @property
+    def resolves_absolute_links(self) -> bool:
+        """Whether MkDocs looks for `/assets/a.png` in the locale's folder, and does not take it for a URL."""
+        return self.find_level("links", "absolute_links", default="info") == "relative_to_docs"
+
     def index_entries(self, setting: str) -> dict[Any, Any]:
         """Return the options of each of the `plugins` or `markdown_extensions`, which can be a list or a mapping."""
         return dict(self.iter_entries(setting))

@@ -72,8 +72,7 @@ class Extras:
         self._site = Path(config.site_dir)
         # Without directory URLs, pages share a directory and their index.md files would collide.
         self._enabled = config.use_directory_urls
-        absolute_links = folders.settings(folders.locale).find_level("links", "absolute_links", default="info")
-        self._looks_up_absolute = absolute_links == "relative_to_docs"
+        self._looks_up_absolute = folders.settings(folders.locale).resolves_absolute_links
         self._articles: dict[str, Article] = {}
         self.print_views: dict[str, list[str]] = {}
         """The paths of the print views that were written, by the URL of their group."""

@@ -190,8 +190,7 @@ class _LocalePages:
         """Warn about a missing `/assets/a.png` if MkDocs looks for it in the locale's folder. Otherwise it is a URL."""
         files = self._files
         page = files.locale + posixpath.normpath(target)
-        is_looked_up = files.settings.find_level("links", "absolute_links", default="info") == "relative_to_docs"
-        if is_looked_up and not files.has_file(page):
+        if files.settings.resolves_absolute_links and not files.has_file(page):
             for finding in self._report_missing(path, link, target, page):
                 # MkDocs leaves such a link as it is, and the server may have the file outside the site.
                 yield replace(finding, severity="warning")
