@@ -13,7 +13,7 @@ from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary.terms import COLUMNS
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.po.files import read_po
-from apiglot.listing.copies import compute_checksum, format_checksum_line, read_checksum, read_front_matter
+from apiglot.listing.translated_pages import compute_checksum, format_checksum_line, read_checksum, read_front_matter
 from click.testing import CliRunner
 from mkdocs.utils.meta import get_data
 

@@ -6,7 +6,7 @@ import re
 import tomllib
 
 import pytest
-from apiglot.listing.copies import compute_checksum
+from apiglot.listing.translated_pages import compute_checksum
 
 from tools.release.__main__ import ROOT, list_pinned_files, main
 from tools.release.pins import find_unknown_pins, rewrite_pins

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from apiglot.listing.copies import compute_checksum, format_checksum_line
+from apiglot.listing.translated_pages import compute_checksum, format_checksum_line
 
 
 def renew_checksums(root: Path, plan: Mapping[str, str]) -> Iterator[tuple[str, str]]:

@@ -29,7 +29,7 @@ def sync(run: Run) -> None:
     from apiglot.commands.checking.site.description_links import check_description_links
     from apiglot.commands.checking.source_status import list_release_warnings
     from apiglot.commands.importing.tracking import list_missing_sources
-    from apiglot.commands.translating.copies import describe_pending_copies
+    from apiglot.commands.translating.translated_pages import describe_pending_copies
     from apiglot.i18n.checks.suppression import apply_ignores
 
     project = run.project()

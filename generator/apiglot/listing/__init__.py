@@ -2,9 +2,9 @@
 
 A language's site is its own folder. With `page_fallback`, that is laid over what the source language publishes.
 
-files.py        `list_locale_files`, which takes the folders and their settings
-settings.py     a language's MkDocs settings, as the build has evaluated them or as plain data
-plugins.py      what plugins withhold, and whether two languages' plugins let them share files
-copies.py       whether a translated page is behind its original; copy_labels.py has the words for that
-former_urls.py  the URLs that a page claims with `redirect_from`
+files.py             `list_locale_files`, which takes the folders and their settings
+settings.py          a language's MkDocs settings, as the build has evaluated them or as plain data
+plugins.py           what plugins withhold, and whether two languages' plugins let them share files
+translated_pages.py  whether a translated page is behind its original; copy_labels.py has the words for that
+former_urls.py       the URLs that a page claims with `redirect_from`
 """

@@ -16,8 +16,8 @@ from apiglot.fragments.theme_strings import language_name
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
 from apiglot.listing import copy_labels
-from apiglot.listing.copies import PageCopy
 from apiglot.listing.files import COVERAGE_PAGE
+from apiglot.listing.translated_pages import PageCopy
 from apiglot.record import Record
 from apiglot.writers import markdown
 from apiglot.writers.pages.common_helpers import format_attributes, format_heading

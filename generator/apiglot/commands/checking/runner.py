@@ -13,9 +13,9 @@ from apiglot.commands.checking.examples import check_examples
 from apiglot.commands.checking.model import check_model, check_sources
 from apiglot.commands.checking.overlays import check_overlay_effects
 from apiglot.commands.checking.settings import find_unused_settings
-from apiglot.commands.checking.site.copies import check_copies
 from apiglot.commands.checking.site.links import check_links
 from apiglot.commands.checking.site.mkdocs_config import check_mkdocs_config
+from apiglot.commands.checking.site.translated_pages import check_copies
 from apiglot.commands.checking.templates import check_templates
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.config import FILE_NAME

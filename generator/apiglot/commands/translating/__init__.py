@@ -6,7 +6,7 @@ harvesting.py    `harvest`; twins.py and edited_documents.py take translated Ope
 separating.py    plans the message contexts that a harvest adds
 drafting.py      `translate`, with the draft_*.py modules
 prioritizing.py  `stats`: coverage and the order of work; backlog.py counts the work that an import leaves
-copies.py        counts the hand-written pages that are left to translate
+translated_pages.py  counts the hand-written pages that are left to translate
 mixed_entries.py, lost_drafts.py  find what a merge or an export did to the catalogs, with catalog_history.py
 merge_driver.py  the git driver of the translation workflow. Released workflows name this module: do not move it
 """

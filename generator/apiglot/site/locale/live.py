@@ -18,8 +18,8 @@ from mkdocs.structure.pages import Page
 from msgspec.structs import replace
 
 from apiglot.indexes.records import Indexes, decode_indexes
-from apiglot.listing.copies import CHECKSUM_KEY
 from apiglot.listing.files import COVERAGE_PAGE
+from apiglot.listing.translated_pages import CHECKSUM_KEY
 from apiglot.mkdocs_helpers import PluginCollection, build
 from apiglot.site.locale.downloads import announce_downloads
 from apiglot.site.locale.folders import BorrowedFile

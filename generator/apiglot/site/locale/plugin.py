@@ -54,7 +54,6 @@ from apiglot.site.locale.blog_pages import BlogPages
 from apiglot.site.locale.borrowed_files import ABOVE_LOCALE, add_borrowed_files, add_link_targets, add_source_snippets
 from apiglot.site.locale.borrowed_pages import BorrowedPages, is_borrowed
 from apiglot.site.locale.console_links import add_console_links
-from apiglot.site.locale.copies import BEHIND, describe_changed_original, is_behind, list_own_pages
 from apiglot.site.locale.downloads import add_download_links
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.folders import SiteFolders
@@ -76,6 +75,7 @@ from apiglot.site.locale.page_reuse import PageReuse
 from apiglot.site.locale.private_api import cache_frame, cache_sidebar, mark_current_subpage
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
+from apiglot.site.locale.translated_pages import BEHIND, describe_changed_original, is_behind, list_own_pages
 from apiglot.site.old_packages import adapt_snippet_ranges
 from apiglot.site.records import MkDocsOptions
 from apiglot.text.translated.isolation import isolate_values

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from apiglot.changes.pages import SkippedInput
-from apiglot.commands.comparing.pages.copies import list_unchanged_copies
 from apiglot.commands.comparing.pages.hand_edits import list_changed_files
 from apiglot.commands.comparing.pages.sites import ComparedSite, OwnSite
 from apiglot.commands.comparing.pages.snapshots import OTHER_TEMPLATES, Snapshot
+from apiglot.commands.comparing.pages.translated_pages import list_unchanged_copies
 from apiglot.config import ConfigFile
 from apiglot.output import format_list
 

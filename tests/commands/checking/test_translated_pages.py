@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
-from apiglot.listing.copies import compute_checksum
+from apiglot.listing.translated_pages import compute_checksum
 
 from tests.commands.conftest import Apiglot
 from tests.site.projects import write_files

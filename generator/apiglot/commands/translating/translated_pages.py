@@ -8,8 +8,8 @@ from functools import cache, partial
 
 from apiglot.errors import ConfigError
 from apiglot.files.ownership.signatures import is_generated_page
-from apiglot.listing.copies import CHECKSUM_KEY, compare_copies
 from apiglot.listing.files import Folder, is_page
+from apiglot.listing.translated_pages import CHECKSUM_KEY, compare_copies
 from apiglot.output import format_count
 from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState

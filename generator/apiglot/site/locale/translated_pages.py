@@ -11,7 +11,9 @@ from mkdocs.structure.pages import Page
 
 from apiglot.fragments.theme_strings import ORIGINAL
 from apiglot.i18n.languages.locale_matching import language_tag
-from apiglot.listing.copies import (
+from apiglot.listing.copy_labels import ORIGINAL_CHANGED, STATES
+from apiglot.listing.files import is_page, scan_folder
+from apiglot.listing.translated_pages import (
     CHECKSUM_KEY,
     PageCopy,
     compare_copies,
@@ -19,8 +21,6 @@ from apiglot.listing.copies import (
     list_copy_locales,
     read_checksum,
 )
-from apiglot.listing.copy_labels import ORIGINAL_CHANGED, STATES
-from apiglot.listing.files import is_page, scan_folder
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.coverage import LocalePages
 from apiglot.site.locale.folders import SiteFolders

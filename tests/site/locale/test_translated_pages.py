@@ -8,7 +8,7 @@ from typing import Any
 import lxml.html
 import pytest
 from apiglot import Project
-from apiglot.listing.copies import compute_checksum
+from apiglot.listing.translated_pages import compute_checksum
 
 from tests.installed_commands import serving, wait_for_text
 from tests.site.projects import write_files

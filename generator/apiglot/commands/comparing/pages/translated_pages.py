@@ -9,7 +9,7 @@ from typing import NamedTuple
 from apiglot.changes.pages import COPY_UNCHANGED, SkippedInput
 from apiglot.commands.comparing.pages.sites import OwnSite
 from apiglot.config import ConfigFile
-from apiglot.listing.copies import (
+from apiglot.listing.translated_pages import (
     compute_checksum,
     format_checksum_line,
     is_starting_home_page,

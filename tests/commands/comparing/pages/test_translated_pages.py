@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.changes.reports.markdown import NO_NEWS
-from apiglot.listing.copies import compute_checksum
+from apiglot.listing.translated_pages import compute_checksum
 
 from tests.commands.comparing.pages.lamps import commit, read_diff, run, substitute, write
 

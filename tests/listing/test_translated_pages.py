@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.config import parse_config
-from apiglot.listing.copies import (
+from apiglot.listing.translated_pages import (
     compare_copies,
     compute_checksum,
     is_starting_home_page,

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from apiglot.errors import ConfigError
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.listing.copies import (
+from apiglot.listing.translated_pages import (
     CHECKSUM_KEY,
     compute_checksum,
     format_checksum_line,
