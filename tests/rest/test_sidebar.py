@@ -5,7 +5,7 @@ import re
 
 import lxml.html
 import pytest
-from apiglot.site.locale.navigation import MAX_LISTED
+from apiglot.site.locale.adapters.navigation import MAX_LISTED
 
 from tests.rest.pages import OK, describe_api, text_of
 from tests.site.projects import write_files

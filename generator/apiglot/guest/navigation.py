@@ -19,7 +19,7 @@ from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
 from apiglot.indexes.navigation import SharedSection
-from apiglot.site.locale.navigation import iter_pages
+from apiglot.site.locale.adapters.navigation import iter_pages
 
 _LARGE_PAGE = 250_000
 """In characters."""

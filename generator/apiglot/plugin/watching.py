@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from apiglot.errors import OutputError
 from apiglot.files.journal import TEMPORARY_SUFFIX
 from apiglot.files.ownership import read_record, record_name
-from apiglot.site.locale.private_api import filter_watch
+from apiglot.site.locale.adapters.private_api import filter_watch
 
 if TYPE_CHECKING:
     from mkdocs.livereload import LiveReloadServer

@@ -29,9 +29,9 @@ from apiglot.output import format_count, sanitize_line
 from apiglot.plugin.watching import ignore_generated_files
 from apiglot.project import Project
 from apiglot.site.files import copy_file
+from apiglot.site.locale.adapters.private_api import remove_event_handlers
 from apiglot.site.locale.config import read_settings
 from apiglot.site.locale.plugin import NoSettings
-from apiglot.site.locale.private_api import remove_event_handlers
 from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
 from apiglot.workspace.documents import build_document
 

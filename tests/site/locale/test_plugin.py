@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from apiglot.site.locale.settings import list_languages
+from apiglot.site.locale.adapters.settings import list_languages
 from apiglot.site.locale.worker import build_locale
 
 from tests.fragments.conversion import inside

@@ -17,10 +17,10 @@ from mkdocs.structure.toc import AnchorLink
 from apiglot.fragments.notices import Notices
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.mkdocs_helpers import get_relative_url
-from apiglot.site.locale.blog_pages import BlogPages
+from apiglot.site.locale.adapters.blog_pages import BlogPages
+from apiglot.site.locale.adapters.private_api import wrap_sidebar_title
+from apiglot.site.locale.adapters.settings import list_snippet_folders
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
-from apiglot.site.locale.private_api import wrap_sidebar_title
-from apiglot.site.locale.settings import list_snippet_folders
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.writers.pages.snippets import PARTIALS, Snippet, expand_snippets
 

@@ -33,14 +33,14 @@ from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.listing.former_urls import read_former_urls
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
-from apiglot.site.locale.blog_pages import BlogPages
-from apiglot.site.locale.borrowed_files import ABOVE_LOCALE
+from apiglot.site.locale.adapters.blog_pages import BlogPages
+from apiglot.site.locale.adapters.borrowed_files import ABOVE_LOCALE
+from apiglot.site.locale.adapters.navigation import iter_pages
+from apiglot.site.locale.adapters.private_api import create_theme_context
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.locale.folders import SiteFolders
-from apiglot.site.locale.navigation import iter_pages
 from apiglot.site.locale.own_links import resolve_deferred_link
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
-from apiglot.site.locale.private_api import create_theme_context
 from apiglot.site.records import SCHEMAS
 from apiglot.text.translated.isolation import isolate_values
 from apiglot.writers import markdown

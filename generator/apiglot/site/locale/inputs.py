@@ -22,8 +22,8 @@ from apiglot.listing.files import is_page
 from apiglot.mkdocs_helpers import get_build_date, markdown_extensions
 from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
+from apiglot.site.locale.adapters.settings import list_snippet_folders
 from apiglot.site.locale.folders import SiteFolders
-from apiglot.site.locale.settings import list_snippet_folders
 from apiglot.site.locale.settings_key import IncomparableSettingError, describe_settings
 from apiglot.site.locale.translated_pages import compare_own_pages, iter_tracked_originals
 from apiglot.site.themes import SEARCH_PLUGINS, THEMES

@@ -21,10 +21,10 @@ from apiglot.indexes.records import Indexes, decode_indexes
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.listing.translated_pages import CHECKSUM_KEY
 from apiglot.mkdocs_helpers import PluginCollection, build
+from apiglot.site.locale.adapters.private_api import read_page, write_page
 from apiglot.site.locale.downloads import announce_downloads
 from apiglot.site.locale.folders import BorrowedFile
 from apiglot.site.locale.home import find_included_overview, home_variables
-from apiglot.site.locale.private_api import read_page, write_page
 from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
 from apiglot.site.records import Download, MkDocsOptions, Rebuilt
 from apiglot.writers.pages.snippets import is_partial

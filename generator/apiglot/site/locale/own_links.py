@@ -10,7 +10,7 @@ from mkdocs.structure.pages import Page
 
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.mkdocs_helpers import get_relative_url
-from apiglot.site.locale.blog_pages import BlogPages
+from apiglot.site.locale.adapters.blog_pages import BlogPages
 from apiglot.site.locale.borrowed_pages import is_borrowed
 from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.home import INTRODUCTION

@@ -28,10 +28,10 @@ from apiglot.indexes.records import Indexes, SearchEntry, SearchPage
 from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values, read_file, walk
 from apiglot.site.files import link_file
+from apiglot.site.locale.adapters.private_api import replace_conversion, skip_writing
+from apiglot.site.locale.adapters.search import SiteSearch
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import INTRODUCTION
-from apiglot.site.locale.private_api import replace_conversion, skip_writing
-from apiglot.site.locale.search import SiteSearch
 from apiglot.writers.pages.snippets import expand_snippets
 
 _SNIPPET_MARKER = "8<-"

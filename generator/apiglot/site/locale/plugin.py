@@ -50,8 +50,17 @@ from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.site.coverage import find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
-from apiglot.site.locale.blog_pages import BlogPages
-from apiglot.site.locale.borrowed_files import ABOVE_LOCALE, add_borrowed_files, add_link_targets, add_source_snippets
+from apiglot.site.locale.adapters.blog_pages import BlogPages
+from apiglot.site.locale.adapters.borrowed_files import (
+    ABOVE_LOCALE,
+    add_borrowed_files,
+    add_link_targets,
+    add_source_snippets,
+)
+from apiglot.site.locale.adapters.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
+from apiglot.site.locale.adapters.private_api import cache_frame, cache_sidebar, mark_current_subpage
+from apiglot.site.locale.adapters.search import SiteSearch
+from apiglot.site.locale.adapters.settings import add_page_requirements, configure_theme
 from apiglot.site.locale.borrowed_pages import BorrowedPages, is_borrowed
 from apiglot.site.locale.console_links import add_console_links
 from apiglot.site.locale.downloads import add_download_links
@@ -68,13 +77,9 @@ from apiglot.site.locale.home import (
     states_release,
 )
 from apiglot.site.locale.inputs import loads_other_code
-from apiglot.site.locale.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
 from apiglot.site.locale.originals import add_switch, locate_originals
 from apiglot.site.locale.own_links import accept_own_anchors, add_deferred_urls
 from apiglot.site.locale.page_reuse import PageReuse
-from apiglot.site.locale.private_api import cache_frame, cache_sidebar, mark_current_subpage
-from apiglot.site.locale.search import SiteSearch
-from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.locale.translated_pages import BEHIND, describe_changed_original, is_behind, list_own_pages
 from apiglot.site.old_packages import adapt_snippet_ranges
 from apiglot.site.records import MkDocsOptions

@@ -24,9 +24,9 @@ from mkdocs.structure.pages import Page
 from apiglot.config import load_config as load_project_config
 from apiglot.errors import ApiglotError, ConfigError, RenderError, explain_encoding_error
 from apiglot.listing.former_urls import read_former_urls
+from apiglot.site.locale.adapters.versions import configure_versions
 from apiglot.site.locale.config import read_locale_settings
 from apiglot.site.locale.plugin import LocalePlugin, NoSettings
-from apiglot.site.locale.versions import configure_versions
 from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOptions, ProgressCallback, config_path
 
 _OWN_LOGGER = "mkdocs.plugins.apiglot"

@@ -16,10 +16,10 @@ from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.mkdocs_helpers import build
 from apiglot.site.cache import walk
 from apiglot.site.csp import hash_theme_scripts
+from apiglot.site.locale.adapters.private_api import skip_hidden_theme_folders
 from apiglot.site.locale.config import read_locale_settings
 from apiglot.site.locale.downloads import announce_downloads
 from apiglot.site.locale.inputs import find_unknown_input, list_inputs, loads_other_code
-from apiglot.site.locale.private_api import skip_hidden_theme_folders
 from apiglot.site.locale.reuse import PreviousBuild
 from apiglot.site.locale.runner import (
     BuildLog,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from apiglot.site.locale.navigation import arrange_navigation, nest_contents
+from apiglot.site.locale.adapters.navigation import arrange_navigation, nest_contents
 from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files

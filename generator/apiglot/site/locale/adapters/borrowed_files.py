@@ -14,8 +14,8 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 
 from apiglot.listing.files import LocaleListing
 from apiglot.mkdocs_helpers import ConfigDirPlaceholder, DocsDirPlaceholder, set_exclusions
+from apiglot.site.locale.adapters.private_api import add_blog_authors
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
-from apiglot.site.locale.private_api import add_blog_authors
 from apiglot.writers.pages.snippets import is_partial
 
 ABOVE_LOCALE = "__apiglot_above__/"

@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from mkdocs.config.defaults import MkDocsConfig
 
-from apiglot.site.locale.private_api import remove_event_handlers
+from apiglot.site.locale.adapters.private_api import remove_event_handlers
 
 
 def configure_versions(config: MkDocsConfig, locale: str) -> None:

@@ -18,8 +18,8 @@ from apiglot.indexes.records import PageIndex, SearchEntry, SearchPage
 from apiglot.indexes.search_files import WORKER, build_search_files
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.site.files import write_file
+from apiglot.site.locale.adapters.private_api import disable_theme_indexing, is_theme_search_file, replace_search_worker
 from apiglot.site.locale.html_index import index_html
-from apiglot.site.locale.private_api import disable_theme_indexing, is_theme_search_file, replace_search_worker
 from apiglot.site.themes import find_theme_folder
 
 _UNINDEXED_SECTIONS = ("Operations", "more-types", "example")

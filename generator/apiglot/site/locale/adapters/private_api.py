@@ -1,8 +1,8 @@
 """Every use of an undocumented part of MkDocs, Material or MaterialX, with the reason for it.
 
 mkdocs_helpers.py lists the public helpers that are only imported. pyproject.toml bounds MkDocs and Material below their
-next major version. tests/site/locale/test_private_api.py fails if a release within the bounds changes one of these
-parts, and tests/site/test_materialx.py if MaterialX does.
+next major version. tests/site/locale/adapters/test_private_api.py fails if a release within the bounds changes
+one of these parts, and tests/site/test_materialx.py if MaterialX does.
 The search worker's message protocol is the only other such dependency:
 see templates/theme/assets/search/worker.js, which tests/browser/test_search.py drives through the real search box.
 """
@@ -35,8 +35,8 @@ from mkdocs.utils.templates import TemplateContext
 from apiglot.bundled import bundled_path, is_built_in_theme
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
 from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.locale.adapters.navigation import find_unlisting_section, is_linked_subpage
 from apiglot.site.locale.inputs import loads_other_code
-from apiglot.site.locale.navigation import find_unlisting_section, is_linked_subpage
 from apiglot.site.themes import THEMES
 
 if TYPE_CHECKING:

@@ -12,8 +12,8 @@ from mkdocs.structure.pages import Page
 
 from apiglot.listing.files import is_page
 from apiglot.listing.plugins import list_options, locate_blog
+from apiglot.site.locale.adapters.private_api import list_blog_paths
 from apiglot.site.locale.folders import SiteFolders
-from apiglot.site.locale.private_api import list_blog_paths
 
 
 class BlogPages:

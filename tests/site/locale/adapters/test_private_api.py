@@ -1,4 +1,4 @@
-"""The undocumented parts of MkDocs and Material that site/locale/private_api.py uses still exist."""
+"""The undocumented parts of MkDocs and Material that site/locale/adapters/private_api.py uses still exist."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from apiglot import mkdocs_helpers
-from apiglot.site.locale.private_api import disable_theme_indexing, replace_search_worker
+from apiglot.site.locale.adapters.private_api import disable_theme_indexing, replace_search_worker
 from apiglot.site.locale.runner import load_locale_config
 from apiglot.site.locale.worker import build_locale
 from mkdocs.commands.build import _build_page, _populate_page
@@ -17,7 +17,7 @@ from mkdocs.utils import get_theme_dir
 from tests.fragments.conversion import inside
 from tests.site.projects import PAGES, contents, new_project, write_files
 
-PRIVATE_USERS = ("mkdocs_helpers.py", "site/locale/private_api.py", "guest/hosts.py")
+PRIVATE_USERS = ("mkdocs_helpers.py", "site/locale/adapters/private_api.py", "guest/hosts.py")
 DOCUMENTED_MODULES = (
     "mkdocs.config.",
     "mkdocs.exceptions.",

@@ -1,0 +1,11 @@
+"""Adapt MkDocs, the theme and other plugins to a site that is built one locale at a time.
+
+settings.py        adds the extensions, styles and templates that the reference needs
+borrowed_files.py  adds the files that a language takes from the source language
+navigation.py      orders the automatic navigation, and nests a page's table of contents
+search.py          puts Apiglot's index behind the theme's search box
+blog_pages.py      finds the URLs of a blog's pages in other languages
+versions.py        supports mike
+
+Only private_api.py may use undocumented parts of MkDocs and Material, so that little needs checking after an upgrade.
+"""
