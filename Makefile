@@ -96,6 +96,9 @@ lowest: build/lowest/.ready ## install the lowest allowed dependencies, for the 
 .PHONY: materialx
 materialx: build/materialx/.ready ## install MaterialX and three MkDocs plugins, for the tests that are marked `materialx`
 
+.PHONY: plugins
+plugins: build/plugins/.ready ## install popular MkDocs plugins, for the tests that are marked `plugins`
+
 .PHONY: python-client
 python-client: build/python-client/.ready ## install openapi-python-client, for the tests that are marked `consumers`
 
@@ -203,6 +206,12 @@ build/materialx/.ready: Makefile pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)
 	@echo mkdocs-material > $(@D)/excludes.txt
 	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --excludes $(@D)/excludes.txt --editable . $(MATERIALX) $(MATERIALX_PINS)
+	@touch $@
+
+# These stay out of .venv: `make test` needs none of them, and mkdocs-llmstxt would hold markdown-it-py at version 3.
+build/plugins/.ready: tests/site/plugins/requirements.txt pyproject.toml $(TOOLS)/.ready
+	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)
+	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --editable . --requirement $<
 	@touch $@
 
 # The tests also run the generated clients here, because this environment has the libraries that they import.

@@ -26,13 +26,15 @@ NEVER_SKIPPED_IN_CI = (
     "gettext",
     "lowest",
     "materialx",
+    "plugins",
     "prettier",
     "renderers",
     "samples",
     "server",
 )
 EXTENDED = (
-    *("browser", "server", "data", "fuzz", "lowest", "materialx", "editor", "gettext", "renderers", "slow"),
+    *("browser", "server", "data", "fuzz", "lowest", "materialx", "plugins", "editor", "gettext", "renderers"),
+    "slow",
     "exhaustive",
 )
 """The markers of the tests that `make test` leaves out, slowest first."""

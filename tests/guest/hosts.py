@@ -123,6 +123,11 @@ def find_with_materialx(program):
     return _find_installed(ROOT / "build/materialx/bin" / program, "materialx")
 
 
+def find_with_plugins(program):
+    """Return a program of the environment that `make plugins` installed, or skip the test."""
+    return _find_installed(ROOT / "build/plugins/bin" / program, "plugins")
+
+
 def _find_installed(program, target):
     if not program.is_file():
         pytest.skip(f"the environment is missing; run `make {target}`")
