@@ -8,7 +8,7 @@ import pytest
 from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.config import parse_config
 from apiglot.listing.translated_pages import (
-    compare_copies,
+    compare_translations,
     compute_checksum,
     is_starting_home_page,
     read_checksum,
@@ -78,7 +78,7 @@ def test_each_published_original_has_a_state_unless_its_copy_is_a_link(tmp_path:
     (tmp_path / "docs/uk/link.md").symlink_to("../en/link.md")
     config = parse_config("locales: [en, uk]\npage_fallback: true\n")
 
-    pages = compare_copies(tmp_path, config, lambda code: read_folder(tmp_path, config, code))["uk"]
+    pages = compare_translations(tmp_path, config, lambda code: read_folder(tmp_path, config, code))["uk"]
 
     states = {page.src_uri: page.state for page in pages}
     assert {"a.md": "current", "b.md": "behind", "c.md": "unknown", "d.md": "untranslated"} == states

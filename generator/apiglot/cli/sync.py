@@ -29,13 +29,13 @@ def sync(run: Run) -> None:
     from apiglot.commands.checking.site.description_links import check_description_links
     from apiglot.commands.checking.source_status import list_release_warnings
     from apiglot.commands.importing.tracking import list_missing_sources
-    from apiglot.commands.translating.translated_pages import describe_pending_copies
+    from apiglot.commands.translating.translated_pages import describe_pending_pages
     from apiglot.i18n.checks.suppression import apply_ignores
 
     project = run.project()
     intake = project.import_and_update(if_present=True)
     print_intake(run, project, intake)
-    for line in describe_pending_copies(project):
+    for line in describe_pending_pages(project):
         run.info(line)
     written = (*check_handwritten_files(project), *check_description_links(project))
     findings = apply_ignores(written, project.config.checks.ignore, {}, ())

@@ -28,15 +28,15 @@ _STARTING_HOME_PAGE = re.compile(r"# .*\n\n(?P<summary>.*)\n\{ \.summary \}")
 """The body of templates/scaffold/index.md.jinja."""
 _STARTING_SUMMARY = "The resources, fields and operations of this API."
 
-CopyState = Literal["untranslated", "behind", "unknown", "current"]
+TranslationState = Literal["untranslated", "behind", "unknown", "current"]
 """`unknown` is the state of a copy that records no checksum."""
 
 
-class PageCopy(Record, frozen=True, kw_only=True):
+class PageTranslation(Record, frozen=True, kw_only=True):
     """A page of the source language, and how far one language has translated it."""
 
     src_uri: str
-    state: CopyState
+    state: TranslationState
     checksum: str
     """That of the original, as it is now."""
 
@@ -85,7 +85,7 @@ def is_starting_home_page(src_uri: str, page: bytes, locale: str) -> bool:
     return match["summary"] in {_STARTING_SUMMARY, find_built_in_label(locale, ("", _STARTING_SUMMARY))}
 
 
-def list_copy_locales(config: ConfigFile) -> list[str]:
+def list_translated_locales(config: ConfigFile) -> list[str]:
     """Return the locales in which people translate the hand-written pages of the source language."""
     if not config.site:
         return []
@@ -98,7 +98,9 @@ def list_written_pages(folder: Folder) -> dict[str, bytes]:
     return {name: page for name, page in pages.items() if not is_generated_page(page)}
 
 
-def compare_copies(root: Path, config: ConfigFile, open_folder: Callable[[str], Folder]) -> dict[str, list[PageCopy]]:
+def compare_translations(
+    root: Path, config: ConfigFile, open_folder: Callable[[str], Folder]
+) -> dict[str, list[PageTranslation]]:
     """Return the state of each published original, by locale. Only `page_fallback` has untranslated pages.
 
     A copy that is a link to its original needs no translator, and neither does a home page that Apiglot wrote.
@@ -108,7 +110,7 @@ def compare_copies(root: Path, config: ConfigFile, open_folder: Callable[[str], 
         config: Its settings.
         open_folder: Returns the folder of a locale.
     """
-    copies: dict[str, list[PageCopy]] = {locale: [] for locale in list_copy_locales(config)}
+    copies: dict[str, list[PageTranslation]] = {locale: [] for locale in list_translated_locales(config)}
     if not copies:
         return copies
     docs = root / config.paths.docs
@@ -128,11 +130,11 @@ def compare_copies(root: Path, config: ConfigFile, open_folder: Callable[[str], 
             # This comes last because it reads the language's built-in labels.
             if state == "unknown" and is_starting_home_page(src_uri, own.read(src_uri), locale):
                 continue
-            pages.append(PageCopy(src_uri=src_uri, state=state, checksum=checksum))
+            pages.append(PageTranslation(src_uri=src_uri, state=state, checksum=checksum))
     return copies
 
 
-def _judge_copy(own: Folder, src_uri: str, checksum: str) -> CopyState | None:
+def _judge_copy(own: Folder, src_uri: str, checksum: str) -> TranslationState | None:
     """Return the state of a language's own page, or None if it publishes no translation there."""
     if src_uri not in own.published:
         return None

@@ -17,7 +17,7 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
 from apiglot.listing import copy_labels
 from apiglot.listing.files import COVERAGE_PAGE
-from apiglot.listing.translated_pages import PageCopy
+from apiglot.listing.translated_pages import PageTranslation
 from apiglot.record import Record
 from apiglot.writers import markdown
 from apiglot.writers.pages.common_helpers import format_attributes, format_heading
@@ -43,7 +43,7 @@ class LocalePages(Record, frozen=True, kw_only=True):
     """The hand-written pages in one language, for the coverage page."""
 
     locale: str
-    pages: tuple[PageCopy, ...]
+    pages: tuple[PageTranslation, ...]
     """Those that need a translator come first."""
 
 

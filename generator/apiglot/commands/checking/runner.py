@@ -15,7 +15,7 @@ from apiglot.commands.checking.overlays import check_overlay_effects
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.commands.checking.site.links import check_links
 from apiglot.commands.checking.site.mkdocs_config import check_mkdocs_config
-from apiglot.commands.checking.site.translated_pages import check_copies
+from apiglot.commands.checking.site.translated_pages import check_translated_pages
 from apiglot.commands.checking.templates import check_templates
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.config import FILE_NAME
@@ -83,7 +83,7 @@ def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...], generated
         yield from check_catalogs(project)
     if "links" in parts:
         yield from check_links(project, generated)
-        yield from check_copies(project)
+        yield from check_translated_pages(project)
         yield from check_line_endings(project)
         yield from check_mkdocs_config(project)
 

@@ -9,14 +9,14 @@ from functools import cache, partial
 from apiglot.errors import ConfigError
 from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.listing.files import Folder, is_page
-from apiglot.listing.translated_pages import CHECKSUM_KEY, compare_copies
+from apiglot.listing.translated_pages import CHECKSUM_KEY, compare_translations
 from apiglot.output import format_count
 from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import is_partial
 
 
-def describe_pending_copies(project: ProjectState) -> Iterator[str]:
+def describe_pending_pages(project: ProjectState) -> Iterator[str]:
     """Yield a line for each language with pages that are untranslated or known to be behind, with `page_fallback`."""
     root, config = project.root, project.config
     if not config.page_fallback:
@@ -25,7 +25,7 @@ def describe_pending_copies(project: ProjectState) -> Iterator[str]:
     try:
         if all(_has_only_home_page(open_folder(locale)) for locale in config.locale_codes):
             return  # Most projects end here, and so `sync` does not have to load MkDocs.
-        copies = compare_copies(root, config, open_folder)
+        copies = compare_translations(root, config, open_folder)
     except ConfigError:
         return  # Nothing tells which pages are published. `check` and the build report the settings.
     for locale, pages in copies.items():

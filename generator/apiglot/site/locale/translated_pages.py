@@ -15,10 +15,10 @@ from apiglot.listing.copy_labels import ORIGINAL_CHANGED, STATES
 from apiglot.listing.files import is_page, scan_folder
 from apiglot.listing.translated_pages import (
     CHECKSUM_KEY,
-    PageCopy,
-    compare_copies,
+    PageTranslation,
+    compare_translations,
     compute_checksum,
-    list_copy_locales,
+    list_translated_locales,
     read_checksum,
 )
 from apiglot.mkdocs_helpers import get_relative_url
@@ -68,13 +68,15 @@ def iter_tracked_originals(folders: SiteFolders) -> Iterator[Path]:
         yield from (folders.docs / source / name for name in pages if CHECKSUM_KEY.encode() in own.read(name))
 
 
-def compare_own_pages(folders: SiteFolders) -> dict[str, list[PageCopy]]:
+def compare_own_pages(folders: SiteFolders) -> dict[str, list[PageTranslation]]:
     """Return the hand-written pages of each language for the coverage page, which has them with `page_fallback`."""
     config = folders.project
     if config is None or not config.page_fallback:
         return {}
     # The folders are listed anew, because the preview builds this page after a file was added to any of them.
-    return compare_copies(folders.root, config, lambda code: scan_folder(folders.docs / code, folders.settings(code)))
+    return compare_translations(
+        folders.root, config, lambda code: scan_folder(folders.docs / code, folders.settings(code))
+    )
 
 
 def list_own_pages(folders: SiteFolders, files: Files) -> list[LocalePages]:
@@ -93,4 +95,4 @@ def list_own_pages(folders: SiteFolders, files: Files) -> list[LocalePages]:
 def _find_source(folders: SiteFolders) -> str:
     """Return the language that the pages of this build are translated from, or ""."""
     config = folders.project
-    return config.source_locale if config and folders.locale in list_copy_locales(config) else ""
+    return config.source_locale if config and folders.locale in list_translated_locales(config) else ""

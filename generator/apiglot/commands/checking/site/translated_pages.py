@@ -11,7 +11,7 @@ from apiglot.listing.translated_pages import (
     CHECKSUM_KEY,
     compute_checksum,
     format_checksum_line,
-    list_copy_locales,
+    list_translated_locales,
     list_written_pages,
     read_checksum,
     read_front_matter,
@@ -23,10 +23,10 @@ _KEY_LINE = re.compile(rf"\s*[\"']?{CHECKSUM_KEY}\b".encode())
 """The start of `translated_from: v1a2b3c4d`."""
 
 
-def check_copies(project: ProjectState) -> Iterator[Finding]:
+def check_translated_pages(project: ProjectState) -> Iterator[Finding]:
     """Yield a warning for each published copy whose checksum is outdated or unusable."""
     config = project.config
-    locales = list_copy_locales(config)
+    locales = list_translated_locales(config)
     if not locales:
         return
     try:

@@ -8,7 +8,7 @@ from apiglot.changes.pages import SkippedInput
 from apiglot.commands.comparing.pages.hand_edits import list_changed_files
 from apiglot.commands.comparing.pages.sites import ComparedSite, OwnSite
 from apiglot.commands.comparing.pages.snapshots import OTHER_TEMPLATES, Snapshot
-from apiglot.commands.comparing.pages.translated_pages import list_unchanged_copies
+from apiglot.commands.comparing.pages.translated_pages import list_unchanged_translations
 from apiglot.config import ConfigFile
 from apiglot.output import format_list
 
@@ -34,7 +34,7 @@ def list_skipped(
         yield _skip("handwritten", pages, explanation)
     # The pages of a host site are its own business.
     if isinstance(old_site, OwnSite) and isinstance(new_site, OwnSite):
-        yield from list_unchanged_copies(old_site, new_site, revision.config)
+        yield from list_unchanged_translations(old_site, new_site, revision.config)
 
     old, new = _read_site_settings(base.config), _read_site_settings(revision.config)
     settings = [name for name in new if old[name] != new[name]]

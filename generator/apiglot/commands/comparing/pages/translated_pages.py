@@ -13,7 +13,7 @@ from apiglot.listing.translated_pages import (
     compute_checksum,
     format_checksum_line,
     is_starting_home_page,
-    list_copy_locales,
+    list_translated_locales,
     read_checksum,
     read_front_matter,
 )
@@ -26,13 +26,13 @@ class _Pages(NamedTuple):
     after: Mapping[str, bytes]
 
 
-def list_unchanged_copies(old: OwnSite, new: OwnSite, config: ConfigFile) -> Iterator[SkippedInput]:
+def list_unchanged_translations(old: OwnSite, new: OwnSite, config: ConfigFile) -> Iterator[SkippedInput]:
     """Yield one item for each original that changed, moved or went away without its copies."""
     source = config.source_locale
     originals = _Pages(old.list_pages(source), new.list_pages(source))
     locales_by_page = defaultdict(list)
     pages_with_checksums = set()
-    for locale in list_copy_locales(config):
+    for locale in list_translated_locales(config):
         copies = _Pages(old.list_pages(locale), new.list_pages(locale))
         for src_uri, copy in copies.after.items():
             if _is_translation(src_uri, copy, locale) and _is_left_behind(src_uri, originals, copies):
