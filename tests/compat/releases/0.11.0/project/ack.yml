@@ -1,0 +1,2 @@
+acknowledgements:
+- {fingerprint: "f1de2748d781", reason: Intended.}
