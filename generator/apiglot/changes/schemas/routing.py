@@ -86,7 +86,11 @@ def _route_subtypes(old: SchemaNode, new: SchemaNode, field: str, accepts: Accep
 
 
 def _is_removed_from_parent(value: str, subtype: str, old: SchemaNode, new: SchemaNode) -> bool:
-    """Return whether a value left the mapping of a subtype's parent, which then reports that itself."""
+    """Return whether a value left the mapping of a subtype's parent, which then reports that itself.
+
+    True for `cat` and Cat if the mapping of Pet goes from `{cat: Cat, dog: Dog}` to `{dog: Dog}`: Pet gets a
+    `discriminator-value-removed`. False if Pet keeps its mapping, and only a `oneOf` stops listing Cat.
+    """
     # The name of a type needs no entry in the mapping, so the parent is silent about that one.
     if value in new.definitions or subtype not in old.definitions:
         return False

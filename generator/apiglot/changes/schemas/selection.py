@@ -14,7 +14,12 @@ from apiglot.model.types import Object, OneOf, Ref
 
 
 def map_selected_types(node: SchemaNode) -> dict[str, str]:
-    """Return the name of the type that each value selects. A value that the type itself refuses is left out."""
+    """Return the name of the type that each value selects. A value that the type itself refuses is left out.
+
+    If Pet maps `cat` to Cat, `dog` to Dog and `hen` to Hen, then `oneOf: [Cat, Dog]` gives
+    `{"cat": "Cat", "dog": "Dog"}`: Hen is only their sibling. If Pet also maps `kitten` to Cat, but Cat has
+    `kind: {enum: [cat]}`, the result is the same, because no valid object has `kind: kitten`.
+    """
     discriminator = find_selector(node)
     if not discriminator:
         return {}

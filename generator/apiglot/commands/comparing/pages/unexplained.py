@@ -263,7 +263,11 @@ def _find_entry(passage: Passage, sides: _Sides) -> _Entry:
 
 
 def _is_derived(passage: Passage, pages: list[Page]) -> bool:
-    """Return whether Apiglot made a passage from other parts of the model."""
+    """Return whether Apiglot made a passage from other parts of the model.
+
+    True for a curl command, an "Appears in" list or a generated manifest: when a required field is added, these only
+    repeat its finding. False for a description, and for a code sample or a manifest that the author wrote.
+    """
     if passage.section == _LEGEND or not _DERIVED_CLASSES.isdisjoint(passage.classes):
         return True
     if passage.section == EXAMPLE_ANCHOR:
