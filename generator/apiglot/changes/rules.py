@@ -89,6 +89,10 @@ RULES = tuple(chain.from_iterable(_REGISTRY.rules.values()))
 TEXT_RULES = frozenset(rule.id for rule in RULES if rule.of_text)
 _BY_ID = {rule.id: rule for rule in RULES}
 RULE_IDS = frozenset(_BY_ID)
+SUBTYPE_ADDED = "subtype-added"
+"""The variant of `type-changed` for a tagged union that grows. It is a special case of `widened`."""
+SUBTYPE_ADDED_KEY = f"type-changed/{SUBTYPE_ADDED}"
+"""Its key in `diff.levels`."""
 
 
 def read_rules(file: Path) -> tuple[ChangeRule, ...]:
@@ -99,6 +103,14 @@ def read_rules(file: Path) -> tuple[ChangeRule, ...]:
 def get_rule(rule_id: str) -> ChangeRule:
     """Return a rule. Raises KeyError if the id is unknown."""
     return _BY_ID[rule_id]
+
+
+def generalize_variant(variant: str) -> str:
+    """Return `widened` for `subtype-added`, and any other variant as it is.
+
+    Stored fingerprints and recorded releases identify a change without telling these two apart.
+    """
+    return "widened" if variant == SUBTYPE_ADDED else variant
 
 
 def classify(change: Change, adjustment: str) -> Change:

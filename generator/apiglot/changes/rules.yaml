@@ -323,6 +323,10 @@ rules:
       levels: [warning, info]
       affects: responses
       trigger: the new type allows every old value, as with `integer` to `number`
+    - id: subtype-added
+      levels: [warning, info]
+      affects: responses
+      trigger: a union has a new alternative, which only a new value of its discriminator selects. You can [set its level separately](diff.md#subtypes)
     - id: narrowed
       levels: [error, error, warning]
       affects: requests

@@ -12,6 +12,7 @@ from collections.abc import Collection, Iterable, Mapping
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, Owner
+from apiglot.changes.rules import generalize_variant
 
 WHOLE_OPERATION = "operation"
 """The path of a change to several operations that is not about one of their parts."""
@@ -73,7 +74,8 @@ def join_split_changes(changes: Iterable[Change]) -> dict[Change, Change]:
     groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
     for change in changes:
         if change.operations and change.rule not in ("operation-added", "operation-removed"):
-            groups[change.rule, change.variant, get_part(change), change.base, change.revision].append(change)
+            variant = generalize_variant(change.variant)
+            groups[change.rule, variant, get_part(change), change.base, change.revision].append(change)
 
     joined: dict[Change, Change] = {}
     for group in groups.values():

@@ -9,8 +9,9 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from apiglot.changes.change import Change
+from apiglot.changes.change import LEVELS, Change
 from apiglot.changes.reports.content import Caller, ReleaseCheck, Report, format_location, list_failing_levels
+from apiglot.changes.rules import SUBTYPE_ADDED, SUBTYPE_ADDED_KEY
 from apiglot.changes.shared_changes import select_operations, split_by_operation
 from apiglot.changes.verdicts.acknowledgements import fingerprint_subtree, format_entry
 from apiglot.output import format_count, format_list, sanitize_value
@@ -37,11 +38,12 @@ _NAME_RELEASE: dict[Caller, str] = {
     "action": "add `released: TAG` under `with` in the workflow",
     "generated-workflow": "add `--released TAG` to the workflow's `diff` command",
 }
-_KEEP_LEVELS: dict[Caller, str] = {
-    "command": "set `diff: {unreleased: error}` in apiglot.yml, or in a file that you pass with `--settings`",
-    "action": "set `diff: {unreleased: error}` in apiglot.yml, or in the file that the input `settings` names",
-    "generated-workflow": "set `diff: {unreleased: error}` in apiglot.yml",
+_SETTINGS_FILE: dict[Caller, str] = {
+    "command": "in apiglot.yml, or in a file that you pass with `--settings`",
+    "action": "in apiglot.yml, or in the file that the input `settings` names",
+    "generated-workflow": "in apiglot.yml",
 }
+_KEEP_LEVELS = {caller: f"set `diff: {{unreleased: error}}` {place}" for caller, place in _SETTINGS_FILE.items()}
 _NAMED_TAGS = 3
 _MAX_OPERATION_ENTRIES = 10
 _SERVER_RULES = ("server-removed", "server-added")
@@ -55,7 +57,20 @@ def list_advice(report: Report) -> list[str]:
     advice = []
     if report.lacks_stable_version:
         advice.append(advise_on_stability(report))
-    return [*advice, *_advise_on_generator(report), *_advise_on_announcements(report), *_advise_on_release(report)]
+    for advise in (_advise_on_generator, _advise_on_subtypes, _advise_on_announcements, _advise_on_release):
+        advice += advise(report)
+    return advice
+
+
+def _advise_on_subtypes(report: Report) -> Iterator[str]:
+    failing = list_failing_levels(report.fail_on)
+    in_responses = (change for change in report.changes if change.adjustment == "breaks-readers")
+    if any(change.variant == SUBTYPE_ADDED and change.level in failing for change in in_responses):
+        passing = LEVELS[len(failing)]
+        keys = f"`{SUBTYPE_ADDED_KEY}: {passing}`"
+        if "warning" in failing:  # The value that selects the subtype is a warning of its own.
+            keys += f" and `discriminator-value-added: {passing}`"
+        yield f"If clients handle unknown subtypes, set {keys} under `diff.levels` {_SETTINGS_FILE[report.caller]}."
 
 
 def _advise_on_generator(report: Report) -> Iterator[str]:

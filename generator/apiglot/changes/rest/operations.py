@@ -29,6 +29,7 @@ from apiglot.changes.rest.operation_ids import compare_ids, has_derived_id
 from apiglot.changes.rest.operation_urls import PLACEHOLDER, match_operations
 from apiglot.changes.rest.parameter_values import excuse_same_text
 from apiglot.changes.rest.unread_parts import UnreadParts
+from apiglot.changes.rules import generalize_variant
 from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.structure import FIELD, SchemaComparer
@@ -75,7 +76,7 @@ def _merge_equal_changes(occurrences: Iterable[_Occurrence]) -> tuple[Change, ..
 def _identify_difference(change: Change) -> tuple[object, ...]:
     """Return what the changes to several operations must have in common to be reported as one."""
     operands = (change.base, change.revision, change.contents)
-    return change.rule, change.variant, change.path, *operands, change.deprecated, change.sunset
+    return change.rule, generalize_variant(change.variant), change.path, *operands, change.deprecated, change.sunset
 
 
 def _report_unmatched(rule: str, index: Index, matched: set[str]) -> Iterator[Change]:
@@ -93,6 +94,8 @@ def _merge_changes(occurrences: list[_Occurrence]) -> Change:
     worst = min((change for _, change in occurrences), key=severity_order)
     if worst.type:  # It is a change to a type, which the operations only led to.
         return worst
+    if any(change.variant != worst.variant for _, change in occurrences):  # Only some unions have a discriminator.
+        worst = replace(worst, variant=generalize_variant(worst.variant))
     owners = {request: (change.gvk, change.page) for request, change in occurrences}
     inner_occurrences = []
     for request, change in occurrences:

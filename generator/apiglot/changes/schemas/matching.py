@@ -14,10 +14,11 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
-from apiglot.changes.schemas.discriminators import find_selector
+from apiglot.changes.schemas.discriminators import find_selector, has_same_selecting_field
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.raw_rules import find_ambiguous_value
 from apiglot.changes.schemas.routing import Routing, route_requests
+from apiglot.changes.schemas.selection import map_selected_types
 from apiglot.changes.schemas.unions import (
     Alternative,
     FieldValue,
@@ -26,7 +27,7 @@ from apiglot.changes.schemas.unions import (
     iter_cases,
     list_values,
 )
-from apiglot.model.types import IntOrString, Json, Object, OneOf
+from apiglot.model.types import IntOrString, Json, Object, OneOf, Ref
 
 Compare = Callable[[Location], list[Change]]
 """Returns the differences between the two schemas of a location."""
@@ -71,6 +72,22 @@ class AlternativeMatch:
         if self.unknown and isinstance(new.type, Object) and route_requests(new, old, self._reads).keeps_subtypes:
             self.unknown = []  # A parent no longer lists its subtypes, but it has only those that clients know.
         self.ambiguous = None if self.lost else self._find_ambiguous_request()
+
+    def adds_only_subtypes(self) -> bool:
+        """Return whether a tagged union keeps its alternatives, and only new values select the added ones.
+
+        That holds if `oneOf: [Cat, Dog]` gains Hen with `kind: hen`, since a client can skip the kinds that it does
+        not know. It does not hold for Kitten with `kind: cat`, which the client would read as a Cat.
+        """
+        old, new = self._location.context.old, self._location.context.new
+        has_grown = isinstance(old.type, OneOf) and self.unknown and not self.lost
+        if not (has_grown and has_same_selecting_field(old, new)):
+            return False
+        old_targets, new_targets = map_selected_types(old), map_selected_types(new)
+        if not old_targets.keys() <= new_targets.keys():
+            return False
+        added = set(new_targets.values()) - {new_targets[value] for value in old_targets}
+        return {option.written.declared_type for option in self.unknown} <= set(map(Ref, added))
 
     def find_closest_pair(self) -> tuple[Alternative, Alternative, Location] | None:
         """Return the most similar old and new alternative of which one breaks clients, and the direction that does."""

@@ -18,7 +18,7 @@ from apiglot.changes.change import Change, Wording, severity_order
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
 from apiglot.changes.replacements import split_replacement
-from apiglot.changes.rules import TEXT_RULES, format_change
+from apiglot.changes.rules import SUBTYPE_ADDED, TEXT_RULES, format_change
 from apiglot.changes.schemas.constraints import KEYWORD_COMPARISONS, align_list_enums
 from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
 from apiglot.changes.schemas.matching import AlternativeMatch, becomes_choice
@@ -271,6 +271,8 @@ class SchemaComparer:
         match = AlternativeMatch(location, self.compare_structure)
         keeps_old_values = not match.lost and match.ambiguous is None
         changes = _describe_relation(location, keeps_old_values=keeps_old_values, adds_no_values=not match.unknown)
+        if match.adds_only_subtypes():
+            changes = [replace(change, variant=SUBTYPE_ADDED) for change in changes]
         if not (changes and self._explains) or changes[0].effect == "compatible":
             return changes
         return [replace(changes[0], wording=Wording(reason=_explain_mismatch(match)))]

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import LEVELS, Change
 from apiglot.changes.pages import PAGE_RULES
-from apiglot.changes.rules import RULE_IDS, classify
+from apiglot.changes.rules import RULE_IDS, SUBTYPE_ADDED, SUBTYPE_ADDED_KEY, classify
 from apiglot.config import FILE_NAME, Diff
 from apiglot.errors import ConfigError
 from apiglot.model.suggestions import suggest_name
@@ -29,7 +29,7 @@ def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
 
 def check_policy(policy: Diff, *, where: str) -> None:
     """Raise a ConfigError if the policy names an unknown rule. `where` is the file that has the policy."""
-    known = (*RULE_IDS, *PAGE_RULES)
+    known = (*RULE_IDS, *PAGE_RULES, SUBTYPE_ADDED_KEY)
     for rule in policy.levels:
         if rule not in known:
             hint = suggest_name(rule, known) or "; reports show each rule id in brackets"
@@ -59,6 +59,8 @@ def _apply_stability_and_overrides(change: Change, policy: Diff) -> Change:
     # An override can hide a change without effect, but not raise its level.
     has_no_effect = change.adjustment in ("equivalent", "respelled", "implied") or change.variant == "same-shape"
     level = policy.levels.get(change.rule, change.level)
+    if change.variant == SUBTYPE_ADDED:
+        level = policy.levels.get(SUBTYPE_ADDED_KEY, level)
     if has_no_effect and level != "hidden":
         return change
     return replace(change, level=level)

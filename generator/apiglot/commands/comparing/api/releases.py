@@ -13,6 +13,7 @@ from apiglot.changes.diff import find_changes
 from apiglot.changes.replacements import join_replacements
 from apiglot.changes.reports.content import Report, group_sections
 from apiglot.changes.reports.sentences import extract_changed_sentences
+from apiglot.changes.rules import generalize_variant
 from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api, Release, ReleaseChange
@@ -118,7 +119,7 @@ def _convert_change(change: Change) -> ReleaseChange:
     assert change.level != "hidden"
     return ReleaseChange(
         rule=change.rule,
-        variant=change.variant,
+        variant=generalize_variant(change.variant),
         level=change.level,
         type=change.type,
         field=change.field,
