@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 
 import pytest
@@ -85,6 +86,19 @@ def test_strict_build_fails_on_a_warning_of_any_locale_and_keeps_the_site(projec
 
 
 @pytest.mark.slow
+def test_mkdocs_build_names_a_replaced_edit_without_failing_in_strict_mode(project):
+    Project.load(project).generate()
+    page = "docs/en/reference/light/lantern-v1.md"
+    with (project / page).open("a", encoding="utf-8") as file:
+        file.write("\nTrim the wick.\n")
+
+    output = run("mkdocs", "build", "--strict", cwd=project)
+
+    [backup] = re.findall(rf"INFO .* replaced changes .* in {page}; your version is (\S+);", output)
+    assert "Trim the wick." in (project / backup).read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
 def test_mkdocs_serve_follows_the_catalogs(project):
     with serving("mkdocs", "serve", "--livereload", "--dev-addr", "127.0.0.1:{port}", cwd=project) as url:
         wait_for_text(f"{url}uk/{PAGE}", f'rel="canonical" href="{url}uk/')
@@ -102,8 +116,9 @@ def test_mkdocs_build_reuses_unchanged_pages_but_not_those_edited_in_the_site(pr
     first, written = contents(project / "site"), (project / "site/en" / PAGE).stat().st_mtime_ns
     (project / "site/uk" / PAGE).write_text("minified in place")
 
-    run("mkdocs", "build", "--strict", cwd=project)
+    output = run("mkdocs", "build", "--strict", cwd=project)
 
+    assert "replaced" not in output
     assert first == contents(project / "site")
     assert written == (project / "site/en" / PAGE).stat().st_mtime_ns
 

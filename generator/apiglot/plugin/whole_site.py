@@ -52,7 +52,8 @@ def prepare_build(root: Path, config: MkDocsConfig) -> Indexes | None:
         PluginError: The project cannot be read.
     """
     with _convert_errors():
-        project = Project.load(root)
+        # At the level WARNING, a replaced edit of a generated file would fail a strict build.
+        project = Project.load(root, warn=lambda line: _log.info(sanitize_line(line)))
         inputs = (root / name for name in list_inputs(project))
         config.watch += [str(path) for path in (*inputs, *root.glob("mkdocs*.yml")) if path.exists()]
         docs = Path(config.docs_dir)
