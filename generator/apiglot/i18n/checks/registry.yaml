@@ -260,6 +260,20 @@ Links and site settings:
     trigger: The logo, the favicon, or a style sheet or script in mkdocs.yml is not among the files that a language
       publishes. URLs, the theme's files, and files that a plugin or hook may provide are not reported.
     fix: Put the file into the folder of the source language, and set [`page_fallback`](navigation.md#fallback).
+  page-unpublished:
+    severity: warning
+    trigger: A page is directly in `docs/`, but only the folders of the languages are published. A `README.md`, a file
+      that pages include, and one that `exclude_docs` or `draft_docs` matches are not reported.
+    fix: Move it into the folder of the source language. If it is not meant for the site, list it in `exclude_docs`.
+  page-ignored:
+    severity: warning
+    trigger: Git ignores a hand-written page in `reference/`, so a site that is built from another clone lacks it.
+    fix: Move the page out of `reference/`, or track it with `git add --force`.
+  nav-without-reference:
+    severity: warning
+    trigger: The [`nav`](own-site.md#nav) in mkdocs.yml lists no generated page, so the sidebar and `llms.txt` lack the
+      reference. A `nav` that a plugin or hook may expand is not reported.
+    fix: Add `reference/index.md`, or remove `nav`. To keep the reference unlisted, add `/reference/` to `not_in_nav`.
   fallback-off:
     severity: warning
     trigger: With `page_fallback`, a language gets nothing from the source language, because it lacks one of that

@@ -8,23 +8,20 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator
-from pathlib import Path
 from urllib.parse import unquote
 
-from apiglot.bundled import bundled_path
 from apiglot.commands.checking.site.files import LocaleFiles
+from apiglot.commands.checking.site.theme_files import list_theme_folders
 from apiglot.config import FILE_NAME
-from apiglot.errors import ConfigError
 from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.listing.settings import RelativePath, SiteSettings
-from apiglot.site.themes import THEMES, find_theme_folder
+from apiglot.listing.settings import SiteSettings
 from apiglot.workspace.state import ProjectState
 
 
 def check_assets(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
     """Report each such file, and say where it belongs. Nothing is reported that a theme or a plugin may provide."""
-    theme_folders = _list_theme_folders(project.root, files.settings)
+    theme_folders = list_theme_folders(project.root, files.settings)
     if theme_folders is None or files.plugins.may_copy_files():
         return
     for setting, name in _iter_assets(files.settings):
@@ -52,20 +49,6 @@ def _iter_assets(settings: SiteSettings) -> Iterator[tuple[str, str]]:
             # A script can have attributes: `{path: a.js, defer: true}`.
             values.append((setting, item.get("path") if isinstance(item, dict) else item))
     return ((setting, value) for setting, value in values if isinstance(value, str) and value)
-
-
-def _list_theme_folders(root: Path, settings: SiteSettings) -> list[Path] | None:
-    """Return the folders whose files every language gets, or None if only the build knows them."""
-    theme = settings.values.get("theme")
-    options = theme if isinstance(theme, dict) else {"name": theme}
-    custom = options.get("custom_dir") or ""
-    if options.get("name") not in THEMES or not isinstance(custom, str) or isinstance(custom, RelativePath):
-        return None
-    try:
-        folders = [find_theme_folder(), bundled_path("templates", "theme")]
-    except ConfigError:
-        return None
-    return [*folders, root / custom] if custom else folders
 
 
 def _advise(project: ProjectState, files: LocaleFiles, src_uri: str) -> str:

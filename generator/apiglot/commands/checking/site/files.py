@@ -6,9 +6,12 @@ from collections.abc import Mapping
 from functools import cache, cached_property
 
 from apiglot.commands.checking.site.plugins import SitePlugins
+from apiglot.commands.checking.site.theme_files import is_theme_file
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.config import FILE_NAME
+from apiglot.files.ownership import is_generated_page
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.indexes.urls import REFERENCE
 from apiglot.listing.files import COVERAGE_PAGE, Folder, LocaleListing, find_lender, list_locale_files
 from apiglot.workspace.state import ProjectState
 
@@ -70,6 +73,12 @@ class LocaleFiles:
         """The own Markdown files that the build converts. A borrowed page is checked in the source language."""
         return [f"{self.locale}/{src_uri}" for src_uri in sorted(self.listing.own) if src_uri.endswith(".md")]
 
+    @cached_property
+    def reference_pages(self) -> frozenset[str]:
+        """The `src_uri` of each published page of the reference, without the hand-written ones in its folder."""
+        names = (src_uri for src_uri in self.listing.own if src_uri.startswith(REFERENCE))
+        return frozenset(src_uri for src_uri in names if is_generated_page(self.folder.read(src_uri)))
+
     def read_text(self, path: str) -> str:
         """Return the text of a file, or "" if there is none."""
         return self.contents.get(path, b"").decode("utf-8-sig", errors="replace").replace("\r\n", "\n")
@@ -77,13 +86,20 @@ class LocaleFiles:
     def has_file(self, path: str) -> bool:
         """Return whether a link to a file leads to it: the locale publishes it, or leaves it to the source language."""
         locale, _, src_uri = path.partition("/")
-        is_known = self.listing.has_file(src_uri) or src_uri in self.listing.left_in_source
-        return locale == self.locale and (is_known or src_uri == COVERAGE_PAGE)
+        if locale != self.locale:
+            return False
+        if self.listing.has_file(src_uri) or src_uri in self.listing.left_in_source or src_uri == COVERAGE_PAGE:
+            return True
+        return self._is_in_theme(src_uri) and self.settings.is_published(src_uri)
 
     def is_excluded(self, path: str) -> bool:
         """Return whether a file exists, but is not published."""
         locale, _, src_uri = path.partition("/")
-        return locale == self.locale and src_uri in self.listing.excluded
+        is_excluded_from_theme = self._is_in_theme(src_uri) and not self.settings.is_published(src_uri)
+        return locale == self.locale and (src_uri in self.listing.excluded or is_excluded_from_theme)
+
+    def _is_in_theme(self, src_uri: str) -> bool:
+        return is_theme_file(self._project.root, self.settings, src_uri)
 
     def suggest_fallback(self, path: str) -> str:
         """Return how to get a missing file from the source language, or "" if that would not provide it."""

@@ -78,6 +78,12 @@ def _as_list(value: object) -> list[Any]:
     return value if isinstance(value, list) else [value] if value else []
 
 
+def iter_included_paths(page: str) -> Iterator[str]:
+    """Yield the path of each include of a page, without its lines or section."""
+    if "8<" in page:
+        yield from (name.partition(":")[0] for _, name in _iter_includes(page))
+
+
 def _iter_includes(page: str) -> Iterator[tuple[int, str]]:
     """Yield the line and the target of each include, such as `notes.md:1:3`. Includes work in code too."""
     body, _ = get_data(page)

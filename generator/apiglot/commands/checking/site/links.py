@@ -21,6 +21,7 @@ from apiglot.commands.checking.site.assets import check_assets
 from apiglot.commands.checking.site.description_links import check_description_links
 from apiglot.commands.checking.site.files import CHECK, EXCLUDED, LocaleFiles, report_missing
 from apiglot.commands.checking.site.includes import check_includes
+from apiglot.commands.checking.site.misplaced_pages import check_misplaced_pages
 from apiglot.commands.checking.site.mkdocs_config import check_fallback
 from apiglot.commands.checking.site.navigation import check_nav
 from apiglot.commands.checking.site.plugins import Reach
@@ -75,17 +76,19 @@ def _check_site(project: ProjectState, generated: GeneratedFiles, sites: dict[st
             folders[locale] = read_folder(project.root, project.config, locale)
         except ConfigError as error:
             findings.append(_report_invalid_config(error))
+    locales = {}
     for locale in folders if has_pages else ():
         # Without the settings of the language that it borrows from, nothing is known to be missing.
         if (find_lender(project.config, locale) or locale) not in folders:
             continue
-        files = LocaleFiles(project, generated, locale, folders)
+        files = locales[locale] = LocaleFiles(project, generated, locale, folders)
         sites[locale] = _LocalePages(files, converted)
         findings += check_fallback(project, files)
         findings += sites[locale].check()
         findings += check_includes(project, files)
         findings += check_nav(project, files)
         findings += check_assets(project, files)
+    findings += check_misplaced_pages(project, locales)
     converted.save()
     return findings
 

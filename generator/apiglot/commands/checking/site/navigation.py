@@ -1,4 +1,4 @@
-"""Find the entries of `nav` in mkdocs.yml that a strict build would not find."""
+"""Find the entries of `nav` in mkdocs.yml that a strict build would not find, and a `nav` without the reference."""
 
 from __future__ import annotations
 
@@ -10,19 +10,61 @@ from apiglot.commands.checking.site.files import EXCLUDED, LocaleFiles, report_m
 from apiglot.commands.checking.site.plugins import Reach
 from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.indexes.urls import REFERENCE
+from apiglot.listing.settings import UNKNOWN
 from apiglot.workspace.state import ProjectState
 
 _EXTERNAL = re.compile(r"[A-Za-z][A-Za-z0-9+.-]*:|//")
 """The start of `https://host/` or `//host/`."""
+_PLUGIN_SYNTAX = re.compile(r"^\.\.\.|^!|\*")
+"""An entry that a plugin expands: `...`, `!include api/mkdocs.yml` or `*/*.md`."""
 
 
 def check_nav(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
+    """Report the faults of a locale's `nav`."""
+    entries = dict.fromkeys(_iter_entries(files.settings.values.get("nav"), set()))
+    known = [entry for entry in entries if entry is not UNKNOWN]
+    yield from _check_entries(project, files, known)
+    if known and UNKNOWN not in entries:
+        yield from _check_reference(project, files, known)
+
+
+def _check_reference(project: ProjectState, files: LocaleFiles, entries: list[str]) -> Iterator[Finding]:
+    """Report a `nav` that has no page of the reference, unless `not_in_nav` says that this is intended."""
+    if files.plugins.is_host or files.plugins.may_extend_nav():
+        return
+    if any(_may_list_reference(entry, files) for entry in entries):
+        return
+    pages = [src_uri for src_uri in files.reference_pages if not files.settings.is_unlisted(src_uri)]
+    if not pages:
+        return
+    index = f"{REFERENCE}index.md"
+    problem = "`nav` lists no page of the reference, so the sidebar and llms.txt lack it"
+    advice = f"{problem}; add {index if index in pages else min(pages)}, or remove `nav`"
+    file = files.settings.files["nav"]
+    yield create_finding("nav-without-reference", relative_path(file, project.root), advice, line=_find_line(file, ""))
+
+
+def _may_list_reference(entry: str, files: LocaleFiles) -> bool:
+    if _PLUGIN_SYNTAX.search(entry):
+        return True
+    site_url = files.settings.values.get("site_url")
+    path = entry.removeprefix(site_url) if isinstance(site_url, str) else entry
+    if _EXTERNAL.match(path):
+        return False
+    src_uri = str(PurePosixPath(path.lstrip("/")))
+    if files.listing.has_file(src_uri):
+        return src_uri in files.reference_pages
+    return f"/{REFERENCE}" in f"/{src_uri}/"  # A URL, such as `/en/reference/`.
+
+
+def _check_entries(project: ProjectState, files: LocaleFiles, entries: list[str]) -> Iterator[Finding]:
     """Report the pages that a locale lacks, unless `validation` tolerates that."""
     settings = files.settings
     if settings.find_level("nav", "not_found", default="warn") != "warn":
         return
     looks_up_absolute = settings.find_level("nav", "absolute_links", default="info") == "relative_to_docs"
-    for entry in dict.fromkeys(_iter_entries(settings.values.get("nav"), set())):
+    for entry in entries:
         if _EXTERNAL.match(entry) or (entry.startswith("/") and not looks_up_absolute):
             continue
         path = str(PurePosixPath(files.locale, entry.lstrip("/")))
@@ -45,6 +87,8 @@ def _iter_entries(nav: object, seen: set[int]) -> Iterator[str]:
     """Yield the paths and URLs at any depth. A YAML alias can repeat a section, so `seen` has those that were read."""
     if isinstance(nav, str):
         yield nav
+    elif nav is UNKNOWN:
+        yield UNKNOWN
     elif isinstance(nav, list | dict) and id(nav) not in seen:
         seen.add(id(nav))
         for child in nav.values() if isinstance(nav, dict) else nav:
@@ -52,7 +96,7 @@ def _iter_entries(nav: object, seen: set[int]) -> Iterator[str]:
 
 
 def _find_line(file: Path, entry: str) -> int:
-    """Return the first line of `nav` that has an entry, or 0."""
+    """Return the first line of `nav` that has an entry, or 0. An empty entry finds the key itself."""
     text = file.read_text(encoding="utf-8-sig", errors="replace")
     found = re.search(rf"(?ms)^nav:.*?(?<![\w./-]){re.escape(entry)}(?![\w./-])", text)
     return text.count("\n", 0, found.end()) + 1 if found else 0

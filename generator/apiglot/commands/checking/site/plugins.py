@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from enum import IntEnum
 from pathlib import Path, PurePosixPath
 
+from apiglot.listing.plugins import list_options
 from apiglot.listing.settings import UNKNOWN, SiteSettings
 
 
@@ -35,6 +36,11 @@ _PLUGINS = {
 }
 _REACH_BY_PLUGIN = {name: reach for reach, names in _PLUGINS.items() for name in names.split()}
 _WITHOUT_FILES = frozenset({"apiglot", "blog", "meta", "redirects", "search", "tags"})
+_KEEPING_PLAIN_NAV = frozenset(
+    f"the plugin {name}"
+    for name in ("autolinks", "awesome-pages", "blog", "exclude", "ezlinks", "gen-files", "monorepo", "roamlinks")
+)
+"""Plugins with a wide reach that do not add the reference to a `nav` of plain paths."""
 _FILE_EVENT = re.compile(rb"\bon_(?:files|pre_build)\b")
 """The events that exist to add files."""
 _SETUP_EVENT = re.compile(rb"\bon_(?:config|startup)\b|\bimport \*")
@@ -49,8 +55,15 @@ class SitePlugins:
     def __init__(self, root: Path, settings: SiteSettings) -> None:
         self._plugins = settings.index_entries("plugins")
         self._root = root
+        self._settings = settings
         self._hook_paths = list(settings.index_entries("hooks"))
         self._hooks = [_describe_hook(root, path) for path in settings.index_entries("hooks")]
+
+    @property
+    def is_host(self) -> bool:
+        """Whether the site only embeds the reference. In Apiglot's own site, the plugin has no options."""
+        extensions = self._settings.index_entries("markdown_extensions")
+        return any(list_options(self._settings, "apiglot")) or "apiglot.guest" in extensions
 
     def find(self, reach: Reach, src_uri: str = "") -> str:
         """Return the first hook or plugin with at least that reach, in words, or "". `src_uri` is a missing page."""
@@ -63,6 +76,13 @@ class SitePlugins:
         return bool(self.find(Reach.UNKNOWN)) or any(
             _WRITING.search((self._root / path).read_bytes()) for path in self._hook_paths
         )
+
+    def may_extend_nav(self) -> bool:
+        """Return whether a hook or plugin may add the reference to a `nav` that has only plain paths."""
+        described = (*self._hooks, *self._describe_plugins(""))
+        if any(reach >= Reach.UNKNOWN and name not in _KEEPING_PLAIN_NAV for name, reach in described):
+            return True
+        return any(b"on_nav" in (self._root / path).read_bytes() for path in self._hook_paths)
 
     def may_bring_files(self) -> bool:
         """Return whether any hook or plugin may have a style sheet, script or image of its own."""
