@@ -10,7 +10,7 @@
 
   // Another language opens at the place that is read here: what the address names while it is in view, else the last thing
   // above. It is looked up when somebody reaches for the languages.
-  const HEADER = 80;
+  const belowHeader = () => 80 + (document.querySelector(".md-header .md-tabs")?.offsetHeight ?? 0);
   const inView = (element) => {
     const { top, bottom } = element.getBoundingClientRect();
     return bottom > 0 && top < innerHeight;
@@ -25,7 +25,7 @@
     let [from, to] = [0, places.length];
     while (from < to) {
       const middle = (from + to) >> 1;
-      if (places[middle].getBoundingClientRect().top < HEADER) from = middle + 1;
+      if (places[middle].getBoundingClientRect().top < belowHeader()) from = middle + 1;
       else to = middle;
     }
     return from ? `#${encodeURIComponent(places[from - 1].id)}` : "";
@@ -38,6 +38,13 @@
       });
     }
   }
+  // Instant navigation keeps the header of the first page, so each page repeats its language links in a template.
+  window.document$?.subscribe(() => {
+    for (const current of document.getElementById("__languages")?.content.querySelectorAll("[hreflang]") ?? []) {
+      const link = document.querySelector(`.md-header .md-select [hreflang="${current.hreflang}"]`);
+      if (link) link.href = new URL(current.getAttribute("href"), location.href);
+    }
+  });
 
   // On disk nothing makes a folder's page of its address.
   const LINK_EVENTS = ["click", "auxclick", "contextmenu"];
@@ -87,7 +94,7 @@
       if (around.matches("details")) around.open = true;
     }
     const { top, bottom } = block.getBoundingClientRect();
-    if (top < HEADER || bottom > innerHeight) block.scrollIntoView({ block: "center" });
+    if (top < belowHeader() || bottom > innerHeight) block.scrollIntoView({ block: "center" });
   };
   const saveQuote = ({ target }) => {
     const link = target.closest?.(".md-search-result__link");

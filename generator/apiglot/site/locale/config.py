@@ -58,12 +58,21 @@ def read_locale_settings(
     return _adapt_to_materialx(settings) if find_installed_theme() == MATERIALX else settings
 
 
+def list_overridden_settings(project: Path, locale: str, config: MkDocsConfig) -> set[str]:
+    """Return the names of the settings in mkdocs.<locale>.yml, without those that it inherits."""
+    return set(_read_overrides(config_path(project, locale), config))
+
+
+def _read_overrides(path: Path, config: MkDocsConfig) -> Settings:
+    return read_settings(path, config, inherit=False) if path.is_file() else {}
+
+
 def _read_layers(
     project: Path, locale: str, read_shared: Callable[[], Settings], config: MkDocsConfig
 ) -> tuple[Settings, Settings]:
     """Return the settings that a locale inherits from mkdocs.yml, and those of mkdocs.<locale>.yml."""
     path = config_path(project, locale)
-    overrides = read_settings(path, config, inherit=False) if path.is_file() else {}
+    overrides = _read_overrides(path, config)
     if "INHERIT" in overrides:
         inherits_shared = Path(str(overrides.pop("INHERIT"))) == Path(CONFIG_FILE)
     elif overrides:

@@ -57,10 +57,18 @@ from apiglot.site.locale.adapters.borrowed_files import (
     add_link_targets,
     add_source_snippets,
 )
+from apiglot.site.locale.adapters.edit_links import EditLinks
+from apiglot.site.locale.adapters.frame import keep_frame
 from apiglot.site.locale.adapters.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
-from apiglot.site.locale.adapters.private_api import cache_frame, cache_sidebar, mark_current_subpage
+from apiglot.site.locale.adapters.private_api import (
+    cache_frame,
+    cache_sidebar,
+    mark_current_subpage,
+    repeat_language_links,
+)
 from apiglot.site.locale.adapters.search import SiteSearch
 from apiglot.site.locale.adapters.settings import add_page_requirements, configure_theme
+from apiglot.site.locale.adapters.styles import keep_system_font
 from apiglot.site.locale.borrowed_pages import BorrowedPages, is_borrowed
 from apiglot.site.locale.console_links import add_console_links
 from apiglot.site.locale.downloads import add_download_links
@@ -121,6 +129,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.folders = SiteFolders(config, options)
         if self.folders.lender:
             add_source_snippets(self.folders, config)
+        # The result must be among the inputs: the validated settings do not show whether a font was named.
+        keep_system_font(config, self.folders.settings(self.folders.locale).values)
 
     def on_config(self, config: MkDocsConfig, /) -> MkDocsConfig:
         """Prepare the build with the supplied indexes."""
@@ -139,6 +149,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.data_files: dict[str, list[str]] = {}
         self.blog = BlogPages(self.folders, config)
         self.extras = Extras(config, self.folders, self.blog, self.translations.ui)
+        self.edit_links = EditLinks(self.folders, config)
         self.notices = Notices(self.locale, self.translations.ui)
         self.borrowed = BorrowedPages(self.folders, config, self.notices)
         return config
@@ -248,6 +259,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         configure_environment(env, self.translations)
         # A hook or plugin can change how templates are compiled, and can itself change between runs.
         env.bytecode_cache = get_bytecode_cache("theme", is_stored=not loads_other_code(config))
+        keep_frame(env)
+        repeat_language_links(env, config)
         cache_sidebar(env, config)
         env.globals["titles_of_several"] = _find_shared_titles(self.nav)
         env.globals.update(home_variables(self.indexes, files))
@@ -288,7 +301,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         """Give the 404 page the same search as the others."""
         return self.search.install_worker(output_content) if template_name == "404.html" else output_content
 
-    def on_page_context(
+    def _complete_page(
         self, context: TemplateContext, /, *, page: Page, config: MkDocsConfig, nav: Navigation
     ) -> TemplateContext:
         """Index the page, then add its notices and the theme's variables."""
@@ -327,6 +340,14 @@ class LocalePlugin(BasePlugin[NoSettings]):
         variables["page_links"] = self.extras.find_links(page)
         return context
 
+    @event_priority(-_FIRST)
+    def _correct_edit_link(
+        self, context: TemplateContext, /, *, page: Page, config: MkDocsConfig, nav: Navigation
+    ) -> None:
+        self.edit_links.correct(page)
+
+    on_page_context = CombinedEvent(_complete_page, _correct_edit_link)
+
     def _add_kept_page(self, page: Page, index: PageIndex | None, reuse: PageReuse) -> None:
         """Add a page that is not rendered again to the search index, and to its print view if that is rendered."""
         kept = reuse.kept[page.file.src_uri]
@@ -352,7 +373,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         guide_url = self.translators_guide.url_relative_to(page.file) if self.translators_guide else ""
         page.content = own_text + self.notices.annotate(generated, index.coverage, guide_url) + self.credits
 
-    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
+    def _finish_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         """Add the tree, originals and search, and set `lang`, which is wrong for a language that the theme lacks."""
         # MkDocs writes no file for empty output, so the reused one stays.
         was_linked = self.reuse and self.reuse.link_page(page, Path(config.site_dir))
@@ -365,6 +386,12 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if index := self.indexes.get(page.file.src_uri):
             output = self._finish_generated_page(output, page, index, config)
         return isolate_values(self.search.install_worker(output), self.locale)
+
+    @event_priority(-_FIRST)
+    def _finish_edit_link(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
+        return self.edit_links.drop_repeated_folder(output, page)
+
+    on_post_page = CombinedEvent(_finish_page, _finish_edit_link)
 
     def _finish_generated_page(self, output: str, page: Page, index: PageIndex, config: MkDocsConfig) -> str:
         output = mark_current_subpage(output, page)

@@ -1,6 +1,9 @@
 """Adapt MkDocs, the theme and other plugins to a site that is built one locale at a time.
 
 settings.py        adds the extensions, styles and templates that the reference needs
+styles.py          lets the project's style sheets and font win over Apiglot's
+frame.py           keeps Apiglot's main.html below the project's own
+edit_links.py      adds the language's folder to the URL of an edit button
 borrowed_files.py  adds the files that a language takes from the source language
 navigation.py      orders the automatic navigation, and nests a page's table of contents
 search.py          puts Apiglot's index behind the theme's search box

@@ -52,6 +52,9 @@ _NAV_ITEM = "partials/nav-item.html"
 _CACHED_NAV_ITEM = """{% import "uncached/partials/nav-item.html" as item with context %}
 {% set render = cache_nav_item(item.render, page) %}"""
 """Takes the place of the theme's template, imports that under another name, and memoizes its macro."""
+_CONTENT_SCRIPTS = "partials/javascripts/content.html"
+_WITH_LANGUAGE_LINKS = """{% include "original/partials/javascripts/content.html" %}
+<template id="__languages">{% include "partials/alternate.html" %}</template>"""
 
 _Render = Callable[[Context], Iterator[str]]
 
@@ -233,6 +236,17 @@ def wrap_sidebar_title(item: StructureItem, wrap: Callable[[str], str]) -> None:
     """Add markup to a title in the sidebar alone (Material 9). The theme prefers `typeset`, which is for a plugin."""
     typeset = getattr(item, "typeset", None) or {"title": item.title}
     vars(item)["typeset"] = {**typeset, "title": wrap(str(typeset["title"]))}
+
+
+def repeat_language_links(env: jinja2.Environment, config: MkDocsConfig) -> None:
+    """Repeat the language switcher in the part of a page that instant navigation replaces (Material 9).
+
+    The header stays, so reference.js updates its links from there. The theme includes the wrapped partial outside all
+    blocks, so this works with any main.html.
+    """
+    if env.loader and "navigation.instant" in (config.theme.get("features") or ()):
+        wrapper = jinja2.DictLoader({_CONTENT_SCRIPTS: _WITH_LANGUAGE_LINKS})
+        env.loader = jinja2.ChoiceLoader([wrapper, jinja2.PrefixLoader({"original": env.loader}), env.loader])
 
 
 def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:

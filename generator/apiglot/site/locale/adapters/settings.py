@@ -12,10 +12,10 @@ from mkdocs.config.defaults import MkDocsConfig
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.fragments.theme_strings import Translator, language_name
-from apiglot.fragments.tree import STYLES
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.languages import DEFAULT_TITLE
+from apiglot.site.locale.adapters.styles import add_style_sheets
 from apiglot.site.old_packages import require_safe_theme
 from apiglot.site.themes import require_supported_theme
 from apiglot.text.translated.direction import is_right_to_left
@@ -31,7 +31,6 @@ _EXTENSIONS: dict[str, dict[str, Any]] = {
     "pymdownx.snippets": {"check_paths": True, "restrict_base_path": True},
     "pymdownx.superfences": {},
 }
-_STYLES = "assets/reference.css"
 _SCRIPTS = ("assets/content.js", "assets/reference.js")
 
 
@@ -42,9 +41,7 @@ def add_page_requirements(config: MkDocsConfig) -> None:
             config.markdown_extensions.append(name)
         config.mdx_configs.setdefault(name, {**options})
     config.mdx_configs["pymdownx.snippets"]["base_path"] = list_snippet_folders(config)
-    if _STYLES not in config.extra_css:
-        config.extra_css.append(_STYLES)
-    config.extra_css[:0] = [path for path in STYLES if path not in config.extra_css]
+    add_style_sheets(config.extra_css)
     config.extra_javascript += [path for path in _SCRIPTS if path not in map(str, config.extra_javascript)]
 
 
