@@ -15,8 +15,8 @@ from typing import Any
 
 from apiglot.document.rest.bodies.raw_parts import RawPart, read_positions, read_rule
 from apiglot.kubernetes.schema import NO_KEYWORDS
-from apiglot.model.api import Definition, Field, Keywords
-from apiglot.model.inheritance import get_withheld_fields
+from apiglot.model.api import Definition, Discriminator, Field, Keywords
+from apiglot.model.inheritance import get_withheld_fields, list_ancestors
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.model.views.narrowing import narrow_parent
@@ -109,14 +109,13 @@ class Shape:
         for index, layer in enumerate(self.layers):
             if layer.discriminator is None:
                 continue
-            is_beside_choice = not isinstance(layer, Definition) or isinstance(layer.type, OneOf)
-            if is_beside_choice:
+            if not isinstance(layer, Definition) or isinstance(layer.type, OneOf):
                 # The chosen type of a `oneOf` is a later layer. The mapping may lead to any type of this shape.
                 implicit_values = _list_sendable_names(self.layers[index + 1 :])[:1]
                 selectable_types = [owner.name for owner in self.definitions]
             else:
-                # The discriminator is on a parent type. The subtype comes first, and no ancestor's value selects it.
-                implicit_values = _list_sendable_names(self.layers)[:1]
+                # The discriminator is on a parent type. No ancestor's value selects the subtype.
+                implicit_values = self._list_subtypes(layer, layer.discriminator)[:1]
                 selectable_types = implicit_values
             mapped_values: list[str] = []
             for name in selectable_types:
@@ -124,6 +123,26 @@ class Shape:
             # Without a mapping, the value is the name of the chosen alternative or of the subtype.
             selectors.setdefault(layer.discriminator.field, tuple(mapped_values or implicit_values))
         return selectors
+
+    def _list_subtypes(self, parent: Definition, discriminator: Discriminator) -> list[str]:
+        """Return the names of the types by which a parent's discriminator may select this shape, the best first.
+
+        The shape of `AnyPet: oneOf(Cat, Dog)` is selected as a `Cat`, unless the mapping lists `AnyPet` itself.
+        """
+        named = {owner.name: owner for owner in self.definitions}
+        mapped = {name for _, name in discriminator.mapping}
+        names = _list_sendable_names(self.layers)
+        family = []
+        for name in names:
+            lineage = (named[name], *list_ancestors(named[name], named))
+            if name in mapped or any(owner is parent for owner in lineage):
+                family.append(name)
+        if family and family[0] in mapped:
+            return family
+        # A union can extend the parent too. It is the subtype only if its members are not.
+        members = [name for name in family if Ref(name) in self.options]
+        selectable = [name for name in members if name in mapped or not isinstance(named[name].type, OneOf)]
+        return selectable or family or names
 
 
 class ShapeFinder:
