@@ -7,12 +7,16 @@ from tests.browser.test_accessibility import barriers
 from tests.browser.test_rest_choices import read
 from tests.rest.test_first_samples import STRING, WARNING, describe
 from tests.rest.test_needs import ENCODE, PREFIX, describe_shed
+from tests.rest.test_url_values import ENCODE_QUERY
 
 LINE = "Environment variables to set:"
 
 
 def test_the_variables_and_the_scheme_follow_the_choices(tabs, tmp_path):
-    with serving_document(describe_shed(), tmp_path) as address, tabs.lent(address) as tab:
+    document = describe_shed()
+    document["security"].append({"Link": []})
+    document["components"]["securitySchemes"]["Link"] = {"type": "apiKey", "in": "query", "name": "key"}
+    with serving_document(document, tmp_path) as address, tabs.lent(address) as tab:
         page = tab.open("en/reference/operations/shed/")
         first, panel = page.locator(".request-panel").all()
 
@@ -32,11 +36,21 @@ def test_the_variables_and_the_scheme_follow_the_choices(tabs, tmp_path):
         panel.locator(".sample:not([hidden]) .command [data-clipboard-target]").click()
         assert page.evaluate("navigator.clipboard.readText()").endswith('-F "photo=@$PHOTO"')
 
+        panel.get_by_label("Authentication").select_option("Link")
+        assert read_needs() == f"{LINE} ID, KEY, PHOTO {ENCODE} {ENCODE_QUERY} KEY"
+        expect(first).to_contain_text('"https://shed.example/v1/tools" \\ -G --data-urlencode "key=$KEY"')
+        assert ENCODE_QUERY not in read(first)
+        panel.get_by_role("tab", name="Python").click()
+        assert read_needs() == f"{LINE} ID, KEY, PHOTO"
+        page.emulate_media(media="print")
+        expect(page.locator(".in-query:visible")).to_have_text(f"{ENCODE_QUERY} KEY")
+        page.emulate_media(media="screen")
+
         panel.get_by_label("Authentication").select_option("None")
         assert not first.locator(".needs").is_visible()
         page.emulate_media(media="print")
         assert read(page.locator(".needed").last) == f"{LINE} ID, PHOTO"
-        assert read(page.locator(".url-encoding")) == ENCODE
+        assert read(page.locator(".url-encoding:visible")) == ENCODE
         assert tab.troubles == []
 
 

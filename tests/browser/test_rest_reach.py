@@ -105,11 +105,14 @@ def test_the_server_and_credential_change_the_command_and_are_remembered(page, a
     page.get_by_label("Authentication").select_option("key")
 
     assert command.text_content() == (
-        'curl -X POST "https://rehearsal.ferry.example/tickets?key=$KEY" \\\n'
+        'curl -X POST "https://rehearsal.ferry.example/tickets?key=${KEY:?}" \\\n'
         f'  -H "Accept: text/csv" \\\n  -H "Content-Type: application/json" \\\n  --data{body}'
     )
     page.goto(address + "en/reference/operations/ports/")
-    assert read(page.locator(".cmd code")) == 'curl "https://rehearsal.ferry.example/ports?key=$KEY"'
+    assert (
+        read(page.locator(".cmd code"))
+        == 'curl "https://rehearsal.ferry.example/ports" \\\n  -G --data-urlencode "key=$KEY"'
+    )
     page.get_by_label("Authentication").select_option("None")
     assert read(page.locator(".cmd code")) == 'curl "https://rehearsal.ferry.example/ports"'
 

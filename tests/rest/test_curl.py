@@ -19,7 +19,7 @@ def expand(operation, path="/a", **top):
     command = format_command(
         RequestBuilder(model.standalone_operations[0], model.parameters, model.sources[0], samples).build()
     )
-    script = f'APISERVER=HOST; ID=7; curl() {{ printf "%s\\n" "$@"; }}\n{command}'
+    script = f'APISERVER=HOST; ID=7; QUERY_ID=8; curl() {{ printf "%s\\n" "$@"; }}\n{command}'
     return subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True).stdout.splitlines()[2:]
 
 
@@ -100,7 +100,7 @@ def test_a_header_is_sent_once():
 def test_inputs_with_the_same_name_get_different_variables():
     parameters = [{"name": "id", "in": place, "required": True} for place in ("path", "query")]
 
-    assert ["HOST/7?id="] == expand({"parameters": parameters}, "/{id}")
+    assert ["HOST/7", "-G", "--data-urlencode", "id=8"] == expand({"parameters": parameters}, "/{id}")
 
 
 @pytest.mark.parametrize(
@@ -128,7 +128,7 @@ SCHEMES = {
     ("path", "security", "expected"),
     [
         ("/{key}/{token}", [], '/$PATH_KEY/$PATH_TOKEN"'),
-        ("/a", [{"query": []}], '/a?token=$QUERY_TOKEN"'),
+        ("/a", [{"query": []}], '-G --data-urlencode "token=$QUERY_TOKEN"'),
         ("/a", [{"query": []}, {"header": []}], '/a" \\\n  -H "Key: $KEY"'),
     ],
 )

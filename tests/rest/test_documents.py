@@ -150,7 +150,8 @@ def test_the_printed_commands_succeed(project, running_app):
 def test_a_page_shows_the_summary_server_and_authentication(project):
     pages = generate(project, SPECS / "rest/curl.yaml")
 
-    assert ['curl "https://api.example.com/v2/lamps?room=$ROOM" \\\n  -H "X-Key: $X_KEY"'] == find_commands(pages)
+    lines = ('curl "https://api.example.com/v2/lamps"', '-G --data-urlencode "room=$ROOM"', '-H "X-Key: $X_KEY"')
+    assert [" \\\n  ".join(lines)] == find_commands(pages)
     assert all(
         each in pages["lamps"]
         for each in ("## List lamps", "`listLamps`", "All that shines.", "about-lamps.md#scheme-key")

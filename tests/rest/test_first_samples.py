@@ -41,9 +41,12 @@ def test_the_reader_names_the_object_that_is_deleted_or_overwritten(method):
     assert text_of(*page.find_class("needed")) == "Environment variables to set: CODE (for example, basic)"
 
 
-@pytest.mark.parametrize("method", ["get", "post"])
-def test_other_requests_use_the_example(method):
-    assert '/plans/basic"' in text_of(show(method))
+@pytest.mark.parametrize(("method", "variable"), [("get", "$CODE"), ("post", "${CODE:?}")])
+def test_other_requests_do_not_call_the_object_of_the_example(method, variable):
+    page = show(method)
+
+    assert f'/plans/{variable}"' in text_of(page)
+    assert text_of(*page.find_class("needed")) == "Environment variables to set: CODE (for example, basic)"
 
 
 @pytest.mark.parametrize(

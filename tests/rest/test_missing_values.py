@@ -104,9 +104,9 @@ def test_a_request_that_only_reads_keeps_its_plain_variables():
     assert print_command("/tags/{id}", "get") == 'curl "$APISERVER/tags/$ID"'
 
 
-def test_only_the_path_of_a_writing_request_is_guarded():
+def test_the_path_and_the_query_of_a_writing_request_are_guarded():
     command = print_command("/tags/{id}", "delete", parameters=[require("query", "why")])
-    assert command == 'curl -X DELETE "$APISERVER/tags/${ID:?}?why=$WHY"'
+    assert command == 'curl -X DELETE "$APISERVER/tags/${ID:?}" \\\n  -G --data-urlencode "why=${WHY:?}"'
 
 
 @pytest.mark.parametrize("stated", [{"default": ""}, {"example": []}, {"example": ".."}])

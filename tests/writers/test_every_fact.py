@@ -144,6 +144,8 @@ RESTATED = [
     "Connection.bodies",
     "Connection.variable_examples",
     "Connection.encoding_note",
+    "Connection.query_note",
+    "Connection.has_unencoded_query",
     "Topic.connection",
     "Topic.variables",
     "Sample.sent",

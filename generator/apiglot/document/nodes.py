@@ -495,6 +495,10 @@ class Connection(Record, frozen=True, kw_only=True):
     """The names of environment variables, each with the document's example."""
     encoding_note: Phrase | None = None
     """The reminder to URL-encode, if the path has variables. curl would send `fix#12` as `fix`."""
+    query_note: Phrase | None = None
+    """The reminder that names the query variables which curl does not encode, for the first credentials."""
+    has_unencoded_query: bool = False
+    """Whether any of the credentials needs that reminder."""
 
 
 class SchemeNote(Record, frozen=True, kw_only=True):

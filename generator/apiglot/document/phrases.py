@@ -590,6 +590,8 @@ VARIABLES_TO_SET = N_("Environment variables to set: {names}")
 VARIABLE_WITH_EXAMPLE = N_("{name} (for example, {value})")
 # Translators: a line below the list of environment variables; to URL-encode is to write `#` as `%23`, for example
 ENCODE_PATH_VALUES = N_("For curl, URL-encode the values in the path.")
+# Translators: the query is the part of a URL after `?`; {names} are environment variables, such as SEARCH
+ENCODE_QUERY_VALUES = N_("For curl, URL-encode these query values: {names}")
 # Translators: a heading; "request" is a noun: an HTTP request
 REQUEST_EXAMPLES = N_("Request examples")
 # Translators: a heading; {code} is an HTTP status, such as 200

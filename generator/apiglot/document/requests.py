@@ -62,11 +62,13 @@ class Request(Record, frozen=True, kw_only=True):
 
     method: str
     writes: bool = False
-    """Whether the method can change data. A sample then stops if a variable of the path is unset or empty, because
+    """Whether the method can change data. A sample then stops if a variable of the URL is unset or empty, because
     `DELETE /labels/` can mean all labels."""
     server: Pieces = ()
     path: Pieces
     query: tuple[Pair, ...] = ()
+    appended: tuple[str, ...] = ()
+    """The variables at the end of the query that curl encodes and appends to the URL. The reader encodes the others."""
     headers: tuple[Pair, ...] = ()
     cookies: tuple[Pair, ...] = ()
     login: tuple[Literal["basic", "digest"], Variable, Variable] | None = None

@@ -42,6 +42,7 @@ def build_connection(builder: RequestBuilder, request: Request, section: Operati
     for media_type in accepted:
         if response := builder.responses.get(media_type):
             saved_or_streamed.append((media_type, response))
+    unencoded = [_list_unencoded(choice.request) for choice in credentials]
     return Connection(
         source=source,
         program=curl.format_program(request),
@@ -53,7 +54,14 @@ def build_connection(builder: RequestBuilder, request: Request, section: Operati
         languages=tuple(map(name_language, section.code_samples)),
         variable_examples=tuple(builder.list_variable_examples()),
         encoding_note=phrases.ENCODE_PATH_VALUES if any(iter_variables(request.path)) else None,
+        query_note=phrases.ENCODE_QUERY_VALUES.filled(names=unencoded[0]) if unencoded[0] else None,
+        has_unencoded_query=any(unencoded),
     )
+
+
+def _list_unencoded(request: Request) -> tuple[str, ...]:
+    """Return the variables of the query that the reader must encode for curl."""
+    return tuple(name for name in iter_variables(request.query) if name not in request.appended)
 
 
 def list_bodies(entries: Iterable[Entry]) -> tuple[RequestBody, ...]:

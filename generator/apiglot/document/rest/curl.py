@@ -59,16 +59,29 @@ def format_server(server: Pieces, request: Request) -> str:
 
 
 def format_target(request: Request) -> str:
-    """Return the path and the query, escaped for double quotes."""
+    """Return the path and the query without its appended variables, escaped for double quotes."""
     path = _expand(request.path, is_guarded=request.writes)
-    if not request.query:
+    in_url, _ = split_query(request)
+    if not in_url:
         return path
     has_query = any(isinstance(piece, str) and "?" in piece for piece in request.path)
-    return path + ("&" if has_query else "?") + _join_pairs(request.query, "&")
+    return path + ("&" if has_query else "?") + _join_pairs(in_url, "&", is_guarded=request.writes)
+
+
+def split_query(request: Request) -> tuple[tuple[Pair, ...], tuple[Pair, ...]]:
+    """Return the query parameters that a command has in its URL, and those that curl encodes and appends."""
+    appended_values = [(Variable(name),) for name in request.appended]
+    in_url = tuple((name, value) for name, value in request.query if value not in appended_values)
+    return in_url, tuple(pair for pair in request.query if pair not in in_url)
 
 
 def list_options(request: Request) -> Iterator[str]:
     """Yield the options that precede those of the body."""
+    _, appended = split_query(request)
+    for index, (name, value) in enumerate(appended):
+        # -G moves all data into the query. `--url-query` would also work beside a body, but needs curl 7.87.
+        option = "--data-urlencode" if index else "-G --data-urlencode"
+        yield f'{option} "{name}={_expand(value, is_guarded=request.writes)}"'
     if request.certificate:
         certificate, key = request.certificate
         yield f'--cert "${certificate.name}" --key "${key.name}"'
@@ -149,8 +162,8 @@ def _format_part(part: FormPart) -> str:
     return option + _quote(f"{part.name}={text}{content_type}")
 
 
-def _join_pairs(pairs: Iterable[Pair], separator: str) -> str:
-    return separator.join(f"{name}={_expand(value)}" for name, value in pairs)
+def _join_pairs(pairs: Iterable[Pair], separator: str, *, is_guarded: bool = False) -> str:
+    return separator.join(f"{name}={_expand(value, is_guarded=is_guarded)}" for name, value in pairs)
 
 
 def _expand(pieces: Pieces, following: str | Variable = "", *, is_guarded: bool = False) -> str:

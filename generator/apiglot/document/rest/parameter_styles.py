@@ -16,7 +16,7 @@ from msgspec import UNSET
 from apiglot.document.requests import Pair, Pieces, Variable
 from apiglot.document.rest.bodies.forms import RESERVED, format_plain
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.document.rest.variables import VariableNames
+from apiglot.document.rest.variables import VariableNames, iter_variables
 from apiglot.model.api import Field, Parameter
 from apiglot.text.lines import normalize_text
 
@@ -32,13 +32,12 @@ class ParameterSerializer:
         self._samples = samples
         self._variables = variables
 
-    def serialize_segment(self, parameter: Parameter, *, writes: bool) -> tuple[str, str | None]:
-        """Return the prefix of a path parameter's style, and its encoded value if the document has a usable one.
+    def serialize_segment(self, parameter: Parameter, value: Any, *, writes: bool) -> tuple[str, str | None]:
+        """Return the prefix of a path parameter's style, and the encoded value unless it is unset or unusable.
 
         An `id` of `[1, 2]` is `1,2` by default. Exploded, it is `.1.2` as a label, and `;id=1;id=2` as a matrix.
         `writes` says that the request can change data.
         """
-        value = self._find_value(parameter)
         style, explode = parameter.serialization
         prefixes = {"label": ".", "matrix": f";{percent_encode(parameter.name)}="}
         prefix = prefixes.get(style, "")
@@ -79,6 +78,15 @@ class ParameterSerializer:
             return [(name, (item,)) for item in items]
         delimiter = _DELIMITERS.get(style, ",")
         return [(name, join_pieces(items, delimiter))]
+
+    def list_delimited_variables(self, parameter: Parameter) -> list[str]:
+        """Return the variable of a query parameter if it holds several values, as `IDS=1,2` does."""
+        style, _ = parameter.serialization
+        if "/" in style or not self._samples.is_collection(parameter.type, parameter):
+            return []
+        # The fields of an exploded object have names and variables of their own.
+        values = tuple(value for name, value in self.list_pairs(parameter) if name == percent_encode(parameter.name))
+        return list(iter_variables(values))
 
     def _find_value(self, schema: Parameter | Field) -> Any:
         return self._samples.find_stated_value(schema.type, schema)

@@ -1,10 +1,10 @@
 """Build the requests that the samples of a REST operation send.
 
 The body is the sample that the page shows, unless that is known to be wrong. Parameters come from the author's
-examples, defaults and enums, and are otherwise environment variables. The path of a request that deletes or overwrites
-an object always takes variables: an example such as `/plans/basic` may exist on the reader's server.
+examples, defaults and enums, and are otherwise environment variables.
 
-So `GET /plans/{id}` gets the path `("/plans/basic",)`, and its DELETE gets `("/plans/", Variable("ID"))`.
+An ID in the path is a variable even if it has an example, which names an object of the author's: `GET /plans/{id}` gets
+the path `("/plans/", Variable("ID"))`. A request that deletes or overwrites takes every path value from a variable.
 
 This module adds the server and the credentials. parameter_styles.py serializes the parameters, and request_bodies.py
 builds the body.
@@ -22,10 +22,11 @@ from msgspec.structs import replace
 from apiglot.document.requests import SERVER_VARIABLE, ExpectedResponse, Pair, Pieces, Request, Variable
 from apiglot.document.rest.bodies.choices import BodySample
 from apiglot.document.rest.bodies.samples import BodySamples
+from apiglot.document.rest.curl import split_query
 from apiglot.document.rest.parameter_styles import ParameterSerializer, clean_header, join_pieces, percent_encode
 from apiglot.document.rest.receiving import find_common_response, list_expected_responses
 from apiglot.document.rest.request_bodies import RequestBodyBuilder
-from apiglot.document.rest.variables import VariableNames
+from apiglot.document.rest.variables import VariableNames, iter_variables
 from apiglot.model.api import Operation, Parameter, SecurityScheme, Server, ServerVariable, Source
 
 _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
@@ -104,18 +105,23 @@ class RequestBuilder:
             request = self._add_credential(request, scheme, inputs)
 
         segments = {}
+        delimited: list[str] = []
         for parameter in self._parameters:
             key = _input_key(parameter.location, parameter.name)
             if parameter.location == "path":
                 segments[parameter.name] = self._format_segment(parameter)
             elif parameter.required and key not in inputs:
                 inputs[key] = self._serializer.list_pairs(parameter)
+                delimited += self._serializer.list_delimited_variables(parameter)
         if accepted := self._samples.find_accepted_type(self._operation):
             accept_header = ("Accept", (clean_header(accepted),))
             inputs.setdefault(("header", "accept"), [accept_header])
 
         request = _add_inputs(request, inputs)
-        path = self._fill_template(self._operation.path, "path", segments)
+        if not self._body:  # curl's -G would move the body into the query too.
+            request = _append_variables(request, delimited)
+        # A suffix, as in `/firings#stream`, only lets a document describe one endpoint twice.
+        path = self._fill_template(self._operation.path.partition("#")[0], "path", segments)
         return replace(request, path=path, response=self._expect_response(request))
 
     def _expect_response(self, request: Request) -> ExpectedResponse | None:
@@ -206,20 +212,20 @@ class RequestBuilder:
 
     def list_variable_examples(self) -> list[tuple[str, str]]:
         """Return the name of each variable of the path for which the document has a value, with that value."""
-        if self._operation.method not in _DESTRUCTIVE_METHODS:
-            return []  # The path has the document's values already.
         examples = []
         for parameter in self._parameters:
             if parameter.location != "path":
                 continue
-            _, text = self._serializer.serialize_segment(parameter, writes=self._writes)
+            value = self._samples.find_stated_value(parameter.type, parameter)
+            _, text = self._serializer.serialize_segment(parameter, value, writes=self._writes)
             if text:
-                variable = self._variables.name("path", parameter.name)
-                examples.append((variable.name, clean_header(unquote(text))))
+                names = iter_variables(self._format_segment(parameter))
+                examples += ((name, clean_header(unquote(text))) for name in names)
         return examples
 
     def _format_segment(self, parameter: Parameter) -> Pieces:
-        prefix, text = self._serializer.serialize_segment(parameter, writes=self._writes)
+        value = self._samples.find_shared_value(parameter.type, parameter)
+        prefix, text = self._serializer.serialize_segment(parameter, value, writes=self._writes)
         if text is None or self._operation.method in _DESTRUCTIVE_METHODS:
             return prefix, self._variables.name("path", parameter.name)
         return (prefix + text,)
@@ -237,6 +243,13 @@ def _add_inputs(request: Request, inputs: _Inputs) -> Request:
         else:
             cookies += pairs
     return replace(request, query=tuple(query), headers=tuple(headers), cookies=tuple(cookies))
+
+
+def _append_variables(request: Request, delimited: Sequence[str]) -> Request:
+    """Let curl encode the variables of the query, except the `delimited` ones, whose delimiters must stay."""
+    request = replace(request, appended=tuple(name for name in iter_variables(request.query) if name not in delimited))
+    in_url, appended = split_query(request)
+    return replace(request, query=in_url + appended)  # Every language then sends curl's order.
 
 
 def _make_absolute(start: str) -> list[str | Variable]:

@@ -391,6 +391,10 @@ class PageMarkdown(ReleasedLayouts):
         """Return an item of that line, with `{name}` and `{value}` for a script to fill in."""
         return self._locale.fill(phrases.VARIABLE_WITH_EXAMPLE, {"name": "{name}", "value": "{value}"})
 
+    def query_note_label(self) -> str:
+        """Return the reminder to encode query variables, with `{names}` for a script to fill in."""
+        return self._locale.fill(phrases.ENCODE_QUERY_VALUES, {"names": "{names}"})
+
     def variables(self, operation: OperationSection) -> str:
         """Format the line that names an operation's environment variables, with the document's examples."""
         if not operation.variables or not operation.connection:

@@ -39,7 +39,7 @@
       this.#chosen = { language: "curl", server: choices.servers[0], credential: choices.credentials[0] };
       this.#body = commands[0].body;
       // A project's copy of the requests.js or parts/connection.md.j2 of 0.7.0 leaves the line as the build wrote it.
-      this.needs = listVariables && labels.variables ? new Needs(choices, labels.variables, panel.querySelector(".needed"), labels.illustrated, labels.encoding) : null;
+      this.needs = listVariables && labels.variables ? new Needs(choices, labels.variables, panel.querySelector(".needed"), labels.illustrated, labels.encoding, labels.query) : null;
       this.#showNeeds();
       const servers = new ServerControls(choices, labels);
       const credentials = new Menu(labels.credential, ({ key }) => preferences.prefer("credentials", key));

@@ -36,7 +36,7 @@ from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.values import MAX_LINES, ValueComposer
 from apiglot.model.api import Body, Definition, Field, Keywords, MediaType, Operation, Response
 from apiglot.model.media_types import rank_media_type
-from apiglot.model.types import AnyType, Array, Type
+from apiglot.model.types import AnyType, Array, Json, Map, Object, Type
 from apiglot.schema.conversion import Converter, Side
 from apiglot.schema.validation import ExampleBudget
 
@@ -121,6 +121,29 @@ class BodySamples:
         if composed is None or composed.has_placeholders:
             return UNSET
         return composed.value
+
+    def find_shared_value(self, type_: Type, keywords: Keywords) -> Any:
+        """Return a stated value of a path parameter that is the same for every reader, or UNSET.
+
+        That is a member of an enum, a default, a boolean, a list or an object. Any other example is the author's ID.
+        """
+        value = self.find_stated_value(type_, keywords)
+        if value is UNSET or isinstance(value, bool | list | dict):
+            return value
+        layers = [layer for shape in self._finder.list_shapes(type_, keywords) for layer in shape.layers]
+        defaults = [layer.default for layer in layers if layer.default is not UNSET]
+        if Json(value) in defaults or any(Json(value) in layer.enum for layer in layers):
+            return value
+        # An example precedes a default such as `me`. An empty default would name another resource.
+        for default in defaults:
+            stated = self.find_stated_value(type_, replace(keywords, example=default, examples=()))
+            if stated == default.value and stated != "":
+                return stated
+        return UNSET
+
+    def is_collection(self, type_: Type, keywords: Keywords) -> bool:
+        """Return whether a value can be a list or an object."""
+        return any(isinstance(shape.type, Array | Map | Object) for shape in self._finder.list_shapes(type_, keywords))
 
     def list_needed_fields(self, type_: Type, keywords: Keywords) -> list[Field]:
         """Return the fields that a request must set in the first alternative of an object, or else its first field."""

@@ -27,9 +27,9 @@
     return ["TRACE", "TRACK"].includes(method) || (method === "GET" && Boolean(body)) || headers.some(([name]) => name.toLowerCase() === "host");
   }
 
-  /** Returns the statements that stop a request that writes, if a variable of its path is missing. */
-  function listGuards({ writes, server, path }) {
-    const names = new Set([...server, ...path].filter(isVariable).map(([name]) => quote(name)));
+  /** Returns the statements that stop a request that writes, if a variable of its URL is missing. */
+  function listGuards({ writes, server, path, query = [] }) {
+    const names = new Set([...server, ...path, ...joinPairs(query, "&")].filter(isVariable).map(([name]) => quote(name)));
     if (!writes || !names.size) return [];
     const stop = "if (!process.env[name]) throw new Error(`${name} is unset or empty`);";
     return [`for (const name of [${[...names].join(", ")}]) {`, INDENT + stop, "}"];

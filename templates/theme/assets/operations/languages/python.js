@@ -19,9 +19,9 @@
     return /["\n]/.test(text) ? `"""${escapeLines(text).replace(/"(?="|$)/g, '\\"')}"""` : quote(text);
   }
 
-  /** Returns the statements that stop a request that writes, if a variable of its path is missing. */
-  function listGuards({ writes, server, path }) {
-    const names = new Set([...server, ...path].filter(isVariable).map(([name]) => quote(name)));
+  /** Returns the statements that stop a request that writes, if a variable of its URL is missing. */
+  function listGuards({ writes, server, path, query = [] }) {
+    const names = new Set([...server, ...path, ...joinPairs(query, "&")].filter(isVariable).map(([name]) => quote(name)));
     if (!writes || !names.size) return [];
     const stop = 'raise SystemExit(f"{name} is unset or empty")';
     return [`for name in [${[...names].join(", ")}]:`, `${INDENT}if not os.environ.get(name):`, INDENT + INDENT + stop];
