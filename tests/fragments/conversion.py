@@ -28,10 +28,8 @@ def inside(folder: Path) -> Iterator[None]:
 
 
 def configured(project: Path, locale: str) -> MkDocsConfig:
-    """The configuration of a locale without plugins that want a whole build."""
-    config = load_locale_config(project, locale, project / "site" / locale)
-    config.plugins.events["page_read_source"] = []
-    return config
+    """The configuration of a locale."""
+    return load_locale_config(project, locale, project / "site" / locale)
 
 
 def found_files(config: MkDocsConfig) -> Files:

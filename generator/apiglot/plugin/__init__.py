@@ -14,6 +14,7 @@ from apiglot.config import FILE_NAME, is_locale_code
 from apiglot.errors import ApiglotError
 from apiglot.hosting.settings import selects_guest_mode
 from apiglot.indexes.records import Indexes
+from apiglot.site.locale.adapters.plugin_order import runs_before_other_plugins
 from apiglot.site.locale.plugin import LocalePlugin
 from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
 
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from mkdocs.livereload import LiveReloadServer
 
 
+@runs_before_other_plugins
 class ApiglotPlugin(LocalePlugin):
     """Chooses what a build does: add pages as a guest, build all locales, or build one."""
 

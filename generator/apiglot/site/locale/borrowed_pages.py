@@ -19,7 +19,6 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.adapters.blog_pages import BlogPages
 from apiglot.site.locale.adapters.private_api import wrap_sidebar_title
-from apiglot.site.locale.adapters.settings import list_snippet_folders
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.writers.pages.snippets import PARTIALS, Snippet, expand_snippets
@@ -86,7 +85,7 @@ class BorrowedPages:
         path = Path(snippet.path)
         if path.is_absolute() or ".." in path.parts:
             return ""
-        for folder in list_snippet_folders(self._config):
+        for folder in self._config.mdx_configs["pymdownx.snippets"]["base_path"]:
             if (file := Path(folder, path)).is_file():
                 with suppress(OSError, UnicodeError):
                     return snippet.select(file.read_text(encoding="utf-8"))

@@ -28,7 +28,7 @@ from apiglot.site.locale.settings_key import IncomparableSettingError, describe_
 from apiglot.site.locale.translated_pages import compare_own_pages, iter_tracked_originals
 from apiglot.site.themes import SEARCH_PLUGINS, THEMES
 
-_KNOWN_PLUGINS = frozenset({"apiglot", "apiglot.observer", *SEARCH_PLUGINS})
+_KNOWN_PLUGINS = frozenset({"apiglot", *SEARCH_PLUGINS})
 _SELF_CONTAINED_EXTENSION = re.compile(
     r"abbr|admonition|attr_list|def_list|fenced_code|footnotes|md_in_html|nl2br|sane_lists|smarty|tables|toc"
     r"|pymdownx\.(?!b64)[\w.]+"
@@ -109,6 +109,11 @@ def _describe_listings(folders: SiteFolders) -> list[object]:
 def loads_other_code(settings: Mapping[str, object]) -> bool:
     """Return whether MkDocs settings, validated or not, name a hook, or a plugin or extension that we do not know."""
     return any(_name_other_code(settings))
+
+
+def loads_other_plugins(config: MkDocsConfig) -> bool:
+    """Return whether a build has a plugin that we do not know. Hooks do not count."""
+    return bool(config.plugins.keys() - _KNOWN_PLUGINS - set(config.hooks))
 
 
 def _name_other_code(settings: Mapping[str, object]) -> Iterator[str]:

@@ -21,10 +21,12 @@ from apiglot.indexes.records import Indexes, decode_indexes
 from apiglot.listing.files import COVERAGE_PAGE
 from apiglot.listing.translated_pages import CHECKSUM_KEY
 from apiglot.mkdocs_helpers import PluginCollection, build
+from apiglot.site.locale.adapters.plugin_order import add_unlisted_handlers
 from apiglot.site.locale.adapters.private_api import read_page, write_page
 from apiglot.site.locale.downloads import announce_downloads
 from apiglot.site.locale.folders import BorrowedFile
 from apiglot.site.locale.home import find_included_overview, home_variables
+from apiglot.site.locale.inputs import loads_other_plugins
 from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
 from apiglot.site.records import Download, MkDocsOptions, Rebuilt
 from apiglot.writers.pages.snippets import is_partial
@@ -93,7 +95,8 @@ class LiveLocale:
 
     def _build_all(self, folder: Path, indexes: Indexes, downloads: tuple[Download, ...], log: BuildLog) -> Rebuilt:
         config = load_locale_config(self._project, self._locale, folder, MkDocsOptions(site_url=self._url))
-        config.plugins["apiglot.observer"] = observer = BuildObserver(log)
+        observer = BuildObserver(log)
+        add_unlisted_handlers(config, observer)
         config.extra["live"] = True
         announce_downloads(config, downloads)
         get_plugin(config).supplied_indexes = indexes
@@ -115,7 +118,8 @@ class LiveLocale:
     ) -> Rebuilt:
         files = self._observer.files
         plugin = get_plugin(self._config)
-        affected = self._find_affected(tuple(paths), files)
+        paths = tuple(paths)
+        affected = self._find_affected(paths, files)
         changed_indexes = {uri: index for uri, index in indexes.items() if index != plugin.indexes.get(uri)}
         if affected is None or _changes_navigation(plugin.indexes, changed_indexes):
             return Rebuilt(stale=True)
@@ -125,6 +129,10 @@ class LiveLocale:
             for uri, file in files.src_uris.items():
                 if file.page and file.page.meta.get("groups"):
                     affected.add(uri)
+        # A plugin may finish a guide only once it has seen all pages, as autorefs does, or include it in another.
+        touched = affected | {path.partition("/")[2] for path in paths}
+        if loads_other_plugins(self._config) and any(map(self._is_hand_written, touched)):
+            return Rebuilt(stale=True)
         affected.update(changed_indexes)
         overview = find_included_overview(files)
         if overview and overview.file.src_uri in affected:
@@ -148,7 +156,7 @@ class LiveLocale:
             if before != _navigation_state(page):
                 return Rebuilt(stale=True)
         for page in pages:
-            write_page(page, config, files, self._observer.nav, self._observer.env)
+            write_page(page, config, files, get_plugin(config).nav, self._observer.env)
         get_plugin(config).accept_forwarded_links(files)
         self._unchecked += pages
         if not postpones_others:
@@ -156,6 +164,9 @@ class LiveLocale:
                 page.validate_anchor_links(files=files, log_level=config.validation.links.anchors)
             self._unchecked = []
         return Rebuilt(urls=tuple(page.url for page in pages), waiting=waiting)
+
+    def _is_hand_written(self, src_uri: str) -> bool:
+        return src_uri not in get_plugin(self._config).indexes and not is_partial(src_uri)
 
     def _locate(self, page: Page) -> str:
         """Return the path of a page's file, relative to docs/."""

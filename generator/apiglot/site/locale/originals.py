@@ -20,11 +20,13 @@ def locate_originals(page: Page) -> str:
     return f"{folder}{slash}{prefix}{ORIGINALS_FILE}"
 
 
-def add_switch(html: str, originals: PageOriginals, page: Page, env: jinja2.Environment, config: MkDocsConfig) -> str:
+def add_switch(  # noqa: PLR0913 - a plugin can move `config.docs_dir`, so `docs` is separate
+    html: str, originals: PageOriginals, page: Page, env: jinja2.Environment, config: MkDocsConfig, *, docs: Path
+) -> str:
     """Return a finished page with the switch that shows its originals."""
     file_name = locate_originals(page).rpartition("/")[2]
     base_url = get_relative_url(".", page.url).rstrip("/")
-    has_original = Path(config.docs_dir).with_name(originals.locale).joinpath(page.file.src_uri).is_file()
+    has_original = (docs / originals.locale / page.file.src_uri).is_file()
     original_url = f"{base_url}/../{originals.locale}/{page.url}" if has_original else ""
     source = f"{file_name}?v={digest_order(originals)}"
     switch = render_switch(env, source=source, english_url=original_url, base_url=base_url, locale=originals.locale)

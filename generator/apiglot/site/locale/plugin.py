@@ -13,6 +13,7 @@ import re
 from collections import Counter
 from html import escape, unescape
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any, cast
 from urllib.parse import urlsplit
 
@@ -58,8 +59,18 @@ from apiglot.site.locale.adapters.borrowed_files import (
     add_source_snippets,
 )
 from apiglot.site.locale.adapters.edit_links import EditLinks
+from apiglot.site.locale.adapters.file_paths import store_generated_files
 from apiglot.site.locale.adapters.frame import keep_frame
 from apiglot.site.locale.adapters.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
+from apiglot.site.locale.adapters.plugin_errors import refuse_unsafe_plugins
+from apiglot.site.locale.adapters.plugin_markdown import PluginMarkdown
+from apiglot.site.locale.adapters.plugin_order import (
+    FIRST,
+    LAST,
+    add_unlisted_handlers,
+    list_apiglot_first,
+    runs_before_other_plugins,
+)
 from apiglot.site.locale.adapters.private_api import (
     cache_frame,
     cache_sidebar,
@@ -100,9 +111,6 @@ _HTML_LANG = re.compile(r'<html lang="[^"]*"')
 _HIGHLIGHTED_SPACE = re.compile(r'<span class="w">( +)</span>')
 """Pygments wraps every space in code, which adds 20 kB to the page of Pod."""
 _LISTED_ANCHORS = 3
-_BEFORE_OTHER_PLUGINS = 100
-_FIRST = 1000
-"""Beyond the priorities that MkDocs recommends, so that not even the earliest hook misses a borrowed file."""
 _log = get_plugin_logger("apiglot")
 
 
@@ -110,6 +118,7 @@ class NoSettings(Config):
     """The plugin has no settings in mkdocs.yml."""
 
 
+@runs_before_other_plugins
 class LocalePlugin(BasePlugin[NoSettings]):
     """The hooks of one build. The locale is the name of `docs_dir`."""
 
@@ -138,8 +147,12 @@ class LocalePlugin(BasePlugin[NoSettings]):
 
     def configure(self, config: MkDocsConfig, indexes: Indexes) -> MkDocsConfig:
         """Load the locale's data and complete the configuration."""
+        refuse_unsafe_plugins(config)
+        list_apiglot_first(config)
+        # awesome-pages warns about each plugin before it that has an `on_nav`, whatever its priority.
+        add_unlisted_handlers(config, SimpleNamespace(on_nav=self._keep_navigation))
         self.project = Path(config.config_file_path or "").parent
-        self.locale = Path(config.docs_dir).name
+        self.locale = self.folders.locale
         self.indexes = indexes
         self.translations = load_ui_translations(self.locale, self.project)
         self.attributions = load_attributions(self.locale, self.project)
@@ -148,18 +161,22 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.search = SiteSearch(config)
         self.data_files: dict[str, list[str]] = {}
         self.blog = BlogPages(self.folders, config)
-        self.extras = Extras(config, self.folders, self.blog, self.translations.ui)
         self.edit_links = EditLinks(self.folders, config)
         self.notices = Notices(self.locale, self.translations.ui)
         self.borrowed = BorrowedPages(self.folders, config, self.notices)
         return config
 
-    @event_priority(_FIRST)
+    def on_pre_build(self, *, config: MkDocsConfig) -> None:
+        """Set up the parts that depend on the final configuration, which other plugins may have changed."""
+        self.extras = Extras(config, self.folders, self.blog, self.translations.ui)
+        self._plugin_markdown = PluginMarkdown(config)
+
+    @event_priority(FIRST)
     def _borrow_files(self, files: Files, /, *, config: MkDocsConfig) -> None:
         if self.folders.lender:
             add_borrowed_files(self.folders, files, config)
 
-    @event_priority(_BEFORE_OTHER_PLUGINS)
+    @event_priority(FIRST)
     def _mark_uncommitted_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:
         """Drop the partials, and mark the generated pages that are not in git, so that no plugin asks git about them.
 
@@ -176,46 +193,55 @@ class LocalePlugin(BasePlugin[NoSettings]):
     def _is_generated(self, file: File) -> bool:
         if file.src_uri in self.indexes:
             return True
-        # If a coverage page on disk were marked, `on_page_read_source` would replace its text.
+        # If a coverage page on disk were marked, `on_pre_page` would replace its text.
         return file.src_uri != COVERAGE_PAGE and is_generated_page(file.content_bytes)
 
     def _complete_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
-        """Add the coverage page unless the project has its own, settle the assets, and enable the fast conversion."""
+        """Add the coverage page unless the project has its own, and settle the assets."""
         if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
-            files.append(File.generated(config, COVERAGE_PAGE, content=""))
+            # A plugin may read its title from the file, before it is known which pages are published.
+            text = self._render_coverage_page(Files([])) if loads_other_code(config) else ""
+            files.append(File.generated(config, COVERAGE_PAGE, content=text))
         join_tree_modules(files, config)
         install_direction_script(files, config, self.locale)
         self.search.drop_theme_files(files, config)
-        # Other plugins have added their Markdown extensions by now.
+        store_generated_files(files, self.folders, config)
+        return files
+
+    @event_priority(LAST)
+    def _create_pages(self, files: Files, /, *, config: MkDocsConfig) -> Files:
+        """Enable the fast conversion, once other plugins have settled the files, their URLs and the extensions."""
         self.converter = PageConverter(config)
         install_fast_pages(files, config, self.converter)
         if self.reuse:
             self.reuse.skip_conversions(files, self.indexes, self.converter)
         return files
 
-    @event_priority(-_FIRST)
+    @event_priority(LAST)
     def _add_link_targets(self, files: Files, /, *, config: MkDocsConfig) -> None:
         if self.folders.lender:
             add_link_targets(self.folders, files, config)
 
-    on_files = CombinedEvent(_borrow_files, _mark_uncommitted_pages, _complete_files, _add_link_targets)
+    on_files = CombinedEvent(_borrow_files, _mark_uncommitted_pages, _complete_files, _create_pages, _add_link_targets)
 
-    def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
-        """Keep the navigation until the titles of its pages are known, and the files for the coverage page."""
+    @event_priority(LAST)
+    def _keep_navigation(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
+        """Keep the navigation, which other plugins may have replaced, until the titles of its pages are known."""
         self.nav = nav
-        self._files = files
         # No page has been read, so a title is from `nav`, and may be a translation.
         self._titled_by_source = [page for page in nav.pages if is_borrowed(page) and page.title is None]
         return nav
 
-    def on_page_read_source(self, /, *, page: Page, config: MkDocsConfig) -> str | None:
-        """Supply the Markdown of the coverage page."""
-        is_built_in_coverage_page = page.file.src_uri == COVERAGE_PAGE and page.file.generated_by
-        if is_built_in_coverage_page:
-            jinja = create_environment(find_template_folders(self.project), self.translations)
-            own_pages = list_own_pages(self.folders, self._files)
-            return render_coverage_page(read_progress(self.project, self.locale), jinja, own_pages)
-        return None
+    def on_pre_page(self, page: Page, /, *, config: MkDocsConfig, files: Files) -> None:
+        """Supply the Markdown of the coverage page. `on_page_read_source` is left free: MkDocs allows only one."""
+        if page.file.src_uri == COVERAGE_PAGE and page.file.generated_by == "apiglot":
+            page.file.content_string = self._render_coverage_page(files)
+            store_generated_files([page.file], self.folders, config)
+
+    def _render_coverage_page(self, files: Files) -> str:
+        jinja = create_environment(find_template_folders(self.project), self.translations)
+        own_pages = list_own_pages(self.folders, files)
+        return render_coverage_page(read_progress(self.project, self.locale), jinja, own_pages)
 
     def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
         """Escape the title, which the theme prints as HTML, and label a draft description for llms.txt and crawlers."""
@@ -232,7 +258,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
             markdown = self.borrowed.include_own_partials(markdown)
         elif is_behind(page, self.folders):
             page.meta[BEHIND] = True
-        markdown = add_introduction(adapt_snippet_ranges(markdown), page, self.indexes, files, self.translations.ui)
+        written = adapt_snippet_ranges(markdown)
+        markdown = add_introduction(written, page, self.indexes, files, self.translations.ui)
+        self._plugin_markdown.record_added_text(page, written, markdown)
         if self.reuse:
             self.reuse.skip_written_conversion(page, markdown, config)
         return markdown
@@ -340,7 +368,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         variables["page_links"] = self.extras.find_links(page)
         return context
 
-    @event_priority(-_FIRST)
+    @event_priority(LAST)
     def _correct_edit_link(
         self, context: TemplateContext, /, *, page: Page, config: MkDocsConfig, nav: Navigation
     ) -> None:
@@ -387,7 +415,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             output = self._finish_generated_page(output, page, index, config)
         return isolate_values(self.search.install_worker(output), self.locale)
 
-    @event_priority(-_FIRST)
+    @event_priority(LAST)
     def _finish_edit_link(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         return self.edit_links.drop_repeated_folder(output, page)
 
@@ -422,7 +450,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if index.originals is None:
             return output
         self._write_data(page, locate_originals(page), encode_originals(index.originals, self.translations.ui), config)
-        return add_switch(output, index.originals, page, self.env, config)
+        return add_switch(output, index.originals, page, self.env, config, docs=self.folders.docs)
 
     def _write_data(self, page: Page, path: str, content: bytes, config: MkDocsConfig) -> None:
         """Write a file that a page's scripts load, and record it for the next build."""

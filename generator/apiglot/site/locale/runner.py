@@ -16,17 +16,18 @@ from typing import cast
 import jinja2
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort
-from mkdocs.plugins import BasePlugin
+from mkdocs.plugins import event_priority
 from mkdocs.structure.files import Files
-from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 
 from apiglot.config import load_config as load_project_config
 from apiglot.errors import ApiglotError, ConfigError, RenderError, explain_encoding_error
 from apiglot.listing.former_urls import read_former_urls
+from apiglot.site.locale.adapters.plugin_errors import explain_plugin_error
+from apiglot.site.locale.adapters.plugin_order import FIRST, LAST
 from apiglot.site.locale.adapters.versions import configure_versions
 from apiglot.site.locale.config import read_locale_settings
-from apiglot.site.locale.plugin import LocalePlugin, NoSettings
+from apiglot.site.locale.plugin import LocalePlugin
 from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOptions, ProgressCallback, config_path
 
 _OWN_LOGGER = "mkdocs.plugins.apiglot"
@@ -176,8 +177,11 @@ def capture_build(project: Path, locale: str, *, is_shared: bool = False) -> Ite
             yield log
         except ApiglotError:
             raise
-        except Exception as error:
-            if error is log.caller_error:
+        except (Exception, SystemExit) as error:
+            logged = log.errors[-1].message if log.errors else ""
+            if plugin_error := explain_plugin_error(error, _find_config_file(project, locale), logged):
+                raise plugin_error from error
+            if error is log.caller_error or not isinstance(error, Exception):
                 raise
             raise log.explain(error, project) from error
 
@@ -202,28 +206,26 @@ def _redirect_logging(log: BuildLog) -> Iterator[None]:
         plugin_logger.setLevel(plugin_level)
 
 
-class BuildObserver(BasePlugin[NoSettings]):
-    """A plugin that reports progress and keeps the state that is needed after a build."""
+class BuildObserver:
+    """Event handlers that report progress and keep the state that is needed after a build."""
 
     def __init__(self, log: BuildLog, report: ProgressCallback | None = None) -> None:
-        super().__init__()
         self._log = log
         self._report = report
         self.pages: dict[str, BuiltPage] = {}
 
-    def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> None:
-        """Keep the navigation."""
-        self.nav = nav
-
+    @event_priority(LAST)
     def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> None:
         """Keep the environment and the files."""
         self.env, self.files = env, files
         self._total = len(files.documentation_pages())
 
+    @event_priority(FIRST)
     def on_pre_page(self, page: Page, /, *, config: MkDocsConfig, files: Files) -> None:
         """Attribute the following messages to this page."""
         self._log.current_page = page.file.src_uri
 
+    @event_priority(LAST)
     def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> None:
         """Record a finished page."""
         self._log.current_page = page.file.src_uri

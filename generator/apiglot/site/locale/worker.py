@@ -16,6 +16,7 @@ from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.mkdocs_helpers import build
 from apiglot.site.cache import walk
 from apiglot.site.csp import hash_theme_scripts
+from apiglot.site.locale.adapters.plugin_order import add_unlisted_handlers
 from apiglot.site.locale.adapters.private_api import skip_hidden_theme_folders
 from apiglot.site.locale.config import read_locale_settings
 from apiglot.site.locale.downloads import announce_downloads
@@ -124,7 +125,8 @@ def _estimate_seconds(config: MkDocsConfig, previous: PreviousBuild | None) -> f
 
 
 def _run_mkdocs(config: MkDocsConfig, locale: str, log: BuildLog, report: ProgressCallback | None) -> BuiltLocale:
-    config.plugins["apiglot.observer"] = observer = BuildObserver(log, report)
+    observer = BuildObserver(log, report)
+    add_unlisted_handlers(config, observer)
     config.plugins.on_startup(command="build", dirty=False)
     try:
         build(config)

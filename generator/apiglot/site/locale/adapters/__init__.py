@@ -8,6 +8,10 @@ borrowed_files.py  adds the files that a language takes from the source language
 navigation.py      orders the automatic navigation, and nests a page's table of contents
 search.py          puts Apiglot's index behind the theme's search box
 blog_pages.py      finds the URLs of a blog's pages in other languages
+file_paths.py      writes the files that exist only in memory, for plugins that need a path
+plugin_order.py    makes the position of `apiglot` in `plugins` irrelevant
+plugin_markdown.py keeps plugins from evaluating generated text
+plugin_errors.py   names the plugin that failed, and refuses one that is unsafe here
 versions.py        supports mike
 
 Only private_api.py may use undocumented parts of MkDocs and Material, so that little needs checking after an upgrade.

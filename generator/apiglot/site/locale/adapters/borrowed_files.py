@@ -60,6 +60,8 @@ def add_link_targets(folders: SiteFolders, files: Files, config: MkDocsConfig) -
         target = files.get_file_from_path(src_uri)
         if target is None:
             target = File.generated(config, src_uri, content="", inclusion=InclusionLevel.EXCLUDED)
+            target.src_dir = str(folders.docs / folders.lender)
+            target.abs_src_path = str(Path(target.src_dir, src_uri))
             files.append(target)
         if not target.inclusion.is_excluded():
             continue  # A plugin has published something there.

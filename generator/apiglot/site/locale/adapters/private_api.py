@@ -13,11 +13,14 @@ import copy
 import os
 import posixpath
 import re
+import traceback
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import cache, partial
+from itertools import groupby
 from pathlib import Path
-from types import SimpleNamespace
+from types import ModuleType, SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
 import jinja2
@@ -110,6 +113,60 @@ def remove_event_handlers(plugins: PluginCollection, events: Iterable[str], *, o
             handlers.clear()
         else:
             handlers[:] = [handler for handler in handlers if getattr(handler, "__self__", None) is not only]
+
+
+def surround_plugin_handlers(
+    config: MkDocsConfig, event: str, before: Callable[..., object], after: Callable[..., object]
+) -> None:
+    """Add a handler before and after each run of other plugins' handlers, leaving out hooks (MkDocs 1.6).
+
+    Priorities cannot do this, since a hook can have the same one as a plugin.
+    """
+    handlers: list[Callable[..., object]] = []
+
+    def is_of_plugin(handler: Callable[..., object]) -> bool:
+        name = _get_origin(config.plugins, handler)
+        return bool(name) and name not in config.hooks
+
+    for is_surrounded, group in groupby(config.plugins.events[event], is_of_plugin):
+        run = list(group)
+        handlers += [before, *run, after] if is_surrounded else run
+    config.plugins.events[event] = handlers
+
+
+@dataclass(frozen=True)
+class FailedHandler:
+    """The handler that raised an exception. Its `kind` is "plugin" or "hook"."""
+
+    kind: str
+    name: str
+    event: str
+    page: Page | None
+
+
+def find_failed_handler(error: BaseException) -> FailedHandler | None:
+    """Return the innermost handler in a traceback, unless it is Apiglot's (MkDocs 1.6).
+
+    MkDocs records the current plugin, but forgets it when it sends `on_build_error`.
+    """
+    frames = (frame for frame, _ in traceback.walk_tb(error.__traceback__))
+    calls = [frame.f_locals for frame in frames if frame.f_code is PluginCollection.run_event.__code__]
+    if not calls:
+        return None
+    call = calls[-1]
+    plugins = call["self"]
+    name = _get_origin(plugins, call.get("method"))
+    if not name:
+        return None
+    kind = "hook" if isinstance(plugins.get(name), ModuleType) else "plugin"
+    page = call["item"] if call["name"] == "pre_page" else call["kwargs"].get("page")
+    return FailedHandler(kind, name, call["name"], page)
+
+
+def _get_origin(plugins: PluginCollection, handler: Any) -> str:
+    """Return the name of the plugin or hook that registered a handler, or "" for Apiglot's own."""
+    name = plugins._event_origins.get(handler, "")  # noqa: SLF001
+    return "" if name in {"apiglot", "apiglot.unlisted"} else name
 
 
 def filter_watch(server: LiveReloadServer, folder: Path, is_input: Callable[[Path], bool]) -> None:
@@ -282,7 +339,8 @@ def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
         return render_once
 
     env.globals["cache_nav_item"] = cache_nav_item
-    wrapper = jinja2.DictLoader({_NAV_ITEM: _CACHED_NAV_ITEM})
+    # Plugins that rewrite templates, such as section-index, expect each to have a file name.
+    wrapper = jinja2.FunctionLoader({_NAV_ITEM: (_CACHED_NAV_ITEM, _NAV_ITEM, None)}.get)
     original = jinja2.PrefixLoader({"uncached": env.loader})
     env.loader = jinja2.ChoiceLoader([wrapper, original, env.loader])
 

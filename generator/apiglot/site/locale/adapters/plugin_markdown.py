@@ -1,0 +1,81 @@
+"""Keep other plugins from evaluating generated text.
+
+The macros plugin, for example, renders each page as a Jinja template. It would take `{#Pod-spec}` for the start of a
+comment, and run the `{{ .Name }}` of a description. So such delimiters are masked while plugins handle the Markdown.
+Hooks are written for this site's pages, and get them unmasked.
+
+A masked text looks the same when it is rendered, because some plugins publish the Markdown that they see.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.pages import Page
+
+from apiglot.site.locale.adapters.private_api import surround_plugin_handlers
+
+_DELIMITERS = ("{{", "{%", "{#")
+_DELIMITER_OPTIONS = ("_start_string", "opening_tag")
+"""The endings of the options that choose other delimiters, such as `j2_variable_start_string`."""
+_INVISIBLE = "\N{WORD JOINER}\N{INVISIBLE SEPARATOR}"
+"""Splits a delimiter. A description may have one of these characters, but has no use for the pair."""
+_ANCHOR = re.compile(r"\{#(?=[^{}\n]*\}$)", re.MULTILINE)
+"""The start of `{#Pod-spec .field}` at the end of a heading or term."""
+_MASKED_ANCHOR = "{:   #"
+"""Another spelling of the same attribute list."""
+
+
+class PluginMarkdown:
+    """Adapts a page's Markdown and title before other plugins get them, and restores them afterwards."""
+
+    def __init__(self, config: MkDocsConfig) -> None:
+        """Register the handlers. All plugins must have been loaded."""
+        delimiters = "|".join(map(re.escape, _list_delimiters(config)))
+        self._delimiter_start = re.compile(f"(?={delimiters}).")
+        self._added_lines: dict[str, set[str]] = {}
+        surround_plugin_handlers(config, "page_markdown", self._mask_page, self._restore_page)
+
+    def record_added_text(self, page: Page, written: str, completed: str) -> None:
+        """Remember the generated lines of a hand-written page, such as the API's overview on the home page."""
+        added = set() if completed == written else set(completed.split("\n")) - set(written.split("\n"))
+        self._added_lines[page.file.src_uri] = added
+
+    def _mask_page(self, markdown: str, /, *, page: Page, **_: object) -> str:
+        self._title = self._shown_title = page.meta.get("title")
+        if isinstance(self._title, str) and self._delimiter_start.search(self._title):
+            if _is_generated(page):
+                self._shown_title = self._mask(self._title)
+            else:  # It may have been escaped for the theme, but `{{ name('ferry') }}` needs its quotes.
+                self._shown_title = self._title.replace("&#x27;", "'").replace("&quot;", '"')
+            page.meta["title"] = self._shown_title
+
+        if _is_generated(page):
+            return self._mask(markdown)
+        added = self._added_lines.get(page.file.src_uri, ())
+        return "\n".join(self._mask(line) if line in added else line for line in markdown.split("\n"))
+
+    def _mask(self, text: str) -> str:
+        return self._delimiter_start.sub(rf"\g<0>{_INVISIBLE}", _ANCHOR.sub(_MASKED_ANCHOR, text))
+
+    def _restore_page(self, markdown: str, /, *, page: Page, **_: object) -> str:
+        if self._title and page.meta.get("title") == self._shown_title:
+            page.meta["title"] = self._title
+        if _is_generated(page) or self._added_lines.get(page.file.src_uri):
+            markdown = markdown.replace(_INVISIBLE, "").replace(_MASKED_ANCHOR, "{#")
+        return markdown
+
+
+def _is_generated(page: Page) -> bool:
+    return "apiglot" in (page.file.generated_by, page.meta.get("generated_by"))
+
+
+def _list_delimiters(config: MkDocsConfig) -> Iterator[str]:
+    yield from _DELIMITERS
+    for name, plugin in config.plugins.items():
+        options = {} if name in config.hooks else plugin.config
+        for option, value in options.items():
+            if str(option).endswith(_DELIMITER_OPTIONS) and value and isinstance(value, str):
+                yield value
