@@ -9,7 +9,7 @@ from mkdocs.config.config_options import PathSpec
 from mkdocs.plugins import EVENTS, PluginCollection
 from mkdocs.structure.files import set_exclusions
 from mkdocs.structure.toc import get_toc
-from mkdocs.utils import get_build_date, get_relative_url, markdown_extensions
+from mkdocs.utils import dirname_to_title, get_build_date, get_relative_url, markdown_extensions
 from mkdocs.utils.meta import get_data
 from mkdocs.utils.yaml import ConfigDirPlaceholder, DocsDirPlaceholder, get_yaml_loader, yaml_load
 
@@ -20,6 +20,7 @@ __all__ = [
     "PathSpec",
     "PluginCollection",
     "build",
+    "dirname_to_title",
     "get_build_date",
     "get_data",
     "get_relative_url",

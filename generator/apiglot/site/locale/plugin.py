@@ -61,6 +61,9 @@ from apiglot.site.locale.adapters.borrowed_files import (
 from apiglot.site.locale.adapters.edit_links import EditLinks
 from apiglot.site.locale.adapters.file_paths import store_generated_files
 from apiglot.site.locale.adapters.frame import keep_frame
+from apiglot.site.locale.adapters.nav_files.borrowing import borrow_nav_files
+from apiglot.site.locale.adapters.nav_files.layout import NavLayout
+from apiglot.site.locale.adapters.nav_files.syntax import find_nav_plugins
 from apiglot.site.locale.adapters.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
 from apiglot.site.locale.adapters.plugin_errors import refuse_unsafe_plugins
 from apiglot.site.locale.adapters.plugin_markdown import PluginMarkdown
@@ -150,7 +153,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
         refuse_unsafe_plugins(config)
         list_apiglot_first(config)
         # awesome-pages warns about each plugin before it that has an `on_nav`, whatever its priority.
-        add_unlisted_handlers(config, SimpleNamespace(on_nav=self._keep_navigation))
+        add_unlisted_handlers(
+            config, SimpleNamespace(on_nav=CombinedEvent(self._borrow_nav_files, self._keep_navigation))
+        )
         self.project = Path(config.config_file_path or "").parent
         self.locale = self.folders.locale
         self.indexes = indexes
@@ -224,12 +229,22 @@ class LocalePlugin(BasePlugin[NoSettings]):
 
     on_files = CombinedEvent(_borrow_files, _mark_uncommitted_pages, _complete_files, _create_pages, _add_link_targets)
 
+    @event_priority(FIRST)
+    def _borrow_nav_files(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> None:
+        if self.folders.lender:
+            borrow_nav_files(self.folders, nav, files, config)
+
     @event_priority(LAST)
     def _keep_navigation(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
         """Keep the navigation, which other plugins may have replaced, until the titles of its pages are known."""
         self.nav = nav
         # No page has been read, so a title is from `nav`, and may be a translation.
         self._titled_by_source = [page for page in nav.pages if is_borrowed(page) and page.title is None]
+        self._layout = None
+        if file_names := find_nav_plugins(self.folders.settings(self.locale)):
+            self._layout = NavLayout(file_names, files, self.indexes, escaping(self.translations.ui))
+            self._layout.restore_page_titles(nav)
+            self._titled_by_source += filter(self._layout.has_borrowed_title, nav.pages)
         return nav
 
     def on_pre_page(self, page: Page, /, *, config: MkDocsConfig, files: Files) -> None:
@@ -279,7 +294,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if overview := find_included_overview(files):
             # It keeps its URL and anchors, but the navigation and search lead to the home page.
             overview.meta.update({"canonical": "./", "search": {"exclude": True}, "on_home_page": True})
-        if config.nav is None:
+        if self._layout:
+            self._layout.finish(self.nav, is_automatic=config.nav is None)
+        elif config.nav is None:
             arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
         self.borrowed.mark_sidebar_titles(self._titled_by_source)
         guide = files.get_file_from_path(TRANSLATORS_GUIDE)
@@ -289,7 +306,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         env.bytecode_cache = get_bytecode_cache("theme", is_stored=not loads_other_code(config))
         keep_frame(env)
         repeat_language_links(env, config)
-        cache_sidebar(env, config)
+        if not self._layout:  # A nav file can put the pages of one folder into several sections.
+            cache_sidebar(env, config)
         env.globals["titles_of_several"] = _find_shared_titles(self.nav)
         env.globals.update(home_variables(self.indexes, files))
         cache_frame(env, config)

@@ -6,6 +6,7 @@ frame.py           keeps Apiglot's main.html below the project's own
 edit_links.py      adds the language's folder to the URL of an edit button
 borrowed_files.py  adds the files that a language takes from the source language
 navigation.py      orders the automatic navigation, and nests a page's table of contents
+nav_files/         supports the files of awesome-pages and awesome-nav
 search.py          puts Apiglot's index behind the theme's search box
 blog_pages.py      finds the URLs of a blog's pages in other languages
 file_paths.py      writes the files that exist only in memory, for plugins that need a path

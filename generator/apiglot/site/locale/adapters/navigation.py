@@ -7,7 +7,7 @@ subpages, and hides a very long list of types. A section has no path, so `_first
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from html import escape
 
 import msgspec
@@ -66,22 +66,25 @@ class _SubpageSection(_IndexOnlySection):
             self.children.append(link)
 
 
-def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator) -> None:
+def arrange_navigation(
+    nav: Navigation,
+    indexes: Indexes,
+    translate: Translator,
+    *,
+    order: Callable[[list[StructureItem]], list[StructureItem]] | None = None,
+) -> None:
     """Sort and name the navigation in place: the home page, the reference, then users' pages by title.
 
     The groups replace the `reference` folder, which saves readers a click. The coverage page is left out, because every
     page's footer links to it. All pages must have been read, since their titles are needed.
+
+    `order` replaces the passes that lift, sort and title the items, for a navigation that a plugin has ordered.
     """
     subpages = _find_subpages(nav, indexes)
     nested = {page.file.src_uri for pages in subpages.values() for page in pages}
 
-    items: list[StructureItem] = []
-    for item in _drop_unlisted_pages(nav.items, nested):
-        if isinstance(item, Section) and _first_path(item).startswith(REFERENCE):
-            items += _lift_reference(item.children, indexes)
-        elif _first_path(item) != COVERAGE_PAGE:
-            items.append(item)
-    items = _arrange(items, None, indexes, translate)
+    items = _drop_unlisted_pages(nav.items, nested)
+    items = order(items) if order else _arrange(_list_top_level(items, indexes), None, indexes, translate)
     items = _nest_subpages(items, subpages, indexes)
     nav.items = [_collapse_definitions(item) for item in items]
     nav.pages = list(iter_pages(nav.items))
@@ -103,6 +106,16 @@ def _find_subpages(nav: Navigation, indexes: Indexes) -> dict[str, list[Page]]:
     return subpages
 
 
+def _list_top_level(items: list[StructureItem], indexes: Indexes) -> list[StructureItem]:
+    top_level: list[StructureItem] = []
+    for item in items:
+        if isinstance(item, Section) and _first_path(item).startswith(REFERENCE):
+            top_level += _lift_reference(item.children, indexes)
+        elif _first_path(item) != COVERAGE_PAGE:
+            top_level.append(item)
+    return top_level
+
+
 def _lift_reference(items: list[StructureItem], indexes: Indexes) -> Iterator[StructureItem]:
     """Yield the items of the reference, with the tags of a REST API and their groups in place of their folder."""
     others = []
@@ -110,16 +123,17 @@ def _lift_reference(items: list[StructureItem], indexes: Indexes) -> Iterator[St
         if not (isinstance(item, Section) and _first_path(item).startswith(OPERATIONS)):
             others.append(item)
             continue
-        item.children = _gather_nav_groups(item.children, indexes)
-        # A user's own index page makes the folder a section.
-        if len(item.children) > MAX_LISTED or any(_is_index(child) for child in item.children):
-            yield item
-        else:
-            yield from item.children
-    yield from _gather_nav_groups(others, indexes)
+        item.children = gather_nav_groups(item.children, indexes)
+        yield from item.children if can_lift_tags(item) else [item]
+    yield from gather_nav_groups(others, indexes)
 
 
-def _gather_nav_groups(items: list[StructureItem], indexes: Indexes) -> list[StructureItem]:
+def can_lift_tags(operations: Section) -> bool:
+    """Return whether the tags can replace their folder. A user's own index page makes it a section."""
+    return len(operations.children) <= MAX_LISTED and not any(map(_is_index, operations.children))
+
+
+def gather_nav_groups(items: list[StructureItem], indexes: Indexes) -> list[StructureItem]:
     """Return the items with those of each `nav_group` in one section."""
     others: list[StructureItem] = []
     sections: dict[str, Section] = {}
@@ -128,6 +142,7 @@ def _gather_nav_groups(items: list[StructureItem], indexes: Indexes) -> list[Str
         title = indexes[path].nav_group if path in indexes else ""
         if title:
             sections.setdefault(title, _NavGroupSection(escape(title), [])).children.append(item)
+            item.parent = sections[title]
         else:
             others.append(item)
     return [*others, *sections.values()]
@@ -211,20 +226,22 @@ def _arrange(
             item.title = escape(index.nav_title)
 
     def order(item: StructureItem) -> tuple[bool, bool, int, str]:
-        """Sort the folder's index page first, then the reference in its own order, then other pages by title."""
-        path = _first_path(item)
-        # The top level also has the index of the reference, which must not displace the home page.
-        is_lifted = parent is None and "/" in path
-        is_first = _is_index(item) and not is_lifted
-        position = indexes[path].position if path in indexes else len(indexes)
-        is_reference = path.startswith(REFERENCE)
-        title = "" if _is_index(item) else str(item.title)
-        return not is_first, not is_reference, position, title
+        return *rank_item(item, parent, indexes), "" if _is_index(item) else str(item.title)
 
-    return _apply_nav_sections(sorted(items, key=order), parent)
+    return apply_nav_sections(sorted(items, key=order), parent)
 
 
-def _apply_nav_sections(items: list[StructureItem], parent: Section | None) -> list[StructureItem]:
+def rank_item(item: StructureItem, parent: Section | None, indexes: Indexes) -> tuple[bool, bool, int]:
+    """Return a key that sorts the folder's index page first, then the reference in its own order, then other pages."""
+    path = _first_path(item)
+    # The top level also has the index of the reference, which must not displace the home page.
+    is_lifted = parent is None and "/" in path
+    is_first = _is_index(item) and not is_lifted
+    position = indexes[path].position if path in indexes else len(indexes)
+    return not is_first, not path.startswith(REFERENCE), position
+
+
+def apply_nav_sections(items: list[StructureItem], parent: Section | None) -> list[StructureItem]:
     """Group a folder's items by the `nav_sections` in its index page's front matter. Unlisted items come last.
 
     `nav_sections: {Basics: [install.md]}` puts that page into a section "Basics".
