@@ -17,7 +17,7 @@ from mkdocs.structure.files import File, Files
 from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
-from apiglot.fragments.theme_strings import Translator
+from apiglot.fragments.theme_strings import API_REFERENCE, Translator
 from apiglot.indexes.records import Indexes
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
 from apiglot.listing.files import COVERAGE_PAGE
@@ -36,7 +36,7 @@ from apiglot.site.locale.folders import BorrowedFile
 _ORDER_KEYS = (*LIST_KEYS, "order", "order_by", "sort", "sort_type")
 _REFERENCE = PurePosixPath(REFERENCE)
 _OPERATIONS = PurePosixPath(OPERATIONS)
-_FOLDER_LABELS = {_REFERENCE: "API reference", _OPERATIONS: "Operations"}
+_FOLDER_LABELS = {_REFERENCE: API_REFERENCE, _OPERATIONS: "Operations"}
 """Built-in labels for the folders that no index page names: that of the reference is called "Contents"."""
 
 
