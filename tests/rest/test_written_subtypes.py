@@ -5,6 +5,7 @@ import re
 
 import polib
 import pytest
+from apiglot.commands.checking.examples import check_examples
 from apiglot.project import Project
 from jsonschema import Draft202012Validator
 
@@ -76,6 +77,72 @@ def test_a_refined_field_keeps_what_it_does_not_state(tmp_path):
 
     assert all(text in seeds.read("operations/seeds") for text in ("The Latin name.", "37"))
     assert [] == seeds.list_warnings()
+
+
+def test_a_subtype_that_narrows_the_only_field_of_its_parent(tmp_path):
+    values = "[{value: tulip, description: It has a cup.}, {value: iris, description: It has a beard.}]"
+    types = [
+        f"{{name: Seed, fields: [{SPECIES[:-1]}, enum: {values}, example: iris, nullable: true}}]}}",
+        "{name: Tulip, type: Seed, fields: [{name: species, type: string, enum: [tulip], nullable: false}]}",
+    ]
+    overlay = {"model/overlay/definitions/seed.yaml": "patch: {definitions: {Tulip: {description: A flower.}}}"}
+    seeds = Seeds(tmp_path, SOW, types, files=overlay)
+    catalog = polib.pofile(tmp_path / "locales/uk/LC_MESSAGES/common.po", wrapwidth=0)
+    catalog.find("The Latin name.").msgstr = "Латинська назва."
+    catalog.find("It has a cup.").msgstr = "Має чашечку."
+    catalog.save()
+    done("sync", "--project", tmp_path)
+
+    parent, own = seeds.document["components"]["schemas"]["Tulip"]["allOf"]
+    assert (parent, own["required"]) == ({"$ref": "#/components/schemas/Seed"}, ["species"])
+    for text in (seeds.read("operations/seeds"), seeds.read("definitions/seed").partition("## Tulip")[2], str(own)):
+        assert all(kept in text for kept in ("The Latin name.", "It has a cup.", "required"))
+        assert not re.search("iris|null|does not match", text)
+    assert all(text in seeds.read("operations/seeds", "uk") for text in ("Латинська назва.", "Має чашечку."))
+    assert [] == seeds.list_warnings()
+
+
+def test_a_refined_field_shows_no_excluded_value_of_its_named_type(tmp_path):
+    types = [
+        "{name: Seed, fields: [{name: depth, type: Depth}]}",
+        "{name: Tulip, type: Seed, fields: [{name: depth, type: Depth, minimum: 5000, maximum: 9999}]}",
+        "{name: Depth, type: integer, maximum: 7777, default: 1337, example: 1337}",
+    ]
+    seeds = Seeds(tmp_path, SOW, types)
+
+    assert {"7777"} == set(re.findall("1337|7777|9999", seeds.read("operations/seeds")))
+    assert "seed.yaml:3: Tulip.depth: `maximum: 9999` is overruled by the inherited `maximum: 7777`" in seeds.output
+
+
+@pytest.mark.parametrize(("volts", "severity"), [(50, "warning"), (500, "error")])
+def test_an_example_that_passed_with_0_11_0_is_no_error(tmp_path, volts, severity):
+    kind = """\
+{group: light.example.com, version: v1, kind: Lamp, plural: lamps, scope: Cluster, operations: none,
+ definitions: [{name: Lamp, fields: [{name: spec, type: LampSpec}]},
+  {name: LampSpec, type: Device, fields: [{name: volts, type: integer, maximum: 100}]},
+  {name: Device, fields: [{name: volts, type: integer, maximum: 10}]}]}
+"""
+    manifest = f"{{apiVersion: light.example.com/v1, kind: Lamp, metadata: {{name: a}}, spec: {{volts: {volts}}}}}"
+    overlay = f"example: '{manifest}'\nexamples: {{LampSpec.volts: {volts}}}"
+    write(tmp_path, {"apiglot.yml": "locales: [en]", f"model/{PAGE}": kind, f"model/overlay/{PAGE}": overlay})
+
+    assert [severity] * 2 == [finding.severity for finding in check_examples(Project(tmp_path))]
+
+
+@pytest.mark.parametrize(
+    ("spec", "severities"), [("fuse: 1", []), ("watts: 1", ["warning"]), ("fuse: 1, a: 1", ["error"])]
+)
+def test_an_example_is_checked_against_an_internal_parent(tmp_path, spec, severities):
+    kind = """\
+{group: light.example.com, version: v1, kind: Lamp, plural: lamps, scope: Cluster, operations: none,
+ definitions: [{name: Lamp, fields: [{name: spec, type: LampSpec}]},
+  {name: LampSpec, type: Device, fields: [{name: watts, type: integer}]},
+  {name: Device, internal: true, fields: [{name: fuse, type: integer, required: true}]}]}
+"""
+    overlay = f"example: '{{apiVersion: light.example.com/v1, kind: Lamp, metadata: {{name: a}}, spec: {{{spec}}}}}'"
+    write(tmp_path, {"apiglot.yml": "locales: [en]", f"model/{PAGE}": kind, f"model/overlay/{PAGE}": overlay})
+
+    assert severities == [finding.severity for finding in check_examples(Project(tmp_path))]
 
 
 def test_a_type_of_copies_is_shown_as_it_was_written(tmp_path):
@@ -214,6 +281,7 @@ def test_the_example_of_a_kind_has_no_field_of_a_withheld_parent(tmp_path, paren
 
     assert ("watts: 5" in seeds.published, "fuse" in seeds.published) == (True, False)
     assert is_generated != ("name: desk" in seeds.published)
+    assert "unknown field" not in seeds.output
 
 
 def test_a_kind_can_name_a_further_parent_by_its_short_name(tmp_path):

@@ -26,6 +26,11 @@ _TIGHTEST = {
     "max_items": min,
     "max_properties": min,
 }
+LIMITS = ("minimum", "maximum", "multiple_of", *_TIGHTEST)
+"""The numeric constraints that a subtype can only tighten."""
+
+Refine = Callable[[Field, Field], Field]
+"""Combines an inherited field with a later declaration of it."""
 
 
 class NarrowedType(Definition, frozen=True, kw_only=True):
@@ -86,15 +91,16 @@ def resolve_inheritance(
     return {name: resolve(name) if is_subtype(definition) else definition for name, definition in definitions.items()}
 
 
-def extend_type(child: Definition, parents: list[Definition]) -> Definition:
+def extend_type(child: Definition, parents: list[Definition], refine: Refine | None = None) -> Definition:
     """Return a type with the fields of its parents, which must have their own inherited fields already."""
+    refine = refine or combine_fields
     fields: dict[str, Field] = {}
     required: set[str] = set()
     for owner in (*parents, child):
         for rule in owner.other_rules:
             required.update(_required_names(rule))
         for field in owner.fields:
-            fields[field.name] = _refine(fields[field.name], field) if field.name in fields else field
+            fields[field.name] = refine(fields[field.name], field) if field.name in fields else field
     rules = [rule for rule in child.other_rules if not _required_names(rule)]
     if unlisted := sorted(required - fields.keys()):
         rules.append(Json({"required": unlisted}))
@@ -124,7 +130,7 @@ def _required_names(rule: Json) -> list[str]:
     return []
 
 
-def _refine(inherited: Field, declared: Field) -> Field:
+def combine_fields(inherited: Field, declared: Field) -> Field:
     """Combine two declarations of a field. A value has to satisfy both."""
     base = asdict(inherited)
     changes = {key: value for key, value in asdict(declared).items() if value != _UNSPECIFIED[key]}

@@ -32,12 +32,12 @@ from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, Overlay, apply_ov
 from apiglot.model.storage.files import load_model
 from apiglot.model.views.boilerplate import strip_internal_texts
 from apiglot.model.views.corrections import correct_parameters
-from apiglot.model.views.handwritten import complete_subtypes
 from apiglot.model.views.hiding import Visible, collect_hidden_names
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.model.views.servers import list_callable_sources, resolve_servers
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
 from apiglot.model.views.withholding import Withheld, withhold_internal
+from apiglot.schema.refinements import resolve_subtypes
 from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.decoding import decode_yaml_files
 
@@ -163,8 +163,8 @@ class ModelState:
         config = self.config
         # With these settings, pages show everything.
         if config.layout == "full" and config.operations and not (config.hide or config.links):
-            return complete_subtypes(self.visible.api)
-        return complete_subtypes(resolve_idioms(self.complete(self.api)))
+            return resolve_subtypes(self.visible.api)
+        return resolve_subtypes(resolve_idioms(self.complete(self.api)))
 
     @cached_property
     def visible(self) -> Visible:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from difflib import get_close_matches
+from functools import cached_property
 from typing import Any
 
 from msgspec import UNSET
@@ -24,7 +25,7 @@ from apiglot.kubernetes.examples.choosing import source_examples
 from apiglot.kubernetes.examples.manifest_yaml import parse_manifest
 from apiglot.kubernetes.examples.samples import SampleManifest
 from apiglot.kubernetes.validation.validator import Problem, Validator
-from apiglot.model.api import Api, Definition, Page, Parameter, Resource
+from apiglot.model.api import Api, Definition, Field, Page, Parameter, Resource
 from apiglot.model.overlays.overlay import EntryPath, Overlay, index_types
 from apiglot.model.paths import locate_types
 from apiglot.model.rest import find_rest_pages
@@ -33,6 +34,7 @@ from apiglot.model.types import Ref
 from apiglot.model.views.handwritten import complete_subtypes
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.schema.cel_support import explain_library_fault, watch_demand
+from apiglot.schema.refinements import resolve_subtypes
 from apiglot.workspace.model_state import create_manifest_filter
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
@@ -40,8 +42,8 @@ from apiglot.workspace.state import ProjectState
 _MAX_MESSAGE_LENGTH = 200
 _HIDDEN = "hide"
 """The keyword of a problem that an example has only without its hidden fields."""
-_CUSTOM_ONLY = "custom-resource"
-"""The keyword of a problem that an example has only because its hand-written kind is a custom resource."""
+_PASSED_BEFORE = "passed-before"
+"""The keyword of a problem in an example that an earlier release accepted."""
 
 
 class _ExampleValidator:
@@ -50,10 +52,11 @@ class _ExampleValidator:
     def __init__(self, project: ProjectState) -> None:
         definitions = {definition.name: definition for definition in project.whole.definitions()}
         self.published = Validator(definitions)
+        self._project = project
         self._filter = create_manifest_filter(project)
         self._written = self.published
-        if project.internal.fields:  # The server knows them, although no page does.
-            all_types = complete_subtypes(resolve_idioms(project.api)).definitions()
+        if project.internal.fields or project.internal.types:  # The server knows them, although no page does.
+            all_types = resolve_subtypes(resolve_idioms(project.api)).definitions()
             self._written = Validator({definition.name: definition for definition in all_types})
 
     def find_problems(self, text: str, resource: Resource) -> tuple[Problem, ...]:
@@ -65,14 +68,36 @@ class _ExampleValidator:
         result = self._written.validate_example(resource, manifest)
         errors = result.strict_errors or tuple(self._iter_hiding_problems(text, resource))
         if result.strict_errors and self._passed_before(resource, manifest):
-            errors = tuple(replace(error, keyword=_CUSTOM_ONLY) for error in errors)
+            errors = tuple(replace(error, keyword=_PASSED_BEFORE) for error in errors)
         return (*errors, *result.unchecked)
 
+    def find_value_problems(self, owner: Definition, field_name: str | None, value: Any) -> tuple[Problem, ...]:
+        """Return the errors and unchecked rules of an example of a field, or else of the type itself."""
+        target = _find_target(owner, field_name)
+        result = self.published.validate_value(target.type, target, value)
+        errors = result.strict_errors
+        if errors:
+            target = _find_target(self._unrefined_types[owner.name], field_name)
+            if not Validator(self._unrefined_types).validate_value(target.type, target, value).strict_errors:
+                errors = tuple(replace(error, keyword=_PASSED_BEFORE) for error in errors)
+        return (*errors, *result.unchecked)
+
+    @cached_property
+    def _unrefined_types(self) -> dict[str, Definition]:
+        """The types as 0.11.0 validated them: a subtype could widen some fields, and an internal parent was ignored."""
+        project = self._project
+        api = project.api if project.internal.fields else project.complete(project.api)
+        return {owner.name: owner for owner in complete_subtypes(resolve_idioms(api)).definitions()}
+
     def _passed_before(self, resource: Resource, manifest: Any) -> bool:
-        """Return whether 0.9.0 accepted a manifest. It took each kind without `storage` for a built-in one."""
+        """Return whether 0.11.0 or 0.9.0 accepted a manifest."""
+        validator = Validator(self._unrefined_types)
+        if not validator.validate_example(resource, manifest).strict_errors:
+            return True
+        # 0.9.0 took each kind without `storage` for a built-in one.
         if resource.storage is not None:
             return False
-        return not self._written.validate(resource, manifest, as_built_in=True).strict_errors
+        return not validator.validate(resource, manifest, as_built_in=True).strict_errors
 
     def _iter_hiding_problems(self, text: str, resource: Resource) -> Iterator[Problem]:
         """Yield the errors that a valid manifest has without its hidden fields, each at the field that it needs."""
@@ -90,6 +115,11 @@ class _ExampleValidator:
             )
             candidates = named or below or hidden
             yield Problem(path=candidates[0], keyword=_HIDDEN, message=message)
+
+
+def _find_target(owner: Definition, field_name: str | None) -> Definition | Field:
+    """Return the subject of an overlay's address, which names either a field or the type itself."""
+    return next((field for field in owner.fields if field.name == field_name), owner)
 
 
 def check_examples(project: ProjectState) -> list[Finding]:
@@ -179,11 +209,7 @@ def _check_overlay(overlay: Overlay, page: Page, validator: _ExampleValidator) -
     definitions = {definition.name: definition for definition in page.definitions}
     for address, example in overlay.file.examples.items():
         for name, field_name in targets.get(address, ()):
-            owner = definitions[name]
-            # An address names either a field or the type itself.
-            target = next((field for field in owner.fields if field.name == field_name), owner)
-            result = validator.published.validate_value(target.type, target, example.value)
-            for problem in (*result.strict_errors, *result.unchecked):
+            for problem in validator.find_value_problems(definitions[name], field_name, example.value):
                 yield _report_problem(problem, address, overlay.where, lines[f"/examples/{escape_pointer(address)}"])
 
 
@@ -261,5 +287,5 @@ def _report_problem(problem: Problem, subject: str, file: str, line: int, check:
     field_path = ".".join(map(str, problem.path))
     advice = ": ".join(part for part in (subject, field_path, message) if part)
     finding = create_finding("example-unchecked" if problem.unchecked else check, file, advice, line=line)
-    # An error would fail projects that pass with 0.9.0.
-    return replace(finding, severity="warning") if problem.keyword == _CUSTOM_ONLY else finding
+    # An error would fail projects that pass with that release.
+    return replace(finding, severity="warning") if problem.keyword == _PASSED_BEFORE else finding

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from apiglot.commands.checking.contradictions import check_contradictions, check_overlay_conflicts
 from apiglot.commands.checking.examples import check_written_examples
 from apiglot.commands.checking.operations import check_operations, check_tags
-from apiglot.commands.checking.subtypes import check_inherited_types
+from apiglot.commands.checking.subtypes import check_inherited_types, check_overruled_keys
 from apiglot.commands.checking.unused_keys import check_unused_keys
 from apiglot.commands.checking.withheld_types import check_withheld_types
 from apiglot.commands.checking.written_files import WrittenFile, list_written_files
@@ -59,6 +59,7 @@ def check_handwritten_files(project: ProjectState) -> Iterator[Finding]:
             yield file.report(_CHECK, path, message)
         yield from check_contradictions(file)
         yield from check_inherited_types(file, definitions)
+        yield from check_overruled_keys(file, definitions)
         if file.stem in overlays:
             yield from check_overlay_conflicts(file, overlays[file.stem])
     yield from check_unused_keys(project, files)

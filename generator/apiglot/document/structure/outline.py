@@ -76,10 +76,10 @@ from apiglot.kubernetes.kinds import is_custom_resource, known_kind
 from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
 from apiglot.model.paths import RESERVED
 from apiglot.model.types import has_stage, stability
-from apiglot.model.views.handwritten import apply_required_badges, complete_subtypes
+from apiglot.model.views.handwritten import apply_required_badges
 from apiglot.model.views.hiding import collect_hidden_names
-from apiglot.model.views.named_values import copy_named_values
 from apiglot.model.views.repeats import Subset
+from apiglot.schema.refinements import copy_allowed_named_values, resolve_subtypes
 from apiglot.sources.assembly import go_import
 from apiglot.text.description import parse_description
 
@@ -110,7 +110,7 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
     """
     settings = settings or ConfigFile()
     contexts = contexts or Contexts(settings.splits)
-    shown = copy_named_values(complete_subtypes(attach_contexts(apply_required_badges(api), contexts)))
+    shown = copy_allowed_named_values(resolve_subtypes(attach_contexts(apply_required_badges(api), contexts)))
     builder = _OutlineBuilder(
         shown, settings, max_page_size, whole or shown, subsets or {}, hidden=hidden, contexts=contexts
     )

@@ -58,7 +58,7 @@ Model:
     trigger: A hand-written file has a group, version or plural that an API server refuses, a default or enum value that its schema
       refuses, a subresource without its field, or a Jinja variable in place of a placeholder. Or a resource lacks the
       fields that `operations` would imply, a list of valid values differs from `enum`, or `badges` contradicts another key.
-      Or a subtype's field contradicts the type that it inherits, or a REST parameter also replaces a built-in one of a kind.
+      Or a subtype's field contradicts or widens the one that it inherits, or a REST parameter also replaces a built-in one of a kind.
     fix: Correct the line that the message names.
   key-unused:
     severity: warning

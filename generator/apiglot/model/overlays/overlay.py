@@ -26,6 +26,7 @@ from apiglot.model.api import (
     Resource,
     Source,
 )
+from apiglot.model.non_null import restore_non_null
 from apiglot.model.order import sort_for_reading
 from apiglot.model.overlays import adoption
 from apiglot.model.overlays.patches import align_media_types, apply_patch
@@ -278,7 +279,7 @@ def patch_content(overlay: Overlay, content: Content) -> Content:
     if not overlay.file.patch:
         return content
     try:
-        content = apply_patch(content, overlay.file.patch)
+        content = restore_non_null(apply_patch(content, overlay.file.patch), content)
     except ConversionError as error:
         raise overlay.error(error.message, f"/patch{error.pointer}") from None
     _check_links(overlay, getattr(content, "links", ()), "/patch/links")

@@ -26,6 +26,7 @@ from apiglot.model.api import (
     Resource,
     Source,
 )
+from apiglot.model.non_null import read_non_null
 from apiglot.model.order import sort_for_reading, sort_page_fields
 from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages
@@ -313,6 +314,7 @@ class _ModelLoader:
         files: dict[str, Any] = {}
         short_files: dict[str, WrittenEntry] = {}
         imported_stems = set()
+        with_nullable: dict[str, WrittenEntry] = {}
         for stem, record_class in classes.items():
             entry = self._parse(stem)
             expand_enums(entry)
@@ -323,6 +325,8 @@ class _ModelLoader:
                 short_files[stem] = entry
             if entry.get("source").value:
                 imported_stems.add(stem)
+            elif "nullable" in entry.text and record_class in (Resource, CommonDefinition):
+                with_nullable[stem] = entry
         sets_file = self._parse(OPERATION_SETS)
         _read_keys([*((entry, classes[stem]) for stem, entry in short_files.items()), (sets_file, OperationsFile)])
 
@@ -345,6 +349,7 @@ class _ModelLoader:
             files["discovery"] = DiscoveryFile(operations=operations)
         for stem, entry in short_files.items():
             files[stem] = expander.expand(entry, classes[stem], self._parameters)
+        files |= {stem: read_non_null(files[stem], entry.value) for stem, entry in with_nullable.items()}
 
         self._parameters_from_sets = expander.used_parameters
         self._stems_with_set = {stem for stem, entry in short_files.items() if names_operation_set(entry)}

@@ -11,7 +11,7 @@ from typing import TypeVar
 from msgspec.structs import asdict, replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource
-from apiglot.model.inheritance import extend_type, get_withheld_fields, is_subtype, resolve_inheritance
+from apiglot.model.inheritance import Refine, extend_type, get_withheld_fields, is_subtype, resolve_inheritance
 from apiglot.model.types import Object, Ref
 from apiglot.model.views.hiding import remove_fields
 from apiglot.model.views.retargeting import rewrite_definitions
@@ -37,7 +37,7 @@ def apply_required_badges(api: Api) -> Api:
         return replace(operation, responses=tuple(responses))
 
     return replace(
-        _update_types(api, update_type),
+        update_written_types(api, update_type),
         parameters=tuple(map(_apply_required_badge, api.parameters)),
         standalone_operations=tuple(map(update_operation, api.standalone_operations)),
     )
@@ -49,10 +49,15 @@ def _apply_required_badge(value: _Value) -> _Value:
     return replace(value, required=value.badges.required)
 
 
-def complete_subtypes(api: Api) -> Api:
+def complete_subtypes(api: Api, refine: Refine | None = None) -> Api:
     """Give each hand-written subtype the fields of its parents, as an import would. This is idempotent.
 
     Messages are extracted before this step, so an inherited field shares the translations and contexts of the parent's.
+
+    Args:
+        api: The model.
+        refine: Decides the refined fields of each subtype with `type: Parent`; see schema/refinements.py. The diff has
+            none, because it would report a default that a new limit excludes as removed.
     """
     definitions = {definition.name: definition for definition in api.definitions()}
     written = {definition.name for page in api.pages() if not page.source for definition in page.definitions}
@@ -64,10 +69,17 @@ def complete_subtypes(api: Api) -> Api:
         if withheld and not (inherited or listed) and isinstance(child.type, Ref):
             # Without any field it would pass for an alias, and show those of its parent.
             return replace(child, type=Object())
-        # A type that lists every inherited field is made of copies, and is shown as it was written.
-        if child.name not in written or inherited <= listed:
+        if child.name not in written:
             return child
-        return remove_fields(extend_type(child, parents), withheld)
+        own_refine = refine if isinstance(child.type, Ref) else None
+        if not inherited <= listed:
+            return remove_fields(extend_type(child, parents, own_refine), withheld)
+        # A type that lists every inherited field keeps its order, and its copies of the fields of `bases`.
+        if own_refine is None:
+            return child
+        first_parents = [parent for parent in parents if Ref(parent.name) == child.type]
+        refined = {field.name: field for field in extend_type(child, first_parents, own_refine).fields}
+        return replace(child, fields=tuple(refined[field.name] for field in child.fields))
 
     if not any(map(is_subtype, definitions.values())):
         return api
@@ -102,7 +114,7 @@ def _fill_refinements(api: Api, completed: _Fields, other: Api, other_completed:
     def update_type(definition: Definition) -> Definition:
         return replace(definition, fields=tuple(fill(definition, field) for field in definition.fields))
 
-    return _update_types(api, update_type)
+    return update_written_types(api, update_type)
 
 
 def _index_fields(api: Api) -> _Fields:
@@ -117,7 +129,7 @@ def inherit_fields(api: Api) -> Api:
         inherited = list_missing_fields(definition, definitions)
         return replace(definition, fields=(*inherited, *definition.fields)) if inherited else definition
 
-    return _update_types(api, update_type)
+    return update_written_types(api, update_type)
 
 
 def list_missing_fields(definition: Definition, definitions: Mapping[str, Definition]) -> list[Field]:
@@ -136,7 +148,9 @@ def list_missing_fields(definition: Definition, definitions: Mapping[str, Defini
     return list(missing.values())
 
 
-def _update_types(api: Api, update: Callable[[Definition], Definition]) -> Api:
+def update_written_types(api: Api, update: Callable[[Definition], Definition]) -> Api:
+    """Apply a function to each hand-written type."""
+
     def update_page(page: _Page) -> _Page:
         return page if page.source else replace(page, definitions=tuple(map(update, page.definitions)))
 

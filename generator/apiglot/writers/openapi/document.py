@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from apiglot.model.api import Api, Operation, Source
 from apiglot.model.rest import find_rest_pages
-from apiglot.model.views.handwritten import complete_subtypes
+from apiglot.schema.refinements import resolve_subtypes
 from apiglot.writers.openapi.operations import OperationWriter
 from apiglot.writers.openapi.output import JsonObject, Limitations, drop_empty, name_components
 from apiglot.writers.openapi.overview import write_info, write_scheme, write_tags
@@ -32,7 +32,7 @@ def write_openapi(api: Api, operations: Sequence[Operation], hidden: Collection[
     """
     source = next((source for source in api.sources if not source.name), Source(name="", format="openapi-v3"))
     limitations = Limitations()
-    schemas = SchemaWriter(complete_subtypes(api).definitions(), frozenset(hidden), limitations)
+    schemas = SchemaWriter(resolve_subtypes(api).definitions(), frozenset(hidden), limitations)
     schemes = {
         scheme.name: written for scheme in source.security_schemes if (written := write_scheme(scheme, limitations))
     }

@@ -1,0 +1,155 @@
+"""Decide what is true of a field that a hand-written subtype refines. A value has to satisfy both declarations.
+
+Vehicle's `kind` has `enum: [bike, scooter]` and `default: scooter`. If Bike refines it with `enum: [bike]`, its field
+has neither that default nor the meaning of `scooter`. model/inheritance.py combines the keys; this module adds the
+steps that need a validator.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Mapping
+from fractions import Fraction
+from typing import Any
+
+from msgspec import UNSET, UnsetType
+from msgspec.structs import asdict, replace
+
+from apiglot.model.api import Api, Definition, Field, Keywords, Number
+from apiglot.model.inheritance import LIMITS, combine_fields, list_ancestors
+from apiglot.model.non_null import NonNullField
+from apiglot.model.resolution import ResolvedType
+from apiglot.model.types import AnyType, Array, Json, Map, Ref, Scalar
+from apiglot.model.views.handwritten import complete_subtypes, update_written_types
+from apiglot.model.views.named_values import copy_named_values
+from apiglot.schema.conversion import Converter
+from apiglot.schema.validation import ExampleBudget
+from apiglot.schema.verdicts import Violation
+
+
+def resolve_subtypes(api: Api) -> Api:
+    """Give each hand-written subtype its inherited and refined fields, as all outputs show them. This is idempotent."""
+    return complete_subtypes(api, Refiner({definition.name: definition for definition in api.definitions()}).refine)
+
+
+def copy_allowed_named_values(api: Api) -> Api:
+    """Apply `copy_named_values` to resolved subtypes. A refined field gets no value of its type that it excludes."""
+    copied = copy_named_values(api)
+    if copied is api:
+        return api
+    definitions = {definition.name: definition for definition in api.definitions()}
+    refiner = Refiner(definitions)
+
+    def update_type(child: Definition) -> Definition:
+        if not isinstance(child.type, Ref):
+            return child
+        inherited = {field.name for ancestor in list_ancestors(child, definitions) for field in ancestor.fields}
+        fields = []
+        for declared, field in zip(definitions[child.name].fields, child.fields, strict=True):
+            named = Field(name=field.name, type=field.type)
+            fields.append(refiner.drop_excluded(field, named, declared) if field.name in inherited else field)
+        return replace(child, fields=tuple(fields))
+
+    return update_written_types(copied, update_type)
+
+
+class Refiner:
+    """Refines the fields of one API."""
+
+    def __init__(self, definitions: Mapping[str, Definition]) -> None:
+        self._definitions = definitions
+        self._converter = Converter(definitions)
+        self._budget = ExampleBudget()
+
+    def refine(self, inherited: Field, declared: Field) -> Field:
+        """Return a subtype's field with its inherited keys, and without the values that either declaration excludes."""
+        if declared == inherited:
+            return declared
+        inherited = self._add_named_limits(inherited, declared)
+        declared = self._drop_overruled(inherited, declared)
+        keys = asdict(combine_fields(inherited, declared))
+        keys["other_rules"] = tuple(dict.fromkeys(keys["other_rules"]))
+        keys["values"] = tuple({meaning.value: meaning for meaning in inherited.values + declared.values}.values())
+        if inherited.multiple_of and declared.multiple_of:
+            keys["multiple_of"] = _find_common_multiple(inherited.multiple_of, declared.multiple_of)
+        if inherited.items:
+            items = self.refine(self.describe_item(inherited), self.describe_item(declared))
+            keys["items"] = Keywords(**{key: getattr(items, key) for key in Keywords.__struct_fields__})
+        refined = NonNullField(**keys | {"nullable": False}) if isinstance(declared, NonNullField) else Field(**keys)
+        return self.drop_excluded(refined, inherited, declared)
+
+    def drop_excluded(self, refined: Field, inherited: Field, declared: Field) -> Field:
+        """Remove the inherited values, default and examples that a field refuses. The `declared` ones stay."""
+
+        def is_excluded(value: Json | UnsetType) -> bool:
+            if value is UNSET:
+                return False
+            violation = self._find_violation(refined, value)
+            # A value that is wrong in the same way in the parent, such as the default "8" of an integer, stays.
+            return violation is not None and violation != self._find_violation(inherited, value)
+
+        return refined if refined == declared else _drop_values(refined, declared, is_excluded)
+
+    def list_refused_members(self, inherited: Field, declared: Field) -> list[Json]:
+        """Return the members of a subtype's enum that the inherited field refuses."""
+        added = (member for member in declared.enum if member not in inherited.enum)
+        return [member for member in added if self._find_violation(inherited, member)]
+
+    def describe_item(self, field: Field) -> Field:
+        """Return the items of a list, or the values of a map, as a field."""
+        keys = asdict(field.items or Keywords())
+        match ResolvedType(field.type, field, self._definitions).type:
+            case Array(inner) | Map(inner):
+                return Field(name=field.name, type=inner, **keys)
+        return Field(name=field.name, type=AnyType(), **keys)
+
+    def _add_named_limits(self, inherited: Field, declared: Field) -> Field:
+        """Return an inherited field with those limits of its named type that the subtype sets too."""
+        for layer in ResolvedType(inherited.type, inherited, self._definitions).layers[1:]:
+            keys = [key for key in LIMITS if getattr(inherited, key) is None and getattr(declared, key) is not None]
+            keys += [f"exclusive_{key}" for key in keys if key in ("minimum", "maximum")]
+            inherited = replace(inherited, **{key: getattr(layer, key) for key in keys})
+        return inherited
+
+    def _drop_overruled(self, inherited: Field, declared: Field) -> Field:
+        """Return a subtype's field without the null, the fractions and the enum members that its parent refuses."""
+        if declared.nullable and self._find_violation(inherited, Json(None)):
+            declared = replace(declared, nullable=False)
+        match inherited.type, declared.type:
+            case Scalar("integer"), Scalar("number"):
+                declared = replace(declared, type=inherited.type)
+        refused = self.list_refused_members(inherited, declared)
+        allowed = tuple(member for member in declared.enum if member not in refused)
+        if not allowed:
+            return declared  # An empty enum would allow every value.
+        meanings = tuple(meaning for meaning in declared.values if meaning.value not in refused)
+        return replace(declared, enum=allowed, values=meanings)
+
+    def _find_violation(self, field: Field, value: Json) -> Violation | None:
+        return self._budget.find_violation(self._converter.refer(field.type, field), value.value)
+
+
+def _drop_values(refined: Field, declared: Field, is_excluded: Callable[[Json | UnsetType], bool]) -> Field:
+    meanings = (meaning for meaning in refined.values if meaning in declared.values or not is_excluded(meaning.value))
+    changes: dict[str, Any] = {"values": tuple(meanings)}
+    for key in ("default", "example"):
+        if getattr(declared, key) is UNSET and is_excluded(getattr(refined, key)):
+            changes[key] = UNSET
+    if not declared.examples:
+        changes["examples"] = tuple(example for example in refined.examples if not is_excluded(example.value))
+    if not declared.enum:
+        changes["enum"] = tuple(member for member in refined.enum if not is_excluded(member))
+    # Under `badges`, a default of null says that there is none.
+    badges = None if declared.badges else refined.badges
+    if badges and badges.default != Json(None) and is_excluded(badges.default):
+        changes["badges"] = replace(badges, default=UNSET)
+    return replace(refined, **changes)
+
+
+def _find_common_multiple(inherited: Number, declared: Number) -> Number:
+    """Return the least common multiple: 6 for 2 and 3, and 0.5 for 0.25 and 0.1."""
+    if not (0 < inherited < math.inf and 0 < declared < math.inf):
+        return declared
+    first, second = Fraction(str(inherited)), Fraction(str(declared))
+    multiple = first * (second / first).numerator
+    return int(multiple) if multiple.denominator == 1 else float(multiple)
