@@ -154,6 +154,9 @@ class _Session:
         self._log = log
         self.folder = locate_state(self._project, f"{STATE_DIR}/preview-{preview.port}")
         self.watched = _list_watched_paths(site)
+        self._mkdocs_inputs: set[Path] = set()
+        """The paths in `theme.custom_dir` and `watch` of the MkDocs settings."""
+        self._watch_mkdocs_inputs()
         self.workers: dict[str, Processes] = {}
         """The process of each locale."""
         self._running: list[Future[Rebuilt]] = []
@@ -236,6 +239,7 @@ class _Session:
             self._queue(self._regenerate())
 
         if needs_full_build:
+            self._watch_mkdocs_inputs()
             self._build_site()
             return
         self._build_open_pages()
@@ -249,6 +253,17 @@ class _Session:
             self._preview.notify(pages=())
         if source_changed and self._site.console_script:
             self._update_console()
+
+    def _watch_mkdocs_inputs(self) -> None:
+        """Add to `watched`, which `watch_paths` reads again while it runs."""
+        from apiglot.site.locale.config import list_watched_inputs  # noqa: PLC0415 - it loads MkDocs
+
+        for locale in self._site.locales:
+            for path in list_watched_inputs(self._project, locale) - self.watched:
+                # With `watch: [.]`, each build of the preview would start another.
+                if not self.folder.is_relative_to(path):
+                    self._mkdocs_inputs.add(path)
+        self.watched.update(self._mkdocs_inputs)
 
     def _has_outdated_links(self) -> bool:
         return isinstance(self._regenerate, LinksToOwnPages) and self._regenerate.has_outdated_links()
@@ -459,13 +474,13 @@ class _Session:
 
     def _is_setting(self, path: Path) -> bool:
         """Return whether a change of a file needs a full build of every locale."""
-        themes = (self._project / "templates" / "theme", bundled_path("templates", "theme"))
+        folders = (self._project / "templates" / "theme", bundled_path("templates", "theme"), *self._mkdocs_inputs)
         names = ("mkdocs.", "apiglot.yml", "attribution.", COVERAGE_TEMPLATE)
-        return path.name.startswith(names) or any(path.is_relative_to(theme) for theme in themes)
+        return path.name.startswith(names) or any(path.is_relative_to(folder) for folder in folders)
 
 
 def _call_live_locale(project: Path, locale: str, url: str, call: Callable[[object], Rebuilt]) -> Rebuilt:
-    from apiglot.site.locale.live import get_live_locale  # noqa: PLC0415 - only the workers import MkDocs
+    from apiglot.site.locale.live import get_live_locale  # noqa: PLC0415 - only the workers build pages
 
     return call(get_live_locale(project, locale, url))
 

@@ -58,6 +58,18 @@ def read_locale_settings(
     return _adapt_to_materialx(settings) if find_installed_theme() == MATERIALX else settings
 
 
+def list_watched_inputs(project: Path, locale: str) -> set[Path]:
+    """Return the paths in a locale's `theme.custom_dir` and `watch`. Its build reports any invalid setting."""
+    try:
+        settings = read_locale_settings(project, locale, MkDocsOptions(), MkDocsConfig())
+    except ConfigError:
+        return set()
+    names = [_expand_theme(settings.get("theme")).get("custom_dir")]
+    if isinstance(settings.get("watch"), list):
+        names += settings["watch"]
+    return {(project / name).resolve() for name in names if isinstance(name, str)}
+
+
 def list_overridden_settings(project: Path, locale: str, config: MkDocsConfig) -> set[str]:
     """Return the names of the settings in mkdocs.<locale>.yml, without those that it inherits."""
     return set(_read_overrides(config_path(project, locale), config))
