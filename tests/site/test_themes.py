@@ -61,6 +61,13 @@ def test_a_site_with_its_own_search_keeps_the_themes_files(tmp_path, settings):
     assert any("/workers/" in name for name in kept)
 
 
+def test_a_site_that_names_no_font_overrides_the_themes_default(tmp_path):
+    site = build(tmp_path, theme="material")
+
+    assert b'href="assets/system-font.css"' in site["index.html"].partition(b'--md-text-font:"Roboto"')[2]
+    assert b"--md-text-font" in site["assets/system-font.css"]
+
+
 @pytest.mark.parametrize(("commit_pages", "origin"), [("false", "apiglot"), ("true", None)])
 def test_only_a_page_that_is_in_git_has_a_history_and_an_edit_button(tmp_path, commit_pages, origin):
     files = {"hook.py": HOOK, "apiglot.yml": f"locales: [en]\ncommit_pages: {commit_pages}\n"}
