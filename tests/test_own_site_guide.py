@@ -77,3 +77,19 @@ def test_a_language_translates_the_titles_of_the_nav(project: Path, tmp_path: Pa
     page = lxml.html.parse(reader.folder / "site/uk/reference/storage/csi-driver-v1/index.html")
     labels = page.xpath("//nav[contains(@class, 'md-nav--primary')]//*[@class='md-ellipsis']/text()")
     assert {"Сховище", "CSIDriver"} <= {label.strip() for label in labels}
+
+
+@pytest.mark.repeats("test_the_announcement_bar_is_added_to_the_frame")
+def test_the_recipes_take_effect(project: Path, tmp_path: Path):
+    reader = Reader(shutil.copytree(project, tmp_path / "copy", ignore=shutil.ignore_patterns("site")), in_process=True)
+    for block in read_steps("recipes"):
+        reader.follow(block)
+
+    reader.run("apiglot build --strict --locale uk")
+
+    home = lxml.html.parse(reader.folder / "site/uk/index.html")
+    driver = lxml.html.parse(reader.folder / "site/uk/reference/storage/csi-driver-v1/index.html")
+    assert "Version 2 is out." == home.xpath("normalize-space(//aside)")
+    assert home.xpath("//article//a[@href='reference/storage/csi-driver-v1/']")
+    assert ["https://github.com/acme/storage/edit/main/docs/uk/index.md"] == home.xpath("//a[@rel='edit']/@href")
+    assert {"Container Storage Interface"} == set(driver.xpath("//abbr/@title"))
