@@ -243,7 +243,7 @@ def _list_pages(config: MkDocsConfig, nav: Navigation, origin: Sequence[str]) ->
         yield from ("", f"> {markdown.inline(summary)}")
     for line in origin:
         yield from ("", markdown.inline(line))
-    top_level_pages = [item for item in nav.items if isinstance(item, Page)]
+    top_level_pages = [item for item in nav.items if isinstance(item, Page) and not item.is_section]
     yield from _format_section(config.site_name, top_level_pages, config)
     for item in nav.items:
         if isinstance(item, Section):

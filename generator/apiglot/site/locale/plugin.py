@@ -81,6 +81,7 @@ from apiglot.site.locale.adapters.private_api import (
     repeat_language_links,
 )
 from apiglot.site.locale.adapters.search import SiteSearch
+from apiglot.site.locale.adapters.section_pages import split_section_pages
 from apiglot.site.locale.adapters.settings import add_page_requirements, configure_theme
 from apiglot.site.locale.adapters.styles import keep_system_font
 from apiglot.site.locale.borrowed_pages import BorrowedPages, is_borrowed
@@ -174,7 +175,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
     def on_pre_build(self, *, config: MkDocsConfig) -> None:
         """Set up the parts that depend on the final configuration, which other plugins may have changed."""
         self.extras = Extras(config, self.folders, self.blog, self.translations.ui)
-        self._plugin_markdown = PluginMarkdown(config)
+        self._plugin_markdown = PluginMarkdown(self.folders, config)
 
     @event_priority(FIRST)
     def _borrow_files(self, files: Files, /, *, config: MkDocsConfig) -> None:
@@ -294,10 +295,11 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if overview := find_included_overview(files):
             # It keeps its URL and anchors, but the navigation and search lead to the home page.
             overview.meta.update({"canonical": "./", "search": {"exclude": True}, "on_home_page": True})
-        if self._layout:
-            self._layout.finish(self.nav, is_automatic=config.nav is None)
-        elif config.nav is None:
-            arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
+        with split_section_pages(self.nav, config):
+            if self._layout:
+                self._layout.finish(self.nav, is_automatic=config.nav is None)
+            elif config.nav is None:
+                arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
         self.borrowed.mark_sidebar_titles(self._titled_by_source)
         guide = files.get_file_from_path(TRANSLATORS_GUIDE)
         self.translators_guide = guide if guide and guide.inclusion.is_included() else None

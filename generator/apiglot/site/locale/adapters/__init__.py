@@ -12,6 +12,8 @@ blog_pages.py      finds the URLs of a blog's pages in other languages
 file_paths.py      writes the files that exist only in memory, for plugins that need a path
 plugin_order.py    makes the position of `apiglot` in `plugins` irrelevant
 plugin_markdown.py keeps plugins from evaluating generated text
+plugin_links.py    corrects the links that plugins compute from paths on disk
+section_pages.py   supports plugins that merge a section with its first page
 plugin_errors.py   names the plugin that failed, and refuses one that is unsafe here
 versions.py        supports mike
 

@@ -13,9 +13,12 @@ import re
 from collections.abc import Iterator
 
 from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 
+from apiglot.site.locale.adapters.plugin_links import correct_computed_links
 from apiglot.site.locale.adapters.private_api import surround_plugin_handlers
+from apiglot.site.locale.folders import SiteFolders
 
 _DELIMITERS = ("{{", "{%", "{#")
 _DELIMITER_OPTIONS = ("_start_string", "opening_tag")
@@ -26,13 +29,17 @@ _ANCHOR = re.compile(r"\{#(?=[^{}\n]*\}$)", re.MULTILINE)
 """The start of `{#Pod-spec .field}` at the end of a heading or term."""
 _MASKED_ANCHOR = "{:   #"
 """Another spelling of the same attribute list."""
+_SIBLING_LINK = re.compile(r"\]\((?=[^\s()/:#]+\.md[#)])")
+"""`](index.md)`. Plugins such as autolinks look up a bare name in the whole site, and may find another page."""
+_MASKED_LINK = "](././"
 
 
 class PluginMarkdown:
     """Adapts a page's Markdown and title before other plugins get them, and restores them afterwards."""
 
-    def __init__(self, config: MkDocsConfig) -> None:
+    def __init__(self, folders: SiteFolders, config: MkDocsConfig) -> None:
         """Register the handlers. All plugins must have been loaded."""
+        self._folders = folders
         delimiters = "|".join(map(re.escape, _list_delimiters(config)))
         self._delimiter_start = re.compile(f"(?={delimiters}).")
         self._added_lines: dict[str, set[str]] = {}
@@ -44,6 +51,7 @@ class PluginMarkdown:
         self._added_lines[page.file.src_uri] = added
 
     def _mask_page(self, markdown: str, /, *, page: Page, **_: object) -> str:
+        self._markdown = markdown
         self._title = self._shown_title = page.meta.get("title")
         if isinstance(self._title, str) and self._delimiter_start.search(self._title):
             if _is_generated(page):
@@ -58,14 +66,16 @@ class PluginMarkdown:
         return "\n".join(self._mask(line) if line in added else line for line in markdown.split("\n"))
 
     def _mask(self, text: str) -> str:
-        return self._delimiter_start.sub(rf"\g<0>{_INVISIBLE}", _ANCHOR.sub(_MASKED_ANCHOR, text))
+        text = _ANCHOR.sub(_MASKED_ANCHOR, text)
+        text = _SIBLING_LINK.sub(_MASKED_LINK, text)
+        return self._delimiter_start.sub(rf"\g<0>{_INVISIBLE}", text)
 
-    def _restore_page(self, markdown: str, /, *, page: Page, **_: object) -> str:
+    def _restore_page(self, markdown: str, /, *, page: Page, files: Files, **_: object) -> str:
         if self._title and page.meta.get("title") == self._shown_title:
             page.meta["title"] = self._title
         if _is_generated(page) or self._added_lines.get(page.file.src_uri):
-            markdown = markdown.replace(_INVISIBLE, "").replace(_MASKED_ANCHOR, "{#")
-        return markdown
+            markdown = markdown.replace(_INVISIBLE, "").replace(_MASKED_ANCHOR, "{#").replace(_MASKED_LINK, "](")
+        return correct_computed_links(markdown, self._markdown, page.file, files, self._folders)
 
 
 def _is_generated(page: Page) -> bool:
