@@ -21,6 +21,7 @@ README_PICTURE = sites.ROOT / "docs/page.png"
 PHONE = 360
 NARROW = 440
 COLUMN = 560
+COMMENT = 780
 REPORT = 960
 DESKTOP = 1280
 WIDE = 1440
@@ -111,6 +112,10 @@ def photograph_tutorial(browser: Browser, scratch: Path) -> Pictures:
     with open_page(browser, sites.write_page_diff(project), "", REPORT, height=1260) as page:
         report = page.screenshot()
     yield locate("page-diff"), print_row(browser, frame(report))
+
+    with open_page(browser, sites.write_comment(project), "", COMMENT) as page:
+        comment = cut_around(page, "body")
+    yield locate("comment"), print_row(browser, frame(comment))
 
 
 def photograph_layouts(browser: Browser, scratch: Path) -> Pictures:

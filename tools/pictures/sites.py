@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import polib
+from markdown_it import MarkdownIt
 
 from tests.guide_runner import Block, Reader, blocks
 
@@ -16,6 +17,11 @@ GREENHOUSE = ROOT / "docs/en/guides/greenhouse.yaml"
 REST_API = ROOT / "tools/example_rest.yaml"
 LAMP = Path(__file__).with_name("lamp.yaml")
 SPRINKLER = Path(__file__).with_name("sprinkler.yaml")
+COMMENT_STYLE = """
+body { margin: 24px; font: 15px/1.6 sans-serif; color: #1f2328 }
+details { margin-top: 12px }
+code { padding: 2px 5px; border-radius: 5px; background: #eff1f3; font: 13px monospace }
+"""
 
 HUMIDITY = "Relative humidity in percent. `0` leaves it to chance."
 WINDOWS = "The windows in the roof."
@@ -120,6 +126,22 @@ def write_page_diff(project: Path) -> Path:
     report.mkdir()
     run_apiglot(project, "diff", "main...", "--output", "html=report/index.html")
     return report
+
+
+def write_comment(project: Path) -> Path:
+    """Commit the tutorial's project, reword a translated description, and return a folder with the comment as HTML."""
+    Reader(project.parent).run(COMMIT)
+    source = project.with_name(GREENHOUSE.name)
+    source.write_text(source.read_text("utf-8").replace(WINDOWS, WINDOWS.replace("roof", "walls")), "utf-8")
+    run_apiglot(project, "sync")
+
+    folder = project / "comment"
+    folder.mkdir()
+    run_apiglot(project, "diff", "main...", "--output", "markdown=comment/index.md")
+    body = MarkdownIt().enable("table").render((folder / "index.md").read_text("utf-8"))
+    head = f'<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><style>{COMMENT_STYLE}</style>'
+    (folder / "index.html").write_text(head + body, "utf-8")
+    return folder
 
 
 def start_lamps(project: Path) -> None:

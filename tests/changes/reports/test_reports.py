@@ -209,7 +209,7 @@ def test_nothing_in_a_text_forges_markdown():
 def test_nothing_in_a_text_adds_a_cell_to_a_table():
     rows = [line for line in render_markdown(hostile()).split("\n") if line.startswith("|")]
 
-    assert {4, 10} == {row.count("|") for row in rows}
+    assert {4} == {row.count("|") for row in rows}
 
 
 def test_the_comment_of_a_small_change_fits_a_screen():
@@ -228,8 +228,8 @@ def test_the_comment_of_a_small_change_fits_a_screen():
 
     assert small.count("\n") < 60
     assert small.startswith(MARKER)
-    assert "  - It can be changed.\n  + It can not be changed." in small
-    assert 2 == small.count("<details open>")
+    assert "<code>It can <ins>not </ins>be changed.</code>" in small
+    assert ["1 note"] == re.findall("<details open><summary>(.*?)<", small)
 
 
 def test_a_comment_keeps_within_its_limit_and_says_what_is_missing():
@@ -273,11 +273,18 @@ def test_nothing_is_cut_for_something_less_important(limit):
     assert ("Left out" in comment) == (shown != [20] * 4 or "acknowledgements:" not in comment)
 
 
+@pytest.mark.parametrize("level", ["error", "warning", "info"])
+def test_the_change_comes_before_advice_and_tables(level):
+    comment = render_markdown(Report(base="a", revision="b", changes=many_changes(level, 1), lacks_stable_version=True))
+
+    assert comment.index(f"- `{level}") < comment.index("\n\nThis API has no stable") < comment.index("| level |")
+
+
 def test_notes_without_effect_are_a_count():
     comment = render_markdown(Report(base="a", revision="b", changes=many_changes("note", 29, "list-type-stated")))
 
     assert "Not listed: 29 notes without any effect." in comment
-    assert "<details" not in comment
+    assert ["Counts"] == re.findall("<summary>(.*?)<", comment)
 
 
 @pytest.mark.parametrize("fail_on", ["error", "warning"])

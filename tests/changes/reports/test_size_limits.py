@@ -108,5 +108,5 @@ def test_a_large_release_names_every_new_operation_and_reworded_parameter():
     comment = render_markdown(Report(base="a", revision="b", changes=tuple(changes)), limit=4_000)
 
     assert 30 == comment.count("(`operation-added` ")
-    assert "+ The most items per shop." in comment
+    assert "The most items<ins> per shop</ins>." in comment
     assert re.search(r"Left out to fit the size limit: \d+ new types\.", comment)

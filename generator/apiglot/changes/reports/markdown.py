@@ -9,6 +9,7 @@ explains, new pages, and last the descriptions of new entries.
 
 from __future__ import annotations
 
+import html
 import re
 import textwrap
 from collections import Counter
@@ -44,19 +45,21 @@ from apiglot.changes.reports.content import (
     split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
+from apiglot.changes.reports.excerpts import EXCERPT_LENGTH, excerpt_edits
 from apiglot.changes.reports.fitting import Item, Measure, Part, Room
 from apiglot.changes.reports.new_pages import NewPage, list_new_pages
+from apiglot.changes.reports.overview import render_tables
 from apiglot.changes.reports.page_annotations import list_page_annotations
+from apiglot.changes.reports.page_summary import to_runs
 from apiglot.changes.reports.pages import (
     PageList,
     list_page_details,
     list_page_problems,
     list_unexplained,
     list_visibility_changes,
-    render_pages_table,
+    tag_words,
 )
-from apiglot.changes.reports.sentences import describe_entry, excerpt_changed_text
-from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
+from apiglot.changes.reports.sentences import describe_entry, extract_changed_sentences
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.output import (
     MAX_ANNOTATIONS,
@@ -86,7 +89,7 @@ _LISTED_OPERATIONS = 20
 _NAMED_MESSAGES = 10
 _PAGE_WIDTH = 100
 _RESERVE = 400
-"""The room kept free for the line that says what was left out."""
+"""The room kept free for the line that says what was left out, and for the element that folds the tables."""
 _OWN_PARTS = {"operation-added": "new operation", "definition-removed": "removed type", "definition-added": "new type"}
 """The infos that are more important than the others, or less: a type matters only through what uses it."""
 
@@ -106,7 +109,8 @@ def _count_bytes(text: str) -> int:
 def _render_within(report: Report, where: Locator, limit: int, measure: Measure) -> str:
     """Build all parts, decide how many items of each fit in `limit`, and render those."""
     head = list(_render_head(report))
-    tables = [*_render_table(report), *render_pages_table(report.pages), *_render_translation_table(report)]
+    advice = [f"\n{sentence}\n" for sentence in list_advice(report)]
+    tables = render_tables(report)
     urgent, others = split_breaking(report.changes)
     errors = _list_level(urgent, "error", where)
     breaks = _list_tolerated_breaks(urgent, where)
@@ -120,7 +124,7 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     footer = list(_count_notes_without_effect(report))
     pages = report.pages or PageDiff()
     problems, page_omissions = _convert_lists(list_page_problems(pages))
-    details = _convert_lists(list_page_details(pages))
+    translations, passages = _convert_lists(list_page_details(pages))
     visibility = _convert_lists(list_visibility_changes(pages))
     edits, new_descriptions = _convert_lists(list_unexplained(pages))
     # The page diff lists outdated translations itself.
@@ -129,11 +133,11 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
 
     new_pages = [_convert_new_page(page) for page in list_new_pages(pages)]
 
-    room = Room(limit - _RESERVE - measure("\n".join([*head, *tables, *footer])), measure)
+    room = Room(limit - _RESERVE - measure("\n".join([*head, *advice, *tables, *footer])), measure)
     room.fill(errors, problems, breaks, api_omissions, page_omissions, warnings)
     room.fill_or_skip(acknowledgement_offer)
-    # `details` and `messages` have a few items at most, so they come before the notes, which can fill any room.
-    news = (new_operations, infos, *details, messages, notes)
+    # Translations, passages and messages have a few items at most, so they precede the notes, which can fill any room.
+    news = (new_operations, infos, translations, passages, messages, notes)
     if not room.can_hold(*news):
         for part in news:
             part.abridge()
@@ -146,10 +150,15 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     room.share(new_pages)
     room.fill(new_descriptions)
 
-    lines = [*head, *_render_parts(errors, breaks, problems, acknowledgement_offer), "", *tables]
-    lines += _render_parts(warnings, api_omissions, page_omissions, *visibility, new_operations, infos)
-    lines += _render_parts(notes, *details, edits, new_descriptions, messages)
-    lines += _render_parts(accepted, removed_types, new_types, *new_pages)
+    failures = _render_parts(errors, breaks, problems)
+    changes = _render_parts(acknowledgement_offer, warnings, *visibility, new_operations, infos, notes)
+    changes += _render_parts(passages, edits, translations, removed_types, new_types)
+    # Advice follows the failures that it is about, and never stands between the verdict and the first change.
+    lines = [*head, *failures, *advice, *changes] if failures else [*head, *changes, *advice]
+    lines += _render_parts(api_omissions, page_omissions, new_descriptions, messages, accepted, *new_pages)
+    if tables:
+        title = "Pages and counts" if pages.pages else "Counts"
+        lines += [f"<details><summary>{title}</summary>", "", *tables, "</details>"]
     lines += ["", *footer]
     if left_out := room.count_missing():
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
@@ -192,23 +201,6 @@ def _render_head(report: Report) -> Iterator[str]:
         yield f"- **{NOTICE_TITLES[notice.reason]}:** {code_span(notice.what)}: {notice.explanation}{detail}"
     summary = format_summary(report)
     yield from ("", f"{code_span(report.base)} → {code_span(report.revision)}: {summary}", "")
-    for advice in list_advice(report):
-        yield from (advice, "")
-
-
-def _render_table(report: Report) -> Iterator[str]:
-    entries = group_entries(report.changes)
-    if not entries:
-        return
-    yield "| level | API changes | rules |"
-    yield "|---|--:|---|"
-    for level in LEVELS:
-        identities = (identify_entry(entry) for entry in entries if entry.change.level == level)
-        rules = Counter(rule for rule, _ in identities)
-        if rules:
-            named = ", ".join(f"`{rule}` {number}" for rule, number in sorted(rules.items()))
-            yield f"| {level} | {rules.total()} | {named} |"
-    yield ""
 
 
 def _list_level(changes: Sequence[Change], level: Level, where: Locator) -> Part:
@@ -256,8 +248,7 @@ def _list_entries(changes: Sequence[Change], where: Locator) -> list[Item]:
 
 def _render_sentence(entry: ReportEntry) -> str:
     return "".join(
-        code_span(truncate_middle(part.text)) if part.code else part.text
-        for part in describe_entry(entry, _LISTED_OPERATIONS)
+        code_span(part.shorten()) if part.code else part.text for part in describe_entry(entry, _LISTED_OPERATIONS)
     )
 
 
@@ -278,11 +269,11 @@ def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> Item:
     line = f"{sentence} (`{rule}` `{fingerprint}`{at})"
     if entry.is_embedded_type:
         return Item("\n".join([line, *_render_members(entry)]), heading)
-    difference = list(_render_difference(*excerpt_changed_text(change)))
-    text = "\n".join([line, *difference])
+    texts = extract_changed_sentences(change)
+    text = line + _render_difference(*texts)
     if not change.counterexample:
         # Only a kind needs its heading, since other sentences name their place in full.
-        brief = Item("\n".join([sentence, *difference]), heading if change.gvk else "")
+        brief = Item(sentence + _render_difference(*texts, is_brief=True), heading if change.gvk else "")
         return Item(text, heading, brief=brief)
     manifest = (f"  {row}" for row in format_counterexample(change.counterexample))
     return Item(text, heading, counterexample="\n".join(["", "", "  ```yaml", *manifest, "  ```"]))
@@ -312,42 +303,41 @@ def _may_hide_changes(report: Report) -> bool:
     return any(omission.reason != "vendor-extension" or omission.side != "both" for omission in report.not_compared)
 
 
-def _render_difference(base: str, revision: str) -> Iterator[str]:
-    """A fenced diff inside a list item; each line has its sign before it, so that no text can close the fence."""
-    if not base and not revision:
-        return
-    yield from ("", "  ```diff")
-    if base:
-        yield f"  - {truncate_middle(sanitize_value(base))}"
-    if revision:
-        yield f"  + {truncate_middle(sanitize_value(revision))}"
-    yield "  ```"
+def _render_difference(base: str, revision: str, *, is_brief: bool = False) -> str:
+    """Return the end of a list item that shows an old and a new text, as a word diff or as two lines of a diff.
 
-
-def _render_translation_table(report: Report) -> Iterator[str]:
-    if rows := count_translations(report):
-        yield f"| translations | {' | '.join(COLUMNS)} |"
-        yield "|---|" + "--:|" * len(COLUMNS)
-        for row in rows:
-            yield f"| {html_code(row.locale)} | {' | '.join(cell or '0' for cell in row.cells)} |"
-        yield ""
+    A word diff points at the edit and wraps, but is hard to read for a heavy rewrite. That is also when it is the
+    longer of the two, so the shorter one wins.
+    """
+    excerpts = excerpt_edits(base, revision, EXCERPT_LENGTH) if is_brief else excerpt_edits(base, revision)
+    # Each line has its sign before it, so that no text can close the fence.
+    rows = [f"  {sign} {sanitize_value(text)}" for sign, text in zip("-+", excerpts, strict=True) if text]
+    if not rows:
+        return ""
+    block = "\n".join(["", "", "  ```diff", *rows, "  ```"])
+    if not all(excerpts):
+        return block
+    word_diff = "<br>" + tag_words(to_runs(sanitize_value(base)), to_runs(sanitize_value(revision)))
+    # Character references take room in a full comment, but none on the screen.
+    size = len(word_diff if is_brief else html.unescape(word_diff))
+    return word_diff if size < len(block) else block
 
 
 def _list_messages(impacts: tuple[TranslationImpact, ...]) -> Part:
-    """List the messages that became fuzzy, by locale."""
+    """List the messages that became fuzzy, by locale. The list is folded, since it repeats the changed texts."""
     fuzzy = []
     for impact in impacts:
         fuzzy += [(impact, message) for message in impact.messages if message.state == "fuzzy"]
-    items = [Item("\n".join(_render_message(impact, message))) for impact, message in fuzzy[:_NAMED_MESSAGES]]
+    items = [Item(_render_message(impact, message)) for impact, message in fuzzy[:_NAMED_MESSAGES]]
     if len(fuzzy) > _NAMED_MESSAGES:
         items.append(Item(f"- and {len(fuzzy) - _NAMED_MESSAGES} more"))
-    return Part("Messages that became fuzzy", "fuzzy message", items, len(fuzzy) <= _OPEN_UP_TO)
+    return Part("Messages that became fuzzy", "fuzzy message", items)
 
 
-def _render_message(impact: TranslationImpact, message: MessageImpact) -> Iterator[str]:
+def _render_message(impact: TranslationImpact, message: MessageImpact) -> str:
     reference = f" {code_span(message.reference)}" if message.reference else ""
-    yield f"- {code_span(f'{impact.locale} {impact.domain}')}{reference}"
-    yield from _render_difference(message.previous, message.msgid)
+    difference = _render_difference(message.previous, message.msgid, is_brief=True)
+    return f"- {code_span(f'{impact.locale} {impact.domain}')}{reference}{difference}"
 
 
 def _list_acknowledgements(report: Report) -> Part:
@@ -404,8 +394,7 @@ def _rank_annotation(entry: ReportEntry) -> tuple[bool, int]:
 def _render_annotation(command: AnnotationLevel, entry: ReportEntry, where: Locator) -> str:
     file, line = where(entry.change) or ("", 0)
     sentence = "".join(
-        truncate_middle(sanitize_value(part.text)) if part.code else part.text
-        for part in describe_entry(entry, _LISTED_OPERATIONS)
+        sanitize_value(part.shorten()) if part.code else part.text for part in describe_entry(entry, _LISTED_OPERATIONS)
     )
     text = f"{sanitize_value(format_heading(entry.change))}: {sentence}"
     rule, _ = identify_entry(entry)

@@ -21,7 +21,7 @@ from apiglot.changes.pages import (
     Wording,
     join_runs,
 )
-from apiglot.changes.reports.words import Segment, compare_words
+from apiglot.changes.reports.words import compare_words
 from apiglot.output import format_count
 
 PROBLEM_TITLES = {
@@ -29,9 +29,6 @@ PROBLEM_TITLES = {
     "translation-lost": "Translation lost; readers see the source text",
     "page-edited": "Generated page edited by hand, or generated from other inputs",
 }
-_CONTEXT = 40
-"""The characters to keep on each side of a change in a short report."""
-_LONGEST_CHANGE = 240
 
 
 class LocaleCounts(NamedTuple):
@@ -204,37 +201,3 @@ def to_runs(text: str | Wording | None) -> Runs:
     """Return a text of a catalog, with its markup as typed."""
     plain = text.text if isinstance(text, Wording) else text
     return (TextRun(plain),) if plain else ()
-
-
-def excerpt_changes(before: Runs, after: Runs) -> Iterator[tuple[str, str]]:
-    """Yield the state (`removed`, `added` or empty) and the text of each part of a short, one-line word diff."""
-    segments = compare_words(before, after)
-    if before == after:
-        yield "", _shorten(join_runs(after), _LONGEST_CHANGE - _CONTEXT, _CONTEXT)
-        return
-    for index, segment in enumerate(segments):
-        if segment.is_changed:
-            yield from _excerpt_change(segment)
-        else:
-            # Unchanged text keeps context only at an end that touches a change.
-            head = _CONTEXT if index > 0 else 0
-            tail = _CONTEXT if index < len(segments) - 1 else 0
-            yield "", _shorten(join_runs(segment.before), head, tail)
-
-
-def _excerpt_change(segment: Segment) -> Iterator[tuple[str, str]]:
-    for state, runs in (("removed", segment.before), ("added", segment.after)):
-        if runs:
-            yield state, _shorten(join_runs(runs), _LONGEST_CHANGE - _CONTEXT, _CONTEXT)
-
-
-def _shorten(text: str, head: int, tail: int) -> str:
-    """Keep about `head` characters at the start and `tail` at the end, cutting at spaces."""
-    line = text.replace("\n", " ¶ ")
-    if len(line) <= head + tail + _CONTEXT // 2:  # A cut would save too little.
-        return line
-    start, end = line[:head], line[len(line) - tail :]
-    first_words, _, _ = start.rpartition(" ")
-    _, _, last_words = end.partition(" ")
-    kept = (first_words or start, "…", last_words or end)
-    return " ".join(filter(None, kept))

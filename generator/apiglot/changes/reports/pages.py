@@ -27,6 +27,7 @@ from apiglot.changes.pages import (
     TranslationChange,
     join_runs,
 )
+from apiglot.changes.reports.excerpts import excerpt_changes
 from apiglot.changes.reports.lines import Line, Styled
 from apiglot.changes.reports.new_pages import list_new_pages
 from apiglot.changes.reports.page_summary import (
@@ -34,7 +35,6 @@ from apiglot.changes.reports.page_summary import (
     Passages,
     count_by_locale,
     describe_origins,
-    excerpt_changes,
     format_page_counts,
     group_edits,
     group_passages,
@@ -197,11 +197,11 @@ def list_page_details(diff: PageDiff) -> list[PageList]:
     """Return the Markdown lists of the first translations, and of the passages that no other list explains."""
     translations, pages = sort_translations(diff.translations), index_pages(diff)
     needs_reading = any(change.outcome in {"lost", "corrected"} for change in translations)
+    translation_list = _list_first("translation", translations, _render_translation, is_open=needs_reading)
+    if all(change.outcome == "outdated" for change in translations):  # They only repeat the edit of the source text.
+        translation_list = translation_list._replace(is_open=False)
     groups = _group_other_passages(diff)
-    return [
-        _list_first("translation", translations, _render_translation, is_open=needs_reading),
-        _list_first("passage", groups, lambda group: _render_passages(group, pages)),
-    ]
+    return [translation_list, _list_first("passage", groups, lambda group: _render_passages(group, pages))]
 
 
 def list_visibility_changes(diff: PageDiff) -> list[PageList]:
@@ -226,7 +226,7 @@ def list_unexplained(diff: PageDiff) -> list[PageList]:
             edits.append(f"- {_render_passages(group, pages)}")
     descriptions = [_render_unexplained(group, pages) for group in group_edits(diff.unexplained.new_descriptions)]
     return [
-        PageList(f"Other changes to pages: {len(edits)}", "changed passage", edits, is_open=False),
+        PageList(f"Other changes to pages: {len(edits)}", "changed passage", edits, is_open=len(edits) <= _OPEN_UP_TO),
         PageList(f"New descriptions: {len(descriptions)}", "new description", descriptions, is_open=False),
     ]
 
@@ -237,7 +237,7 @@ def _render_unexplained(group: Passages, pages: dict[tuple[str, str], PageChange
         return f"- {_render_passages(group, pages)}"
     names = [_name_place(passage, pages) for passage in (group.first, *group.others)]
     places = format_list([code_span(truncate_middle(name)) for name in dict.fromkeys(names)], _NAMED_PLACES)
-    return f"- {places}<br>{_tag_words(group.first.before, group.first.after)}"
+    return f"- {places}<br>{tag_words(group.first.before, group.first.after)}"
 
 
 def _group_other_passages(diff: PageDiff) -> list[Passages]:
@@ -257,7 +257,7 @@ def _render_problem(problem: PageProblem, diff: PageDiff) -> str:
     if needs_languages:
         subject += f" in {code_span(', '.join(problem.locales))}"
     line = f"- {level} {PROBLEM_TITLES[problem.rule]}: {subject} (`{problem.rule}` `{problem.fingerprint}`)"
-    edits = [_tag_words(generated, committed) for generated, committed in _list_edits(problem, diff)]
+    edits = [tag_words(generated, committed) for generated, committed in _list_edits(problem, diff)]
     return "<br>".join([line, *edits])
 
 
@@ -292,14 +292,14 @@ def _render_translation(change: TranslationChange) -> str:
     head = f"**{change.outcome}** " + code_span(f"{change.locale} {change.reference}")
     if notes:
         head += f" ({', '.join(notes)})"
-    texts = (f"{language}: {_tag_words(before, after)}" for language, before, after in _pair_texts(change))
+    texts = (f"{language}: {tag_words(before, after)}" for language, before, after in _pair_texts(change))
     return "<br>".join((head, *texts))
 
 
 def _render_passages(group: Passages, pages: dict[tuple[str, str], PageChange]) -> str:
     name, extent = _locate_passages(group, pages)
     place = code_span(f"{group.first.locale} {name}")
-    return f"{place} ({extent})<br>{_tag_words(group.first.before, group.first.after)}"
+    return f"{place} ({extent})<br>{tag_words(group.first.before, group.first.after)}"
 
 
 def _name_pages(pages: Sequence[PageChange]) -> Iterator[str]:
@@ -308,7 +308,7 @@ def _name_pages(pages: Sequence[PageChange]) -> Iterator[str]:
         yield f"{len(titles)} {state}: {format_list(titles, _NAMED_PAGES)}"
 
 
-def _tag_words(before: Runs, after: Runs) -> str:
+def tag_words(before: Runs, after: Runs) -> str:
     """Return a word diff inside a code element, where GitHub creates no links or mentions."""
     parts = []
     for state, text in excerpt_changes(before, after):

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from apiglot.changes.change import Change, is_at_or_below
 from apiglot.changes.reports.content import MAX_LISTED_LOCATIONS, ReportEntry, format_location
+from apiglot.changes.reports.excerpts import EXCERPT_LENGTH, excerpt_values
 from apiglot.changes.reports.grouping import ENUM_GROWTH, identify_place, identify_place_in_kind
 from apiglot.changes.reports.words import count_common_ends
 from apiglot.changes.rules import ADJUSTMENTS, get_sentence
@@ -22,7 +23,6 @@ from apiglot.changes.wording import format_label, format_placeholders
 from apiglot.output import format_count, format_list, truncate_middle
 
 _MAX_LISTED_VALUES = 6
-_CONTEXT_WORDS = 5
 _EFFECT_LABELS = {"breaking": "Breaking: ", "may-break": "May break: ", "compatible": ""}
 _SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
 """A sentence boundary: the space in `Done. Next`, or line breaks."""
@@ -34,17 +34,28 @@ class SentencePart(NamedTuple):
     text: str
     code: bool = False
     """The text comes from the API, so each format must escape it."""
+    is_excerpt: bool = False
+    """It is an old or a new value that is short enough already. Another cut could remove the edit."""
+
+    def shorten(self) -> str:
+        """Return the text without its middle, if it is too long for a line of a report."""
+        return self.text if self.is_excerpt else truncate_middle(self.text)
 
 
-def describe_entry(entry: ReportEntry, max_operations: int | None = None) -> Iterator[SentencePart]:
+def describe_entry(
+    entry: ReportEntry, max_operations: int | None = None, value_length: int = EXCERPT_LENGTH
+) -> Iterator[SentencePart]:
     """Return the sentence of an entry, with its effect, its reason and its other locations.
 
-    It names all operations whose clients may break, or `max_operations` of them.
+    It names all operations whose clients may break, or `max_operations` of them. An old and a new value that
+    exceed `value_length` are shortened around their differences.
     """
-    return _describe_embedded_type(entry) if entry.is_embedded_type else _describe_change(entry, max_operations)
+    if entry.is_embedded_type:
+        return _describe_embedded_type(entry)
+    return _describe_change(entry, max_operations, value_length)
 
 
-def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator[SentencePart]:
+def _describe_change(entry: ReportEntry, max_operations: int | None, value_length: int) -> Iterator[SentencePart]:
     change = entry.change
     sentence = get_sentence(change)
     values = format_placeholders(change)
@@ -63,7 +74,7 @@ def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator
         added = dict.fromkeys(addition.revision for addition in (change, *entry.also))
         values["revision"] = format_list(added, _MAX_LISTED_VALUES)
     yield SentencePart(_EFFECT_LABELS[change.effect])
-    yield from _fill_placeholders(sentence, values)
+    yield from _fill_placeholders(sentence, values, value_length)
     yield from _describe_circumstances(change)
     selectors = (aspect.base or aspect.revision for aspect in entry.aspects if aspect.wording.follows_alternative)
     yield from _list_names("; selected by ", list(dict.fromkeys(selectors)), _MAX_LISTED_VALUES)
@@ -74,13 +85,18 @@ def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator
     yield from _describe_other_locations(entry, limit if change.gvk else MAX_LISTED_LOCATIONS)
 
 
-def _fill_placeholders(sentence: str, values: dict[str, str]) -> Iterator[SentencePart]:
+def _fill_placeholders(sentence: str, values: dict[str, str], value_length: int) -> Iterator[SentencePart]:
+    excerpts = {}
+    if "{base}" in sentence and "{revision}" in sentence:
+        excerpts["base"], excerpts["revision"] = excerpt_values(values["base"], values["revision"], value_length)
     for text, placeholder, _, _ in string.Formatter().parse(sentence):
         if text:
             yield SentencePart(text)
         if placeholder is not None:
-            value = values[placeholder]
-            yield SentencePart(value, code=True) if value else SentencePart("nothing")
+            value = excerpts.get(placeholder, values[placeholder])
+            yield (
+                SentencePart(value, code=True, is_excerpt=placeholder in excerpts) if value else SentencePart("nothing")
+            )
 
 
 def _describe_circumstances(change: Change) -> Iterator[SentencePart]:
@@ -163,18 +179,6 @@ def _list_names(lead: str, names: Sequence[str], limit: int | None) -> Iterator[
         yield SentencePart(name, code=True)
     if rest := len(names) - len(listed):
         yield SentencePart(f" and {rest} more")
-
-
-def excerpt_changed_text(change: Change) -> tuple[str, str]:
-    """Return the changed sentences of a text. Long ones lose the words at both ends that are far from the edit."""
-    base, revision = extract_changed_sentences(change)
-    if truncate_middle(base) == base and truncate_middle(revision) == revision:
-        return base, revision
-    old, new = base.split(), revision.split()
-    start, end = (max(count - _CONTEXT_WORDS, 0) for count in count_common_ends(old, new))
-    before, after = ["…"] if start else [], ["…"] if end else []
-    base, revision = (" ".join([*before, *words[start : len(words) - end], *after]) for words in (old, new))
-    return base, revision
 
 
 def extract_changed_sentences(change: Change) -> tuple[str, str]:

@@ -25,9 +25,10 @@ from apiglot.changes.reports.content import (
     split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
+from apiglot.changes.reports.excerpts import excerpt_edits
 from apiglot.changes.reports.lines import Line, Styled
 from apiglot.changes.reports.pages import list_page_sections
-from apiglot.changes.reports.sentences import describe_entry, excerpt_changed_text
+from apiglot.changes.reports.sentences import describe_entry, extract_changed_sentences
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.output import sanitize_value, truncate_middle
@@ -102,11 +103,11 @@ def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
         for member in list_risky_members(entry):
             yield (Styled("          - "), *_render_sentence(member), Styled(f"  [{member.change.rule}]", "faint"))
         return
-    removed, added = excerpt_changed_text(change)
+    removed, added = excerpt_edits(*extract_changed_sentences(change))
     if removed:
-        yield (Styled(f"          - {truncate_middle(sanitize_value(removed))}", "removed"),)
+        yield (Styled(f"          - {sanitize_value(removed)}", "removed"),)
     if added:
-        yield (Styled(f"          + {truncate_middle(sanitize_value(added))}", "added"),)
+        yield (Styled(f"          + {sanitize_value(added)}", "added"),)
     if change.counterexample:
         for line in format_counterexample(change.counterexample):
             yield (Styled(f"            {line}", "faint" if line.startswith("#") else "code"),)
@@ -114,7 +115,7 @@ def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
 
 def _render_sentence(entry: ReportEntry) -> Iterator[Styled]:
     for part in describe_entry(entry):
-        yield Styled(truncate_middle(sanitize_value(part.text)), "code") if part.code else Styled(part.text)
+        yield Styled(sanitize_value(part.shorten()), "code") if part.code else Styled(part.text)
 
 
 def _format_position(change: Change, where: Locator) -> str:

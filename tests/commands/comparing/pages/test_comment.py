@@ -16,7 +16,7 @@ from apiglot.commands.comparing.request import DiffRequest
 from msgspec.structs import replace
 
 from tests.commands.comparing.bakery import diff
-from tests.commands.comparing.pages.lamps import commit
+from tests.commands.comparing.pages.lamps import TRANSLATIONS, commit, regenerate, run, substitute, translate
 from tests.commands.conftest import git
 from tests.small_sources import write
 
@@ -24,6 +24,7 @@ pytestmark = pytest.mark.slow
 
 DISCOVERY = """
 title: Pets
+version: '2.3'
 description: Feeds your pets.
 license: MIT
 tags: [{name: Meals, description: What they eat.}, {name: Walks}]
@@ -99,6 +100,35 @@ def list_items(comment, title):
     return re.findall(r"^- (.*)", html.unescape(re.sub(r"</?code>|`", "", text)), re.MULTILINE)
 
 
+def list_folds(comment):
+    """Return the title of each collapsible part, and whether it is open."""
+    return [(title, bool(is_open)) for is_open, title in re.findall(r"<details( open)?><summary>(.*?)<", comment)]
+
+
+def test_a_change_without_a_finding_follows_the_verdict(compare):
+    comment = render_markdown(compare(("version: '2.3'", "version: '2.4'")))
+
+    assert [("Other changes to pages: 1", True), ("Pages and counts", False)] == list_folds(comment)
+    assert "2.[-3-] {+4+}" in list_items(comment, "Other changes")[0]
+
+
+def test_a_reworded_text_is_shown_once_and_the_tables_are_folded(lamps):
+    first, second, *_ = TRANSLATIONS["uk"]
+    substitute(lamps, "lights.yaml", first, first.replace("one", "each"))
+    regenerate(lamps, is_imported=True)
+
+    comment = run(lamps, "diff", "HEAD", "--format", "markdown").stdout
+
+    assert [("1 note", True), ("Translations: 2", False), ("Pages and counts", False)] == list_folds(comment)
+    changes, _, tables = comment.partition("Pages and counts")
+    assert "|---" not in changes
+    assert "| translations | outdated | to translate |" in tables
+
+    translate(lamps, "uk", second, "")
+
+    assert ("Translations: 3", True) in list_folds(run(lamps, "diff", "HEAD", "--format", "markdown").stdout)
+
+
 def test_a_published_operation_and_a_new_license_are_named(compare):
     report = compare((", internal: true", ""), ("MIT", "Proprietary"), locales="en, uk")
     comment = render_markdown(report)
@@ -108,7 +138,7 @@ def test_a_published_operation_and_a_new_license_are_named(compare):
         item for item in list_items(comment, "Other changes") if "/admin" not in item
     ]
     assert "no API changes; 1 operation published" in comment
-    assert "<details><summary>Other changes" in comment
+    assert "<details open><summary>Other changes" in comment
     assert ["DELETE /admin/records"] == json.loads(render_json(report))["page_diff"]["published_operations"]
     assert re.search(r"published +DELETE /admin/records", "\n".join(map(strip_styles, render_text(report))))
     assert "<code>DELETE /admin/records</code> is now published" in render_html(report)

@@ -201,7 +201,7 @@ def test_changed_built_in_translations_are_only_counted(lamps):
     comment = run(lamps, "diff", "HEAD", "--format", "markdown").stdout
 
     assert count
-    assert f"| <code>uk</code> | 0 | 0 | 0 | 0 | 0 | 0 | {count} | 0 |" in comment
+    assert f"| translations | built-in changed |\n|---|--:|\n| <code>uk</code> | {count} |" in comment
     assert "**added**" not in comment
 
 
