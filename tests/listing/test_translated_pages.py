@@ -1,16 +1,14 @@
-"""The checksum of an original, and the state of its translated copies."""
+"""The checksum of an original, and the state of its translations."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
-from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.config import parse_config
 from apiglot.listing.translated_pages import (
     compare_translations,
     compute_checksum,
-    is_starting_home_page,
     read_checksum,
     read_front_matter,
 )
@@ -46,7 +44,7 @@ def test_a_change_that_readers_see_changes_the_checksum(old: str, new: str):
 
 
 @pytest.mark.parametrize(
-    ("copy", "expected"),
+    ("translation", "expected"),
     [
         ("---\ntranslated_from: v01234567\n---\n", "v01234567"),
         ("\ufeff---\r\ntranslated_from: 'v1234e567'  # checked\r\n---", "v1234e567"),
@@ -57,23 +55,20 @@ def test_a_change_that_readers_see_changes_the_checksum(old: str, new: str):
         ("# Title\n\ntranslated_from: v1a2b3c4d\n", ""),
     ],
 )
-def test_a_checksum_is_read_as_people_type_it(copy: str, expected: str):
-    assert expected == read_checksum(read_front_matter(copy.encode()))
+def test_a_checksum_is_read_as_people_type_it(translation: str, expected: str):
+    assert expected == read_checksum(read_front_matter(translation.encode()))
 
 
-@pytest.mark.parametrize("locale", ["en", "uk", "ja", "it"])
-def test_a_home_page_is_apiglots_until_someone_edits_its_text(locale: str):
-    page = dict(project_files(NewProject(locales=(locale,), title="Lamps: API")))[f"docs/{locale}/index.md"]
-
-    assert is_starting_home_page("index.md", page.replace("\n", "\r\n").encode(), locale)
-    assert not is_starting_home_page("index.md", f"{page}\nWelcome.\n".encode(), locale)
-    assert not is_starting_home_page("index.md", page.replace("\n{ .", " Welcome.\n{ .").encode(), locale)
-
-
-def test_each_published_original_has_a_state_unless_its_copy_is_a_link(tmp_path: Path):
-    copies = {"a.md": f"translated_from: {CHECKSUM}\n", "b.md": "translated_from: v00000000\n", "c.md": "# Позики\n"}
-    write_files(tmp_path / "docs/en", dict.fromkeys((*copies, "d.md", "link.md", "draft.md", "en-only.md"), ORIGINAL))
-    write_files(tmp_path / "docs/uk", {**copies, "uk-only.md": "# Лише тут\n"})
+def test_each_published_original_has_a_state_unless_its_translation_is_a_link(tmp_path: Path):
+    translations = {
+        "a.md": f"translated_from: {CHECKSUM}\n",
+        "b.md": "translated_from: v00000000\n",
+        "c.md": "# Позики\n",
+    }
+    write_files(
+        tmp_path / "docs/en", dict.fromkeys((*translations, "d.md", "link.md", "draft.md", "en-only.md"), ORIGINAL)
+    )
+    write_files(tmp_path / "docs/uk", {**translations, "uk-only.md": "# Лише тут\n"})
     write_files(tmp_path, {"mkdocs.yml": "draft_docs: draft.md\n", "mkdocs.uk.yml": "exclude_docs: en-only.md\n"})
     (tmp_path / "docs/uk/link.md").symlink_to("../en/link.md")
     config = parse_config("locales: [en, uk]\npage_fallback: true\n")

@@ -230,7 +230,7 @@ def _hash_parts(*parts: str) -> str:
 STILL_FUZZY = "still-fuzzy"
 """The `reason` of corrections that readers do not see, because their entries still have the fuzzy flag."""
 COPY_UNCHANGED = "copy-unchanged"
-"""The `reason` of translated copies of a hand-written page that did not change with it."""
+"""The `reason` of translations of a hand-written page that did not change with it."""
 
 
 class SkippedInput(Record, frozen=True, kw_only=True):

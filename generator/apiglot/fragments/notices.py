@@ -221,7 +221,8 @@ def _mark_source_texts(root: Any) -> None:
     marked = set()
     section = root
     # A link with an untranslated label has `lang` too, but the text around it may be translated.
-    for element in root.xpath(".//*[@lang][not(self::a)] | .//h1 | .//h2 | .//h3 | .//h4"):
+    # On a home page, a notice and the owner's borrowed text have `dir` as well, and need no mark.
+    for element in root.xpath(".//*[@lang][not(self::a or @dir)] | .//h1 | .//h2 | .//h3 | .//h4"):
         starts_section = element.get("lang") is None  # Only a heading is selected without `lang`.
         if starts_section:
             section = element

@@ -6,5 +6,6 @@ files.py             `list_locale_files`, which takes the folders and their sett
 settings.py          a language's MkDocs settings, as the build has evaluated them or as plain data
 plugins.py           what plugins withhold, and whether two languages' plugins let them share files
 translated_pages.py  whether a translated page is behind its original; copy_labels.py has the words for that
+home_page.py         whether a home page is still a starter, and whether a language can borrow a written one
 former_urls.py       the URLs that a page claims with `redirect_from`
 """

@@ -41,4 +41,10 @@ STATES = {
     "current": NP_("translation status", "Up to date"),
 }
 """In the order of the table."""
-ON_STATUS_PAGE = (HEADING, INTRODUCTION, PAGE, STATE, LINE, *STATES.values())
+# Translators: follows "Not translated" for a home page; the starter page is the placeholder that Apiglot creates
+STARTER = NP_("translation status", "This is still the starter page: translate it, or delete it.")
+# Translators: a link to the file of a translated page in the repository
+TRANSLATION = NP_("translation status", "Translated file")
+# Translators: a link to the list of commits that changed the original of a translated page
+HISTORY = NP_("translation status", "History of the original")
+ON_STATUS_PAGE = (HEADING, INTRODUCTION, PAGE, STATE, LINE, *STATES.values(), STARTER, TRANSLATION, HISTORY)

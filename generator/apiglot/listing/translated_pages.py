@@ -1,7 +1,7 @@
-"""Tell whether a translated copy of a hand-written page is behind its original.
+"""Tell whether a translation of a hand-written page is behind its original.
 
-`docs/uk/fees.md` is a copy of `docs/en/fees.md`. Its front matter can record the checksum of the original that was
-translated, as in `translated_from: v1a2b3c4d`. If the original now has another checksum, the copy is behind.
+`docs/uk/fees.md` translates `docs/en/fees.md`. Its front matter can record the checksum of the original that was
+translated, as in `translated_from: v1a2b3c4d`. If the original now has another checksum, the translation is behind.
 """
 
 from __future__ import annotations
@@ -15,8 +15,8 @@ from typing import Any, Literal
 
 from apiglot.config import PSEUDO_LOCALE, ConfigFile
 from apiglot.files.ownership.signatures import is_generated_page
-from apiglot.i18n.built_in.labels import find_built_in_label
 from apiglot.listing.files import Folder, find_lender, is_page, list_locale_files, split_page
+from apiglot.listing.home_page import HOME_PAGES, can_borrow_home_page, find_home_page, is_starter
 from apiglot.record import Record
 
 CHECKSUM_KEY = "translated_from"
@@ -24,12 +24,9 @@ _CHECKSUM = re.compile(r"v[0-9a-f]{8}")
 """`v1a2b3c4d`. Without the letter, YAML would read a checksum such as `01234567` as a number."""
 _TEXT_KEYS = ("title", "description")
 """The front matter that readers see. A new `redirect_from` or `hide` leaves nothing to translate."""
-_STARTING_HOME_PAGE = re.compile(r"# .*\n\n(?P<summary>.*)\n\{ \.summary \}")
-"""The body of templates/scaffold/index.md.jinja."""
-_STARTING_SUMMARY = "The resources, fields and operations of this API."
 
 TranslationState = Literal["untranslated", "behind", "unknown", "current"]
-"""`unknown` is the state of a copy that records no checksum."""
+"""`unknown` is the state of a translation that records no checksum."""
 
 
 class PageTranslation(Record, frozen=True, kw_only=True):
@@ -39,10 +36,17 @@ class PageTranslation(Record, frozen=True, kw_only=True):
     state: TranslationState
     checksum: str
     """That of the original, as it is now."""
+    own_uri: str = ""
+    """The language's own file, if it has one."""
+
+    @property
+    def has_starter(self) -> bool:
+        """Whether the language shows a starter in place of this home page."""
+        return self.state == "untranslated" and bool(self.own_uri)
 
     @property
     def line(self) -> str:
-        """The line for the front matter of a copy that is up to date."""
+        """The line for the front matter of a translation that is up to date."""
         return format_checksum_line(self.checksum)
 
 
@@ -63,7 +67,7 @@ def compute_checksum(page: bytes) -> str:
 
 
 def read_checksum(meta: Mapping[str, Any]) -> str:
-    """Return the checksum in a copy's front matter, or "" if it has none or some other value."""
+    """Return the checksum in a translation's front matter, or "" if it has none or some other value."""
     value = str(meta.get(CHECKSUM_KEY)).strip().lower()
     return value if _CHECKSUM.fullmatch(value) else ""
 
@@ -73,16 +77,11 @@ def read_front_matter(page: bytes) -> dict[str, Any]:
     return _parse_page(page)[1]
 
 
-def is_starting_home_page(src_uri: str, page: bytes, locale: str) -> bool:
-    """Return whether a page is the home page that `init` or `sync` wrote, with any title."""
-    if src_uri != "index.md":
-        return False
-    body, meta = _parse_page(page)
-    match = _STARTING_HOME_PAGE.fullmatch(body)
-    if not match or meta.keys() != {"title", "groups"}:
-        return False
-    # The page is English if the release that wrote it had no labels in its language.
-    return match["summary"] in {_STARTING_SUMMARY, find_built_in_label(locale, ("", _STARTING_SUMMARY))}
+def find_counterpart(src_uri: str, folder: Folder) -> str:
+    """Return the name under which another language publishes a page, or "". Only a home page has two names."""
+    if src_uri in HOME_PAGES:
+        return find_home_page(folder.published)
+    return src_uri if src_uri in folder.published else ""
 
 
 def list_translated_locales(config: ConfigFile) -> list[str]:
@@ -103,42 +102,42 @@ def compare_translations(
 ) -> dict[str, list[PageTranslation]]:
     """Return the state of each published original, by locale. Only `page_fallback` has untranslated pages.
 
-    A copy that is a link to its original needs no translator, and neither does a home page that Apiglot wrote.
+    A symbolic link to the original needs no translator, and neither does an original that is a starter.
 
     Args:
         root: The project.
         config: Its settings.
         open_folder: Returns the folder of a locale.
     """
-    copies: dict[str, list[PageTranslation]] = {locale: [] for locale in list_translated_locales(config)}
-    if not copies:
-        return copies
+    translations: dict[str, list[PageTranslation]] = {locale: [] for locale in list_translated_locales(config)}
+    if not translations:
+        return translations
     docs = root / config.paths.docs
     source = open_folder(config.source_locale)
     originals = list_written_pages(source)
     checksums = {src_uri: compute_checksum(original) for src_uri, original in originals.items()}
-    for locale, pages in copies.items():
+    for locale, pages in translations.items():
         own = open_folder(locale)
         borrowed = list_locale_files(own, source if find_lender(config, locale) else None).borrowed
         for src_uri, checksum in checksums.items():
-            is_link = realpath(docs / locale / src_uri) == realpath(docs / config.source_locale / src_uri)
-            state = "untranslated" if src_uri in borrowed else _judge_copy(own, src_uri, checksum)
-            if state is None or is_link:
+            own_uri = find_counterpart(src_uri, own)
+            is_link = realpath(docs / locale / own_uri) == realpath(docs / config.source_locale / src_uri)
+            if is_link or not (own_uri or src_uri in borrowed):
                 continue
-            if state != "behind" and is_starting_home_page(src_uri, originals[src_uri], config.source_locale):
+            state = _judge_translation(own.read(own_uri), checksum) if own_uri else "untranslated"
+            if state != "behind" and is_starter(src_uri, originals[src_uri], config.source_locale):
                 continue
             # This comes last because it reads the language's built-in labels.
-            if state == "unknown" and is_starting_home_page(src_uri, own.read(src_uri), locale):
-                continue
-            pages.append(PageTranslation(src_uri=src_uri, state=state, checksum=checksum))
-    return copies
+            if state == "unknown" and is_starter(own_uri, own.read(own_uri), locale):
+                if not (config.page_fallback and can_borrow_home_page(own, source, config.source_locale)):
+                    continue
+                state = "untranslated"
+            pages.append(PageTranslation(src_uri=src_uri, state=state, checksum=checksum, own_uri=own_uri))
+    return translations
 
 
-def _judge_copy(own: Folder, src_uri: str, checksum: str) -> TranslationState | None:
-    """Return the state of a language's own page, or None if it publishes no translation there."""
-    if src_uri not in own.published:
-        return None
-    recorded = read_checksum(read_front_matter(own.read(src_uri)))
+def _judge_translation(translation: bytes, checksum: str) -> TranslationState:
+    recorded = read_checksum(read_front_matter(translation))
     if not recorded:
         return "unknown"
     return "current" if recorded == checksum else "behind"

@@ -28,6 +28,15 @@ COVERAGE_TEMPLATE = "coverage.md.j2"
 FOLDER = f"{STATE_DIR}/progress"
 
 
+class RepositoryUrls(Record, frozen=True, kw_only=True):
+    """Where GitHub or GitLab shows the hand-written pages. Each URL ends with a slash."""
+
+    files: str
+    """The docs folder."""
+    history: str
+    """The history of the source language's folder."""
+
+
 class Progress(Record, frozen=True, kw_only=True):
     """The translation statistics that the site of one locale shows."""
 
@@ -37,6 +46,7 @@ class Progress(Record, frozen=True, kw_only=True):
     kinds: dict[str, str] = msgspec.field(default_factory=dict)
     """The `src_uri` of each kind's page, by the kind's name in `stats`."""
     is_english_source: bool = True
+    repository: RepositoryUrls | None = None
 
 
 class LocalePages(Record, frozen=True, kw_only=True):
@@ -94,7 +104,7 @@ def render_coverage_page(progress: Progress, jinja: Environment, own_pages: Sequ
         jinja,
         COVERAGE_TEMPLATE,
         COVERAGE_PAGE,
-        md=_CoverageMarkdown(progress.locale),
+        md=_CoverageMarkdown(progress.locale, progress.repository),
         locales=progress.stats,
         is_english_source=progress.is_english_source,
         catalogs=_list_rows([stats.domains for stats in progress.stats], {}),
@@ -122,9 +132,18 @@ class _CoverageMarkdown:
     code = staticmethod(markdown.code_span)
     code_link = staticmethod(markdown.code_span)
 
-    def __init__(self, locale: str) -> None:
+    def __init__(self, locale: str, repository: RepositoryUrls | None) -> None:
         self.locale = locale
         """The language of the page."""
+        self._repository = repository
+
+    def translation_url(self, locale: str, page: PageTranslation) -> str:
+        if not self._repository or page.state == "untranslated":
+            return ""
+        return self._repository.files + quote(f"{locale}/{page.own_uri}")
+
+    def history_url(self, page: PageTranslation) -> str:
+        return self._repository.history + quote(page.src_uri) if self._repository and page.state == "behind" else ""
 
     @staticmethod
     def front_matter(title: str, description: str) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +24,7 @@ def line_for(original: str) -> str:
     return f"translated_from: {compute_checksum(original.encode())}"
 
 
-def copy_of(original: str) -> str:
+def translation_of(original: str) -> str:
     return f"---\n{line_for(original)}\n---\n\n# Позики\n"
 
 
@@ -31,7 +32,9 @@ def copy_of(original: str) -> str:
 def project(tmp_path: Path) -> Path:
     Project.create(tmp_path, locales=("en", "uk"))
     model = "operations: [{summary: List books, method: GET, path: /books, tag: Books, responses: [{code: 204}]}]\n"
-    write_files(tmp_path, {"model/discovery.yaml": model, "docs/en/loans.md": OLD, "docs/uk/loans.md": copy_of(OLD)})
+    write_files(
+        tmp_path, {"model/discovery.yaml": model, "docs/en/loans.md": OLD, "docs/uk/loans.md": translation_of(OLD)}
+    )
     Project.load(tmp_path).update_catalogs()
     return tmp_path
 
@@ -56,7 +59,7 @@ def test_the_notice_comes_and_goes_in_cached_strict_builds(project: Path, settin
     assert f"{NOTICE} Оригінал" == notice.text_content()
     assert ["../../en/loans/"] == notice.xpath("a/@href")
 
-    assert [] == build_page(project, "uk/loans", {"docs/uk/loans.md": copy_of(NEW)}).find_class("notice")
+    assert [] == build_page(project, "uk/loans", {"docs/uk/loans.md": translation_of(NEW)}).find_class("notice")
     assert (setting == "true") == ('id="pages"' in (project / "site/uk/coverage/index.html").read_text("utf-8"))
 
 
@@ -70,7 +73,7 @@ def test_an_unpublished_original_is_neither_linked_nor_listed(project: Path):
 def test_a_link_to_an_original_that_has_a_checksum_gets_no_notice(project: Path):
     (project / "docs/uk/fees.md").symlink_to("../en/fees.md")
 
-    assert [] == build_page(project, "uk/fees", {"docs/en/fees.md": copy_of(OLD)}).find_class("notice")
+    assert [] == build_page(project, "uk/fees", {"docs/en/fees.md": translation_of(OLD)}).find_class("notice")
 
 
 def test_a_page_that_a_hook_withholds_is_not_listed(project: Path):
@@ -91,7 +94,7 @@ def test_the_status_page_lists_the_work_first_and_follows_another_language(proje
         ["b (1)#_c_.md", "Not translated", line_for(OLD)],
         ["a.md", "No checksum", line_for(OLD)],
     ] == list_rows(page)
-    page = build_page(project, "en/coverage", {"docs/uk/loans.md": copy_of(NEW)})
+    page = build_page(project, "en/coverage", {"docs/uk/loans.md": translation_of(NEW)})
     assert ["loans.md", "Up to date", line_for(NEW)] == list_rows(page)[-1]
 
 
@@ -106,3 +109,66 @@ def test_a_preview_follows_an_edit_of_the_original(project: Path, command: str):
         # The notice stays, so no full build refreshes the status page.
         write_files(project, {"docs/en/loans.md": f"{NEW}\nOr longer.\n"})
         wait_for_text(f"{url}uk/coverage/", line_for(f"{NEW}\nOr longer.\n"))
+
+        write_files(project, {"docs/en/index.md": HOME})
+        wait_for_text(f"{url}uk/", NOTICE)
+        (project / "docs/uk/index.md").unlink()
+        wait_for_text(f"{url}uk/", "Get a card.")
+
+
+HOME = "---\ngroups: true\n---\n\n# Library\n\n## Cards\n\nGet a card.\n\n<!-- kinds -->\n\nGoodbye.\n"
+
+
+def find_language(page: Any, path: str) -> str:
+    return str(page.xpath(path)[0].xpath("ancestor-or-self::*/@lang")[-1])
+
+
+def test_a_written_home_page_reaches_a_language_with_and_without_its_starter(project: Path):
+    model = (project / "model/discovery.yaml").read_text("utf-8")
+    files = {
+        "mkdocs.yml": (project / "mkdocs.yml").read_text("utf-8") + "site_url: https://example.org/\n",
+        "model/discovery.yaml": f"{model}title: Books\ndescription: Lends books.\nservers: [https://example.org]\n",
+    }
+    assert NOTICE not in build_page(project, "uk", files).text_content()
+
+    status = build_page(project, "en/coverage", {"docs/en/index.md": HOME})
+    state = "Not translated · This is still the starter page: translate it, or delete it."
+    assert ["index.md", state, line_for(HOME)] == list_rows(status)[0]
+    starter = lxml.html.parse(project / "site/uk/index.html")
+    assert ["../en/"] == starter.xpath("//p[@class='notice']/a[@hreflang]/@href")
+
+    shutil.rmtree(project / "docs/uk")
+    page = build_page(project, "uk", {})
+    assert not (project / "docs/uk/index.md").exists()
+    assert ["https://example.org/uk/"] == page.xpath("//link[@rel='canonical']/@href")
+    assert "<loc>https://example.org/uk/</loc>" in (project / "site/uk/sitemap.xml").read_text("utf-8")
+    for path in ("//h1", "//p[.='Get a card.']", "//p[.='Goodbye.']", "//nav//span[text()='Cards']"):
+        assert "en" == find_language(page, path), path
+    for path in ("//article//a[@download]", "//article//*[text()='Сервери']", "//*[@class='kind-cards']"):
+        assert "uk" == find_language(page, path), path
+
+
+@pytest.mark.ci_cases(host=["gitlab.com"])
+@pytest.mark.parametrize("host", ["github.com", "gitlab.com"])
+def test_the_status_page_links_to_translations_and_to_the_history_of_changed_originals(project: Path, host: str):
+    files = {"docs/en/loans.md": NEW, "docs/en/a (1).md": OLD, "docs/uk/a (1).md": "# Так\n", "docs/en/b.md": OLD}
+    files["apiglot.yml"] = f"locales: [en, uk]\npage_fallback: true\nrepo_url: https://{host}/team/api.git\n"
+
+    page = build_page(project, "uk/coverage", files)
+
+    views = f"https://{host}/team/api" + ("/-" if host == "gitlab.com" else "")
+    assert [
+        f"{views}/commits/HEAD/docs/en/loans.md",
+        f"{views}/blob/HEAD/docs/uk/loans.md",
+        f"{views}/blob/HEAD/docs/uk/a%20%281%29.md",
+    ] == page.xpath("//h2[@id='pages']/following-sibling::table//td[2]/a/@href")
+
+
+def test_a_borrowed_home_page_keeps_the_element_around_its_generated_part(project: Path):
+    (project / "docs/uk/index.md").unlink()
+    home = HOME.replace("<!-- kinds -->", '<div id="box">\n<!-- kinds -->\n</div>')
+
+    page = build_page(project, "uk", {"docs/en/index.md": home})
+
+    assert "uk" == find_language(page, "//div[@id='box']//a")
+    assert "en" == find_language(page, "//p[.='Goodbye.']")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from functools import cache
 from urllib.parse import quote
 
@@ -17,13 +18,15 @@ from apiglot.i18n.review.links import translation_url
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.coverage import LinkFinder
 from apiglot.indexes.records import MessageLink
-from apiglot.site.coverage import FOLDER, Progress, encode_progress, progress_path
+from apiglot.site.coverage import FOLDER, Progress, RepositoryUrls, encode_progress, progress_path
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _HOSTS = {
     "https://github.com/": "/blob/HEAD/{path}?plain=1#L{line}",
     "https://gitlab.com/": "/-/blob/HEAD/{path}#L{line}",
 }
+_VIEW_PREFIXES = {"https://github.com/": "", "https://gitlab.com/": "/-"}
+"""What stands between the URL of a repository and `/blob` or `/commits`."""
 
 
 def measure_coverage(project: ProjectState) -> tuple[LocaleStats, ...]:
@@ -59,11 +62,28 @@ def render_progress(project: ProjectState) -> dict[str, bytes]:
     measured = measure_coverage(project)
     kinds = {str(page.gvk): page.src_uri for page in project.outline.pages if isinstance(page, ResourcePage)}
     is_english = project.languages.source.is_english
+    repository = _find_repository_urls(project)
     files = {}
     for locale in project.config.locale_codes:
-        progress = Progress(locale=locale, stats=measured, kinds=kinds, is_english_source=is_english)
+        progress = Progress(
+            locale=locale, stats=measured, kinds=kinds, is_english_source=is_english, repository=repository
+        )
         files[progress_path(locale)] = encode_progress(progress)
     return files
+
+
+def _find_repository_urls(project: ProjectState) -> RepositoryUrls | None:
+    config = project.config
+    repository = config.repo_url.rstrip("/").removesuffix(".git")
+    for host, prefix in _VIEW_PREFIXES.items():
+        if repository.startswith(host):
+            views = quote(repository, safe=":/%") + prefix
+            docs = path_in_repository(project.root) + config.paths.docs
+            folder = quote(posixpath.normpath(f"HEAD/{docs}"))
+            return RepositoryUrls(
+                files=f"{views}/blob/{folder}/", history=f"{views}/commits/{folder}/{config.source_locale}/"
+            )
+    return None
 
 
 def plan_progress_files(project: ProjectState, files: dict[str, bytes]) -> Plan:

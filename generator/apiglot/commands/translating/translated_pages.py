@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import cache, partial
 
+from apiglot.config import ConfigFile
 from apiglot.errors import ConfigError
 from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.listing.files import Folder, is_page
+from apiglot.listing.home_page import is_starter
 from apiglot.listing.translated_pages import CHECKSUM_KEY, compare_translations
 from apiglot.output import format_count
 from apiglot.workspace.locale_files import read_folder
@@ -23,12 +25,12 @@ def describe_pending_pages(project: ProjectState) -> Iterator[str]:
         return
     open_folder = cache(partial(read_folder, root, config))
     try:
-        if all(_has_only_home_page(open_folder(locale)) for locale in config.locale_codes):
+        if _has_only_starter(config, open_folder):
             return  # Most projects end here, and so `sync` does not have to load MkDocs.
-        copies = compare_translations(root, config, open_folder)
+        translations = compare_translations(root, config, open_folder)
     except ConfigError:
         return  # Nothing tells which pages are published. `check` and the build report the settings.
-    for locale, pages in copies.items():
+    for locale, pages in translations.items():
         states = Counter(page.state for page in pages)
         parts = []
         if states["untranslated"]:
@@ -37,10 +39,18 @@ def describe_pending_pages(project: ProjectState) -> Iterator[str]:
             parts.append(f"{format_count(states['behind'], 'page')} behind the original")
         if parts:
             yield f"{locale}: {', '.join(parts)}; see the translation status page"
+        for page in pages:
+            if page.has_starter:
+                starter = f"{config.paths.docs}/{locale}/{page.own_uri}"
+                original = f"{config.paths.docs}/{config.source_locale}/{page.src_uri}"
+                yield f"{locale}: {starter} is still the starter page; translate it, or delete it to show {original}"
 
 
-def _has_only_home_page(folder: Folder) -> bool:
-    """Return whether the only hand-written page is a home page without a checksum, which is never counted."""
-    pages = (name for name in folder.names if is_page(name) and not is_partial(name))
-    written = [name for name in pages if not is_generated_page(folder.read(name))]
-    return written == ["index.md"] and CHECKSUM_KEY.encode() not in folder.read("index.md")
+def _has_only_starter(config: ConfigFile, open_folder: Callable[[str], Folder]) -> bool:
+    """Return whether the only original is a starter, and no translation records its checksum."""
+    source = open_folder(config.source_locale)
+    pages = (name for name in source.names if is_page(name) and not is_partial(name))
+    written = [name for name in pages if not is_generated_page(source.read(name))]
+    if written != ["index.md"] or not is_starter("index.md", source.read("index.md"), config.source_locale):
+        return False
+    return not any(CHECKSUM_KEY.encode() in open_folder(locale).read("index.md") for locale in config.locale_codes)

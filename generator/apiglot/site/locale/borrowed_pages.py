@@ -16,10 +16,12 @@ from mkdocs.structure.toc import AnchorLink
 
 from apiglot.fragments.notices import Notices
 from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.listing.home_page import HOME_PAGES
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.adapters.blog_pages import BlogPages
 from apiglot.site.locale.adapters.private_api import wrap_sidebar_title
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
+from apiglot.site.locale.home import GENERATED_PART, OVERVIEW_END, OVERVIEW_START
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.writers.pages.snippets import PARTIALS, Snippet, expand_snippets
 
@@ -27,6 +29,9 @@ _TRANSLATION = "data-original"
 """The attribute that marks each translated text of a partial."""
 _BLOCK_MARKER = re.compile(r"^[ \t]*-+8<-+$", re.MULTILINE)
 """`--8<--` alone, which starts a block with one file name on each line."""
+_CONTAINERS = ("div", "section", "details", "blockquote", "ul", "ol", "table")
+_OPENING_TITLE = re.compile(r"\s*<h1\b(?P<rest>.*?</h1>)", re.DOTALL)
+"""`<h1 id="library">Library</h1>`"""
 
 
 def is_borrowed(page: Page) -> bool:
@@ -45,7 +50,9 @@ class BorrowedPages:
         self._locale = folders.locale
 
     def set_canonical_url(self, page: Page, blog: BlogPages) -> None:
-        """Name the source page as the one to index."""
+        """Name the source page as the one to index. A home page stays indexed, as its generated part is translated."""
+        if page.file.src_uri in HOME_PAGES:
+            return
         url = str(page.meta.get("canonical") or blog.find_url(self._source, page) or page.url).removeprefix("./")
         # The key keeps the page out of sitemaps and hreflang. Without a value, the theme prints `canonical_url`.
         page.meta["canonical"] = ""
@@ -103,17 +110,37 @@ class BorrowedPages:
 
     def mark_content(self, page: Page) -> None:
         """Give a page's content and table of contents their language, and add the notice."""
-        html = self._mark_partials(page.content or "")
-        if "<h1" not in html:  # The theme would add the title outside the content.
-            html = f"<h1>{page.title}</h1>\n{html}"
-        html = self._notices.add_page_notice(html, self._notices.describe_untranslated(self._source))
-        page.content = f"<div {_format_language(self._source)}>\n{html}\n</div>"
-        self._mark_contents(page.toc)
+        before, generated, after = _split_at_generated_part(page)
+        if "<h1" not in (page.content or ""):  # The theme would add the title outside the content.
+            before = f"<h1>{page.title}</h1>\n{before}"
+        if not page.meta.get("groups"):
+            page.content = self._mark_text(self._add_notice(before))
+        elif _has_open_container(before):  # Such as a tab around `<!-- kinds -->`, which cannot be cut in two.
+            page.content = self._mark_text(self._add_notice(before + _wrap(generated, self._locale) + after))
+        elif before.strip():
+            page.content = self._mark_opening(before) + generated + self._mark_text(after)
+        else:
+            page.content = generated + self._mark_opening(after)
+        self._mark_contents(page.toc, generated)
 
-    def _mark_contents(self, entries: Iterable[AnchorLink]) -> None:
+    def _mark_opening(self, html: str) -> str:
+        """Mark the first text of a page that has a generated part. Translated links to downloads follow its title."""
+        if title := _OPENING_TITLE.match(html):
+            heading = f"<h1 {_format_language(self._source)}{title['rest']}"
+            return self._add_notice(heading) + self._mark_text(html[title.end() :])
+        return self._mark_text(self._add_notice(html))
+
+    def _add_notice(self, html: str) -> str:
+        return self._notices.add_page_notice(html, self._notices.describe_untranslated(self._source))
+
+    def _mark_text(self, html: str) -> str:
+        return _wrap(self._mark_partials(html), self._source) if html.strip() else ""
+
+    def _mark_contents(self, entries: Iterable[AnchorLink], generated: str) -> None:
         for entry in entries:
-            entry.title = self._wrap_title(entry.title)
-            self._mark_contents(entry.children)
+            if f' id="{entry.id}"' not in generated:
+                entry.title = self._wrap_title(entry.title)
+            self._mark_contents(entry.children, generated)
 
     def _wrap_title(self, title: str) -> str:
         return f'<span lang="{language_tag(self._source)}">{title}</span>'
@@ -132,6 +159,27 @@ class BorrowedPages:
             element.set("lang", language_tag(self._locale))
             element.set("dir", "rtl" if is_right_to_left(self._locale) else "ltr")
         return str(lxml.html.tostring(root, encoding="unicode")).removeprefix("<body>").removesuffix("</body>")
+
+
+def _split_at_generated_part(page: Page) -> tuple[str, str, str]:
+    """Return the HTML before, of and after the part that `groups: true` adds in the reader's language."""
+    html = page.content or ""
+    if not page.meta.get("groups"):
+        return html, "", ""
+    before, _, after = html.partition(GENERATED_PART)
+    before, _, overview = before.partition(OVERVIEW_START)
+    overview, _, footnotes = overview.partition(OVERVIEW_END)
+    # Without the comment, the theme adds the kinds after the content.
+    kinds = GENERATED_PART if GENERATED_PART in html else ""
+    return before, f"{overview}\n{kinds}", footnotes + after
+
+
+def _has_open_container(html: str) -> bool:
+    return any(html.count(f"<{tag}") > html.count(f"</{tag}>") for tag in _CONTAINERS)
+
+
+def _wrap(html: str, locale: str) -> str:
+    return f"<div {_format_language(locale)}>\n{html}\n</div>"
 
 
 def _format_language(locale: str) -> str:

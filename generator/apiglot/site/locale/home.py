@@ -12,13 +12,17 @@ from mkdocs.structure.pages import Page
 from apiglot.document.structure.sitemap import INDEX
 from apiglot.fragments.theme_strings import Translator
 from apiglot.indexes.records import Home, Indexes
+from apiglot.listing.home_page import HOME_PAGES
 from apiglot.mkdocs_helpers import get_data
 from apiglot.site.languages import DEFAULT_TITLE
+from apiglot.site.locale.folders import BorrowedFile
 from apiglot.text.literals import find_page_code, mask_literals
 
 INTRODUCTION = "included_overview"
 """A key in the home page's `meta`: the `src_uri` of the overview that the page includes."""
-_GENERATED_PART = "<!-- kinds -->"
+GENERATED_PART = "<!-- kinds -->"
+OVERVIEW_START, OVERVIEW_END = "<!-- overview -->", "<!-- /overview -->"
+"""On a borrowed home page, these enclose the overview, which is not in the language of the text around it."""
 _PLACEHOLDERS = ("The resources, fields and operations of this API.", "Every group of the API, with its kinds.")
 """The sentences that `apiglot init` has written on a home page."""
 _TITLE = re.compile(r"\A\s*# (.*)\n")
@@ -75,12 +79,15 @@ def add_introduction(markdown: str, page: Page, indexes: Indexes, files: Files, 
     if meta.get("description"):
         page.meta.setdefault("description", meta["description"])
 
-    own_text, marker, ending = _drop_placeholder(markdown, translate).partition(_GENERATED_PART)
-    return f"{_join_under_one_title(own_text, introduction, translate)}\n\n{marker}{ending}"
+    own_text, marker, ending = _drop_placeholder(markdown, translate).partition(GENERATED_PART)
+    own_text, introduction = _keep_one_title(own_text, introduction, translate)
+    if isinstance(page.file, BorrowedFile):
+        introduction = f"{OVERVIEW_START}\n\n{introduction}\n\n{OVERVIEW_END}"
+    return f"{own_text}\n\n{introduction}\n\n{marker}{ending}"
 
 
-def _join_under_one_title(own_text: str, introduction: str, translate: Translator) -> str:
-    """Return the user's text followed by the API's introduction. Both can have a main title, but a page has one."""
+def _keep_one_title(own_text: str, introduction: str, translate: Translator) -> tuple[str, str]:
+    """Return the user's text and the API's introduction. Both can have a main title, but a page has one."""
     title = _TITLE.match(own_text)
     if title and not own_text[title.end() :].strip():
         # The user wrote only a title. It replaces the API's, unless it is the default.
@@ -91,7 +98,7 @@ def _join_under_one_title(own_text: str, introduction: str, translate: Translato
     elif own_text.strip():
         # After the user's text, the API's title becomes a subheading.
         introduction = _TITLE.sub(rf"## \1\n\n{_INTRODUCTION_START}\n", introduction)
-    return f"{own_text}\n\n{introduction}"
+    return own_text, introduction
 
 
 def split_at_introduction(html: str) -> tuple[str, str]:
@@ -110,7 +117,7 @@ def mark_introduced(html: str) -> str:
 
 def find_included_overview(files: Files) -> Page | None:
     """Return the overview that the home page includes. The home page must have been read."""
-    for name in ("index.md", "README.md"):
+    for name in HOME_PAGES:
         home = files.get_file_from_path(name)
         if not home or not home.page:
             continue

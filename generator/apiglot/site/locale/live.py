@@ -19,6 +19,7 @@ from msgspec.structs import replace
 
 from apiglot.indexes.records import Indexes, decode_indexes
 from apiglot.listing.files import COVERAGE_PAGE
+from apiglot.listing.home_page import HOME_PAGES
 from apiglot.listing.translated_pages import CHECKSUM_KEY
 from apiglot.mkdocs_helpers import PluginCollection, build
 from apiglot.site.locale.adapters.plugin_order import add_unlisted_handlers
@@ -190,6 +191,8 @@ class LiveLocale:
                 uris.update(page.file.src_uri for page in pages if f'--8<-- "{path}' in (page.markdown or ""))
             # The notice of a translated page depends on its original.
             uris.update(page.file.src_uri for page in _find_pages([uri], files) if CHECKSUM_KEY in page.meta)
+            if uri in HOME_PAGES:  # So does that of a starter.
+                uris.update(page.file.src_uri for page in _find_pages(HOME_PAGES, files))
             is_shown = locale == self._locale or isinstance(files.get_file_from_path(uri), BorrowedFile)
             if is_partial(uri) or not is_shown:
                 continue

@@ -13,11 +13,13 @@ from apiglot.fragments.theme_strings import ORIGINAL
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.listing.copy_labels import ORIGINAL_CHANGED, STATES
 from apiglot.listing.files import is_page, scan_folder
+from apiglot.listing.home_page import HOME_PAGES, can_borrow_home_page, is_starter
 from apiglot.listing.translated_pages import (
     CHECKSUM_KEY,
     PageTranslation,
     compare_translations,
     compute_checksum,
+    find_counterpart,
     list_translated_locales,
     read_checksum,
 )
@@ -30,17 +32,27 @@ BEHIND = "behind_original"
 
 
 def is_behind(page: Page, folders: SiteFolders) -> bool:
-    """Return whether a page records another checksum than its published original has."""
-    recorded = read_checksum(page.meta)
+    """Return whether a page records another checksum than its original has, or is a starter for a written page."""
     source = _find_source(folders)
-    if not recorded or not source:
+    if not source:
         return False
     src_uri = page.file.src_uri
+    recorded = read_checksum(page.meta)
+    if not recorded:
+        return src_uri in HOME_PAGES and _hides_written_home_page(src_uri, folders)
     folder = folders.folder(source)
+    source_uri = find_counterpart(src_uri, folder)
     # During a preview, the original may have been deleted since the folder was listed.
-    original = folder.read(src_uri) if src_uri in folder.published else b""
+    original = folder.read(source_uri) if source_uri else b""
     is_link = original == folders.folder(folders.locale).read(src_uri)
     return bool(original) and not is_link and compute_checksum(original) != recorded
+
+
+def _hides_written_home_page(src_uri: str, folders: SiteFolders) -> bool:
+    if not folders.lender:
+        return False
+    own, source = folders.folder(folders.locale), folders.folder(folders.lender)
+    return can_borrow_home_page(own, source, folders.lender) and is_starter(src_uri, own.read(src_uri), folders.locale)
 
 
 def describe_changed_original(
@@ -61,11 +73,14 @@ def describe_changed_original(
 
 
 def iter_tracked_originals(folders: SiteFolders) -> Iterator[Path]:
-    """Yield the originals of the pages that may record a checksum, since their notices depend on them."""
-    if source := _find_source(folders):
-        own = folders.folder(folders.locale)
-        pages = filter(is_page, own.published)
-        yield from (folders.docs / source / name for name in pages if CHECKSUM_KEY.encode() in own.read(name))
+    """Yield the originals on which the notices of `is_behind` can depend."""
+    source = _find_source(folders)
+    if not source:
+        return
+    own = folders.folder(folders.locale)
+    for name in filter(is_page, own.published):
+        if CHECKSUM_KEY.encode() in own.read(name) or (name in HOME_PAGES and _hides_written_home_page(name, folders)):
+            yield folders.docs / source / (find_counterpart(name, folders.folder(source)) or name)
 
 
 def compare_own_pages(folders: SiteFolders) -> dict[str, list[PageTranslation]]:
@@ -82,10 +97,12 @@ def compare_own_pages(folders: SiteFolders) -> dict[str, list[PageTranslation]]:
 def list_own_pages(folders: SiteFolders, files: Files) -> list[LocalePages]:
     """Return the rows of the coverage page. They name only pages of this build, since a plugin may withhold others."""
     built = {file.src_uri for file in files.documentation_pages()}
+    if not built.isdisjoint(HOME_PAGES):
+        built.update(HOME_PAGES)  # This language can have index.md for an original that is README.md.
     order = list(STATES)
     languages = []
-    for locale, copies in compare_own_pages(folders).items():
-        pages = [page for page in copies if page.src_uri in built]
+    for locale, translations in compare_own_pages(folders).items():
+        pages = [page for page in translations if page.src_uri in built]
         pages.sort(key=lambda page: order.index(page.state))
         if pages:
             languages.append(LocalePages(locale=locale, pages=tuple(pages)))

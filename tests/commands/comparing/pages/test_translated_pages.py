@@ -1,4 +1,4 @@
-"""The diff names the translated copies that did not change with their original."""
+"""The diff names the translations that did not change with their original."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ def project(lamps: Path) -> Path:
     return lamps
 
 
-def list_copies(project: Path) -> dict[str, str]:
+def list_translations(project: Path) -> dict[str, str]:
     skipped = read_diff(project)["not_compared"]
     return {item["what"]: item["explanation"] for item in skipped if item["reason"] == "copy-unchanged"}
 
 
-def test_an_unchanged_copy_makes_a_comment_due_and_fails_nothing(project):
+def test_an_unchanged_translation_makes_a_comment_due_and_fails_nothing(project):
     substitute(project, "docs/en/paging.md", "10 minutes", "30 seconds")
     substitute(project, "docs/ko/paging.md", "10분", "30초")
 
@@ -38,19 +38,43 @@ def test_an_unchanged_copy_makes_a_comment_due_and_fails_nothing(project):
     assert NO_NEWS not in result.stdout
 
 
-def test_a_copy_with_a_checksum_gets_the_new_line_and_is_settled_by_it(project):
-    write(project, "docs/uk/paging.md", f"---\ntranslated_from: v00000000\n---\n{PAGES['uk']}")
+def record_checksum(project: Path, locale: str) -> str:
+    line = f"translated_from: {compute_checksum((project / 'docs/en/paging.md').read_bytes())}"
+    write(project, f"docs/{locale}/paging.md", f"---\n{line}\n---\n{PAGES[locale]}")
+    return line
+
+
+def test_a_translation_with_a_checksum_gets_the_new_line_and_is_settled_by_it(project):
+    record_checksum(project, "uk")
     commit(project)
     substitute(project, "docs/en/paging.md", "10 minutes", "ten minutes")
-    checksum = compute_checksum((project / "docs/en/paging.md").read_bytes())
 
-    assert list_copies(project)["docs/uk/paging.md, docs/ko/paging.md"].endswith(f"translated_from: {checksum}")
-    substitute(project, "docs/uk/paging.md", "v00000000", checksum)
-    assert ["docs/ko/paging.md"] == list(list_copies(project))
+    advice = list_translations(project)
+    line = record_checksum(project, "uk")
+
+    assert advice["docs/uk/paging.md"].endswith(line)
+    assert line not in advice["docs/ko/paging.md"]
+    assert ["docs/ko/paging.md"] == list(list_translations(project))
+
+
+def test_a_typo_does_not_settle_a_translation_that_was_already_behind(project):
+    record_checksum(project, "ko")
+    substitute(project, "docs/en/paging.md", "10 minutes", "2 huors")
+    record_checksum(project, "uk")
+    commit(project)
+    substitute(project, "docs/en/paging.md", "huors", "hours")
+
+    advice = list_translations(project)
+    line = record_checksum(project, "ko")
+
+    assert advice["docs/uk/paging.md"].endswith(line)
+    assert advice["docs/ko/paging.md"].startswith("was already behind docs/en/paging.md")
+    assert "translated_from" not in advice["docs/ko/paging.md"]
+    assert "only its checksum changed" in list_translations(project)["docs/ko/paging.md"]
 
 
 @pytest.mark.parametrize("is_reworded", [False, True])
-def test_a_move_names_the_copy_that_stayed_and_the_one_that_only_moved(project, is_reworded):
+def test_a_move_names_the_translation_that_stayed_and_the_one_that_only_moved(project, is_reworded):
     for locale in ("en", "ko"):
         (project / f"docs/{locale}/paging.md").unlink()
         write(project, f"docs/{locale}/lists.md", f"---\nredirect_from: [paging.md]\n---\n{PAGES[locale]}")
@@ -61,10 +85,10 @@ def test_a_move_names_the_copy_that_stayed_and_the_one_that_only_moved(project, 
         substitute(project, "docs/en/lists.md", "10 minutes", "30 seconds")
         expected["docs/ko/lists.md"] = "did not change with docs/en/lists.md; update the translation"
 
-    assert expected == list_copies(project)
+    assert expected == list_translations(project)
 
 
-def test_line_ends_drafts_links_and_starting_home_pages_are_no_news(project):
+def test_line_ends_drafts_links_and_starters_are_no_news(project):
     for locale, text in PAGES.items():
         write(project, f"docs/{locale}/soon.md", text)
     write(project, "docs/en/license.md", "# License\n")
@@ -75,4 +99,4 @@ def test_line_ends_drafts_links_and_starting_home_pages_are_no_news(project):
     for name in ("soon.md", "license.md", "index.md"):
         substitute(project, f"docs/en/{name}", "# ", "# New ")
 
-    assert {} == list_copies(project)
+    assert {} == list_translations(project)

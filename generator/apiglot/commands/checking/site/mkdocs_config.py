@@ -11,8 +11,12 @@ import yaml
 
 from apiglot.commands.checking.site.files import LocaleFiles
 from apiglot.config import FILE_NAME, is_locale_code
+from apiglot.errors import ConfigError
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.listing.files import find_lender
+from apiglot.listing.home_page import HOME_PAGES, can_borrow_home_page
 from apiglot.site.records import CONFIG_MISSING
+from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState
 
 
@@ -62,16 +66,22 @@ def needs_locale_configs(project: ProjectState) -> bool:
 
 
 def is_new_locale(project: ProjectState, locale: str) -> bool:
-    """Return whether a locale lacks its folder of catalogs or of pages."""
-    paths = project.config.paths
-    folders = (paths.locales, paths.docs) if project.config.site else (paths.locales,)
-    return not all((project.root / folder / locale).is_dir() for folder in folders)
+    """Return whether a locale has no folder of catalogs. One that borrows every page has no docs folder in git."""
+    return not (project.root / project.config.paths.locales / locale).is_dir()
 
 
 def has_home_page(project: ProjectState, locale: str) -> bool:
-    """Whether a locale has a home page, by one of the names that MkDocs knows."""
-    folder = project.root / project.config.paths.docs / locale
-    return any((folder / name).is_file() for name in ("index.md", "README.md"))
+    """Return whether a locale has its own home page, or borrows a written one."""
+    root, config = project.root, project.config
+    if any((root / config.paths.docs / locale / name).is_file() for name in HOME_PAGES):
+        return True
+    lender = find_lender(config, locale)
+    if not lender:
+        return False
+    try:
+        return can_borrow_home_page(read_folder(root, config, locale), read_folder(root, config, lender), lender)
+    except ConfigError:
+        return True  # No site can be built now, and a new starter would hide the written page afterwards.
 
 
 def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
