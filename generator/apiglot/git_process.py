@@ -31,14 +31,19 @@ def copy_environment() -> dict[str, str]:
     return {name: value for name, value in os.environ.items() if not _REPOSITORY_VARIABLES.fullmatch(name)}
 
 
-def run_git(folder: Path, *arguments: str, stdin: bytes = b"") -> subprocess.CompletedProcess[bytes]:
+def run_git(
+    folder: Path, *arguments: str, stdin: bytes = b"", may_fetch: bool = True
+) -> subprocess.CompletedProcess[bytes]:
     """Run git in a folder and capture its output. Paths are not patterns.
+
+    Without `may_fetch`, a partial clone does not download the objects that it lacks.
 
     Raises:
         FileNotFoundError: Git is not installed.
     """
     command = ["git", "--literal-pathspecs", "-C", str(folder), *arguments]
-    return subprocess.run(command, input=stdin, capture_output=True, check=False, env=copy_environment())  # noqa: S603
+    environment = copy_environment() | ({} if may_fetch else {"GIT_NO_LAZY_FETCH": "1"})
+    return subprocess.run(command, input=stdin, capture_output=True, check=False, env=environment)  # noqa: S603
 
 
 def read_git_output(folder: Path, *arguments: str) -> bytes:
@@ -82,7 +87,7 @@ def _list_files(folder: Path, *arguments: str) -> set[Path]:
     return {folder / os.fsdecode(name) for name in names if name}
 
 
-def read_blobs(folder: Path, names: Iterable[str]) -> dict[str, bytes]:
+def read_blobs(folder: Path, names: Iterable[str], *, may_fetch: bool = True) -> dict[str, bytes]:
     """Return the content of the files that exist among some object names, such as `HEAD:./index.md`."""
     # The request has one name per line.
     wanted = [name for name in dict.fromkeys(names) if "\n" not in name]
@@ -90,7 +95,7 @@ def read_blobs(folder: Path, names: Iterable[str]) -> dict[str, bytes]:
         return {}
     request = os.fsencode("".join(f"{name}\n" for name in wanted))
     try:
-        output = io.BytesIO(run_git(folder, "cat-file", "--batch", stdin=request).stdout)
+        output = io.BytesIO(run_git(folder, "cat-file", "--batch", stdin=request, may_fetch=may_fetch).stdout)
     except FileNotFoundError:
         return {}
 

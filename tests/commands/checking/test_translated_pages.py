@@ -1,4 +1,4 @@
-"""What `check` and `sync` say about the translated copies of hand-written pages."""
+"""What `check` and `sync` say about the translations of hand-written pages."""
 
 from __future__ import annotations
 
@@ -8,24 +8,26 @@ from pathlib import Path
 import pytest
 from apiglot.listing.translated_pages import compute_checksum
 
-from tests.commands.conftest import Apiglot
+from tests.commands.conftest import Apiglot, git
 from tests.site.projects import write_files
 
 ORIGINAL = "# Loans\n\nA loan lasts 10 days.\n"
 LINE = f"translated_from: {compute_checksum(ORIGINAL.encode())}"
 BEHIND = "---\ntitle: Позики\ntranslated_from: v00000000\n---\n"
-COPY = "docs/uk/loans.md"
+TRANSLATION = "docs/uk/loans.md"
 
 
-def list_findings(project: Path, apiglot: Apiglot, files: dict[str, str]) -> list[dict[str, object]]:
+def list_findings(
+    project: Path, apiglot: Apiglot, files: dict[str, str], check: str = "page-behind"
+) -> list[dict[str, object]]:
     write_files(project, {"docs/en/loans.md": ORIGINAL, **files})
     result = apiglot("--project", project, "check", "--only", "links", "--format", "json")
     assert 0 == result.exit_code, result.output
-    return [finding for finding in json.loads(result.stdout)["findings"] if finding["check"] == "page-behind"]
+    return [finding for finding in json.loads(result.stdout)["findings"] if finding["check"] == check]
 
 
 @pytest.mark.parametrize(
-    ("copy", "line", "problem"),
+    ("translation", "line", "problem"),
     [
         (BEHIND, 3, "docs/en/loans.md has changed"),
         ("---\ntranslated_from: 12345678\n---\n", 2, "is not a checksum"),
@@ -34,15 +36,15 @@ def list_findings(project: Path, apiglot: Apiglot, files: dict[str, str]) -> lis
         (f"\n---\n{LINE}\n---\n", 3, "cannot be read"),
     ],
 )
-def test_a_warning_has_the_line_to_paste(project: Path, apiglot: Apiglot, copy: str, line: int, problem: str):
-    (finding,) = list_findings(project, apiglot, {COPY: copy})
+def test_a_warning_has_the_line_to_paste(project: Path, apiglot: Apiglot, translation: str, line: int, problem: str):
+    (finding,) = list_findings(project, apiglot, {TRANSLATION: translation})
 
-    assert ("warning", COPY, line) == (finding["severity"], finding["file"], finding["line"])
+    assert ("warning", TRANSLATION, line) == (finding["severity"], finding["file"], finding["line"])
     assert problem in str(finding)
     assert LINE in str(finding)
 
 
-def test_a_copy_that_a_move_left_behind_is_reported(project: Path, apiglot: Apiglot):
+def test_a_translation_that_a_move_left_behind_is_reported(project: Path, apiglot: Apiglot):
     (finding,) = list_findings(project, apiglot, {"docs/uk/old.md": BEHIND})
 
     assert "docs/en/old.md, is missing" in str(finding)
@@ -51,14 +53,14 @@ def test_a_copy_that_a_move_left_behind_is_reported(project: Path, apiglot: Apig
 @pytest.mark.parametrize(
     "files",
     [
-        {COPY: f"---\n{LINE}\n---\n# Позики\n"},
-        {COPY: "# Позики\n"},
-        {COPY: "---\ntitle: Позики\n---\n\n```\n---\ntranslated_from: v00000000\n```\n"},
-        {COPY: BEHIND, "mkdocs.uk.yml": "draft_docs: loans.md\n"},
+        {TRANSLATION: f"---\n{LINE}\n---\n# Позики\n"},
+        {TRANSLATION: "# Позики\n"},
+        {TRANSLATION: "---\ntitle: Позики\n---\n\n```\n---\ntranslated_from: v00000000\n```\n"},
+        {TRANSLATION: BEHIND, "mkdocs.uk.yml": "draft_docs: loans.md\n"},
     ],
     ids=["current", "no checksum", "an example", "a draft"],
 )
-def test_other_copies_get_no_finding(project: Path, apiglot: Apiglot, files: dict[str, str]):
+def test_other_translations_get_no_finding(project: Path, apiglot: Apiglot, files: dict[str, str]):
     assert [] == list_findings(project, apiglot, files)
 
 
@@ -73,10 +75,66 @@ def test_other_copies_get_no_finding(project: Path, apiglot: Apiglot, files: dic
 )
 def test_sync_counts_the_pages(project: Path, apiglot: Apiglot, files: dict[str, str], expected: list[str]):
     originals = dict.fromkeys(("docs/en/loans.md", "docs/en/fees.md", "docs/en/cards.md"), ORIGINAL)
-    write_files(project, {**originals, COPY: BEHIND, "docs/uk/cards.md": "# Картки\n"})
+    write_files(project, {**originals, TRANSLATION: BEHIND, "docs/uk/cards.md": "# Картки\n"})
     write_files(project, {"apiglot.yml": "locales: [en, uk]\npage_fallback: true\n"} | files)
 
     result = apiglot("--project", project, "sync")
 
     assert 0 == result.exit_code, result.output
     assert expected == [line for line in result.output.splitlines() if "status page" in line]
+
+
+def test_history_is_read_only_for_a_page_that_is_behind(project: Path, apiglot: Apiglot, monkeypatch):
+    git(project, "init")
+    trace = project.parent / "trace"
+    monkeypatch.setenv("GIT_TRACE", str(trace))
+
+    assert [] == list_findings(project, apiglot, {TRANSLATION: f"---\n{LINE}\n---\n"})
+    assert not trace.exists() or "rev-list" not in trace.read_text("utf-8")
+
+    (finding,) = list_findings(project, apiglot, {TRANSLATION: BEHIND})
+    assert f"docs/en/loans.md has changed; update this page, then write `{LINE}`" == finding["advice"]
+    assert 1 == trace.read_text("utf-8").count("rev-list")
+
+
+LINK = "[Loans](loans.md#loans)\n"
+
+
+@pytest.mark.parametrize(
+    ("files", "is_reported"),
+    [
+        pytest.param({"docs/uk/a.md": LINK, "docs/uk/b.md": LINK}, True, id="own pages"),
+        pytest.param({"docs/en/sub/a.md": "[Loans](../loans.md#loans)"}, True, id="a borrowed page"),
+        pytest.param({TRANSLATION: "# Позики\n\n[Угору](#loans)"}, True, id="the same page"),
+        pytest.param({"docs/en/a.md": LINK, "docs/uk/a.md": "# Так"}, False, id="not linked in this language"),
+        pytest.param({"docs/uk/a.md": "[Fees](loans.md#fees)"}, False, id="not in the original"),
+        pytest.param({TRANSLATION: f"# Позики {{#loans}}\n\n{LINK}"}, False, id="kept"),
+        pytest.param({TRANSLATION: f'<a name="loans"></a>\n\n{LINK}'}, False, id="kept in HTML"),
+        pytest.param({TRANSLATION: f'--8<-- "en/loans.md"\n\n{LINK}'}, False, id="perhaps included"),
+        pytest.param({TRANSLATION: LINK, "mkdocs.uk.yml": "validation: {anchors: info}"}, False, id="tolerated"),
+        pytest.param({TRANSLATION: LINK, "mkdocs.uk.yml": "plugins: {macros: {}}"}, False, id="a plugin"),
+    ],
+)
+def test_a_linked_anchor_that_only_the_original_has(project, apiglot, files: dict[str, str], is_reported):
+    findings = list_findings(project, apiglot, {TRANSLATION: "# Позики\n"} | files, "page-anchor-lost")
+
+    assert [TRANSLATION] * is_reported == [finding["file"] for finding in findings]
+    assert is_reported == ("`{#loans}`" in str(findings))
+
+
+def test_a_partial_of_the_source_language_is_found_in_any_form_of_include(project: Path, apiglot: Apiglot):
+    include = '--8<-- "en/_partials/limit.md"\n'
+    files = {
+        "mkdocs.yml": "markdown_extensions: {pymdownx.snippets: {check_paths: false}}\n",
+        TRANSLATION: f"{include};{include}--8<--\ndocs/en/_partials/open/limit.md:2\nuk/note.txt\n--8<--\n",
+        "docs/uk/note.txt": include,
+        "docs/en/borrowed.md": include,
+        "docs/en/linked.md": include,
+    }
+    (project / "docs/uk/linked.md").symlink_to("../en/linked.md")
+
+    findings = list_findings(project, apiglot, files, "page-partial-untranslated")
+
+    places = [(finding["file"], finding["line"]) for finding in findings]
+    assert [(TRANSLATION, 1), (TRANSLATION, 4), ("docs/uk/note.txt", 1)] == places
+    assert "include docs/uk/_partials/open/limit.md:2" in str(findings[1])

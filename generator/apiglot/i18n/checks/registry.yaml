@@ -288,8 +288,19 @@ Links and site settings:
     severity: warning
     trigger: A [translated page](navigation.md#translate) has `translated_from` in its front matter, and its original has
       changed since or is not published, or the value is not a checksum. A page without that key is not reported.
-    fix: Update the translation, then paste the reported line into its front matter. If the original was moved or
-      deleted, do the same with the translation.
+    fix: Run the reported `git diff` command, if there is one, to see what changed. Update the translation, then paste the
+      reported line into its front matter. If the original was moved or deleted, do the same with the translation.
+  page-anchor-lost:
+    severity: warning
+    trigger: One of your pages links to an anchor that an original has and its [translation](translating.md#pages) lacks,
+      usually because the heading was translated. It is not reported if `validation` tolerates missing anchors, or if a
+      plugin, a hook, an option of `toc` or an included file may change the anchors.
+    fix: Add the reported anchor, such as `{#refunds}`, to the end of the translated heading.
+  page-partial-untranslated:
+    severity: warning
+    trigger: A translated page includes a [partial](navigation.md#partials) of the source language, so its readers get that
+      text untranslated.
+    fix: Replace the language in the path, such as `en/_partials/` with `uk/_partials/`, and run `apiglot sync`.
   mkdocs-config-invalid:
     severity: error
     trigger: mkdocs.yml, a locale's `mkdocs.<locale>.yml` or a file that they inherit from is not valid YAML, or

@@ -1,4 +1,4 @@
-"""Find the partials and snippets that pages include and the build would not find.
+"""Find the partials and snippets that pages include and the build would not find, or are in the wrong language.
 
 pymdownx.snippets itself reads each include, so its search path, its sections and nested includes work as in a build.
 """
@@ -16,12 +16,13 @@ from markdown import Markdown
 
 from apiglot.commands.checking.site.files import LocaleFiles, report_missing
 from apiglot.commands.checking.site.plugins import Reach
+from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import relative_path
-from apiglot.i18n.checks.finding import Finding
+from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.listing.settings import UNKNOWN, RelativePath
 from apiglot.mkdocs_helpers import get_data
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.pages.snippets import is_partial
+from apiglot.writers.pages.snippets import PARTIALS, is_partial
 
 _SNIPPETS = "pymdownx.snippets"
 _MARKER = re.compile(r"""[ \t]*(?P<escape>;*)-+8<-+(?:[ \t]+(?P<quoted>".+"|'.+'))?""")
@@ -59,6 +60,36 @@ def check_includes(project: ProjectState, files: LocaleFiles) -> Iterator[Findin
         if isinstance(name, str) and (fault := reader.find_fault(name, f"{files.locale}/index.md")):
             where = relative_path(files.settings.files["markdown_extensions"], project.root)
             yield report(where, 0, fault)
+
+
+def check_source_partials(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
+    """Warn about a translation that still includes a partial of the source language."""
+    source = project.config.source_locale
+    # The locale in `en/_partials/limit.md`, also after `docs/`.
+    source_folder = re.compile(rf"(?<![^/]){re.escape(source)}(?=/{PARTIALS}/)")
+    pending = [path for path in files.pages if b"8<" in files.contents[path] and _is_translation(project, files, path)]
+    seen = set(pending)
+    while pending:
+        path = pending.pop()
+        for line, name in _iter_includes(files.read_text(path)):
+            included, _, _ = name.partition(":")
+            is_skipped = name.startswith(";")  # The extension's way to comment out a file.
+            if source_folder.search(name) and not is_skipped:
+                own_partial = source_folder.sub(files.locale, name)
+                advice = f"includes {name}, which is not translated; include {own_partial}, and run `apiglot sync`"
+                yield create_finding("page-partial-untranslated", files.locate(path), advice, line=line)
+            elif included in files.contents and included not in seen:
+                seen.add(included)
+                pending.append(included)
+
+
+def _is_translation(project: ProjectState, files: LocaleFiles, path: str) -> bool:
+    """Return whether a page is hand-written and has an original, to which it is not merely a symbolic link."""
+    _, _, src_uri = path.partition("/")
+    if is_generated_page(files.contents[path]) or not files.source or src_uri not in files.source.names:
+        return False
+    docs = project.root / project.config.paths.docs
+    return (docs / path).resolve() != (docs / project.config.source_locale / src_uri).resolve()
 
 
 def _read_options(files: LocaleFiles) -> dict[str, Any] | None:

@@ -6,47 +6,35 @@ Pages are converted as in a build, but without the project's plugins and extensi
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterator
-from functools import cache, cached_property
-from typing import Any
+from collections.abc import Container, Iterator
+from functools import cached_property
 from urllib.parse import unquote
 
-from lxml import etree
-from markdown import Markdown
-from markdown.extensions.toc import slugify
 from msgspec.structs import replace
 
 from apiglot.commands.checking.cached_results import CachedResults
 from apiglot.commands.checking.site.assets import check_assets
 from apiglot.commands.checking.site.description_links import check_description_links
 from apiglot.commands.checking.site.files import CHECK, EXCLUDED, LocaleFiles, report_missing
-from apiglot.commands.checking.site.includes import check_includes
+from apiglot.commands.checking.site.includes import check_includes, check_source_partials
 from apiglot.commands.checking.site.misplaced_pages import check_misplaced_pages
 from apiglot.commands.checking.site.mkdocs_config import check_fallback
 from apiglot.commands.checking.site.navigation import check_nav
+from apiglot.commands.checking.site.page_links import LinkReader, PageLinks
 from apiglot.commands.checking.site.plugins import Reach
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
-from apiglot.fragments.conversion.standalone import EXTENSIONS, convert_markdown
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.listing.files import find_lender, is_page
+from apiglot.listing.home_page import is_starter
+from apiglot.listing.settings import UNKNOWN
 from apiglot.mkdocs_helpers import get_data
-from apiglot.record import Record
 from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.pages.snippets import Snippet, expand_snippets
+from apiglot.writers.pages.snippets import Snippet, expand_snippets, is_partial
 
-_HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
-_WRITTEN_EXTENSIONS = (*EXTENSIONS, "footnotes", "md_in_html", "pymdownx.tabbed")
 _FIX = "correct the link"
-
-
-class _PageLinks(Record, frozen=True, kw_only=True):
-    targets: tuple[str, ...]
-    """The addresses of a page's links and images, each once."""
-    anchors: frozenset[str] = frozenset()
-    """Only for a generated page. Those of other pages depend on the project's extensions, and are left to the build."""
 
 
 def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Finding]:
@@ -56,7 +44,6 @@ def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Fi
         # The locales share mkdocs.yml, and so its findings.
         yield from dict.fromkeys(_check_site(project, generated, sites))
 
-    @cache
     def list_anchors(path: str) -> frozenset[str] | None:
         locale, _, _ = path.partition("/")
         return sites[locale].list_written_anchors(path) if locale in sites else None
@@ -68,7 +55,7 @@ def _check_site(project: ProjectState, generated: GeneratedFiles, sites: dict[st
     """Return the findings of all locales, and add the pages of each to `sites`."""
     # Uncommitted pages cannot be rendered from a broken catalog, which is reported elsewhere.
     has_pages = project.config.commit_pages or not project.languages.catalogs.errors
-    converted = CachedResults(project.root, "links", _PageLinks)
+    converted = CachedResults(project.root, "links", PageLinks)
     findings: list[Finding] = []
     folders = {}
     for locale in project.config.locale_codes:
@@ -86,6 +73,9 @@ def _check_site(project: ProjectState, generated: GeneratedFiles, sites: dict[st
         findings += check_fallback(project, files)
         findings += sites[locale].check()
         findings += check_includes(project, files)
+        if files.source:  # The source language comes first.
+            findings += sites[locale].check_translated_anchors(sites[project.config.source_locale])
+            findings += check_source_partials(project, files)
         findings += check_nav(project, files)
         findings += check_assets(project, files)
     findings += check_misplaced_pages(project, locales)
@@ -109,59 +99,97 @@ def _find_line(page: bytes, link: str) -> int:
     return 0
 
 
+def _split_link(link: str) -> tuple[str, str]:
+    """Return `my fees.md` and `late` for `my%20fees.md?print#late`."""
+    address, _, anchor = link.partition("#")
+    return unquote(address.partition("?")[0]), anchor
+
+
+def _resolve(page: str, target: str) -> str:
+    return posixpath.normpath(posixpath.join(posixpath.dirname(page), target)) if target else page
+
+
 class _LocalePages:
     """The links and anchors of one locale."""
 
-    def __init__(self, files: LocaleFiles, converted: CachedResults[_PageLinks]) -> None:
+    def __init__(self, files: LocaleFiles, converted: CachedResults[PageLinks]) -> None:
         self._links: dict[str, tuple[str, ...]] = {}
         self._anchors: dict[str, frozenset[str]] = {}
+        """Those of generated pages."""
+        self._written_anchors: dict[str, frozenset[str]] = {}
+        """Those of the hand-written pages whose whole text is known."""
+        self._reader = LinkReader()
         self._files = files
         self._converted = converted
         for path in files.pages:
             self._add_page(path)
 
     def _add_page(self, path: str) -> None:
-        text, _ = get_data(self._files.read_text(path))
-        text = expand_snippets(text, self._include)
+        body, _ = get_data(self._files.read_text(path))
+        text = expand_snippets(body, self._include)
         is_generated = is_generated_page(self._files.contents[path])
-        page = self._converted.recall((text, is_generated), lambda: self._convert(text, is_generated=is_generated))
+        read = self._reader.read_generated if is_generated else self._reader.read_written
+        page = self._converted.recall((text, is_generated), lambda: read(text))
         self._links[path] = page.targets
         if is_generated:
             self._anchors[path] = page.anchors
-
-    def _convert(self, text: str, *, is_generated: bool) -> _PageLinks:
-        html = convert_markdown(text) if is_generated else self._markdown.reset().convert(text)
-        tree: Any = etree.HTML(f"<div>{html}</div>")
-        targets = tuple(dict.fromkeys(tree.xpath("//a/@href | //img/@src", smart_strings=False)))
-        if not is_generated:
-            return _PageLinks(targets=targets)
-        anchors = set(tree.xpath("//@id", smart_strings=False))
-        for heading in tree.iter(*_HEADINGS):
-            if not heading.get("id"):
-                anchors.add(slugify("".join(heading.itertext()), "-"))
-        return _PageLinks(targets=targets, anchors=frozenset(anchors))
-
-    @cached_property
-    def _markdown(self) -> Markdown:
-        markdown = Markdown(extensions=_WRITTEN_EXTENSIONS)
-        # MkDocs does not look at the links in raw HTML.
-        markdown.postprocessors.deregister("raw_html")
-        return markdown
+        elif "8<" not in expand_snippets(body, self._include_if_known):
+            self._written_anchors[path] = page.anchors
 
     def _include(self, snippet: Snippet) -> str:
         return snippet.select(self._files.read_text(snippet.path))
 
+    def _include_if_known(self, snippet: Snippet) -> str | None:
+        """Return None for a file outside the locale's folder, which may have anchors. A partial has none."""
+        return "" if is_partial(snippet.path) else self._include(snippet) or None
+
     def list_written_anchors(self, path: str) -> frozenset[str] | None:
         """Return the anchors of a hand-written page, or None if a plugin, an option or an include may add others."""
-        toc_options = self._files.settings.index_entries("markdown_extensions").get("toc") or {}
+        return self._written_anchors.get(path) if self._has_default_anchors else None
+
+    @cached_property
+    def _has_default_anchors(self) -> bool:
+        extensions = self._files.settings.index_entries("markdown_extensions")
+        toc_options = extensions.get("toc") or extensions.get("markdown.extensions.toc") or {}
         has_default_slugs = isinstance(toc_options, dict) and not {"slugify", "separator"} & toc_options.keys()
-        text, _ = get_data(self._files.read_text(path))
-        text = expand_snippets(text, lambda snippet: self._include(snippet) or None)
-        if self._files.plugins.find(Reach.TEXT) or not has_default_slugs or "8<" in text:
-            return None
-        html = Markdown(extensions=(*_WRITTEN_EXTENSIONS, "toc")).convert(text)
-        tree: Any = etree.HTML(f"<div>{html}</div>")
-        return frozenset(tree.xpath("//@id | //a/@name", smart_strings=False))
+        return has_default_slugs and UNKNOWN not in extensions and not self._files.plugins.find(Reach.TEXT)
+
+    def check_translated_anchors(self, source: _LocalePages) -> Iterator[Finding]:
+        """Warn once about each linked anchor that an original has and its translation lacks.
+
+        `## Refunds` has the anchor `#refunds`, but `## Повернення` gets another one.
+        """
+        files = self._files
+        if files.settings.find_level("links", "anchors", default="warn") != "warn":
+            return
+        links = list(self._iter_anchor_links(files.listing.own))
+        links += source._iter_anchor_links(files.listing.borrowed)
+        reported = set()
+        for linking_page, src_uri, anchor in links:
+            translation, original = f"{files.locale}/{src_uri}", f"{source._files.locale}/{src_uri}"
+            anchors = self.list_written_anchors(translation)
+            if anchors is None or anchor in anchors or (src_uri, anchor) in reported:
+                continue
+            if anchor in (source.list_written_anchors(original) or ()):
+                reported.add((src_uri, anchor))
+                problem = f"{files.locate(linking_page)} links to #{anchor}, which only the original of this page has"
+                fix = f"add `{{#{anchor}}}` to the translated heading"
+                if is_starter(src_uri, files.contents[translation], files.locale):
+                    fix = f"replace this starter page with a translation, and {fix}"
+                yield create_finding("page-anchor-lost", files.locate(translation), f"{problem}; {fix}")
+
+    def _iter_anchor_links(self, src_uris: Container[str]) -> Iterator[tuple[str, str, str]]:
+        """Yield the path of the page, the `src_uri` of the target and the anchor for each link of some pages."""
+        for path, links in self._links.items():
+            _, _, src_uri = path.partition("/")
+            # description_links.py checks the links of generated pages.
+            if src_uri not in src_uris or path in self._anchors:
+                continue
+            for link in links:
+                target, anchor = _split_link(link)
+                is_url = target.startswith("/") and not self._files.settings.resolves_absolute_links
+                if anchor and not is_url:
+                    yield path, _resolve(src_uri, target).removeprefix("/"), unquote(anchor)
 
     def check(self) -> Iterator[Finding]:
         """Report the broken links of all pages."""
@@ -171,8 +199,7 @@ class _LocalePages:
 
     def _check_link(self, path: str, link: str) -> Iterator[Finding]:
         """Report a link unless it is valid or external, or `validation` tolerates it."""
-        address, _, anchor = link.partition("#")
-        target = unquote(address.partition("?")[0])
+        target, anchor = _split_link(link)
         has_scheme = ":" in target.partition("/")[0]
         if target.startswith("//") or has_scheme:
             return
@@ -180,7 +207,7 @@ class _LocalePages:
             yield from self._check_absolute_link(path, link, target)
             return
         files = self._files
-        page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
+        page = _resolve(path, target)
         if not files.has_file(page):
             yield from self._report_missing(path, link, target, page)
             return

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
+from apiglot.commands.checking.site.original_history import find_diff_commands
 from apiglot.errors import ConfigError
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.listing.translated_pages import (
     CHECKSUM_KEY,
     compute_checksum,
+    find_counterpart,
     format_checksum_line,
     list_translated_locales,
     list_written_pages,
@@ -23,8 +26,36 @@ _KEY_LINE = re.compile(rf"\s*[\"']?{CHECKSUM_KEY}\b".encode())
 """The start of `translated_from: v1a2b3c4d`."""
 
 
+class _TrackedPage(NamedTuple):
+    """A translation that has the key. Paths are relative to the project."""
+
+    path: str
+    line: int
+    meta: dict[str, object]
+    original: str
+    checksum: str
+    """That of the original as it is now, or "" if it is not published."""
+
+    @property
+    def recorded(self) -> str:
+        return read_checksum(self.meta)
+
+    @property
+    def is_behind(self) -> bool:
+        return bool(self.checksum and self.recorded) and self.recorded != self.checksum
+
+
 def check_translated_pages(project: ProjectState) -> Iterator[Finding]:
-    """Yield a warning for each published copy whose checksum is outdated or unusable."""
+    """Yield a warning for each published translation whose checksum is outdated or unusable."""
+    pages = list(_iter_tracked_pages(project))
+    commands = find_diff_commands((project.root / page.original, page.recorded) for page in pages if page.is_behind)
+    for page in pages:
+        command = commands.get((project.root / page.original, page.recorded), "")
+        if problem := _describe_problem(page, command):
+            yield create_finding("page-behind", page.path, problem, line=page.line)
+
+
+def _iter_tracked_pages(project: ProjectState) -> Iterator[_TrackedPage]:
     config = project.config
     locales = list_translated_locales(config)
     if not locales:
@@ -34,23 +65,29 @@ def check_translated_pages(project: ProjectState) -> Iterator[Finding]:
     except ConfigError:
         return  # The check of links reports the settings.
     for locale, folder in zip(locales, folders, strict=True):
-        for src_uri, copy in list_written_pages(folder).items():
-            original = source.read(src_uri) if src_uri in source.published else None
-            line = _find_key(copy)
+        for src_uri, translation in list_written_pages(folder).items():
+            source_uri = find_counterpart(src_uri, source)
+            original = source.read(source_uri) if source_uri else b""
+            line = _find_key(translation)
             # A link to the original has any key that the original has.
-            if not line or copy == original:
+            if not line or translation == original:
                 continue
-            if problem := _describe_problem(copy, original, f"{config.paths.docs}/{config.source_locale}/{src_uri}"):
-                yield create_finding("page-behind", f"{config.paths.docs}/{locale}/{src_uri}", problem, line=line)
+            yield _TrackedPage(
+                path=f"{config.paths.docs}/{locale}/{src_uri}",
+                line=line,
+                meta=read_front_matter(translation),
+                original=f"{config.paths.docs}/{config.source_locale}/{source_uri or src_uri}",
+                checksum=compute_checksum(original) if source_uri else "",
+            )
 
 
-def _find_key(copy: bytes) -> int:
+def _find_key(translation: bytes) -> int:
     """Return the line of the key in the front matter, even if that is not valid YAML, or 0 if it has none."""
-    if CHECKSUM_KEY.encode() not in copy:
+    if CHECKSUM_KEY.encode() not in translation:
         return 0
-    lines = copy.removeprefix(b"\xef\xbb\xbf").splitlines()
+    lines = translation.removeprefix(b"\xef\xbb\xbf").splitlines()
     number = next((number for number, line in enumerate(lines, 1) if _KEY_LINE.match(line)), 0)
-    if CHECKSUM_KEY in read_front_matter(copy):
+    if CHECKSUM_KEY in read_front_matter(translation):
         return number or 1
     # Further down, a guide may be explaining the key.
     fences = [line for line in lines[:number] if line.strip() == b"---"]
@@ -58,16 +95,17 @@ def _find_key(copy: bytes) -> int:
     return number if is_in_first_block else 0
 
 
-def _describe_problem(copy: bytes, original: bytes | None, path: str) -> str:
-    """Return what is wrong with a copy that has the key, and how to fix it, or "" if it is up to date."""
-    if original is None:
+def _describe_problem(page: _TrackedPage, diff_command: str) -> str:
+    """Return what is wrong with a translation and how to fix it, or "" if it is up to date."""
+    path = page.original
+    if not page.checksum:
         return f"its original, {path}, is missing or not published; move or delete this page, or remove {CHECKSUM_KEY}"
-    meta = read_front_matter(copy)
-    checksum = compute_checksum(original)
-    line = format_checksum_line(checksum)
-    if CHECKSUM_KEY not in meta:
+    line = format_checksum_line(page.checksum)
+    if CHECKSUM_KEY not in page.meta:
         return f"{CHECKSUM_KEY} cannot be read; start the file with `---`, valid YAML such as `{line}`, and `---`"
-    recorded = read_checksum(meta)
-    if not recorded:
+    if not page.recorded:
         return f"{CHECKSUM_KEY} is not a checksum; once this page agrees with {path}, write `{line}`"
-    return "" if recorded == checksum else f"{path} has changed; update this page, then write `{line}`"
+    if not page.is_behind:
+        return ""
+    change = f"has changed, as `{diff_command}` shows" if diff_command else "has changed"
+    return f"{path} {change}; update this page, then write `{line}`"

@@ -1,0 +1,96 @@
+"""Find the revision of an original that a translation was made from, and the command that shows the changes since.
+
+Git does not know a page's checksum, so the revisions of the file are read, newest first, until one has it. All the
+originals of a repository are searched together, because starting git costs more than reading a page.
+"""
+
+from __future__ import annotations
+
+import os
+import posixpath
+import re
+import shlex
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from pathlib import Path
+
+from apiglot.git_process import read_blobs, run_git
+from apiglot.listing.translated_pages import compute_checksum
+from apiglot.workspace.state import find_repository_top
+
+MAX_REVISIONS = 50
+_BATCHES = (slice(0, 4), slice(4, 16), slice(16, MAX_REVISIONS))
+"""Most translations are only a few revisions behind, so older revisions are read only for the others."""
+_COMMIT = re.compile(r"[0-9a-f]{40,64}")
+_SHORT_COMMIT = 12
+
+
+def find_diff_commands(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], str]:
+    """Return a `git diff` command for each pair of an original and a checksum that its history has.
+
+    The commands work in the current directory. The result is empty without git or a repository.
+    """
+    # The history of a page behind a symbolic link is that of its target, which can be in a submodule.
+    targets = {(file, checksum): file.resolve() for file, checksum in revisions}
+    repositories: dict[Path, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
+    for (_, checksum), target in targets.items():
+        top = find_repository_top(target.parent)
+        if (top / ".git").exists():
+            repositories[top][target.relative_to(top).as_posix()].add(checksum)
+
+    commands = {}
+    for top, checksums in repositories.items():
+        for path, checksum, commit in _search_history(top, checksums):
+            commands[top / path, checksum] = _format_command(top, path, commit)
+    return {
+        (file, checksum): commands[target, checksum]
+        for (file, checksum), target in targets.items()
+        if (target, checksum) in commands
+    }
+
+
+def _search_history(top: Path, checksums: Mapping[str, set[str]]) -> Iterator[tuple[str, str, str]]:
+    """Yield each path and checksum with the latest commit that gave the file that checksum."""
+    history = _list_commits(top, checksums.keys())
+    wanted = {path: set(checksums[path]) for path in history}
+    for batch in _BATCHES:
+        names = []
+        for path, commits in history.items():
+            if wanted[path]:
+                names += (f"{commit}:{path}" for commit in commits[batch])
+        for name, page in read_blobs(top, names, may_fetch=False).items():
+            commit, _, path = name.partition(":")
+            if wanted[path] and (checksum := compute_checksum(page)) in wanted[path]:
+                wanted[path].remove(checksum)
+                yield path, checksum, commit
+
+
+def _list_commits(top: Path, paths: Collection[str]) -> dict[str, list[str]]:
+    """Return the commits that changed each file, newest first. Unlike `git log`, this ignores the user's settings."""
+    request = os.fsencode("".join(f"{line}\n" for line in ("HEAD", "--", *paths)))
+    folder = posixpath.commonpath(list(paths)) or "."
+    # With `-c`, a merge is listed for a file that differs from all its parents.
+    diff_tree = ("diff-tree", "--stdin", "-r", "-c", "--root", "--name-only", "-z", "--", folder)
+    try:
+        commits = run_git(top, "rev-list", "--stdin", stdin=request, may_fetch=False).stdout
+        output = run_git(top, *diff_tree, stdin=commits, may_fetch=False).stdout
+    except FileNotFoundError:
+        return {}
+
+    history = defaultdict(list)
+    commit = ""
+    for field in os.fsdecode(output).split("\0"):  # Each commit is followed by its files.
+        if field in paths:
+            history[field].append(commit)
+        elif _COMMIT.fullmatch(field):
+            commit = field
+    return history
+
+
+def _format_command(top: Path, path: str, commit: str) -> str:
+    here = Path.cwd().resolve()
+    diff = ("diff", commit[:_SHORT_COMMIT], "--")
+    if find_repository_top(here) == top:
+        return shlex.join(("git", *diff, Path(os.path.relpath(top / path, here)).as_posix()))
+    repository = top.relative_to(here) if top.is_relative_to(here) else top
+    return shlex.join(("git", "-C", repository.as_posix(), *diff, path))
