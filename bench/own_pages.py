@@ -4,13 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from apiglot.listing.translated_pages import compute_checksum, format_checksum_line
+
 from bench import scaled
-from bench.measure import BenchError
-from bench.project import LOCALES, BenchProject, Workspace, copy_repository
+from bench.measure import BenchError, run
+from bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
 from bench.report import Figure, compare, compare_scaled
 from bench.sizes import measure_sizes
 
 _SETTING = "page_fallback: true"
+_GUIDES = 100
+_EDITS = 5
 
 
 def measure_fallback(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -51,3 +55,45 @@ def measure_own_pages(workspace: Workspace, rounds: int) -> Iterator[Figure]:
             scaled.write_guides(project.root / "docs", count)
         runs.append([project.run("build") for project in projects])
     yield compare_scaled("500 own pages relative to 50", runs, [project.measure_files() for project in projects])
+
+
+def measure_guides_behind(workspace: Workspace, _: int) -> Iterator[Figure]:
+    """Compare the instructions of `check`, git included, with those of the previous release."""
+    first, repeated = [], []
+    for program in (workspace.apiglot, workspace.apiglot_previous):
+        project = workspace.new_project(program)
+        _commit_translated_guides(project)
+        project.run("check")
+        repeated.append(project.count_instructions("check") / 1e9)
+        project.remove_build()
+        first.append(project.count_instructions("check") / 1e9)
+    name = f"Check of {_GUIDES} translated guides, of which {_GUIDES // 2} are behind"
+    for case, billions in (("cold", first), ("repeated", repeated)):
+        yield compare(f"{name}, {case}, instructions, relative to {PREVIOUS_VERSION}", [billions], 1.5, "billion")
+
+
+def _commit_translated_guides(project: BenchProject) -> None:
+    """Translate every guide, then edit half of the originals five times each, with a commit for each edit."""
+
+    def git(*arguments: str) -> None:
+        settings = ("-c", "user.name=Bench", "-c", "user.email=bench@example.org", "-c", "commit.gpgsign=false")
+        run(("git", *settings, *arguments), project.root, project.log)
+
+    project.run("init", ".", "--locales", "en,uk")
+    docs = project.root / "docs"
+    scaled.write_guides(docs, _GUIDES)
+    originals = sorted(docs.glob("en/topic*/*.md"))
+    for original in originals:
+        text = original.read_text("utf-8").replace(".md)", ".md#step-1)")
+        original.write_text(text, "utf-8")
+        line = format_checksum_line(compute_checksum(text.encode()))
+        translated = text.replace("## Step 1\n", "## Step 1 {#step-1}\n").replace("## Step", "## Крок")
+        (docs / "uk" / original.relative_to(docs / "en")).write_text(f"---\n{line}\n---\n\n{translated}", "utf-8")
+    project.run("sync")
+    project.run("build")  # `check` keeps results only in an existing cache.
+    git("init", "--quiet")
+    git("add", "--all")
+    git("commit", "--quiet", "--message", "Translate")
+    for number, original in enumerate(originals[::2] * _EDITS):
+        original.write_text(f"{original.read_text('utf-8')}\n\nNote {number}.", "utf-8")
+        git("commit", "--quiet", "--all", "--message", "Edit")

@@ -11,7 +11,7 @@ from bench import scaled
 from bench.edits import find_edits
 from bench.large_rest import measure_github, measure_opening, measure_tag_opening
 from bench.measure import BenchError, run
-from bench.own_pages import measure_fallback, measure_own_pages
+from bench.own_pages import measure_fallback, measure_guides_behind, measure_own_pages
 from bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
 from bench.report import Figure, compare, compare_scaled
 from bench.sizes import measure_sizes
@@ -318,6 +318,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "model-edit": measure_model_edit,
     "sync-check": measure_sync_and_check,
     "fallback": measure_fallback,
+    "guides-behind": measure_guides_behind,
     "own-pages": measure_own_pages,
     "crds": measure_crds,
     "types": measure_types,

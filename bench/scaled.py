@@ -73,7 +73,7 @@ def write_rest_model(folder: Path, operations: int) -> None:
 
 
 def write_guides(docs: Path, count: int) -> None:
-    """Write English guides that link to each other, in folders of ten, and a Ukrainian copy of every fifth."""
+    """Write English guides that link to each other, in folders of ten, and a Ukrainian translation of every fifth."""
     for number in range(count):
         following = (number + 1) % count
         link = f"[the next guide](../topic{following // _GROUP_SIZE}/guide{following}.md)"
