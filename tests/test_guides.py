@@ -47,10 +47,10 @@ def test_sections_are_the_same_in_each_language(root: Path, name: str):
 @pytest.mark.parametrize("locale", LOCALES[1:])
 def test_each_translated_guide_has_the_checksum_of_the_english(root: Path, locale: str):
     behind = []
-    for copy in sorted(root.glob(f"docs/{locale}/guides/*.md")):
-        checksum = compute_checksum((root / "docs/en/guides" / copy.name).read_bytes())
-        if read_checksum(read_front_matter(copy.read_bytes())) != checksum:
-            behind.append(f"{copy.name}: {format_checksum_line(checksum)}")
+    for translation in sorted(root.glob(f"docs/{locale}/guides/*.md")):
+        checksum = compute_checksum((root / "docs/en/guides" / translation.name).read_bytes())
+        if read_checksum(read_front_matter(translation.read_bytes())) != checksum:
+            behind.append(f"{translation.name}: {format_checksum_line(checksum)}")
 
     assert [] == behind, "compare each guide with the English, correct it, and paste its line into the front matter"
 
