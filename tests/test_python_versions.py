@@ -7,15 +7,24 @@ import sys
 
 import pytest
 
+from tests.conftest import ROOT
+
 pytestmark = pytest.mark.slow
+PYENV = 'import sysconfig; sysconfig.get_config_vars()["CONFIG_ARGS"] = "{}"; sys.base_prefix = ".pyenv"'
 NEEDS_CEL = "tests/kubernetes/validation/test_validation.py::test_a_failed_rule_reports_its_computed_message"
 
 
-def write_python(path, minor):
+def write_python(path, minor, setup=""):
     """Write a program that runs `-c CODE` as a Python of another version would."""
-    code = f"import sys; sys.version_info = (3, {minor}, 0); exec(sys.argv[2])"
+    code = f'import sys; sys.version_info = (3, {minor}, 0); sys.base_prefix = "/usr"\n{setup}\nexec(sys.argv[2])'
     path.write_text(f"#!/bin/sh\nexec '{sys.executable}' -c '{code}' \"$@\"\n", encoding="utf-8")
     path.chmod(0o755)
+
+
+def choose_python(**environment):
+    command = [shutil.which("make"), "--silent", "--file", "Makefile", "--file", "-", "SYSTEM_PYTHON=system", "show"]
+    rule = "show: ; $(info $(PYTHON))"
+    return subprocess.check_output(command, input=rule, cwd=ROOT, env=environment, text=True).strip()
 
 
 @pytest.mark.parametrize(
@@ -28,16 +37,29 @@ def write_python(path, minor):
         ({"python3": 10}, ""),
     ],
 )
-def test_make_prefers_a_python_that_has_the_cel_library(root, tmp_path, installed, chosen):
+def test_make_prefers_a_python_that_has_the_cel_library(tmp_path, installed, chosen):
     for name, minor in installed.items():
         write_python(tmp_path / name, minor)
-    command = [shutil.which("make"), "--silent", "--file", "Makefile", "--file", "-", "show"]
 
-    printed = subprocess.check_output(
-        command, input="show: ; $(info $(PYTHON))", cwd=root, env={"PATH": str(tmp_path)}, text=True
-    )
+    assert chosen == choose_python(PATH=str(tmp_path))
 
-    assert chosen == printed.strip()
+
+@pytest.mark.parametrize(
+    ("default", "system", "environment", "chosen"),
+    [
+        ((12, PYENV.format("")), (12,), {}, "system"),
+        ((12, PYENV.format("")), (12,), {"PYTHON": "mine"}, "mine"),
+        ((12, PYENV.format("")), (11,), {}, "python3"),
+        ((12, PYENV.format("")), (12, 'sys.modules["ensurepip"] = None'), {}, "python3"),
+        ((12, PYENV.format("--enable-optimizations")), (12,), {}, "python3"),
+        ((12,), (12,), {}, "python3"),
+    ],
+)
+def test_make_prefers_the_system_python_to_an_unoptimized_one(tmp_path, default, system, environment, chosen):
+    write_python(tmp_path / "python3", *default)
+    write_python(tmp_path / "system", *system)
+
+    assert chosen == choose_python(PATH=str(tmp_path), **environment)
 
 
 @pytest.mark.parametrize(("required", "status", "outcome"), [("", 0, "1 skipped"), ("true", 1, "1 error")])
