@@ -23,6 +23,7 @@ from apiglot.files.plan import File, Plan, plan_files, read_files, read_tree
 from apiglot.files.stamps import stamp_files
 from apiglot.files.writing import apply_plan
 from apiglot.i18n.extraction.contexts import Contexts
+from apiglot.kubernetes.kinds import is_custom_resource
 from apiglot.model.overlays.adoption import IN_MODEL, STANDALONE
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.views.syntax import list_rest_sources
@@ -128,7 +129,12 @@ class Project(ProjectCommands):
         if imported:
             # The API gives its names to further catalogs.
             occupied_folders.refuse_foreign_files(folder, patterns, new, imported.api)
-            new = replace(new, title=title or imported.api.title, has_rest_source=bool(list_rest_sources(imported.api)))
+            new = replace(
+                new,
+                title=title or imported.api.title,
+                has_rest_source=bool(list_rest_sources(imported.api)),
+                has_custom_resources=any(map(is_custom_resource, imported.api.resources)),
+            )
         new = replace(new, neighbors=occupied_folders.find_neighbors(folder, imported.api if imported else None))
         intakes: list[Intake] = []
 

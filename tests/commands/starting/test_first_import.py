@@ -1,8 +1,10 @@
 """`apiglot init DIR SOURCE...` starts a project in one step, and a build says when the model is behind."""
 
 import json
+import re
 
 import pytest
+import yaml
 from apiglot import Project
 
 from tests.commands.conftest import git
@@ -10,6 +12,7 @@ from tests.pottery import KILN_CRD
 from tests.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 pytestmark = pytest.mark.slow
+CONSOLE = "node_modules/@scalar/api-reference/dist/browser/standalone.js"
 
 
 @pytest.fixture
@@ -183,3 +186,26 @@ def test_a_change_to_a_referenced_file_is_reported(apiglot, operator):
     write(operator, {"shop/cart.json": json.dumps({"type": "integer"})})
 
     assert "the sources have changed" in apiglot("--project", "api", "generate").output
+
+
+@pytest.mark.parametrize(
+    ("arguments", "suggested"),
+    [
+        ("api apis", {"examples": ["../config/samples"]}),
+        (". apis --no-site", {"examples": ["config/samples"]}),
+        ("api rest.yaml", {"console": CONSOLE}),
+        ("api rest.yaml --no-site", {}),
+        ("api rest.yaml apis", {"examples": ["../config/samples"], "console": CONSOLE}),
+        ("api", {"console": CONSOLE}),
+    ],
+)
+def test_the_settings_suggest_examples_and_the_console_in_comments(apiglot, operator, arguments, suggested):
+    operation = "{/pots: {get: {responses: {'204': {description: Done.}}}}}"
+    write(operator, {"rest.yaml": f"openapi: 3.0.3\ninfo: {{title: Pots, version: '1'}}\npaths: {operation}\n"})
+
+    apiglot("init", *arguments.split(), "--locales", "en")
+
+    text = (operator / arguments.split()[0] / "apiglot.yml").read_text("utf-8")
+    comments = re.findall(r"(?m)^# (examples|console): (.*)", text)
+    assert suggested == {name: yaml.safe_load(value) for name, value in comments}
+    assert not suggested.keys() & yaml.safe_load(text).keys()

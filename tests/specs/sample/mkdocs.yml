@@ -41,6 +41,7 @@ plugins:
     # Keep English: for Ukrainian the theme would use Russian stop words, which drop real terms.
     lang: [en]
     separator: '[\s\-_,.:;!?=()\[\]{}<>/@#|\\"“”„«»`…·—–]+|[ʼ’'']|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|(?<=[!-~])(?=[가-힣])|(?<=[가-힣])(?=[!-~])'
+  # This plugin comes with Apiglot. Use `apiglot build`, or the `mkdocs` of the environment that has Apiglot.
   apiglot: {}
 markdown_extensions:
   admonition: {}

@@ -54,6 +54,8 @@ class NewProject(Record, frozen=True, kw_only=True):
     """The `layout` setting."""
     has_rest_source: bool = False
     """Whether the project imports a REST API, or may get a hand-written one. Its workflow can then need the console."""
+    has_custom_resources: bool = False
+    """Whether the project imports CRDs. Its settings then suggest `examples`."""
     neighbors: Neighbors | None = None
     """None if the folder is created for the project."""
 
@@ -110,6 +112,7 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             neighbors=new.neighbors,
             site=new.site,
             has_rest_source=new.has_rest_source,
+            has_custom_resources=new.has_custom_resources,
             commit_pages=new.commit_pages,
             layout=new.layout,
             titles=dict(new.titles),
