@@ -750,6 +750,7 @@ class GroupPage(Page, frozen=True, kw_only=True):
 
     group: str
     kinds: tuple[KindRow, ...] = ()
+    has_configured_title: bool = False
 
 
 class DefinitionsPage(Page, frozen=True, kw_only=True):

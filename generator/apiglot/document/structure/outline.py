@@ -69,7 +69,7 @@ from apiglot.document.structure.sitemap import (
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Subpage
 from apiglot.document.website.names import is_built_in_kind
 from apiglot.i18n.extraction.contexts import Contexts
-from apiglot.i18n.extraction.group_titles import group_title
+from apiglot.i18n.extraction.group_titles import find_configured_title, group_title
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.kinds import is_custom_resource, known_kind
@@ -467,6 +467,7 @@ class _OutlineBuilder:
                 title=group_title(group, folder, self._settings, [row.title for row in rows]),
                 group=group,
                 kinds=rows,
+                has_configured_title=bool(find_configured_title(group, self._settings)),
             )
 
     def _kind_row(self, family: Family) -> KindRow:

@@ -91,9 +91,13 @@ def translate_group_title(title: str, group: str, folder: str, translate: Callab
     return translation if names_product else f"{translation} ({product})"
 
 
+def find_configured_title(group: str, config: ConfigFile) -> str:
+    """Return the title that the `groups` setting gives a group, or ""."""
+    return next((settings.title for settings in config.groups if settings.name == group), "")
+
+
 def _find_given_title(group: str, config: ConfigFile) -> str:
-    configured = next((settings.title for settings in config.groups if settings.name == group), "")
-    return configured or _WELL_KNOWN.get(group, "")
+    return find_configured_title(group, config) or _WELL_KNOWN.get(group, "")
 
 
 def _name_product(group: str) -> tuple[str, str]:

@@ -9,7 +9,7 @@ from jinja2 import Environment
 
 from apiglot.config import By, FormatName
 from apiglot.document.localize import Document
-from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage, TagPage
+from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage, ResourcePage, TagPage
 from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
@@ -150,6 +150,8 @@ def _number_files(files: Iterable[str]) -> dict[str, int]:
 def _file_title(pages: list[Page], document: Document) -> str:
     """Title a file of several pages: "Storage" if all are in `reference/storage/`, and otherwise "API reference"."""
     folders = {page.src_uri.split("/")[1] for page in pages}
+    if title := _find_configured_title(pages, document):
+        return title
     translations = document.locale.translations
     if len(folders) > 1:
         return translations.ui("API reference")
@@ -159,3 +161,13 @@ def _file_title(pages: list[Page], document: Document) -> str:
     # The name of a folder is no message, but the title of its index is.
     index = f"{ROOT}/{folder}/index.md"
     return document.page(index).title if translations.has_messages and document.has_page(index) else folder.capitalize()
+
+
+def _find_configured_title(pages: list[Page], document: Document) -> str:
+    """Return the configured title of a file's only group, if that has several kinds. Shared types do not count."""
+    folders = {page.src_uri.split("/")[1] for page in pages if isinstance(page, ResourcePage | TagPage)}
+    if len(folders) != 1:
+        return ""
+    index = f"{ROOT}/{folders.pop()}/index.md"
+    group = document.page(index) if document.has_page(index) else None
+    return group.title if isinstance(group, GroupPage) and group.has_configured_title and len(group.kinds) > 1 else ""

@@ -59,13 +59,13 @@ def place_old_anchors(content: str, page: ForwardingPage, locations: Locations) 
     This works on the rendered file, so that it applies to overridden templates too.
 
     Returns:
-        The file, and the page with the anchors that still need forwarding, such as those of types on another site.
+        The file, and the page with the anchors that still need forwarding, because an override changed their targets.
     """
     positions: dict[str, int] = {}
     for element in _ANCHOR.finditer(content):
         positions.setdefault(element["id"], element.start())
     title = _TITLE.search(content)
-    # The anchors of packages, and of types that the reference lacks, lead to the top.
+    # The anchors of packages, and of types that the file lacks or that another site documents, lead to the top.
     at_top = list(page.missing)
     insertions: defaultdict[int, str] = defaultdict(str)
     forwarded = []
@@ -75,7 +75,7 @@ def place_old_anchors(content: str, page: ForwardingPage, locations: Locations) 
         if target in positions:
             if link.text not in positions:
                 insertions[positions[target]] += _format_anchors([link.text])
-        elif title and not (link.url or link.anchor):
+        elif title and (link.url or not location or not link.anchor):
             at_top.append(link.text)
         else:
             forwarded.append(link)
