@@ -88,7 +88,7 @@ def measure_peak_memory(command: Sequence[str], folder: Path, log: Path) -> int:
 
     def sample() -> None:
         while not ended.wait(SAMPLE_SECONDS):
-            peaks.append(sum(map(_proportional_bytes, _iter_process_tree(process.pid))))
+            peaks.append(sum(map(_proportional_bytes, iter_process_tree(process.pid))))
 
     sampler = Thread(target=sample)
     sampler.start()
@@ -100,14 +100,15 @@ def measure_peak_memory(command: Sequence[str], folder: Path, log: Path) -> int:
     return max(peaks)
 
 
-def _iter_process_tree(pid: int) -> Iterator[int]:
+def iter_process_tree(pid: int) -> Iterator[int]:
+    """Yield the ID of a process, and on Linux those of its descendants."""
     yield pid
     try:
         tasks = [task.read_text() for task in Path(f"/proc/{pid}/task").glob("*/children")]
     except OSError:
         return
     for child in " ".join(tasks).split():
-        yield from _iter_process_tree(int(child))
+        yield from iter_process_tree(int(child))
 
 
 def _proportional_bytes(pid: int) -> int:

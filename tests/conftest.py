@@ -12,7 +12,9 @@ import hypothesis
 import pytest
 from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 
+from tests.cpu_times import CpuTimes
 from tests.data_folder import NO_DATA, copy_required_data
+from tests.git_settings import isolate_git
 from tests.lagging_labels import LOCALES, list_missing_labels
 from tests.repetitions import mark_repetitions
 from tests.sample_project import write_sample_project
@@ -50,6 +52,12 @@ hypothesis.settings.load_profile("seeded")
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--golden", action="store_true", help="write the golden files anew instead of comparing with them")
+    parser.addoption("--cpu-times", action="store_true", help="print the CPU time of each part of CI; needs Linux")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    if config.getoption("--cpu-times") and Path("/proc/self/stat").exists():
+        config.pluginmanager.register(CpuTimes())
 
 
 @pytest.hookimpl(wrapper=True)
@@ -123,6 +131,13 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestR
         report.outcome = "failed"
         report.longrepr = f"skipped, which CI does not allow: {report.longrepr}"
     return report
+
+
+@pytest.fixture(scope="session", autouse=True)
+def isolated_git() -> Iterator[None]:
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        isolate_git(monkeypatch)
+        yield
 
 
 @pytest.fixture(scope="session")

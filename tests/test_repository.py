@@ -22,6 +22,7 @@ from markdown import markdown
 
 from tests.commands.conftest import git
 from tests.conftest import EXTENDED
+from tests.git_settings import list_checkout_files
 
 ROOT = Path(__file__).parent.parent
 DOCUMENTS = (
@@ -54,9 +55,7 @@ def targets() -> set[str]:
 
 def committed() -> tuple[str, ...]:
     """Every file of the repository, also those that are not added yet."""
-    command = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
-    listed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True)
-    return tuple(sorted(name for name in set(listed.stdout.splitlines()) if (ROOT / name).is_file()))
+    return tuple(list_checkout_files(ROOT))
 
 
 def layers() -> set[str]:

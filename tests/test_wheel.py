@@ -13,6 +13,8 @@ import pytest
 from apiglot.bundled import bundled_path
 from apiglot.kubernetes.stages.tables import FEATURE_GATES, FIELD_GATES, FIELDS
 
+from tests.git_settings import list_checkout_files
+
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parent.parent
@@ -167,7 +169,4 @@ def version(wheel: Path) -> str:
 
 def shipped(folder: str) -> set[str]:
     """The committed files of a folder, under the names that they have in the wheel."""
-    command = ("git", "ls-files", "--cached", "--others", "--exclude-standard")
-    source = bundled_path(folder)
-    names = [name for name in output(*command, cwd=source).splitlines() if (source / name).is_file()]
-    return {f"apiglot/bundled/{folder}/{name}" for name in names}
+    return {f"apiglot/bundled/{folder}/{name}" for name in list_checkout_files(bundled_path(folder))}
