@@ -4,14 +4,25 @@ from __future__ import annotations
 
 import ast
 import inspect
+from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from apiglot import mkdocs_helpers
-from apiglot.site.locale.adapters.private_api import disable_theme_indexing, replace_search_worker
+from apiglot.site.locale.adapters.private_api import (
+    FailedHandler,
+    disable_theme_indexing,
+    find_failed_handler,
+    list_blog_paths,
+    replace_search_worker,
+    surround_plugin_handlers,
+)
 from apiglot.site.locale.runner import load_locale_config
 from apiglot.site.locale.worker import build_locale
 from mkdocs.commands.build import _build_page, _populate_page
+from mkdocs.plugins import PluginCollection
+from mkdocs.structure.files import File
 from mkdocs.utils import get_theme_dir
 
 from tests.fragments.conversion import inside
@@ -81,3 +92,33 @@ def test_cached_sidebar_is_the_one_that_the_theme_renders(tmp_path):
         build_locale(tmp_path, "en", tmp_path / "plain")
 
     assert contents(tmp_path / "plain/reference") == contents(tmp_path / "cached/reference")
+
+
+def test_private_methods_of_the_blog_give_the_paths_of_a_post_and_its_views(tmp_path):
+    """`list_blog_paths` suppresses errors, so a change of these four methods would only lose links."""
+    post = "---\ndate: 2024-05-01\ncategories: [News]\n---\n# Version 2\n"
+    new_project(tmp_path, {"blog/posts/v2.md": post}, ("en",))
+    write_files(tmp_path, {"mkdocs.en.yml": "plugins: {blog: {}}\n"})
+    config = load_locale_config(tmp_path, "en", tmp_path / "site")
+    file = File("blog/posts/v2.md", config.docs_dir, config.site_dir, use_directory_urls=True)
+
+    assert {
+        "blog/posts/v2.md": "blog/2024/05/01/version-2.md",
+        "blog/archive/2024.md": "blog/archive/2024.md",
+        "blog/category/news.md": "blog/category/news.md",
+    } == list_blog_paths(config, {}, [file])
+
+
+def test_mkdocs_tells_which_plugin_a_handler_belongs_to():
+    calls = []
+    config = SimpleNamespace(plugins=PluginCollection(), hooks={"hook.py"})
+    for name in ("apiglot", "macros", "minify", "hook.py"):
+        config.plugins[name] = SimpleNamespace(on_shutdown=partial(calls.append, name))
+    config.plugins["broken"] = SimpleNamespace(on_shutdown=lambda: 1 / 0)
+
+    surround_plugin_handlers(config, "shutdown", partial(calls.append, "("), partial(calls.append, ")"))
+    with pytest.raises(ZeroDivisionError) as raised:
+        config.plugins.on_shutdown()
+
+    assert ["apiglot", "(", "macros", "minify", ")", "hook.py", "("] == calls
+    assert FailedHandler("plugin", "broken", "shutdown", None) == find_failed_handler(raised.value)

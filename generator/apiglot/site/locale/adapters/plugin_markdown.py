@@ -11,12 +11,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from types import SimpleNamespace
 
 from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.plugins import event_priority
 from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 
+from apiglot.site.locale.adapters.plugin_directives import DirectiveEscaping, needs_directive_escaping
 from apiglot.site.locale.adapters.plugin_links import correct_computed_links
+from apiglot.site.locale.adapters.plugin_order import LAST, add_unlisted_handlers
 from apiglot.site.locale.adapters.private_api import surround_plugin_handlers
 from apiglot.site.locale.folders import SiteFolders
 
@@ -44,6 +48,10 @@ class PluginMarkdown:
         self._delimiter_start = re.compile(f"(?={delimiters}).")
         self._added_lines: dict[str, set[str]] = {}
         surround_plugin_handlers(config, "page_markdown", self._mask_page, self._restore_page)
+        if needs_directive_escaping(config, folders.root):
+            self._escaping = DirectiveEscaping()
+            config["markdown_extensions"].append(self._escaping)
+            add_unlisted_handlers(config, SimpleNamespace(on_page_markdown=self._select_escaped_lines))
 
     def record_added_text(self, page: Page, written: str, completed: str) -> None:
         """Remember the generated lines of a hand-written page, such as the API's overview on the home page."""
@@ -76,6 +84,16 @@ class PluginMarkdown:
         if _is_generated(page) or self._added_lines.get(page.file.src_uri):
             markdown = markdown.replace(_INVISIBLE, "").replace(_MASKED_ANCHOR, "{#").replace(_MASKED_LINK, "](")
         return correct_computed_links(markdown, self._markdown, page.file, files, self._folders)
+
+    @event_priority(LAST)
+    def _select_escaped_lines(self, markdown: str, /, *, page: Page, **_: object) -> None:
+        if _is_generated(page):
+            # Until this event ends, `page.markdown` is the text of the file.
+            added_by_hooks = set(markdown.split("\n")) - set(str(page.markdown).split("\n"))
+            self._escaping.is_generated = lambda line: line not in added_by_hooks
+        else:
+            overview = self._added_lines.get(page.file.src_uri, ())
+            self._escaping.is_generated = lambda line: line in overview
 
 
 def _is_generated(page: Page) -> bool:
