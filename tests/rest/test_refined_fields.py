@@ -66,6 +66,7 @@ TABLE = [
     (COUNT, "minimum: 1, exclusive_minimum: true", "minimum: 1", "minimum: 1, exclusive_minimum: true", ["minimum"]),
     (COUNT, "minimum: 1, exclusive_minimum: true", "minimum: 2, exclusive_minimum: false", "minimum: 2", []),
     (COUNT, "multiple_of: 2, default: 2", "multiple_of: 4", "multiple_of: 4", []),
+    (COUNT, "maximum: 10", "default: 60", "maximum: 10, default: 60", ["default"]),
     (COUNT, "multiple_of: 4", "multiple_of: 2", "multiple_of: 4", ["multiple_of"]),
     (COUNT, "multiple_of: 2", "multiple_of: 3", "multiple_of: 6", []),
     (COUNT, "default: '8'", "required: true", "default: '8', required: true", []),

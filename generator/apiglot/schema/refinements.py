@@ -95,6 +95,12 @@ class Refiner:
         added = (member for member in declared.enum if member not in inherited.enum)
         return [member for member in added if self._find_violation(inherited, member)]
 
+    def refuses_default(self, inherited: Field, declared: Field) -> bool:
+        """Return whether a subtype's own default is wrong only because of the inherited field."""
+        if declared.default is UNSET or self._find_violation(declared, declared.default):
+            return False
+        return self._find_violation(inherited, declared.default) is not None
+
     def describe_item(self, field: Field) -> Field:
         """Return the items of a list, or the values of a map, as a field."""
         keys = asdict(field.items or Keywords())

@@ -94,6 +94,8 @@ def _iter_overruled(
     if refused := refiner.list_refused_members(inherited, declared):
         outcome = ", so no value is valid" if len(refused) == len(declared.enum) else ""
         yield (*path, "enum"), f"the inherited field refuses {', '.join(map(str, refused))}{outcome}"
+    if refiner.refuses_default(inherited, declared):
+        yield (*path, "default"), f"the inherited field refuses the default {declared.default}"
     if inherited.items and declared.items:
         # The `enum` of the items can stand on the list itself.
         item_path = (*path, "items") if file.states((*path, "items")) else path
