@@ -1,5 +1,6 @@
 // Starts Scalar on the downloads of a locale. `#operation=GET /plots&scheme=dark` opens the form of that operation.
 // `&security=key+token` selects the operation's requirement that has those security schemes.
+// The body that the page shows arrives through storage.
 //
 // The pages share this tab, and change only its fragment. So credentials last for a visit, although they are only in memory.
 "use strict";
@@ -126,9 +127,132 @@
     else if (!toggle && attempts) setTimeout(unfoldLogin, 50, attempts - 1);
   }
 
+  /** Returns the `RequestBody` that operations/try.js has stored for an operation, or null, and removes it. */
+  function takeShownBody({ method, path }) {
+    const key = `apiglot.body ${new URL(".", location.href).pathname} ${method} ${path}`;
+    try {
+      const body = JSON.parse(localStorage.getItem(key));
+      localStorage.removeItem(key);
+      return body;
+    } catch {
+      return null; // Storage is blocked.
+    }
+  }
+
+  /** Returns an empty body for a pasted link, if Scalar would invent values that overwrite stored ones. */
+  function findBlankBody(method, formats) {
+    const [type, media] = Object.entries(formats)[0] ?? [];
+    const isInvented = type?.includes("json") && !media.examples && media.example === undefined;
+    return isInvented && ["PATCH", "PUT"].includes(method) ? { content_type: type } : null;
+  }
+
+  /** In Scalar's store, a reference has its target beside it. */
+  const resolve = (node) => node?.["$ref-value"] ?? node;
+
+  /** Returns a text to compare bodies by, without the spacing of JSON. Scalar has an example as data or as text. */
+  function normalizeBody(value) {
+    try {
+      return JSON.stringify(typeof value === "string" ? JSON.parse(value) : value);
+    } catch {
+      return value.trim();
+    }
+  }
+
+  /** Returns the name of the form whose example is a body. For any other body, a form without an example is best. */
+  function chooseForm(names, examples, body) {
+    for (const [name, example] of Object.entries(examples)) {
+      const { dataValue, serializedValue, value } = resolve(example) ?? {};
+      if (normalizeBody(dataValue ?? serializedValue ?? value) === normalizeBody(body)) return name;
+    }
+    return names.find((name) => !(name in examples)) ?? names[0] ?? "default";
+  }
+
+  /**
+   * Fills Scalar's forms with the bodies of the pages, because Scalar invents a value for every field of a schema.
+   * An operation has one form for each name among the examples of its body and its parameters, or else `default`.
+   */
+  class Bodies {
+    #events;
+    /** The documents as Scalar has loaded them, in OpenAPI 3 and without the reader's edits. */
+    #workspace;
+    /** The state of each operation, by its document, method and path. */
+    #operations = new Map();
+    #isFilling = false;
+
+    constructor({ eventBus, workspaceStore }) {
+      this.#events = eventBus;
+      this.#workspace = workspaceStore.workspace;
+      const watch = (name, record) => eventBus.on(name, (event) => this.#isFilling || record(this.#findForm(event.meta), event));
+      watch("operation:update:requestBody:value", (form, { contentType, payload }) => {
+        // A form whose edits are undone follows the page again.
+        if (payload === form.shown) form.edits.delete(contentType);
+        else form.edits.set(contentType, payload);
+      });
+      watch("operation:update:requestBody:contentType", (form, { payload }) => (form.chosenType = payload.contentType));
+      watch("operation:reset:requestBody", (form) => form.edits.clear());
+    }
+
+    /** Fills in a form of an operation, and returns its name. The fields of a URL-encoded or multipart body stay. */
+    fill({ id, method, path }) {
+      const operation = this.#findOperation({ method, path });
+      const item = resolve(this.#workspace.activeDocument.paths?.[path]);
+      const formats = resolve((item?.[method.toLowerCase()] ?? item?.additionalOperations?.[method])?.requestBody)?.content ?? {};
+      operation.body = takeShownBody({ method, path }) ?? operation.body ?? findBlankBody(method, formats);
+      const { content_type: contentType, text = "" } = operation.body ?? {};
+      if (!contentType || /^multipart\/|urlencoded/i.test(contentType)) {
+        // An earlier link may have selected JSON instead of Scalar's choice, which is the first media type.
+        for (const exampleKey of operation.forms.keys()) this.#selectType({ path, method: method.toLowerCase(), exampleKey }, Object.keys(formats)[0]);
+        return undefined;
+      }
+
+      const exampleName = chooseForm(this.#listFormNames(id), formats[contentType]?.examples ?? {}, text);
+      const meta = { path, method: method.toLowerCase(), exampleKey: exampleName };
+      const form = this.#findForm(meta);
+      form.shown = text;
+
+      this.#selectType(meta, contentType);
+      // An edit is written again, because the operations that refer to one request body share its text in Scalar.
+      this.#emit("operation:update:requestBody:value", { payload: form.edits.get(contentType) ?? text, contentType, meta });
+      return exampleName;
+    }
+
+    #selectType(meta, preferred) {
+      const contentType = this.#findForm(meta).chosenType ?? preferred;
+      this.#emit("operation:update:requestBody:contentType", { payload: { contentType }, meta });
+    }
+
+    /** Changes a form without recording an edit. */
+    #emit(name, event) {
+      this.#isFilling = true;
+      this.#events.emit(name, event);
+      this.#isFilling = false;
+    }
+
+    #listFormNames(id) {
+      const entries = [this.#workspace.activeDocument["x-scalar-navigation"]];
+      // The list grows during the loop.
+      for (const entry of entries) entries.push(...(entry?.children ?? []));
+      return entries.find((entry) => entry?.id === id)?.children?.map(({ name }) => name) ?? [];
+    }
+
+    #findOperation({ method, path }) {
+      const key = `${this.#workspace["x-scalar-active-document"]} ${method.toLowerCase()} ${path}`;
+      if (!this.#operations.has(key)) this.#operations.set(key, { body: null, forms: new Map() });
+      return this.#operations.get(key);
+    }
+
+    /** Returns the page's last text for a form, the reader's edits by media type, and the type that the reader chose. */
+    #findForm(meta) {
+      const { forms } = this.#findOperation(meta);
+      if (!forms.has(meta.exampleKey)) forms.set(meta.exampleKey, { shown: null, edits: new Map(), chosenType: null });
+      return forms.get(meta.exampleKey);
+    }
+  }
+
   class Console {
     #configurations;
     #scalar = null;
+    #bodies = null;
     /** The document that Scalar has loaded and shows. */
     #slug = null;
     /** The operation whose form opens as soon as its document is shown. */
@@ -137,6 +261,7 @@
     constructor(configurations) {
       const onLoaded = (slug) => {
         this.#slug = slug;
+        if (this.#exposed?.workspaceStore) this.#bodies ??= new Bodies(this.#exposed);
         this.#openForm();
       };
       this.#configurations = configurations.map((each) => ({ ...each, onLoaded }));
@@ -153,6 +278,8 @@
       applyScheme(link.get("scheme"));
       this.#wanted = locateRequest(this.#configurations, link.get("operation"), link.get("security"));
       history.replaceState(null, "", location.pathname + (this.#wanted?.fragment ?? ""));
+      // Scalar reports an edit only after a pause in typing.
+      this.#exposed?.eventBus?.flushDebouncedEmits?.();
       // The form of another operation must not stay open in place of this one.
       this.#emit("ui:close:client-modal");
       if (this.#wanted && this.#slug && this.#wanted.slug !== this.#slug) this.#showDocument(this.#wanted.slug);
@@ -173,7 +300,7 @@
     #openForm() {
       if (!this.#wanted || this.#wanted.slug !== this.#slug) return;
       if (this.#wanted.requirement) this.#selectSecurity(this.#wanted);
-      this.#emit("ui:open:client-modal", { id: this.#wanted.id });
+      this.#emit("ui:open:client-modal", { id: this.#wanted.id, exampleName: this.#bodies?.fill(this.#wanted) });
       if (this.#wanted.needsLogin) setTimeout(unfoldLogin);
       this.#wanted = null;
     }
@@ -186,8 +313,12 @@
     }
 
     /** Only Scalar's root component exposes its events. If a later version hides them, the reader opens the form. */
+    get #exposed() {
+      return container._vnode?.component?.subTree?.component?.exposed;
+    }
+
     #emit(name, payload) {
-      container._vnode?.component?.subTree?.component?.exposed?.eventBus?.emit(name, payload);
+      this.#exposed?.eventBus?.emit(name, payload);
     }
   }
 

@@ -111,7 +111,7 @@ def test_the_server_and_credential_change_the_command_and_are_remembered(page, a
     page.goto(address + "en/reference/operations/ports/")
     assert (
         read(page.locator(".cmd code"))
-        == 'curl "https://rehearsal.ferry.example/ports" \\\n  -G --data-urlencode "key=$KEY"'
+        == 'curl "https://rehearsal.ferry.example/ports" \\ -G --data-urlencode "key=$KEY"'
     )
     page.get_by_label("Authentication").select_option("None")
     assert read(page.locator(".cmd code")) == 'curl "https://rehearsal.ferry.example/ports"'

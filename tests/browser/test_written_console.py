@@ -58,4 +58,4 @@ def test_a_reader_stores_a_book(browser, library, tmp_path):
             form.get_by_role("button", name="Send").first.click()
         expect(form).to_contain_text("204")
 
-    assert library.received == [("/books/978", "Bearer sesame", "application/json", {"title": "Kobzar", "pages": 1})]
+    assert library.received == [("/books/978", "Bearer sesame", "application/json", {"title": "Kobzar"})]

@@ -9,9 +9,11 @@ from tests.rest.pages import OK, describe_api, json_body, render, text_of
 from tests.rest.programs import ENVIRONMENT, needs_programs, send_samples
 from tests.rest.receiver import receive
 from tests.rest.test_bodies import STRING, requiring
+from tests.rest.test_download import write_sources
 from tests.rest.test_languages import print_page, require
 from tests.rest.test_missing_values import check_that_samples_stop, print_command
 from tests.rest.test_needs import ENCODE
+from tests.security.hostile import done
 
 ENCODE_QUERY = "For curl, URL-encode these query values:"
 MATCH = require("query", "match", schema=STRING)
@@ -74,6 +76,19 @@ def test_a_reading_sample_has_a_plain_query_variable_after_its_url():
 )
 def test_the_page_asks_to_encode_exactly_the_values_that_curl_does_not(path, more, reminders):
     assert list_lines(path, "post", "url-encoding", **more) == reminders
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("all_labels")
+def test_a_translated_export_has_the_reminder_and_the_example(tmp_path):
+    parameters = [MATCH, require("path", "id", example="n_42")]
+    operation = {"tags": ["Shop"], "parameters": parameters, "requestBody": BODY, "responses": OK}
+    write_sources(tmp_path, {"api.json": describe_api({"/notes/{id}": {"post": operation}})})
+    done("generate", tmp_path / "api.json", "--locale", "uk", "--single-file", "--output", tmp_path / "api.md")
+
+    text = (tmp_path / "api.md").read_text(encoding="utf-8")
+    assert "у рядку запиту: <code>MATCH</code>" in text
+    assert "<code>ID</code> (наприклад, <code>n_42</code>)" in text
 
 
 @pytest.mark.slow

@@ -58,6 +58,11 @@
       return this.#choices.credentials.length > 1 ? this.#chosen.credential.schemes : null;
     }
 
+    /** The `RequestBody` of the command that is shown, if it has one. */
+    get shownBody() {
+      return this.#body?.record;
+    }
+
     /** Changes the `language`, `server`, `credential` or `accept` of the samples. */
     choose(changes) {
       const identify = (choice) => choice?.key ?? choice;

@@ -1,4 +1,4 @@
-// Tells the API console which colour scheme and security schemes the page shows when a reader follows a link to it.
+// Tells the API console which colour scheme, security schemes and body the page shows when a reader follows a link to it.
 "use strict";
 {
   /** Returns the connection of the first panel between a link and the next operation. */
@@ -7,12 +7,22 @@
     return landmarks[landmarks.indexOf(link) + 1]?.connection;
   }
 
+  /** Leaves a body for console.js. It stays out of the link, which anyone can write and send to a reader. */
+  function storeBody(link, operation, body) {
+    try {
+      localStorage.setItem(`apiglot.body ${new URL(".", link.href).pathname} ${operation}`, JSON.stringify(body));
+    } catch {
+      // Storage is blocked or full.
+    }
+  }
+
   function addChoices({ target }) {
     const link = target.closest?.("a.try");
     if (!link) return;
     const state = new URLSearchParams(link.hash.slice(1));
     state.set("scheme", document.body.dataset.mdColorScheme === "slate" ? "dark" : "light");
-    const schemes = findConnection(link)?.chosenSchemes;
+    const { chosenSchemes: schemes, shownBody } = findConnection(link) ?? {};
+    if (shownBody) storeBody(link, state.get("operation"), shownBody);
     if (schemes) state.set("security", schemes.toSorted().join(" "));
     link.hash = state;
   }
