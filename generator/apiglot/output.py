@@ -151,9 +151,10 @@ def code_span(text: str) -> str:
 
 def html_code(text: str) -> str:
     """Return text as an HTML code element that is safe inside Markdown tables."""
-    # A pipe would end the table cell. Characters such as backticks, stars and underscores would start markup.
+    # A pipe would end the table cell. Characters such as backticks, stars and underscores would start markup,
+    # and `www.` a link.
     line = html.escape(sanitize_value(text), quote=False)
-    return "<code>" + re.sub(r"[|`*_~\\\[\]@#:]", lambda match: f"&#{ord(match[0])};", line) + "</code>"
+    return "<code>" + re.sub(r"[|`*_~\\\[\]@#:]|(?<=www)\.", lambda match: f"&#{ord(match[0])};", line) + "</code>"
 
 
 AnnotationLevel = Literal["error", "warning", "notice"]

@@ -47,9 +47,11 @@ def test_a_heavy_rewrite_is_shown_as_two_lines():
 
 
 def test_a_word_diff_of_a_description_is_no_markup():
-    edited = TICKET.replace("at the gate", "</code>\n\n@crew")
+    edited = TICKET.replace("at the gate", "</code>\n\n@crew www.example.com")
 
-    assert "<ins>&lt;/code&gt; &#64;crew</ins>" in render_markdown(report_change("description-changed", TICKET, edited))
+    comment = render_markdown(report_change("description-changed", TICKET, edited))
+
+    assert "<ins>&lt;/code&gt; &#64;crew www&#46;example.com</ins>" in comment
 
 
 @pytest.mark.parametrize("rule", ["example-changed", "default-changed", "pattern-changed"])
