@@ -1,5 +1,5 @@
 openapi: 3.0.3
-info: {title: Ferry API, version: "1.0", description: "Book a crossing from `{{ port }}`."}
+info: {title: Ferry API, version: "1.0", description: "Book a crossing from `{{ port }}`.\n\n::: tip"}
 tags: [{name: Tickets}, {name: "Boats {{ port }}"}]
 paths:
   /tickets:

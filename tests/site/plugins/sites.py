@@ -51,7 +51,8 @@ def build(root, program="apiglot", *, check=True):
 
 def read_section(site, name):
     """Return the words, anchors and links of a guide after its first subheading, which no language changes."""
-    elements = read_page(site, name).xpath("(//article//h2)[1]/following-sibling::*")
+    # The date is outside the element that gives a borrowed text its language.
+    elements = read_page(site, name).xpath("(//article//h2)[1]/following-sibling::* | //article/aside")
     return [part for element in elements if "page-links" not in element.classes for part in _list_parts(element)]
 
 
