@@ -21,6 +21,7 @@ from apiglot.site.locale.adapters.private_api import (
 from apiglot.site.locale.runner import load_locale_config
 from apiglot.site.locale.worker import build_locale
 from mkdocs.commands.build import _build_page, _populate_page
+from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import PluginCollection
 from mkdocs.structure.files import File
 from mkdocs.utils import get_theme_dir
@@ -111,7 +112,8 @@ def test_private_methods_of_the_blog_give_the_paths_of_a_post_and_its_views(tmp_
 
 def test_mkdocs_tells_which_plugin_a_handler_belongs_to():
     calls = []
-    config = SimpleNamespace(plugins=PluginCollection(), hooks={"hook.py"})
+    config = MkDocsConfig()
+    config.update(plugins=PluginCollection(), hooks={"hook.py": None})
     for name in ("apiglot", "macros", "minify", "hook.py"):
         config.plugins[name] = SimpleNamespace(on_shutdown=partial(calls.append, name))
     config.plugins["broken"] = SimpleNamespace(on_shutdown=lambda: 1 / 0)

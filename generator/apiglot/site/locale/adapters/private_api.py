@@ -126,7 +126,7 @@ def surround_plugin_handlers(
 
     def is_of_plugin(handler: Callable[..., object]) -> bool:
         name = _get_origin(config.plugins, handler)
-        return bool(name) and name not in config.hooks
+        return bool(name) and name not in config["hooks"]
 
     for is_surrounded, group in groupby(config.plugins.events[event], is_of_plugin):
         run = list(group)
