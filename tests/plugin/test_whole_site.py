@@ -99,15 +99,18 @@ def test_mkdocs_build_names_a_replaced_edit_without_failing_in_strict_mode(proje
 
 
 @pytest.mark.slow
-def test_mkdocs_serve_follows_the_catalogs(project):
+def test_mkdocs_serve_follows_the_catalogs(project, capfd):
     with serving("mkdocs", "serve", "--livereload", "--dev-addr", "127.0.0.1:{port}", cwd=project) as url:
         wait_for_text(f"{url}uk/{PAGE}", f'rel="canonical" href="{url}uk/')
         english = project / ".apiglot/mkdocs-serve/en" / PAGE
         written = english.stat().st_mtime_ns
+        with (project / "docs/uk/reference/light/lantern-v1.md").open("a", encoding="utf-8") as file:
+            file.write("\nTrim the wick.\n")
         translate(project, "Свіже")
         wait_for_text(f"{url}uk/{PAGE}", "Свіже")
 
         assert written == english.stat().st_mtime_ns
+    assert "docs/uk/reference/light/lantern-v1.md; your version is" in capfd.readouterr().err
 
 
 @pytest.mark.slow

@@ -10,6 +10,7 @@ import pytest
 from apiglot import Project
 
 from tests.guest.hosts import find_with_plugins, run
+from tests.installed_commands import serving, wait_for_text
 from tests.site.projects import write_files
 
 pytestmark = pytest.mark.plugins
@@ -144,6 +145,7 @@ def test_without_a_list_the_reference_follows_the_home_page(tmp_path: Path):
     assert read_sidebar(site / "uk") == ["Головна", "Зміст", "Tickets", "Boats", *guides]
 
 
+@pytest.mark.repeats("test_a_borrowed_file_fits_the_pages_and_titles_of_the_language")
 def test_one_file_can_list_the_pages_of_other_folders(tmp_path: Path):
     nav = """\
 nav:
@@ -160,3 +162,21 @@ nav:
         "Стан перекладу",
         {"Local": ["Віза"]},
     ]
+
+
+@pytest.mark.repeats("test_a_borrowed_file_fits_the_pages_and_titles_of_the_language")
+def test_a_language_with_its_own_nav_borrows_no_file(tmp_path: Path):
+    files = {"docs/en/.pages": "nav: [index.md, fares.md]", "mkdocs.uk.yml": "nav: [start.md, index.md]"}
+
+    assert read_sidebar(build(tmp_path, "apiglot, awesome-pages", files) / "uk") == ["Початок", "Пором"]
+
+
+@pytest.mark.repeats("test_a_borrowed_file_fits_the_pages_and_titles_of_the_language")
+def test_the_preview_follows_a_new_and_an_edited_file_of_the_source_language(tmp_path: Path):
+    write_files(tmp_path, PROJECT | {"mkdocs.yml": f"{THEME}plugins: [apiglot, awesome-pages]"})
+
+    with serving(str(find_with_plugins("apiglot")), "serve", "--port", "{port}", cwd=tmp_path) as url:
+        wait_for_text(f"{url}uk/", "Fares")
+        for title in ("Prices", "Tariffs"):
+            write_files(tmp_path, {"docs/en/.pages": f"nav: [index.md, {title}: fares.md]"})
+            wait_for_text(f"{url}uk/", title)

@@ -23,7 +23,7 @@ _PLUGIN_SYNTAX = re.compile(r"^\.\.\.|^!|\*")
 def check_nav(project: ProjectState, files: LocaleFiles) -> Iterator[Finding]:
     """Report the faults of a locale's `nav`."""
     entries = dict.fromkeys(_iter_entries(files.settings.values.get("nav"), set()))
-    known = [entry for entry in entries if entry is not UNKNOWN]
+    known = [entry for entry in entries if isinstance(entry, str)]
     yield from _check_entries(project, files, known)
     if known and UNKNOWN not in entries:
         yield from _check_reference(project, files, known)
@@ -83,12 +83,10 @@ def _check_entries(project: ProjectState, files: LocaleFiles, entries: list[str]
             yield create_finding(EXCLUDED, where, advice, line=line)
 
 
-def _iter_entries(nav: object, seen: set[int]) -> Iterator[str]:
+def _iter_entries(nav: object, seen: set[int]) -> Iterator[object]:
     """Yield the paths and URLs at any depth. A YAML alias can repeat a section, so `seen` has those that were read."""
-    if isinstance(nav, str):
+    if isinstance(nav, str) or nav is UNKNOWN:
         yield nav
-    elif nav is UNKNOWN:
-        yield UNKNOWN
     elif isinstance(nav, list | dict) and id(nav) not in seen:
         seen.add(id(nav))
         for child in nav.values() if isinstance(nav, dict) else nav:
