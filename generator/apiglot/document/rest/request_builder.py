@@ -212,7 +212,7 @@ class RequestBuilder:
 
     def list_variable_examples(self) -> list[tuple[str, str]]:
         """Return the name of each variable of the path for which the document has a value, with that value."""
-        examples = []
+        examples: list[tuple[str, str]] = []
         for parameter in self._parameters:
             if parameter.location != "path":
                 continue
