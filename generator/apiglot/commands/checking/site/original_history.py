@@ -54,7 +54,7 @@ def _search_history(top: Path, checksums: Mapping[str, set[str]]) -> Iterator[tu
     history = _list_commits(top, checksums.keys())
     wanted = {path: set(checksums[path]) for path in history}
     for batch in _BATCHES:
-        names = []
+        names: list[str] = []
         for path, commits in history.items():
             if wanted[path]:
                 names += (f"{commit}:{path}" for commit in commits[batch])
