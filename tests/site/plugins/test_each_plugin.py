@@ -28,8 +28,8 @@ def find_mismatches(site, case):
     return [glob for glob, pattern in patterns.items() if not re.search(pattern, texts[glob], re.DOTALL)]
 
 
-@pytest.mark.repeats("test_guides_match_plain_mkdocs")
 @pytest.mark.parametrize("name", CASES)
+@pytest.mark.repeats("test_guides_match_plain_mkdocs")
 def test_a_plugin_works_as_in_plain_mkdocs(ferry, tmp_path, name):
     plain = write_project(ferry, tmp_path / "plain", read_setup(name), is_plain=True)
     project = write_project(ferry, tmp_path / "project", read_setup(name))
@@ -45,8 +45,8 @@ def test_a_plugin_works_as_in_plain_mkdocs(ferry, tmp_path, name):
     assert [] == find_lost_reference(ferry, project)
 
 
-@pytest.mark.repeats("test_the_position_of_apiglot_changes_no_file")
 @pytest.mark.parametrize("name", ["awesome-nav", "awesome-pages", "group", "llmstxt", "print-site", "section-index"])
+@pytest.mark.repeats("test_the_position_of_apiglot_changes_no_file")
 def test_a_plugin_can_come_before_apiglot(ferry, tmp_path, name):
     setup = read_setup(name)
     first = write_project(ferry, tmp_path / "first", setup)
