@@ -38,7 +38,8 @@ def find_obstacle(own: SiteSettings, source: SiteSettings) -> str:
     for name, options in source_code:
         if (name, options) not in own_code:
             return name
-    # A macro or hook can withhold by a value of `extra`. Another value is a choice or a translation, but none is not.
+    # A macro or hook can withhold a page by a value of `extra`.
+    # A different value is deliberate; a missing key may publish a private page.
     if source_code and (lacking := _list_extra_keys(source) - _list_extra_keys(own)):
         return f"`extra.{min(lacking)}`"
     # A blog of this language alone would take ordinary pages for posts, and abort because they have no date.
