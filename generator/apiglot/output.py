@@ -154,6 +154,8 @@ def html_code(text: str) -> str:
     # A pipe would end the table cell. Characters such as backticks, stars and underscores would start markup,
     # and `www.` a link.
     line = html.escape(sanitize_value(text), quote=False)
+    # Email addresses become links after character references are decoded, so only an element keeps them text.
+    line = re.sub(r"(?<=[\w.+-])@", "<wbr>@", line)
     return "<code>" + re.sub(r"[|`*_~\\\[\]@#:]|(?<=www)\.", lambda match: f"&#{ord(match[0])};", line) + "</code>"
 
 

@@ -46,6 +46,19 @@ def test_a_heavy_rewrite_is_shown_as_two_lines():
     assert f"  - {old.strip()}\n  + {new.strip()}\n" in render_markdown(report_change("description-changed", old, new))
 
 
+def test_a_removed_minus_sign_is_not_struck_through():
+    old = "Set the number of seats to -1 if the ticket is for a car."
+    new = old.replace("-1", "1")
+
+    assert f"  - {old}\n  + {new}\n" in render_markdown(report_change("description-changed", old, new))
+
+
+def test_an_email_address_in_a_word_diff_is_split_to_prevent_a_link():
+    edited = TICKET.replace("the desk", "help@example.com")
+
+    assert "help<wbr>&#64;example.com" in render_markdown(report_change("description-changed", TICKET, edited))
+
+
 def test_a_word_diff_of_a_description_is_no_markup():
     edited = TICKET.replace("at the gate", "</code>\n\n@crew www.example.com")
 

@@ -90,6 +90,8 @@ _NAMED_MESSAGES = 10
 _PAGE_WIDTH = 100
 _RESERVE = 400
 """The room kept free for the line that says what was left out, and for the element that folds the tables."""
+_INVISIBLE_EDIT = re.compile(r"<del> ?- ?</del>")
+"""Matches in `<del>-</del>1`, which still looks like -1, because the line through the sign covers it."""
 _OWN_PARTS = {"operation-added": "new operation", "definition-removed": "removed type", "definition-added": "new type"}
 """The infos that are more important than the others, or less: a type matters only through what uses it."""
 
@@ -318,6 +320,8 @@ def _render_difference(base: str, revision: str, *, is_brief: bool = False) -> s
     if not all(excerpts):
         return block
     word_diff = "<br>" + tag_words(to_runs(sanitize_value(base)), to_runs(sanitize_value(revision)))
+    if _INVISIBLE_EDIT.search(word_diff):
+        return block
     # Character references take room in a full comment, but none on the screen.
     size = len(word_diff if is_brief else html.unescape(word_diff))
     return word_diff if size < len(block) else block
