@@ -56,13 +56,20 @@ class Notices:
         self._language = language_tag(locale)
         self._translate = translate
 
-    def annotate(self, html: str, coverage: PageCoverage | None, guide_url: str = "") -> str:
+    def annotate(
+        self,
+        html: str,
+        coverage: PageCoverage | None,
+        guide_url: str = "",
+        untranslated: str = theme_strings.PAGE_UNTRANSLATED,
+    ) -> str:
         """Return a page's content with its notices, marks and links, and without message ids.
 
         Args:
             html: The content of a page, or of an excerpt.
             coverage: None for an excerpt, and for a page with nothing to translate.
             guide_url: The address of the translator's guide, if the site has one.
+            untranslated: The msgid of the notice for content without any translation, or "" for no notice.
         """
         links = coverage.links if coverage else {}
         # On a page that is mostly untranslated, one notice replaces the marks.
@@ -74,7 +81,7 @@ class Notices:
             self._add_links(root, links)
             html = str(lxml.html.tostring(root, encoding="unicode")).removeprefix("<body>").removesuffix("</body>")
         if coverage is not None:
-            html = self._add_notices(html, coverage, guide_url)
+            html = self._add_notices(html, coverage, guide_url, untranslated)
         return _MESSAGE_ATTRIBUTE.sub("", html)
 
     def format_built_in_notice(self) -> str:
@@ -94,19 +101,19 @@ class Notices:
         paragraph = f'<p class="notice" lang="{self._language}" dir="{direction}">{notice}</p>'
         return f"{html[:position]}\n{paragraph}{html[position:]}"
 
-    def _add_notices(self, html: str, coverage: PageCoverage, guide_url: str) -> str:
-        top, bottom = self._compose_notices(coverage, guide_url)
+    def _add_notices(self, html: str, coverage: PageCoverage, guide_url: str, untranslated: str) -> str:
+        top, bottom = self._compose_notices(coverage, guide_url, untranslated)
         if top:
             position = _find_notice_position(html)
             html = f"{html[:position]}\n{top}{html[position:]}"
         return f"{html}{bottom}\n" if bottom else html
 
-    def _compose_notices(self, coverage: PageCoverage, guide_url: str) -> tuple[str, str]:
+    def _compose_notices(self, coverage: PageCoverage, guide_url: str, untranslated: str) -> tuple[str, str]:
         """Return the notices for the top and the bottom of a page, either of which can be empty.
 
         The first is about the page's own descriptions, and the second about the texts that it shares with other pages.
         """
-        top = list(self._describe_coverage(coverage))
+        top = list(self._describe_coverage(coverage, untranslated))
         bottom: list[str] = []
         if coverage.built_in == "own":
             top.append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
@@ -130,15 +137,15 @@ class Notices:
             main.append(f"· {link}" if follows_link else link)
         return _format_notice(top), _format_notice(bottom)
 
-    def _describe_coverage(self, coverage: PageCoverage) -> Iterator[str]:
+    def _describe_coverage(self, coverage: PageCoverage, untranslated: str) -> Iterator[str]:
         texts = [theme_strings.PAGE_DRAFTS] if coverage.draft_percent else []
         if not coverage.percent and not coverage.draft_percent:
-            texts.append(theme_strings.PAGE_UNTRANSLATED)
+            texts.append(untranslated)
         elif coverage.is_mostly_english:
             texts.append(theme_strings.PAGE_MOSTLY_ENGLISH)
         elif coverage.percent < _COMPLETE and not coverage.draft_percent:
             texts.append(theme_strings.PAGE_COVERAGE)
-        for text in texts:
+        for text in filter(None, texts):
             msgid = _WITHOUT_ENGLISH.get(text, text) if coverage.has_other_fallback else text
             yield escape(self._translate(msgid, share=coverage.percent, drafts=coverage.draft_percent))
 

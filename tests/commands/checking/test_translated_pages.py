@@ -44,6 +44,16 @@ def test_a_warning_has_the_line_to_paste(project: Path, apiglot: Apiglot, transl
     assert LINE in str(finding)
 
 
+def test_a_renamed_image_is_an_error_even_in_a_page_that_is_behind(project: Path, apiglot: Apiglot):
+    originals = {"docs/en/loans.md": "![](map.svg)\n", "docs/en/map.svg": "<svg/>"}
+    write_files(project, {**originals, TRANSLATION: f"{BEHIND}![](route.svg)\n"})
+
+    result = apiglot("--project", project, "check", "--only", "links")
+
+    assert 1 == result.exit_code
+    assert f"{TRANSLATION}:5: route.svg points to a missing file" in result.output
+
+
 def test_a_translation_that_a_move_left_behind_is_reported(project: Path, apiglot: Apiglot):
     (finding,) = list_findings(project, apiglot, {"docs/uk/old.md": BEHIND})
 

@@ -17,6 +17,7 @@ from tests.site.projects import write_files
 pytestmark = pytest.mark.slow
 
 OLD, NEW = "# Loans\n\nA loan lasts 10 days.\n", "# Loans\n\nA loan lasts 30 days.\n"
+UNTRANSLATED = "Цю сторінку ще не перекладено"
 NOTICE = "Після перекладу цієї сторінки оригінал змінився."
 
 
@@ -136,10 +137,14 @@ def test_a_written_home_page_reaches_a_language_with_and_without_its_starter(pro
     assert ["index.md", state, line_for(HOME)] == list_rows(status)[0]
     starter = lxml.html.parse(project / "site/uk/index.html")
     assert ["../en/"] == starter.xpath("//p[@class='notice']/a[@hreflang]/@href")
+    assert UNTRANSLATED not in starter.xpath("string(//article)")
+    assert "показано англійською" in starter.xpath("string(//article)")
 
     shutil.rmtree(project / "docs/uk")
     page = build_page(project, "uk", {})
     assert not (project / "docs/uk/index.md").exists()
+    assert 1 == page.text_content().count(UNTRANSLATED)
+    assert "overview -->" not in (project / "site/uk/index.md").read_text("utf-8")
     assert ["https://example.org/uk/"] == page.xpath("//link[@rel='canonical']/@href")
     assert "<loc>https://example.org/uk/</loc>" in (project / "site/uk/sitemap.xml").read_text("utf-8")
     for path in ("//h1", "//p[.='Get a card.']", "//p[.='Goodbye.']", "//nav//span[text()='Cards']"):
@@ -172,3 +177,15 @@ def test_a_borrowed_home_page_keeps_the_element_around_its_generated_part(projec
 
     assert "uk" == find_language(page, "//div[@id='box']//a")
     assert "en" == find_language(page, "//p[.='Goodbye.']")
+
+
+def test_a_page_that_a_repeated_nav_lacks_is_published_outside_the_sidebar(project: Path):
+    files = {
+        "mkdocs.yml": (project / "mkdocs.yml").read_text("utf-8") + "nav: [index.md, Handbook: [loans.md, fees.md]]\n",
+        "mkdocs.uk.yml": "nav: [index.md, Посібник: [loans.md]]\n",
+        "docs/en/fees.md": "# Fees\n",
+    }
+
+    assert "../fees/" not in build_page(project, "uk/loans", files).xpath("//nav//@href")
+    assert "../fees/" in lxml.html.parse(project / "site/en/loans/index.html").xpath("//nav//@href")
+    assert (project / "site/uk/fees/index.html").is_file()

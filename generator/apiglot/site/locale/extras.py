@@ -39,6 +39,7 @@ from apiglot.site.locale.adapters.navigation import iter_pages
 from apiglot.site.locale.adapters.private_api import create_theme_context
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.locale.folders import SiteFolders
+from apiglot.site.locale.home import drop_overview_markers
 from apiglot.site.locale.own_links import resolve_deferred_link
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
 from apiglot.site.records import SCHEMAS
@@ -172,7 +173,8 @@ class Extras:
             find=self._find_url,
             resolve=partial(resolve_deferred_link, folders=self._folders, blog=self._blog),
         )
-        text = to_plain_markdown(page.markdown or "", page.file.src_uri, self._include, self._punctuation, urls)
+        page_text = drop_overview_markers(page.markdown or "")
+        text = to_plain_markdown(page_text, page.file.src_uri, self._include, self._punctuation, urls)
         parts = [text.replace(ABOVE_LOCALE, "../")]
         if index and index.coverage and index.coverage.built_in:
             parts.append(f"*{markdown.inline(self._translate(theme_strings.MODEL_WRITTEN))}*\n")

@@ -107,6 +107,13 @@ def split_at_introduction(html: str) -> tuple[str, str]:
     return own_text, rest
 
 
+def drop_overview_markers(markdown: str) -> str:
+    """Return a page's Markdown without the comments around the overview, which only the HTML needs."""
+    for marker in (OVERVIEW_START, OVERVIEW_END):
+        markdown = markdown.replace(f"\n\n{marker}\n\n", "\n\n")
+    return markdown
+
+
 def mark_introduced(html: str) -> str:
     """Give a home page the class that moves its sections to the sidebar.
 

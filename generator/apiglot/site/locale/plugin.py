@@ -103,7 +103,13 @@ from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.originals import add_switch, locate_originals
 from apiglot.site.locale.own_links import accept_own_anchors, add_deferred_urls
 from apiglot.site.locale.page_reuse import PageReuse
-from apiglot.site.locale.translated_pages import BEHIND, describe_changed_original, is_behind, list_own_pages
+from apiglot.site.locale.translated_pages import (
+    BEHIND,
+    choose_untranslated_notice,
+    describe_changed_original,
+    is_behind,
+    list_own_pages,
+)
 from apiglot.site.old_packages import adapt_snippet_ranges
 from apiglot.site.records import MkDocsOptions
 from apiglot.text.translated.isolation import isolate_values
@@ -419,7 +425,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         own_text, generated = split_at_introduction(page.content or "")
         # As part of the content, the credits also reach print views and sites that override main.html.
         guide_url = self.translators_guide.url_relative_to(page.file) if self.translators_guide else ""
-        page.content = own_text + self.notices.annotate(generated, index.coverage, guide_url) + self.credits
+        generated = self.notices.annotate(generated, index.coverage, guide_url, choose_untranslated_notice(page))
+        page.content = own_text + generated + self.credits
 
     def _finish_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         """Add the tree, originals and search, and set `lang`, which is wrong for a language that the theme lacks."""

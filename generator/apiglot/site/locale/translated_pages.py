@@ -9,7 +9,7 @@ from pathlib import Path
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
-from apiglot.fragments.theme_strings import ORIGINAL
+from apiglot.fragments.theme_strings import ORIGINAL, PAGE_MOSTLY_ENGLISH, PAGE_UNTRANSLATED
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.listing.copy_labels import ORIGINAL_CHANGED, STATES
 from apiglot.listing.files import is_page, scan_folder
@@ -25,7 +25,7 @@ from apiglot.listing.translated_pages import (
 )
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.coverage import LocalePages
-from apiglot.site.locale.folders import SiteFolders
+from apiglot.site.locale.folders import BorrowedFile, SiteFolders
 
 BEHIND = "behind_original"
 """The key in `page.meta` that marks a page for its notice. The cache and the preview notice a change there."""
@@ -70,6 +70,14 @@ def describe_changed_original(
         return notice
     url = get_relative_url(f"{source}/{source_url}", f"{folders.locale}/{page.url}")
     return f'{notice} <a href="{escape(url)}" hreflang="{language_tag(source)}">{escape(translate(ORIGINAL))}</a>'
+
+
+def choose_untranslated_notice(page: Page) -> str:
+    """Return the msgid for untranslated generated text. On a home page, it must agree with the other notice."""
+    if isinstance(page.file, BorrowedFile):
+        return ""  # The page already says that it is not translated.
+    # "Not translated yet" would contradict "since this page was translated".
+    return PAGE_MOSTLY_ENGLISH if BEHIND in page.meta else PAGE_UNTRANSLATED
 
 
 def iter_tracked_originals(folders: SiteFolders) -> Iterator[Path]:
