@@ -117,3 +117,14 @@ def test_section_index_keeps_the_order_and_titles_of_the_reference(ferry, tmp_pa
     build(project)
 
     assert [*list_links(ferry), ("guide/", "On board")] == list_links(project)
+
+
+def test_a_plugin_that_saves_markdown_publishes_generated_text_unchanged(ferry, tmp_path):
+    project = write_project(ferry, tmp_path / "project", Setup({"llmstxt-md": {}}))
+
+    build(project)
+
+    for name in ("reference/index.md", "reference/operations/tickets.md"):
+        written = (project / "docs/uk" / name).read_text(encoding="utf-8").split("---\n", 2)[2]
+        assert written.strip() in (project / "site/uk/llms-full.txt").read_text(encoding="utf-8")
+    assert "`{{ port }}`" in (project / "site/uk/index.md").read_text(encoding="utf-8")

@@ -4,13 +4,15 @@ The macros plugin, for example, renders each page as a Jinja template. It would 
 comment, and run the `{{ .Name }}` of a description. So such delimiters are masked while plugins handle the Markdown.
 Hooks are written for this site's pages, and get them unmasked.
 
-A masked text looks the same when it is rendered, because some plugins publish the Markdown that they see.
+A masked text looks the same when it is rendered, because some plugins publish the Markdown that they see. The
+masks are removed from their files at the end of the build.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from pathlib import Path
 from types import SimpleNamespace
 
 from mkdocs.config.defaults import MkDocsConfig
@@ -18,6 +20,7 @@ from mkdocs.plugins import event_priority
 from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 
+from apiglot.site.files import write_file
 from apiglot.site.locale.adapters.plugin_directives import DirectiveEscaping, needs_directive_escaping
 from apiglot.site.locale.adapters.plugin_links import correct_computed_links
 from apiglot.site.locale.adapters.plugin_order import LAST, add_unlisted_handlers
@@ -36,6 +39,7 @@ _MASKED_ANCHOR = "{:   #"
 _SIBLING_LINK = re.compile(r"\]\((?=[^\s()/:#]+\.md[#)])")
 """`](index.md)`. Plugins such as autolinks look up a bare name in the whole site, and may find another page."""
 _MASKED_LINK = "](././"
+_TEXT_SUFFIXES = {".html", ".md", ".txt", ".xml"}
 
 
 class PluginMarkdown:
@@ -48,6 +52,8 @@ class PluginMarkdown:
         self._delimiter_start = re.compile(f"(?={delimiters}).")
         self._added_lines: dict[str, set[str]] = {}
         surround_plugin_handlers(config, "page_markdown", self._mask_page, self._restore_page)
+        if self._mask_page in config.plugins.events["page_markdown"]:
+            add_unlisted_handlers(config, SimpleNamespace(on_post_build=_unmask_site))
         if needs_directive_escaping(config, folders.root):
             self._escaping = DirectiveEscaping()
             config["markdown_extensions"].append(self._escaping)
@@ -82,7 +88,7 @@ class PluginMarkdown:
         if self._title and page.meta.get("title") == self._shown_title:
             page.meta["title"] = self._title
         if _is_generated(page) or self._added_lines.get(page.file.src_uri):
-            markdown = markdown.replace(_INVISIBLE, "").replace(_MASKED_ANCHOR, "{#").replace(_MASKED_LINK, "](")
+            markdown = _unmask(markdown)
         return correct_computed_links(markdown, self._markdown, page.file, files, self._folders)
 
     @event_priority(LAST)
@@ -94,6 +100,22 @@ class PluginMarkdown:
         else:
             overview = self._added_lines.get(page.file.src_uri, ())
             self._escaping.is_generated = lambda line: line in overview
+
+
+def _unmask(text: str) -> str:
+    return text.replace(_INVISIBLE, "").replace(_MASKED_ANCHOR, "{#").replace(_MASKED_LINK, "](")
+
+
+@event_priority(LAST)
+def _unmask_site(*, config: MkDocsConfig) -> None:
+    """Restore the text that a plugin such as llmstxt-md has saved. Code copied from it would otherwise not work."""
+    for path in Path(config.site_dir).rglob("*"):
+        if path.suffix not in _TEXT_SUFFIXES or not path.is_file():
+            continue
+        # A user's static file can have any encoding.
+        text = path.read_bytes().decode(errors="surrogateescape")
+        if (restored := _unmask(text)) != text:
+            write_file(path, restored.encode(errors="surrogateescape"))
 
 
 def _is_generated(page: Page) -> bool:
