@@ -7,7 +7,7 @@ that this is the only list to check after an upgrade.
 from mkdocs.commands.build import build
 from mkdocs.config.config_options import PathSpec
 from mkdocs.plugins import EVENTS, PluginCollection
-from mkdocs.structure.files import set_exclusions
+from mkdocs.structure.files import file_sort_key, set_exclusions
 from mkdocs.structure.toc import get_toc
 from mkdocs.utils import dirname_to_title, get_build_date, get_relative_url, markdown_extensions
 from mkdocs.utils.meta import get_data
@@ -21,6 +21,7 @@ __all__ = [
     "PluginCollection",
     "build",
     "dirname_to_title",
+    "file_sort_key",
     "get_build_date",
     "get_data",
     "get_relative_url",

@@ -180,3 +180,10 @@ def test_the_preview_follows_a_new_and_an_edited_file_of_the_source_language(tmp
         for title in ("Prices", "Tariffs"):
             write_files(tmp_path, {"docs/en/.pages": f"nav: [index.md, {title}: fares.md]"})
             wait_for_text(f"{url}uk/", title)
+
+
+@pytest.mark.repeats("test_a_borrowed_file_fits_the_pages_and_titles_of_the_language")
+def test_a_wildcard_of_literate_nav_mixes_translated_and_borrowed_pages(tmp_path: Path):
+    files = {"docs/en/SUMMARY.md": "* faq/*.md\n", "docs/uk/faq/b.md": "# Коли\n"}
+
+    assert read_sidebar(build(tmp_path, "apiglot, literate-nav", files) / "uk") == ["Why", "Коли"]

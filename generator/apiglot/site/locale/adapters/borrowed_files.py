@@ -13,9 +13,10 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files, InclusionLevel
 
 from apiglot.listing.files import LocaleListing
-from apiglot.mkdocs_helpers import ConfigDirPlaceholder, DocsDirPlaceholder, set_exclusions
+from apiglot.mkdocs_helpers import ConfigDirPlaceholder, DocsDirPlaceholder, file_sort_key, set_exclusions
 from apiglot.site.locale.adapters.private_api import add_blog_authors
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
+from apiglot.site.locale.inputs import loads_other_code
 from apiglot.writers.pages.snippets import is_partial
 
 ABOVE_LOCALE = "__apiglot_above__/"
@@ -35,6 +36,11 @@ def add_borrowed_files(folders: SiteFolders, files: Files, config: MkDocsConfig)
             files.remove(of_theme)
         files.append(file)
         borrowed.append(file)
+    if loads_other_code(config):
+        # The wildcards of literate-nav follow this list, and would put translated pages before borrowed ones.
+        for page in sorted(files.documentation_pages(), key=file_sort_key):
+            files.remove(page)
+            files.append(page)
     # A hook may have excluded more than the configuration files do.
     set_exclusions(borrowed, config)
     for file in borrowed:
