@@ -45,6 +45,8 @@ _FILE_EVENT = re.compile(rb"\bon_(?:files|pre_build)\b")
 """The events that exist to add files."""
 _SETUP_EVENT = re.compile(rb"\bon_(?:config|startup)\b|\bimport \*")
 """The other events before MkDocs reads `nav`. `from shared import *` can bring any event."""
+_NAV_OR_IMPORTED_EVENT = re.compile(rb"nav|\bimport (?:[*(]|.*\bon_)")
+"""`config.nav.append(`, `add_to_nav(config)` or `from shared import on_config`."""
 _WRITING = re.compile(rb"\.(?:write|copy)\w*\(")
 """`page.write_text(` or `shutil.copyfile(`."""
 
@@ -79,10 +81,10 @@ class SitePlugins:
 
     def may_extend_nav(self) -> bool:
         """Return whether a hook or plugin may add the reference to a `nav` that has only plain paths."""
-        described = (*self._hooks, *self._describe_plugins(""))
+        described = self._describe_plugins("")
         if any(reach >= Reach.UNKNOWN and name not in _KEEPING_PLAIN_NAV for name, reach in described):
             return True
-        return any(b"on_nav" in (self._root / path).read_bytes() for path in self._hook_paths)
+        return any(_may_change_nav(self._root, path) for path in self._hook_paths)
 
     def may_bring_files(self) -> bool:
         """Return whether any hook or plugin may have a style sheet, script or image of its own."""
@@ -105,6 +107,16 @@ class SitePlugins:
                     yield "the plugin blog", Reach.PAGES
             else:
                 yield f"the plugin {name}", _REACH_BY_PLUGIN.get(name, Reach.UNKNOWN)
+
+
+def _may_change_nav(root: Path, path: object) -> bool:
+    """Return whether a hook may change the navigation. Many have `on_config` only to set something else."""
+    try:
+        source = (root / str(path)).read_bytes()
+    except OSError:
+        return True
+    runs_before_nav = _SETUP_EVENT.search(source) or _FILE_EVENT.search(source)
+    return b"on_nav" in source or bool(runs_before_nav and _NAV_OR_IMPORTED_EVENT.search(source))
 
 
 def _describe_hook(root: Path, path: object) -> tuple[str, Reach]:
