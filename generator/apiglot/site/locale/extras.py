@@ -37,6 +37,7 @@ from apiglot.site.locale.adapters.blog_pages import BlogPages
 from apiglot.site.locale.adapters.borrowed_files import ABOVE_LOCALE
 from apiglot.site.locale.adapters.navigation import iter_pages
 from apiglot.site.locale.adapters.private_api import create_theme_context
+from apiglot.site.locale.adapters.styles import move_before_project_sheets
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.home import drop_overview_markers
@@ -207,6 +208,7 @@ class Extras:
             "languages": tuple(self._link_other_languages(view, config)),
         }
         html = self._env.get_template("print.html").render(context)
+        html = move_before_project_sheets(html, "assets/print.css", config.extra_css)
         return isolate_values(add_release(html, self._release), self._locale)
 
     def _link_other_languages(self, view: PrintView, config: MkDocsConfig) -> Iterator[dict[str, str]]:

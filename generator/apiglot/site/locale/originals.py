@@ -8,9 +8,17 @@ import jinja2
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.pages import Page
 
-from apiglot.fragments.originals import ORIGINALS_FILE, digest_order, insert_switch, link_sections, render_switch
+from apiglot.fragments.originals import (
+    ORIGINALS_FILE,
+    ORIGINALS_STYLES,
+    digest_order,
+    insert_switch,
+    link_sections,
+    render_switch,
+)
 from apiglot.indexes.original_data import PageOriginals
 from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.locale.adapters.styles import move_before_project_sheets
 
 
 def locate_originals(page: Page) -> str:
@@ -34,4 +42,6 @@ def add_switch(  # noqa: PLR0913 - a plugin can move `config.docs_dir`, so `docs
         html = link_sections(html, original_url, env, originals.locale)
     # Instant navigation keeps the header of the first page.
     is_instant = "navigation.instant" in (config.theme.get("features") or ())
-    return insert_switch(html, switch, may_use_header=not is_instant)
+    html = insert_switch(html, switch, may_use_header=not is_instant)
+    # It also appends a new link to the head, so the order there would depend on the page that was opened first.
+    return html if is_instant else move_before_project_sheets(html, ORIGINALS_STYLES, config.extra_css)

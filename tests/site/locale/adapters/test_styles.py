@@ -3,7 +3,12 @@
 from pathlib import PurePath
 
 import pytest
-from apiglot.site.locale.adapters.styles import SYSTEM_FONT, add_style_sheets, keep_system_font
+from apiglot.site.locale.adapters.styles import (
+    SYSTEM_FONT,
+    add_style_sheets,
+    keep_system_font,
+    move_before_project_sheets,
+)
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.theme import Theme
 
@@ -43,3 +48,20 @@ def test_the_themes_font_applies_only_if_the_project_names_it(written, is_added)
     keep_system_font(config, {"theme": written})
 
     assert is_added == (SYSTEM_FONT in config.extra_css)
+
+
+@pytest.mark.parametrize(
+    ("listed", "loaded"),
+    [
+        ("reference own", "reference print own"),
+        ("own reference", "own reference print"),
+        ("reference early content late", "reference early content print late"),
+    ],
+)
+def test_the_sheet_of_a_single_page_follows_the_built_in_ones(listed, loaded):
+    def link(names):
+        return "".join(f'<link rel="stylesheet" href="../assets/{name}.css">' for name in names.split())
+
+    sheets = [f"assets/{name}.css" for name in listed.split()]
+
+    assert link(loaded) == move_before_project_sheets(link(f"{listed} print"), "assets/print.css", sheets)

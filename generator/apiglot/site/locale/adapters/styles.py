@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import re
+from collections.abc import Mapping, Sequence
 
 from mkdocs.config.defaults import MkDocsConfig
 
@@ -19,6 +20,25 @@ def add_style_sheets(extra_css: list[str]) -> None:
     if _FRAME_STYLES not in extra_css:
         # It overrides rules of the others.
         extra_css.insert(max(map(extra_css.index, STYLES)) + 1, _FRAME_STYLES)
+
+
+def move_before_project_sheets(html: str, path: str, extra_css: Sequence[str]) -> str:
+    """Return a page whose link to the sheet `path` directly follows Apiglot's sheets in `extra_css`.
+
+    A sheet that only some pages need is linked by a template, and the theme has no block among those of `extra_css`.
+    """
+    built_in = [sheet for sheet in extra_css if sheet in (*STYLES, _FRAME_STYLES)]
+    if not built_in or built_in[-1] == extra_css[-1]:
+        return html
+    last, moved = _find_link(html, built_in[-1]), _find_link(html, path)
+    if not last or not moved or moved.start() < last.end():
+        return html
+    return html[: last.end()] + moved[0] + html[last.end() : moved.start()] + html[moved.end() :]
+
+
+def _find_link(html: str, path: str) -> re.Match[str] | None:
+    # `<link rel="stylesheet" href="../../assets/print.css">`
+    return re.search(rf'<link rel="stylesheet" href="[./]*{re.escape(path)}">', html)
 
 
 def keep_system_font(config: MkDocsConfig, written: Mapping[str, object]) -> None:
