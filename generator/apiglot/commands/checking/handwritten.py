@@ -24,6 +24,7 @@ from apiglot.model.short_forms.placeholders import compute_built_in_values
 from apiglot.model.storage.comments import index_entries
 from apiglot.model.storage.files import OPERATION_SETS, ParametersFile, index_files
 from apiglot.model.types import Ref, Scalar, Type
+from apiglot.model.views.idioms import move_enum_to_items
 from apiglot.workspace.state import ProjectState
 
 _CHECK = "model-invalid"
@@ -124,7 +125,8 @@ def _check_defaults(file: WrittenFile, validator: Validator) -> Iterator[tuple[E
         if part.default is UNSET or part.default.value is None:
             continue
         type_ = Ref(part.name) if isinstance(part, Definition) else part.type
-        errors = validator.validate_value(type_, replace(part, validations=()), part.default.value).errors
+        keywords = move_enum_to_items(type_, replace(part, validations=()))
+        errors = validator.validate_value(type_, keywords, part.default.value).errors
         if errors:
             yield (*path, "default"), f"the default {part.default} is invalid: {errors[0].message}; correct it"
 
