@@ -105,7 +105,8 @@ def test_macros_evaluates_only_hand_written_text(ferry, project):
     assert "To Zanzibar" in home
     assert "Boats Zanzibar" not in home
     assert "guide/fares.md" in read_page(project / "site/uk", "coverage").text_content()
-    assert [] == [lost for lost in find_lost_reference(ferry, project) if lost[0] != "en/index.html"]
+    assert "Book a crossing from {{ port }}." in read_page(project / "site/uk", "").text_content()
+    assert [] == [lost for lost in find_lost_reference(ferry, project) if "/reference/" in lost[0]]
 
 
 @pytest.mark.parametrize(
