@@ -303,7 +303,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
             overview.meta.update({"canonical": "./", "search": {"exclude": True}, "on_home_page": True})
         with split_section_pages(self.nav, config):
             if self._layout:
-                self._layout.finish(self.nav, is_automatic=config.nav is None)
+                written_nav = self.folders.settings(self.locale).values.get("nav")
+                self._layout.finish(self.nav, written_nav, is_automatic=config.nav is None)
             elif config.nav is None:
                 arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
         self.borrowed.mark_sidebar_titles(self._titled_by_source)

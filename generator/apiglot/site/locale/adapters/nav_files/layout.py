@@ -89,7 +89,7 @@ class NavLayout:
             if self.has_borrowed_title(page) and not isinstance(page.file, BorrowedFile):
                 del page.title
 
-    def finish(self, nav: Navigation, *, is_automatic: bool) -> None:
+    def finish(self, nav: Navigation, written_nav: object, *, is_automatic: bool) -> None:
         """Title the sections, and arrange a navigation that is not from `nav`. All pages must have been read."""
         _drop_empty_sections(nav.items)
         self._restore_section_titles(nav.items, ROOT)
@@ -97,6 +97,17 @@ class NavLayout:
             arrange_navigation(nav, self._indexes, self._translate, order=lambda items: self._arrange(items, None))
             if nav.homepage:
                 self._title_page(nav.homepage)
+        else:
+            self._title_reference_folders(written_nav)
+
+    def _title_reference_folders(self, written_nav: object) -> None:
+        """Title the folders that a `...` in `nav` adds, which would have their English names in every language."""
+        written_titles = {title for title, _ in _iter_entries(written_nav)}
+        for section, folder in self._folders.items():
+            if section in self._titled or section.title in written_titles:
+                continue
+            if folder.is_relative_to(_REFERENCE) and section.title == dirname_to_title(folder.name):
+                section.title = self._translate_title(section)
 
     def _restore_section_titles(self, items: list[StructureItem], folder: PurePosixPath) -> None:
         """Find the folder of each section, and translate borrowed titles."""
