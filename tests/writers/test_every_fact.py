@@ -32,6 +32,7 @@ LAYOUT = [
     "former_anchors",
     "other_anchors",
     "has_tag_title",
+    "has_configured_title",
     "DefinitionPage.tag_name",
     "DefinitionPage.tag_title",
     "Details.optional_title",
