@@ -267,7 +267,7 @@ class PageDiff(Record, frozen=True, kw_only=True):
 
     @property
     def has_news(self) -> bool:
-        """Whether a pull request needs a comment about its pages, or about a forgotten flag or copy."""
+        """Whether a pull request needs a comment about its pages, or about a forgotten flag or translation."""
         needs_translator = any(skipped.reason in {STILL_FUZZY, COPY_UNCHANGED} for skipped in self.not_compared)
         operations = (*self.published_operations, *self.hidden_operations)
         return bool(self.pages or operations or self.translations or self.problems or needs_translator)

@@ -1,4 +1,4 @@
-"""The UI strings about translated copies of hand-written pages.
+"""The UI strings about translations of hand-written pages.
 
 They are apart from the theme's strings, which count towards coverage: a project that has no such pages must not fall
 below its `min_coverage` for lack of their translations.

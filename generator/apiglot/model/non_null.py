@@ -21,7 +21,7 @@ class NonNullField(Field, frozen=True, kw_only=True):
 
 
 def read_non_null(content: _Content, data: Any) -> _Content:
-    """Return the record of a file with the fields marked that have `nullable: false` in its plain data."""
+    """Return a file's record, with a `NonNullField` for each subtype's field that has `nullable: false`."""
     places = set()
     # Implied types and fields follow the written ones.
     for owner, written in zip(getattr(content, "definitions", ()), data.get("definitions", ()), strict=False):

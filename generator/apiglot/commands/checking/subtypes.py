@@ -103,7 +103,7 @@ def _iter_overruled(
 
 
 def _iter_wider_limits(inherited: Field, declared: Field, refined: Field) -> Iterator[tuple[str, str]]:
-    """Yield the key of each limit that a field does not get as written, with the limit that it gets."""
+    """Yield the key of each written limit that the parent overrules, with the effective limit."""
     for key in LIMITS:
         written, effective = getattr(declared, key), getattr(refined, key)
         # `multiple_of: 3` below 2 narrows the field, to the multiples of 6.

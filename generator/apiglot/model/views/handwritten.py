@@ -56,8 +56,8 @@ def complete_subtypes(api: Api, refine: Refine | None = None) -> Api:
 
     Args:
         api: The model.
-        refine: Decides the refined fields of each subtype with `type: Parent`; see schema/refinements.py. The diff has
-            none, because it would report a default that a new limit excludes as removed.
+        refine: Decides the refined fields of each subtype with `type: Parent`; see schema/refinements.py. The diff
+            omits it: if a new limit excludes an inherited default, that default would be reported as removed.
     """
     definitions = {definition.name: definition for definition in api.definitions()}
     written = {definition.name for page in api.pages() if not page.source for definition in page.definitions}

@@ -162,7 +162,7 @@ class BorrowedPages:
 
 
 def _split_at_generated_part(page: Page) -> tuple[str, str, str]:
-    """Return the HTML before, of and after the part that `groups: true` adds in the reader's language."""
+    """Split the HTML in three. The middle is the part that `groups: true` adds in the reader's language."""
     html = page.content or ""
     if not page.meta.get("groups"):
         return html, "", ""

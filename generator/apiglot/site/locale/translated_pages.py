@@ -32,7 +32,7 @@ BEHIND = "behind_original"
 
 
 def is_behind(page: Page, folders: SiteFolders) -> bool:
-    """Return whether a page records another checksum than its original has, or is a starter for a written page."""
+    """Return whether a page records an outdated checksum, or is still a starter although its original is written."""
     source = _find_source(folders)
     if not source:
         return False

@@ -1,4 +1,4 @@
-"""Find the partials and snippets that pages include and the build would not find, or are in the wrong language.
+"""Find included partials and snippets that are missing, or that are in the wrong language.
 
 pymdownx.snippets itself reads each include, so its search path, its sections and nested includes work as in a build.
 """

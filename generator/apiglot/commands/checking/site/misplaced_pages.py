@@ -1,4 +1,4 @@
-"""Find hand-written pages in the two places that suit other MkDocs sites, but lose them here.
+"""Find hand-written pages that another MkDocs site would publish, but that are in the wrong folder for Apiglot.
 
 docs/about.md is outside the folders of the languages, so no build publishes it. docs/en/reference/cli.md is built on
 its author's machine, but the .gitignore of a new project keeps it out of every commit.

@@ -27,7 +27,7 @@ _KEY_LINE = re.compile(rf"\s*[\"']?{CHECKSUM_KEY}\b".encode())
 
 
 class _TrackedPage(NamedTuple):
-    """A translation that has the key. Paths are relative to the project."""
+    """A translation that has `translated_from`. Paths are relative to the project."""
 
     path: str
     line: int

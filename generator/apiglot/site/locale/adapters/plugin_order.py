@@ -41,7 +41,8 @@ def list_apiglot_first(config: MkDocsConfig) -> None:
 def add_unlisted_handlers(config: MkDocsConfig, handlers: object) -> None:
     """Register the `on_` attributes of an object, and leave the list of plugins as the user wrote it.
 
-    Each needs the priority `FIRST` or `LAST`: Material's group plugin looks up the position of its equals in the list.
+    Each needs the priority `FIRST` or `LAST`: Material's group plugin sorts handlers of equal priority by their
+    plugin's position in the list, and these handlers have no position.
     """
     config.plugins["apiglot.unlisted"] = cast("BasePlugin[Config]", handlers)
     del config.plugins["apiglot.unlisted"]

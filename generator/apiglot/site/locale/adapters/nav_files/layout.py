@@ -127,7 +127,7 @@ class NavLayout:
                 section.title = own_titles[0] if own_titles else self._translate_title(section)
 
     def _find_folder(self, section: Section, parent: PurePosixPath) -> PurePosixPath:
-        """Return the folder of a section, which has no path. The title chooses among those above all its pages."""
+        """Return a section's folder, which MkDocs does not record. Its title selects a common parent of its pages."""
         folders = [posixpath.dirname(page.file.src_uri) for page in iter_pages([section])]
         deepest = PurePosixPath(posixpath.commonpath(folders)) if folders else parent
         for path in reversed(deepest.parents):
