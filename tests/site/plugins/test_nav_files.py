@@ -189,11 +189,11 @@ def test_a_wildcard_of_literate_nav_mixes_translated_and_borrowed_pages(tmp_path
     assert read_sidebar(build(tmp_path, "apiglot, literate-nav", files) / "uk") == ["Why", "Коли"]
 
 
-@pytest.mark.repeats("test_a_borrowed_file_fits_the_pages_and_titles_of_the_language")
 @pytest.mark.parametrize(
     ("nav", "title"),
     [("['... | reference/**']", "Довідник API"), ("[Reference: [reference/index.md]]", "Reference")],
 )
+@pytest.mark.repeats("test_a_borrowed_file_fits_the_pages_and_titles_of_the_language")
 def test_a_folder_of_the_reference_is_translated_unless_nav_names_it(tmp_path: Path, nav: str, title: str):
     site = build(tmp_path, "apiglot, awesome-pages", {"mkdocs.uk.yml": f"nav: {nav}"})
 
