@@ -1,0 +1,18 @@
+"""Loading the MkDocs configuration of a locale."""
+
+import pytest
+from apiglot.errors import ConfigError
+from apiglot.site.locale.runner import load_locale_config
+
+from tests.small_sources import write
+
+
+@pytest.mark.parametrize(("plugin", "is_missing"), [("absent", True), ("{search: 1}", False)])
+def test_only_a_missing_plugin_gets_the_advice_to_install_it(tmp_path, plugin, is_missing):
+    settings = f"site_name: Lamps\ntheme: {{name: material}}\nplugins: [apiglot, {plugin}]\n"
+    write(tmp_path, {"apiglot.yml": "locales: [en]\n", "mkdocs.yml": settings, "docs/en/index.md": "# Lamps\n"})
+
+    with pytest.raises(ConfigError, match="`plugins` is not valid") as raised:
+        load_locale_config(tmp_path, "en", tmp_path / "site")
+
+    assert is_missing == ('"Install a plugin" in the manual' in str(raised.value))
