@@ -143,7 +143,7 @@ def test_a_rest_example_that_keeps_a_renamed_field_gets_a_warning(project: Path)
     assert {finding.severity for finding in findings} == {"warning"}
     assert [(f"{finding.file}:{finding.line}", finding.advice.partition("field ")[2]) for finding in findings] == [
         ("model/definitions/parcel.yaml:7", "$.depth; did you mean depths?"),
-        ("model/discovery.yaml:5", "$.reference; correct the example, or add the field to its type"),
+        ("model/discovery.yaml:8", "$.reference; correct the example, or add the field to its type"),
         ("model/discovery.yaml:10", "$[0].size.depth; did you mean depths?"),
         ("model/discovery.yaml:10", "$[0].sizes.a.depth; did you mean depths?"),
     ]

@@ -15,6 +15,7 @@ from typing import NamedTuple
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from apiglot.commands.checking.model.written_files import list_written_files
 from apiglot.document.rest.bodies.author_examples import list_schema_examples
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.bodies.shapes import ShapeFinder
@@ -24,6 +25,7 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import Api, Body, Definition, Example, Field, Keywords, Operation, Response
+from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.paths import locate_types
 from apiglot.model.rest import find_rest_pages, has_rest_content, list_handwritten_operations
 from apiglot.model.storage.yaml_writer import format_scalar
@@ -47,6 +49,8 @@ class _Mismatch(NamedTuple):
     """The model file, without its extension."""
     entries: tuple[tuple[str, str], ...]
     """The key and value that open each entry on the way to the example in that file."""
+    path: EntryPath = ()
+    """Its place in an operation. This locates a hand-written one, which can lack an id or inherit from `all`."""
 
 
 class _StoredType(NamedTuple):
@@ -69,6 +73,7 @@ class _WrittenValue(NamedTuple):
     """Those of a body, in addition to those in `keywords`."""
     stem: str
     entries: tuple[tuple[str, str], ...]
+    path: EntryPath = ()
 
 
 def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
@@ -79,6 +84,7 @@ def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
     # The examples of overlays are reported at their own lines.
     from_overlays = {example for overlay in project.overlays for example in overlay.file.examples.values()}
     read_file = cache(lambda stem: _read_model_file(project, stem))
+    index_written = cache(lambda: {written.where: written for written in list_written_files(project)})
 
     findings = []
     mismatches = _list_mismatches(api, project.api)
@@ -86,7 +92,10 @@ def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
     for mismatch in mismatches:
         if mismatch.example.value not in from_overlays:
             file, lines = read_file(mismatch.stem)
-            line = _find_line(lines, mismatch.entries, is_handwritten=not mismatch.source) if file else 0
+            if mismatch.path and not mismatch.source and file in index_written():
+                line = index_written()[file].find_line(mismatch.path)
+            else:
+                line = _find_line(lines, mismatch.entries, is_handwritten=not mismatch.source) if file else 0
             finding = create_finding(CHECK, file, _describe(mismatch), line=line)
             is_new = (mismatch.subject, mismatch.example) in passed_before
             findings.append(replace(finding, severity="notice") if is_new else finding)
@@ -182,7 +191,7 @@ def _find_unknown_fields(api: Api, types: list[_StoredType]) -> Iterator[_Mismat
         for example in (*value.examples, *list_schema_examples(value.keywords)):
             if example.value is not UNSET:
                 for unknown in find_unknown_fields(finder, shapes, example.value.value):
-                    yield _Mismatch(value.subject, example, unknown, "", value.stem, value.entries)
+                    yield _Mismatch(value.subject, example, unknown, "", value.stem, value.entries, value.path)
 
 
 def _iter_written_payloads(api: Api) -> Iterator[_WrittenValue]:
@@ -191,11 +200,12 @@ def _iter_written_payloads(api: Api) -> Iterator[_WrittenValue]:
         payloads += operation.responses
         for payload in payloads:
             subject, entries = _locate_payload(operation, payload)
+            path = _build_path(operation, payload, "examples")
             formats = [(media.name, media.type, media.facts) for media in operation.list_content(payload)]
             for name, type_, facts in formats or [("", payload.type, payload.facts)]:
                 examples = [example for example in payload.examples if example.media_type in (name, "") or not name]
                 if type_:
-                    yield _WrittenValue(subject, type_, facts or NO_KEYWORDS, examples, "discovery", entries)
+                    yield _WrittenValue(subject, type_, facts or NO_KEYWORDS, examples, "discovery", entries, path)
 
 
 def _iter_written_schemas(api: Api, types: list[_StoredType]) -> Iterator[_WrittenValue]:
@@ -234,6 +244,11 @@ def _locate_payload(operation: Operation, payload: Body | Response) -> tuple[str
     return f"{operation.request}, request body", (("id", operation.id),)
 
 
+def _build_path(operation: Operation, payload: Body | Response, *keys: str) -> EntryPath:
+    part = ("responses", payload.code) if isinstance(payload, Response) else ("body",)
+    return ("operations", operation.request, *part, *keys)
+
+
 def _check_payload(
     operation: Operation, payload: Body | Response, samples: BodySamples, values: ValueExamples
 ) -> Iterator[_Mismatch]:
@@ -241,8 +256,9 @@ def _check_payload(
     if isinstance(payload, Response):
         for header in payload.headers:
             for example, violation in values.find_wrong(header, is_text=True):
+                path = _build_path(operation, payload, "headers", header.name)
                 yield _Mismatch(
-                    f"{subject}, header {header.name}", example, violation, operation.source, "discovery", entries
+                    f"{subject}, header {header.name}", example, violation, operation.source, "discovery", entries, path
                 )
 
     # The examples of a named type are reported with that type.
@@ -254,7 +270,8 @@ def _check_payload(
         return
     for sample in samples.list_examples(operation, payload):
         if sample.violation and sample.example and sample.example in own_examples:
-            yield _Mismatch(subject, sample.example, sample.violation, operation.source, "discovery", entries)
+            path = _build_path(operation, payload, "examples")
+            yield _Mismatch(subject, sample.example, sample.violation, operation.source, "discovery", entries, path)
 
 
 def _describe(mismatch: _Mismatch) -> str:
