@@ -148,7 +148,6 @@ def expect_shade(page, build):
 
 
 @pytest.mark.parametrize("build", ["added", "removed", "reworded"])
-@pytest.mark.ci_cases(build=["removed"])
 def test_search_and_the_tree_follow_a_redeploy(page, host, build):
     page.goto(f"{LAMP}#path=spec.shade")
     expect_shade(page, "first")
