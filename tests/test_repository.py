@@ -141,8 +141,12 @@ def test_documents_and_docstrings_name_files_that_exist():
             (path.name, name) for name in re.findall(r"[\w/*]+\.py\b", ast.get_docstring(ast.parse(source)) or "")
         ]
 
+    listing = "\n".join(files)
+    # Matching a pattern against every file is slow, and few names have a wildcard.
+    patterns = [(where, name) for where, name in named if f"/{name}" not in listing]
+
     assert named
-    assert [] == [(where, name) for where, name in named if not fnmatch.filter(files, f"*/{name}*")]
+    assert [] == [(where, name) for where, name in patterns if not fnmatch.filter(files, f"*/{name}*")]
 
 
 def test_the_layers_cover_every_module_without_exemptions():

@@ -19,7 +19,8 @@ def built(once: Once, sample: Path) -> Path:
 
     def fill(folder: Path) -> None:
         project = folder / "project"
-        shutil.copytree(sample, project)
+        # Schemas link only to the reference, and the manual is slow to build.
+        shutil.copytree(sample, project, ignore=shutil.ignore_patterns("guides"))
         with (project / "mkdocs.yml").open("a", encoding="utf-8") as settings:
             settings.write("site_url: https://example.org/\n")
         build_site(describe_site(ProjectState(project)))

@@ -95,7 +95,7 @@ def photograph_parameter(browser: Browser, scratch: Path) -> Pictures:
 
 
 def photograph_sample(browser: Browser, scratch: Path) -> Pictures:
-    """Yield the field tree in each language."""
+    """Yield the field tree in each language, and then the pictures that need edits of the same project."""
     project = scratch / "sample"
     sites.copy_sample(project)
     site = sites.build_project(project)
@@ -104,17 +104,17 @@ def photograph_sample(browser: Browser, scratch: Path) -> Pictures:
         with open_page(browser, site, f"{locale}/reference/storage/storage-class-v1/#path=reclaimPolicy", WIDE) as page:
             tree = cut_around(page, ".fields-layout", margin_y=10)
         yield locate("tree", locale), print_row(browser, frame(tree))
+    yield from photograph_own_site(browser, project)
 
 
-def photograph_own_site(browser: Browser, scratch: Path) -> Pictures:
-    """Yield this repository's home page before and after "Make this site yours", and its fields in two columns."""
-    project = scratch / "own"
-    sites.copy_sample(project)
-    with open_page(browser, sites.build_project(project), "en/", DESKTOP, height=340) as page:
+def photograph_own_site(browser: Browser, project: Path) -> Pictures:
+    """Yield the built sample's home page before and after "Make this site yours", and its fields in two columns."""
+    site = project / "site"
+    with open_page(browser, site, "en/", DESKTOP, height=340) as page:
         before = page.screenshot()
 
     make_site_yours(project)
-    site = sites.build_project(project)
+    sites.run_apiglot(project, "build", "--locale", "en")
     with open_page(browser, site, "en/", DESKTOP, height=340) as page:
         after = page.screenshot()
     yield locate("own-site"), print_row(browser, frame(before, after))
@@ -205,7 +205,6 @@ def take_pictures(browser: Browser, scratch: Path) -> dict[Path, bytes]:
         photograph_model,
         photograph_parameter,
         photograph_sample,
-        photograph_own_site,
         photograph_tutorial,
         photograph_layouts,
         photograph_lamp,
