@@ -61,7 +61,8 @@ def load_locale_config(
         advice = "" if path.name == CONFIG_FILE else f"; fix it there or in {CONFIG_FILE}"
         reason = " ".join(str(error).split())
         if reason.endswith("plugin is not installed"):  # MkDocs has no separate exception for this.
-            advice = '; correct its name, or add it to Apiglot\'s environment: see "Install a plugin" in the manual'
+            advice = advice or "; correct its name"
+            advice += ', or add it to Apiglot\'s environment: see "Install a plugin" in the manual'
         raise ConfigError(f"`{name}` is not valid: {reason}{advice}", where=path.name)
     for name, warning in warnings:
         logging.getLogger("mkdocs.config").warning("Config value '%s': %s", name, warning)
