@@ -32,7 +32,7 @@ PIP = -m pip --disable-pip-version-check --quiet
 # Each test file goes to one worker, so that its fixtures are built once. tests/conftest.py orders the files.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
 KEYWORD_TESTS = tests/sources/test_parameters.py tests/sources/schemas/test_schema.py tests/compat/test_model_format.py tests/compat/test_overlays.py tests/writers/test_every_fact.py \
-	tests/document/fields/test_legend.py tests/changes/test_attributes.py tests/changes/test_rules.py tests/i18n/test_interface.py tests/test_docs.py \
+	tests/document/fields/test_legend.py tests/changes/test_attributes.py tests/changes/test_rules.py tests/i18n/test_interface.py tests/manual/test_docs.py \
 	tests/writers/openapi/test_document.py
 
 .DEFAULT_GOAL := help

@@ -12,13 +12,13 @@ import hypothesis
 import pytest
 from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 
-from tests.cpu_times import CpuTimes
-from tests.data_folder import NO_DATA, copy_required_data
-from tests.git_settings import isolate_git
-from tests.lagging_labels import LOCALES, list_missing_labels
-from tests.repetitions import mark_repetitions
-from tests.sample_project import write_sample_project
-from tests.shared_folders import Once, common_folder, once_in
+from tests.support.cpu_times import CpuTimes
+from tests.support.data_folder import NO_DATA, copy_required_data
+from tests.support.git_settings import isolate_git
+from tests.support.lagging_labels import LOCALES, list_missing_labels
+from tests.support.repetitions import mark_repetitions
+from tests.support.sample_project import write_sample_project
+from tests.support.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
 NEVER_SKIPPED_IN_CI = (
@@ -106,13 +106,13 @@ def _is_wanted(item: pytest.Item, config: pytest.Config) -> bool:
 
 
 def _rank(item: pytest.Item) -> tuple[bool, int, bool]:
-    """Order by marker. The files directly in tests/ follow guides or build the wheel, so they lead their marker.
+    """Order by marker. The files that follow a guide or build the wheel are the longest, so they lead their marker.
 
     The tests of the API server come last, because a server uses the processor until the run ends.
     """
     needs_server = item.get_closest_marker("server") is not None
     by_marker = next((rank for rank, mark in enumerate(EXTENDED) if item.get_closest_marker(mark)), len(EXTENDED))
-    return needs_server, by_marker, item.path.parent != ROOT / "tests"
+    return needs_server, by_marker, item.path.parent.name not in {"manual", "repository"}
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -143,7 +143,7 @@ def isolated_git() -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def root() -> Path:
-    """The repository's folder. Only tests/test_site.py may read the model, catalogs and pages in it."""
+    """The repository's folder. Only tests/repository/test_site.py may read the model, catalogs and pages in it."""
     return ROOT
 
 

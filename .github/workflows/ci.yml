@@ -47,7 +47,7 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
-      - run: make test-all ARGS=tests/test_site.py WORKERS=0
+      - run: make test-all ARGS=tests/repository/test_site.py WORKERS=0
   # GitHub limits anonymous downloads, so one job gets the test data for all parts.
   download:
     needs: scope

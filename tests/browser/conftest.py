@@ -20,7 +20,7 @@ from apiglot.workspace.state import ProjectState
 from playwright.sync_api import Browser, expect
 
 from tests.browser.chromium import Tab, Tabs, chromium, chromium_path, serving
-from tests.shared_folders import Once
+from tests.support.shared_folders import Once
 
 LOCALES = ("en", "uk", "ko")
 UNTRANSLATED = "The specification of the CSI driver."

@@ -12,7 +12,7 @@ from tests.browser.test_accessibility import barriers
 from tests.browser.test_fields import PHONE, arrived, click_name, row
 from tests.indexes.test_site_indexes import crd
 from tests.security.hostile import done
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 PAGE = "reference/farm/goose-v1/"
 WIDE = {"width": 1600, "height": 900}

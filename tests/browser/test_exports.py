@@ -11,9 +11,9 @@ from playwright.sync_api import Browser
 
 from tests.browser.chromium import serving
 from tests.commands.publishing.exports.test_rest_exports import KILNS
-from tests.host_engines import build_docsy, build_sphinx
-from tests.operator_sources import crd, embed, obj, text, write_sources
-from tests.small_sources import write
+from tests.support.host_engines import build_docsy, build_sphinx
+from tests.support.operator_sources import crd, embed, obj, text, write_sources
+from tests.support.small_sources import write
 
 LONG_WORDS = f"""\
 See https://example.org/{"a-long-folder/" * 9}page.html, or set `{"spec.veryLongFieldName" * 6}`:

@@ -9,7 +9,7 @@ from tests.browser.chromium import Tab, serving
 from tests.browser.conftest import Opener
 from tests.browser.page_types import RESOURCE
 from tests.browser.test_accessibility import barriers
-from tests.real_sites import built
+from tests.support.real_sites import built
 
 PHONE = {"width": 360, "height": 760}
 AUDIENCE = "spec.tokenRequests[].audience"

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.guest.hosts import CRDS, ENGLISH, MATERIAL, UKRAINIAN, built_site, read_page, run, write_files
-from tests.pottery import write_large_crd
+from tests.support.pottery import write_large_crd
 
 LAMP = "reference/lights/lamp-v1/"
 each_site = pytest.mark.parametrize(

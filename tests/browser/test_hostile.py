@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, Page
 
 from tests.browser.chromium import Tab
 from tests.security.hostile import built_hostile_project
-from tests.shared_folders import Once
+from tests.support.shared_folders import Once
 
 KIND = "reference/hostile/hostile-v1/"
 PAGES = (

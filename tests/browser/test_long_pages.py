@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.real_sites import built
+from tests.support.real_sites import built
 
 POD = "en/reference/core/pod-v1/"
 HIDDEN = ".batch:not(.shown)"

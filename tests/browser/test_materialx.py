@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.guest.hosts import find_with_materialx, run, write_files
-from tests.pottery import describe_object, describe_text, write_crd
+from tests.support.pottery import describe_object, describe_text, write_crd
 
 pytestmark = pytest.mark.materialx
 KILN = "en/reference/pottery/kiln-v1/"

@@ -11,13 +11,13 @@ from apiglot.guest.assets import SCRIPT, read_assets
 from markdown_it import MarkdownIt
 from playwright.sync_api import expect
 
-from tests import real_sites
 from tests.browser.chromium import serving
 from tests.browser.test_accessibility import barriers
 from tests.guest.hosts import ENGLISH, built_site, create_project
 from tests.i18n.projects import configure, invoke, make_project, run, write_crd
 from tests.rest.pages import describe_api, json_body, ref
-from tests.small_sources import use_full_layout
+from tests.support import real_sites
+from tests.support.small_sources import use_full_layout
 
 REPOSITORY = "https://github.com/example/lamps"
 LAMP = "reference/light/lamp-v1/"

@@ -14,7 +14,7 @@ from tests.browser.chromium import serving
 from tests.browser.conftest import Opener
 from tests.browser.test_accessibility import SCHEMES, barriers
 from tests.browser.test_layout import UNFOLD, WIDER
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 NEWEST = "reference/fruit/tree-v1/"
 OLD = "reference/fruit/tree-v1beta1/"

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser
 
-from tests.guide_pictures import SIZE_LIMIT, list_shown_pictures
+from tests.support.guide_pictures import SIZE_LIMIT, list_shown_pictures
 from tools.pictures.album import take_pictures
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]

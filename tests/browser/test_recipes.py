@@ -6,12 +6,12 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
-from tests import installed_commands
 from tests.browser.chromium import serving
 from tests.browser.test_accessibility import SCHEMES, barriers
 from tests.guest.hosts import find_with_materialx, read_page, run, run_apiglot, write_files
-from tests.pottery import describe_object, describe_text, write_crd
-from tests.small_sources import rest_document
+from tests.support import installed_commands
+from tests.support.pottery import describe_object, describe_text, write_crd
+from tests.support.small_sources import rest_document
 
 pytestmark = pytest.mark.ci_cases(project=["material"])
 KILN, POTS = "reference/pottery/kiln-v1/", "reference/operations/pots/"

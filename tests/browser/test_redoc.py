@@ -29,7 +29,7 @@ from tests.security.translated_api import (
     start_project,
     translate,
 )
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 REDOC = Path(__file__).parents[2] / "build/redoc/node_modules/redoc/bundles/redoc.standalone.js"
 PAGE = """<!doctype html><meta charset="utf-8"><div id="api"></div><script src="redoc.standalone.js"></script>

@@ -23,8 +23,8 @@ from playwright.sync_api import Browser
 
 from tests.browser.chromium import Tab, serving
 from tests.browser.search_worker import Answer, ask_worker
-from tests.real_sites import built
-from tests.shared_folders import Once
+from tests.support.real_sites import built
+from tests.support.shared_folders import Once
 
 ANY = "*"
 LEAST_RATE = 85

@@ -14,9 +14,9 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.search_worker import ask_worker
 from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
-from tests.data_folder import require_data
 from tests.i18n.projects import edit_entry
 from tests.rest.pages import OK, describe_api, json_body
+from tests.support.data_folder import require_data
 
 LOCALES = ("zh", "ja")
 VAULT, PETS = "reference/safe/vault-v1/", "reference/operations/pets/"

@@ -6,8 +6,8 @@ import pytest
 
 from tests.browser.chromium import serving
 from tests.i18n.projects import run
-from tests.site_texts import NAV, TITLE, create_site, edit, list_msgids, translate
-from tests.small_sources import write
+from tests.support.site_texts import NAV, TITLE, create_site, edit, list_msgids, translate
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.browser
 

@@ -6,8 +6,8 @@ import pytest
 
 from tests.browser.chromium import serving
 from tests.commands.conftest import git
-from tests.installed_commands import create_lanterns, run
 from tests.site.projects import write_files
+from tests.support.installed_commands import create_lanterns, run
 
 PAGE = "reference/light/lantern-v1/"
 

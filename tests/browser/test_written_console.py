@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from tests.browser.test_console import SCALAR, expect_form, follow_link, visit
 from tests.commands.test_sync import REST
 from tests.security.hostile import done
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 
 class Library(BaseHTTPRequestHandler):

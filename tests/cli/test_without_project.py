@@ -12,8 +12,8 @@ import yaml
 from apiglot.cli import main
 from click.testing import CliRunner, Result
 
-from tests.operator_sources import Schema, crd, obj, text, write_sources
-from tests.small_sources import snapshot, write
+from tests.support.operator_sources import Schema, crd, obj, text, write_sources
+from tests.support.small_sources import snapshot, write
 
 GROUP = "pottery.example.org"
 EXPORT = "generate crds --format markdown --output"

@@ -14,7 +14,7 @@ import pytest
 from apiglot.cli import main
 from click.testing import CliRunner, Result
 
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 Apiglot = Callable[..., Result]
 

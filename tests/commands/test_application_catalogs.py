@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from tests.commands.conftest import git
-from tests.small_sources import LAMP, rest_document, snapshot, write
+from tests.support.small_sources import LAMP, rest_document, snapshot, write
 
 pytestmark = pytest.mark.slow
 

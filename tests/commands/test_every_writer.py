@@ -19,8 +19,8 @@ from click.testing import CliRunner
 
 from tests.commands.conftest import git
 from tests.i18n.chat_server import serve_chat
-from tests.outputs import EXPORTS, OUTPUTS
-from tests.small_sources import LAMP, snapshot, write
+from tests.support.outputs import EXPORTS, OUTPUTS
+from tests.support.small_sources import LAMP, snapshot, write
 
 pytestmark = pytest.mark.slow
 

@@ -6,7 +6,7 @@ from contextlib import chdir
 
 import pytest
 
-from tests.small_sources import FAN, LAMP, rest_document, snapshot, write
+from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 PAGE = "---\ntitle: A copy\ngenerated_by: apiglot\n---\n\nMy notes.\n"
 SCHEMA = '{"$schema":"http://json-schema.org/draft-07/schema#"}'

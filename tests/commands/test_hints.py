@@ -9,7 +9,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from tests.commands.conftest import git
 from tests.commands.importing.test_model_edits import Workspace
 from tests.conftest import ROOT
-from tests.small_sources import rest_document, write
+from tests.support.small_sources import rest_document, write
 
 pytestmark = pytest.mark.slow
 WORKFLOW = ".github/workflows/apiglot.yml"

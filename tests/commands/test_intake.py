@@ -6,7 +6,7 @@ import pytest
 from apiglot import Project
 
 from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, invoke, make_project, po_file, run, write_crd
-from tests.small_sources import snapshot
+from tests.support.small_sources import snapshot
 
 NEXT = DESCRIPTIONS | {"watts": "The power of the bulb in watts.", "shade": "The shade is green."}
 

@@ -4,7 +4,7 @@ import polib
 import pytest
 from apiglot import OutputError, Project, apply, planned_harvest, planned_update
 
-from tests.small_sources import FAN, LAMP, snapshot, write
+from tests.support.small_sources import FAN, LAMP, snapshot, write
 
 CATALOG = "locales/uk/LC_MESSAGES/light.po"
 SAVED = ("The color of the light.", "Колір світла.")

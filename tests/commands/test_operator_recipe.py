@@ -7,7 +7,7 @@ import pytest
 import yaml
 from apiglot import Project
 
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 CRD = (Path(__file__).parents[1] / "specs/ferry.yaml").read_text()
 FERRY = "harbour.example.org/v1/Ferry"

@@ -6,8 +6,8 @@ import pytest
 from apiglot import Project
 
 from tests.commands.conftest import edited, git
-from tests.installed_commands import LANTERNS
 from tests.site.projects import contents, write_files
+from tests.support.installed_commands import LANTERNS
 
 
 @pytest.fixture

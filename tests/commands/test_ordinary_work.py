@@ -13,8 +13,8 @@ import yaml
 
 from tests.commands.conftest import git
 from tests.commands.test_every_writer import invoke
-from tests.outputs import EXPORTS, OUTPUTS
-from tests.small_sources import LAMP, snapshot, write
+from tests.support.outputs import EXPORTS, OUTPUTS
+from tests.support.small_sources import LAMP, snapshot, write
 
 pytestmark = pytest.mark.slow
 

@@ -14,7 +14,7 @@ from apiglot.model.storage.files import FORMAT
 from apiglot.project import Project
 
 from tests.commands.conftest import Apiglot
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 LAMP = """\
 group: light.example.com

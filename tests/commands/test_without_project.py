@@ -6,7 +6,7 @@ import shutil
 
 import pytest
 
-from tests.installed_commands import LANTERNS, serving, wait_for_text
+from tests.support.installed_commands import LANTERNS, serving, wait_for_text
 
 
 @pytest.fixture(autouse=True)

@@ -10,7 +10,7 @@ from apiglot.commands.publishing.building import describe_site
 from apiglot.site.assembly.build import build_site
 from apiglot.workspace.state import ProjectState
 
-from tests.shared_folders import Once
+from tests.support.shared_folders import Once
 
 
 @pytest.fixture(scope="session")

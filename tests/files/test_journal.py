@@ -17,7 +17,7 @@ from apiglot.files.journal import PROJECT_JOURNAL
 from apiglot.files.locking import write_project
 
 from tests.commands.conftest import git
-from tests.small_sources import snapshot, write
+from tests.support.small_sources import snapshot, write
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX signals and limits")]
 

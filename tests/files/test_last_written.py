@@ -5,8 +5,8 @@ import shutil
 import pytest
 
 from tests.security.hostile import done, run
-from tests.small_sources import snapshot
-from tests.unprivileged import run_python_unprivileged
+from tests.support.small_sources import snapshot
+from tests.support.unprivileged import run_python_unprivileged
 
 
 @pytest.fixture

@@ -6,7 +6,7 @@ from apiglot.files.ownership import plan_output, read_record
 from apiglot.files.plan import File, Plan, plan_files, plan_new_files, retry_if_changed
 from apiglot.files.writing import apply_plan
 
-from tests.small_sources import snapshot, write
+from tests.support.small_sources import snapshot, write
 
 
 def plan(root, files, folder="", writer="schemas", recognize=tuple, **more):

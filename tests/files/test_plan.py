@@ -19,7 +19,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.model.apis import unhurried
-from tests.unprivileged import run_python_unprivileged
+from tests.support.unprivileged import run_python_unprivileged
 
 PAGE = b"---\ngenerated_by: apiglot\n---\n# Pod\n"
 

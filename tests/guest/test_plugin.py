@@ -10,9 +10,9 @@ from mkdocs.config import load_config
 from mkdocs.exceptions import Abort
 
 from tests.guest.hosts import CRDS, MATERIAL, find_broken_links, read_page, write_files
-from tests.pottery import KILN_CRD, write_large_crd
 from tests.security.documents import crd, openapi
 from tests.security.reading import PageReader
+from tests.support.pottery import KILN_CRD, write_large_crd
 
 THEME = """<!doctype html><meta charset="utf-8">
 <nav>{% for item in nav recursive %}{{ item.title }}{% if item.children %}({{ loop(item.children) }}){% endif %}

@@ -17,7 +17,7 @@ from tests.guest.hosts import (
     translate,
     write_files,
 )
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 LAMP = "reference/lights/lamp-v1"
 OWN_PAGE = "# Notes\n\n!!! note\n    Hot.\n\n??? tip\n    Wait.\n\nLumen\n:   A unit.\n"

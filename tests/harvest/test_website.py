@@ -13,8 +13,8 @@ from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.i18n.po.entries import Catalog, PoEntry
 
-from tests.data_folder import require_data
 from tests.sources.build import document, result
+from tests.support.data_folder import require_data
 
 
 @pytest.fixture(scope="module")

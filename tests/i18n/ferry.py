@@ -9,7 +9,7 @@ from apiglot.i18n.po.files import read_po
 
 from tests.i18n.chat_server import reverse_words
 from tests.i18n.projects import configure, invoke, read_entries, run, run_in_thread
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 FIELDS = {
     "berth": "The berth that the ferry leaves from.",

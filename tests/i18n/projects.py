@@ -10,7 +10,7 @@ from apiglot.i18n.po.stored_entries import interpret_entry
 from click.testing import CliRunner
 from msgspec.structs import replace
 
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 DESCRIPTIONS = {
     "colour": "The colour of the bulb.",

@@ -15,10 +15,10 @@ import pytest
 import yaml
 from apiglot.writers.pages.plain_markdown import strip_front_matter
 
-from tests.outputs import OUTPUTS
 from tests.rest.pages import EXTENSIONS
 from tests.security.hostile import done
-from tests.small_sources import HENHOUSE, LAMP, write
+from tests.support.outputs import OUTPUTS
+from tests.support.small_sources import HENHOUSE, LAMP, write
 
 LINKED_LAMP = LAMP.replace(
     "description: The color of the light.",

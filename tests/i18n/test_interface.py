@@ -9,7 +9,7 @@ from apiglot.i18n.extraction.messages import Message, combine_messages, extract_
 from apiglot.i18n.po.files import read_po
 from msgspec.structs import replace
 
-from tests.lagging_labels import LOCALES, list_missing_labels
+from tests.support.lagging_labels import LOCALES, list_missing_labels
 
 
 def test_a_word_of_a_template_is_a_message():

@@ -16,10 +16,10 @@ from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.po.files import format_po
 from msgspec.structs import replace
 
-from tests.data_folder import require_data
 from tests.i18n.builders import LAYOUT
 from tests.i18n.projects import configure, invoke, run
 from tests.sources.real import kubernetes_releases
+from tests.support.data_folder import require_data
 from tools.built_in import store_entries
 
 VERSION = re.compile(r"\.v\d+(?:(?:alpha|beta)\d+)?\.")

@@ -36,7 +36,7 @@ from msgspec.structs import replace
 
 from tests.fragments.conversion import inside
 from tests.site.projects import write_files
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 URL = "reference/zeta/goose-v1"
 PAGE = f"{URL}.md"

@@ -6,7 +6,7 @@ from apiglot import Project
 from apiglot.config import Output
 from apiglot.kubernetes.examples.generating import generate_example
 
-from tests.pottery import describe_object, describe_text, write_crd
+from tests.support.pottery import describe_object, describe_text, write_crd
 
 USUAL = (
     "!('*' in self.managementPolicies || 'Create' in self.managementPolicies) || has(self.forProvider.{0})\n"

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from tests.compat.test_releases import run
 from tests.model.short_forms.lamp import LAMP, PAGE
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 DISCOVERY = "operations: [{id: getBox, tag: Boxes, method: GET, path: /box, responses: [{code: 200, type: Box}]}]"
 BOX = """\

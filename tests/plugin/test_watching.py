@@ -4,8 +4,8 @@ import time
 
 import pytest
 
-from tests.installed_commands import create_lanterns, serving, translate, wait_for_text
 from tests.site.projects import write_files
+from tests.support.installed_commands import create_lanterns, serving, translate, wait_for_text
 
 POLLING_SECONDS = 0.5
 """How often MkDocs looks for changes."""

@@ -6,7 +6,7 @@ from apiglot.project import Project
 from apiglot.workspace.written_prose import WrittenProse
 
 from tests.security.hostile import done
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 SHARED = "all: {tag: Seeds, consumes: [application/json], produces: [application/json]}"
 

@@ -8,7 +8,7 @@ from apiglot.commands.comparing.pages.passages import split_passages
 
 from tests.rest.pages import OK, create_writer, describe_api
 from tests.security.hostile import done
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 PAGE = "reference/operations/kilns.md"
 

@@ -18,7 +18,7 @@ from openapi_spec_validator.shortcuts import get_validator_cls
 
 from tests.rest import test_internal
 from tests.rest.pages import OK, describe_api, json_body, ref
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 STRING = {"type": "string"}
 SECRET = re.compile("zq", re.IGNORECASE)

@@ -25,7 +25,7 @@ from tests.changes.schemas.families import (
 from tests.model.short_forms.lamp import PAGE
 from tests.rest.seeds import Seeds, post
 from tests.security.hostile import done, run
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 ONE_OF = "required_sets: [{rule: exactly-one, members: [[pot], [bed]]}]"
 SEED = """{name: Seed, min_properties: 2, RULES, fields: [{name: pot, type: string}, {name: bed, type: string},

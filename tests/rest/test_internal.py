@@ -7,10 +7,10 @@ import pytest
 import yaml
 from apiglot.project import Project
 
-from tests.outputs import OUTPUTS
 from tests.rest.pages import OK, describe_api, json_body, ref
-from tests.small_sources import write
 from tests.sources.build import SPECS
+from tests.support.outputs import OUTPUTS
+from tests.support.small_sources import write
 
 MARK = {"x-internal": True}
 STRING = {"type": "string"}

@@ -15,8 +15,8 @@ import yaml
 from apiglot import Project
 from markdown_it import MarkdownIt
 
-from tests.data_folder import require_data
-from tests.small_sources import write
+from tests.support.data_folder import require_data
+from tests.support.small_sources import write
 
 pytestmark = [pytest.mark.slow, pytest.mark.data]
 

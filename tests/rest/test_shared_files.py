@@ -6,7 +6,7 @@ import pytest
 
 from tests.rest.seeds import Seeds, post
 from tests.security.hostile import done
-from tests.small_sources import rest_document, write
+from tests.support.small_sources import rest_document, write
 
 pytestmark = pytest.mark.slow
 

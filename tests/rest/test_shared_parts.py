@@ -6,9 +6,9 @@ import pytest
 import yaml
 from apiglot.project import Project
 
-from tests.outputs import OUTPUTS
 from tests.rest.pages import OK, describe_api, json_body, ref
 from tests.rest.test_download import STRING, create_project, open_sources, read_copy, render, write_sources
+from tests.support.outputs import OUTPUTS
 
 NEW = {"description": "Corrected."}
 MARK = {"x-internal": True}

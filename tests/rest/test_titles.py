@@ -10,7 +10,7 @@ from apiglot.workspace.state import ProjectState
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
 from tests.rest.test_download import create_project, read_copy, translate, write_sources
 from tests.security.hostile import done
-from tests.small_sources import HENHOUSE
+from tests.support.small_sources import HENHOUSE
 
 DETAILS = "If you give a time of day, it is ignored, because every loan ends when the shed closes on that date."
 LONG = f"Lend a tool. {DETAILS}"

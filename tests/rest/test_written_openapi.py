@@ -9,9 +9,9 @@ import pytest
 import yaml
 from openapi_spec_validator import validate
 
-from tests.outputs import WRITTEN_OPENAPI
 from tests.security.hostile import done, run
-from tests.small_sources import rest_document, snapshot, write
+from tests.support.outputs import WRITTEN_OPENAPI
+from tests.support.small_sources import rest_document, snapshot, write
 
 pytestmark = pytest.mark.slow
 

@@ -12,7 +12,7 @@ from jsonschema import Draft202012Validator
 from tests.model.short_forms.lamp import PAGE
 from tests.rest.seeds import Seeds, post
 from tests.security.hostile import done, run
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.security.hostile import built_hostile_project
-from tests.shared_folders import Once
+from tests.support.shared_folders import Once
 
 
 @pytest.fixture(scope="session")

@@ -13,8 +13,8 @@ from click.testing import CliRunner, Result
 
 from tests.security.documents import GROUP, crd, openapi
 from tests.security.payloads import TEXTS
-from tests.shared_folders import Once
-from tests.small_sources import use_full_layout
+from tests.support.shared_folders import Once
+from tests.support.small_sources import use_full_layout
 
 LOCALE = "uk"
 WORD = "слово <script>pwned(100)</script> | [x](javascript:pwned(101)) {{{{ 7*191 }}}} {{onclick=pwned(102) .pwned}}"

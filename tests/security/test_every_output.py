@@ -13,7 +13,6 @@ import pytest
 import yaml
 from markdown_it import MarkdownIt
 
-from tests.outputs import OUTPUTS, WRITTEN_OPENAPI, Output
 from tests.security.hostile import LOCALE, done, run
 from tests.security.payloads import HONEST, TEXTS
 from tests.security.reading import PageReader, squeezed
@@ -25,8 +24,9 @@ from tests.security.translated_api import (
     start_project,
     translate,
 )
-from tests.small_sources import write
 from tests.sources.build import crd_data
+from tests.support.outputs import OUTPUTS, WRITTEN_OPENAPI, Output
+from tests.support.small_sources import write
 from tests.writers.fixture import to_html
 from tests.writers.openapi.takeover import take_over
 

@@ -23,7 +23,7 @@ from apiglot.files.locking import lock_project
 from apiglot.workspace.state import ProjectState
 
 from tests.security.hostile import done, run
-from tests.unprivileged import run_python_unprivileged
+from tests.support.unprivileged import run_python_unprivileged
 
 pytestmark = pytest.mark.slow
 ROUNDS = 3 * int(os.environ.get("APIGLOT_FUZZ", "1"))

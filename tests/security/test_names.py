@@ -18,7 +18,7 @@ from apiglot.writers.markdown import heading
 
 from tests.security.hostile import done, run
 from tests.security.payloads import GROUPS, KINDS, TEXTS
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 SPECS = Path(__file__).parent.parent / "specs"
 DEVICES = {"con", "prn", "aux", "nul", *(f"{name}{number}" for name in ("com", "lpt") for number in range(10))}

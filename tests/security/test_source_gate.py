@@ -11,7 +11,7 @@ from apiglot.guest.reference import GuestReference
 from apiglot.hosting.settings import GuestSettings
 
 from tests.commands.conftest import git
-from tests.small_sources import FAN, LAMP, rest_document, snapshot, write
+from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 MARK = "OUTSIDEMARK"
 SAMPLE = f"apiVersion: light.example.com/v1\nkind: Lamp\nmetadata: {{name: a}}\nspec: {{color: {MARK}}}\n"

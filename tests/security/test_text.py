@@ -21,9 +21,9 @@ from apiglot.workspace.state import ProjectState
 from msgspec.structs import replace
 
 from tests.document.rendered_text import shown, squeezed
-from tests.real_sites import LOCALES, built
 from tests.security.fuzzing import ROUNDS
-from tests.shared_folders import Once
+from tests.support.real_sites import LOCALES, built
+from tests.support.shared_folders import Once
 
 HEADS = frozenset({"h1", "h2", "h3", "dt", "td"})
 TOP = ""

@@ -9,9 +9,9 @@ from typing import Any
 
 import polib
 
-from tests.outputs import EXPORTS
 from tests.security.hostile import LOCALE, done
-from tests.small_sources import write
+from tests.support.outputs import EXPORTS
+from tests.support.small_sources import write
 
 TRANSLATED = next(output for output in EXPORTS if output.name == "source-file")
 

@@ -4,10 +4,10 @@ import yaml
 from apiglot import Project
 from apiglot.site.records import MkDocsOptions
 
-from tests.guide_runner import blocks
-from tests.installed_commands import run
 from tests.site.projects import write_files
-from tests.small_sources import LAMP
+from tests.support.guide_runner import blocks
+from tests.support.installed_commands import run
+from tests.support.small_sources import LAMP
 
 URL = "https://example.org/docs/api/en/latest/"
 """As on Read the Docs, the path has a language code."""

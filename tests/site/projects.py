@@ -8,7 +8,7 @@ from pathlib import Path
 from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.site.records import Site
 
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 LOCALES = ("en", "uk")
 PAGES = {

@@ -22,8 +22,8 @@ from apiglot.site.assembly.build import build_site
 from apiglot.site.cache import digest, read_entry, write_entry
 from msgspec.structs import replace
 
-from tests.installed_commands import ROOT
 from tests.site.projects import contents, write_files
+from tests.support.installed_commands import ROOT
 
 pytestmark = [pytest.mark.fuzz, pytest.mark.slow]
 

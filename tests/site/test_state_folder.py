@@ -7,8 +7,8 @@ from apiglot import OutputError, Project
 from apiglot.site.cache import read_entry, write_entry
 
 from tests.commands.conftest import git
-from tests.installed_commands import ROOT
 from tests.site.projects import contents, write_files
+from tests.support.installed_commands import ROOT
 
 pytestmark = pytest.mark.slow
 

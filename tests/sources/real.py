@@ -7,7 +7,7 @@ from pathlib import Path
 
 from apiglot.sources import ImportResult, InputFile, import_documents
 
-from tests.data_folder import list_data, require_data
+from tests.support.data_folder import list_data, require_data
 
 
 def document(relative: str) -> InputFile:

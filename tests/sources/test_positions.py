@@ -5,7 +5,7 @@ from apiglot.sources import InputFile, Limits, import_documents
 from apiglot.sources.importing import trace_documents
 from apiglot.text.origins import get_origins
 
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 API = """\
 openapi: 3.1.0

@@ -8,7 +8,7 @@ from pathlib import Path
 import polib
 from playwright.sync_api import Browser, Page
 
-from tests.own_site import make_site_yours
+from tests.support.own_site import make_site_yours
 from tools.pictures import sites
 from tools.pictures.camera import (
     MARGIN,

@@ -14,7 +14,7 @@ _DEFINITION = f"{_TERM}/following-sibling::dd[1]"
 
 
 class Label(NamedTuple):
-    """A part of the field. tests/test_guide_pictures.py checks that the call prints exactly these elements."""
+    """A part of the field. tests/manual/test_guide_pictures.py checks that the call prints exactly these elements."""
 
     call: str
     """A method of `md`, or a macro that has the name of its file in `parts/`."""

@@ -10,7 +10,7 @@ from pathlib import Path
 import polib
 from markdown_it import MarkdownIt
 
-from tests.guide_runner import Block, Reader, blocks, read_section
+from tests.support.guide_runner import Block, Reader, blocks, read_section
 
 ROOT = Path(__file__).parents[2]
 GREENHOUSE = ROOT / "docs/en/guides/greenhouse.yaml"

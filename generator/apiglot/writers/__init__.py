@@ -9,5 +9,5 @@
     templates.py   the Jinja environment, with overrides.py, template_i18n.py, bytecode.py and sandbox.py
 
 Writers loop over badges, constraints and page properties without knowing the individual kinds, so a new kind of fact
-reaches every format. Add a new output to tests/outputs.py, from which every promise about outputs is tested.
+reaches every format. Add a new output to tests/support/outputs.py, from which every promise about outputs is tested.
 """

@@ -10,7 +10,7 @@ from apiglot.commands.checking.runner import run_checks
 from apiglot.workspace.state import ProjectState
 
 from tests.commands.conftest import Apiglot
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 BASE = "site_name: Shop\ntheme: {name: material}\nplugins: [search, apiglot]\n"
 GONE = '--8<-- "gone.md"\n'

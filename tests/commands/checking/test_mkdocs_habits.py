@@ -10,7 +10,7 @@ from apiglot import Project
 from tests.commands.checking.test_build_inputs import BASE, HOOK, HOOKS, PAGE_HOOK
 from tests.commands.checking.test_site_files import PROJECT, check
 from tests.commands.conftest import git
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 ABOUT = {"docs/about.md": "# About us\n"}
 IGNORING = {

@@ -10,7 +10,7 @@ from apiglot.workspace.state import ProjectState
 
 from tests.commands.checking.test_build_inputs import BASE, HOOK, HOOKS, MODEL, PAGE_HOOK
 from tests.commands.conftest import Apiglot
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 FALLBACK = {"apiglot.yml": "locales: [en, uk]\npage_fallback: true\n"}
 PROJECT = {

@@ -12,8 +12,8 @@ from click.testing import CliRunner, Result
 
 from tests.commands.comparing.pages.lamps import commit, configure, regenerate, write
 from tests.commands.conftest import git
-from tests.small_sources import use_full_layout
 from tests.sources.build import crd_data
+from tests.support.small_sources import use_full_layout
 
 FIELDS = ("door", "fuel", "steam")
 POLICY = "diff: {levels: {translation-lost: error, url-removed: error, page-edited: error}}"

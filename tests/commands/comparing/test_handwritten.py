@@ -20,7 +20,7 @@ from apiglot.sources import InputFile, import_documents
 from tests.commands.conftest import git
 from tests.compat.test_releases import run
 from tests.model.short_forms.lamp import LAMP, PAGE
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 SEED = 7
 STRINGS = {"type": "array", "items": {"type": "string"}}

@@ -9,8 +9,8 @@ from apiglot import Project
 from apiglot.errors import ConfigError, SourceError
 
 from tests.commands.conftest import edited, git
-from tests.installed_commands import LANTERNS, commit_and_tag, create_lanterns, translate
 from tests.site.projects import contents, write_files
+from tests.support.installed_commands import LANTERNS, commit_and_tag, create_lanterns, translate
 
 
 def release(folder, tag, field):

@@ -12,8 +12,8 @@ from apiglot.model.types import Json
 from tests.commands.comparing.bakery import diff, read_report
 from tests.commands.comparing.ovens import format_crd
 from tests.kubernetes.cases import obj, rule, string
-from tests.small_sources import write
 from tests.sources.build import crd_data
+from tests.support.small_sources import write
 
 NIGHT = {"required": ["night"], "properties": {"night": {"const": True}}}
 CONDITION = {"if": NIGHT, "then": {"required": ["cabins"]}}

@@ -9,8 +9,8 @@ import yaml
 from apiglot import Output, Project
 
 from tests.commands.publishing.exports.test_formats import read
-from tests.pottery import GROUP, KILN, describe_object, describe_text, write_crd
-from tests.small_sources import write
+from tests.support.pottery import GROUP, KILN, describe_object, describe_text, write_crd
+from tests.support.small_sources import write
 
 FILE = "apiglot-adopted.yaml"
 WARNING = "Never stop it during a gas firing: fumes would fill the room."

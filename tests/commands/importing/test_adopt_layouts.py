@@ -10,9 +10,9 @@ from apiglot.kubernetes.linking import load_website_urls
 from apiglot.writers.pages.forwarding import render_forwarding_page
 from apiglot.writers.templates import create_environment
 
-from tests.operator_sources import POD_TEMPLATE, firing
-from tests.pottery import CRDOC, GENREF, GROUP, KILN, KILN_CRD
-from tests.small_sources import write
+from tests.support.operator_sources import POD_TEMPLATE, firing
+from tests.support.pottery import CRDOC, GENREF, GROUP, KILN, KILN_CRD
+from tests.support.small_sources import write
 
 
 @pytest.fixture

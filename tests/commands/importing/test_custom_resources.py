@@ -14,10 +14,10 @@ from apiglot.files.plan import read_tree
 from tests.commands.conftest import Apiglot
 from tests.commands.crd_accounting import Version, letters, places, shown, squeezed, statements, versions
 from tests.conftest import Golden
-from tests.data_folder import list_data, require_data
-from tests.real_sites import built, is_in_custom_site
-from tests.shared_folders import Once
-from tests.small_sources import use_full_layout
+from tests.support.data_folder import list_data, require_data
+from tests.support.real_sites import built, is_in_custom_site
+from tests.support.shared_folders import Once
+from tests.support.small_sources import use_full_layout
 
 ROOT = Path(__file__).parents[3]
 EXAMPLE = ROOT / "tests" / "specs" / "greenhouse.yaml"

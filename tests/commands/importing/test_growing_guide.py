@@ -5,8 +5,8 @@ import shutil
 import pytest
 from apiglot.project import Project
 
-from tests.data_folder import require_data
-from tests.guide_runner import Reader, blocks
+from tests.support.data_folder import require_data
+from tests.support.guide_runner import Reader, blocks
 
 DOCUMENTS = {
     "kubernetes-1.36.json": "openapi/kubernetes-1.36-swagger.json",

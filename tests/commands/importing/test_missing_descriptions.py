@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from tests.guest.hosts import CRDS, OLD_PAGE
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 
 def remove_description(schema):

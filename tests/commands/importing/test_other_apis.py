@@ -7,7 +7,7 @@ from contextlib import chdir
 import pytest
 from apiglot import Project, SourceError
 
-from tests.small_sources import FAN, LAMP, rest_document, snapshot, write
+from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 V1 = "https://api.example.com/v1"
 

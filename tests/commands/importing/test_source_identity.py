@@ -6,7 +6,7 @@ import pytest
 import yaml
 from apiglot import Project, SourceError
 
-from tests.small_sources import FAN, LAMP, rest_document, snapshot, write
+from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 CONFLICT = "<<<<<<< HEAD\na: 1\n=======\na: 2\n>>>>>>> other\n"
 

@@ -8,7 +8,7 @@ from zlib import crc32
 import pytest
 from apiglot import ConfigError, Project
 
-from tests.small_sources import FAN, LAMP, rest_document, write
+from tests.support.small_sources import FAN, LAMP, rest_document, write
 
 LOCATION = crc32(b"../crds")
 PROBES = ("/healthz", "/api/ready", "/metrics")

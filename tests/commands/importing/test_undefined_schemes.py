@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.rest.pages import OK, describe_api
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 EFFECT = "is not defined, so the samples do not send it"
 NOTICES = [

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from tests.commands.conftest import git
 from tests.commands.test_every_writer import invoke
-from tests.small_sources import snapshot, write
+from tests.support.small_sources import snapshot, write
 
 KINDS = {
     "Buoy": {

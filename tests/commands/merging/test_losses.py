@@ -7,7 +7,7 @@ import pytest
 
 from tests.commands.merging.conftest import DEPTH, GERMAN, LIGHT
 from tests.commands.merging.team import Team
-from tests.small_sources import snapshot, write
+from tests.support.small_sources import snapshot, write
 
 pytestmark = pytest.mark.slow
 PAGE = "docs/de/reference/sea/buoy-v1.md"

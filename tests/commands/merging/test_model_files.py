@@ -7,7 +7,7 @@ import yaml
 
 from tests.commands.merging.conftest import DEPTH, LIGHT
 from tests.commands.merging.team import Team
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
 BUOY = "model/sea/buoy-v1.yaml"

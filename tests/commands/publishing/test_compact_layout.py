@@ -15,8 +15,8 @@ from apiglot.document.nodes import ResourcePage, Section
 from apiglot.kubernetes.linking import load_website_urls
 
 from tests.commands.conftest import Apiglot
-from tests.data_folder import require_data
-from tests.operator_sources import (
+from tests.support.data_folder import require_data
+from tests.support.operator_sources import (
     POD_TEMPLATE,
     SAMPLE,
     Schema,
@@ -30,7 +30,7 @@ from tests.operator_sources import (
     wheel,
     write_sources,
 )
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 POD_TEMPLATE_URL = "https://kubernetes.io/docs/reference/kubernetes-api/core/pod-template-v1/#PodTemplateSpec"
 CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata"

@@ -13,7 +13,7 @@ import pytest
 from apiglot.files.plan import read_tree
 
 from tests.commands.conftest import Apiglot
-from tests.unprivileged import run_python_unprivileged
+from tests.support.unprivileged import run_python_unprivileged
 
 
 def pages(project: Path) -> dict[str, bytes]:

@@ -4,8 +4,8 @@ import pytest
 
 from tests.compat.editing import edit_entry
 from tests.compat.test_releases import run
-from tests.operator_sources import kiln, write_sources
 from tests.site.projects import write_files
+from tests.support.operator_sources import kiln, write_sources
 
 KETTLE = """\
 group: kitchen.example.com

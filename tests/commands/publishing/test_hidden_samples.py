@@ -7,9 +7,9 @@ import yaml
 from apiglot.project import Project
 
 from tests.kubernetes.cases import INT, obj, rule, string
-from tests.outputs import OUTPUTS
-from tests.small_sources import write
 from tests.sources.build import crd_data
+from tests.support.outputs import OUTPUTS
+from tests.support.small_sources import write
 
 LAB_HOST = "lab.corp.example.com"
 SPEC = obj(depth=INT, debugUrl=string(description="For our own tests."))

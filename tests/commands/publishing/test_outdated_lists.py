@@ -9,8 +9,8 @@ from apiglot import Project
 from apiglot.files.ownership import read_record
 
 from tests.commands.publishing.exports.test_website_layout import describe_api
-from tests.installed_commands import ROOT
-from tests.small_sources import write
+from tests.support.installed_commands import ROOT
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
 

@@ -18,9 +18,9 @@ from mkdocs.commands.build import build
 from mkdocs.config import load_config
 
 from tests.commands.conftest import Apiglot, git
-from tests.outputs import OUTPUTS, Output
 from tests.site.assembly.test_serve import Watched
-from tests.small_sources import rest_document, write
+from tests.support.outputs import OUTPUTS, Output
+from tests.support.small_sources import rest_document, write
 
 DISCOVERY = """\
 title: Parcels

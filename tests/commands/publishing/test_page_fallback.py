@@ -13,7 +13,7 @@ import pytest
 
 from tests.commands.conftest import Apiglot
 from tests.site.projects import contents
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
 

@@ -12,7 +12,7 @@ from apiglot.workspace.state import ProjectState
 from click.testing import CliRunner
 
 from tests.conftest import ROOT
-from tests.small_sources import LAMP, snapshot, write
+from tests.support.small_sources import LAMP, snapshot, write
 
 _ADDRESS = re.compile(r"-schema-location '[^']+/schemas/([^']+)'")
 

@@ -17,9 +17,9 @@ from tests.commands.conftest import git
 from tests.commands.importing.test_model_edits import Workspace
 from tests.commands.test_sync import REST
 from tests.conftest import ROOT
-from tests.guide_runner import read_section
 from tests.model.short_forms.lamp import LAMP
 from tests.site.assembly.test_serve import Watched
+from tests.support.guide_runner import read_section
 
 COMMON = "docs/en/reference/query-parameters.md"
 BOOKS = "docs/en/reference/operations/books.md"

@@ -8,8 +8,8 @@ import yaml
 from apiglot import Project
 
 from tests.commands.conftest import git
-from tests.pottery import KILN_CRD
-from tests.small_sources import FAN, LAMP, rest_document, snapshot, write
+from tests.support.pottery import KILN_CRD
+from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 pytestmark = pytest.mark.slow
 CONSOLE = "node_modules/@scalar/api-reference/dist/browser/standalone.js"

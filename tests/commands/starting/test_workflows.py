@@ -22,9 +22,9 @@ from apiglot.commands.starting.scaffold import NewProject, project_files
 from tests.commands.comparing.ovens import format_crd, save_oven
 from tests.commands.conftest import edited, git
 from tests.commands.test_environments import save_as_poedit_does
-from tests.forwarded_command import forwarding_apiglot
 from tests.guest.hosts import write_files
-from tests.guide_runner import read_blocks
+from tests.support.forwarded_command import forwarding_apiglot
+from tests.support.guide_runner import read_blocks
 
 ROOT = Path(__file__).parents[3]
 WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))

@@ -15,8 +15,8 @@ from apiglot import Project
 from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
-from tests.small_sources import write
 from tests.sources.build import crd_data
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
 

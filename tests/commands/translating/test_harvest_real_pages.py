@@ -12,8 +12,8 @@ import polib
 import pytest
 
 from tests.commands.conftest import Apiglot
-from tests.data_folder import require_data
 from tests.harvest.localized import Document, letters, loaded, rows, twins
+from tests.support.data_folder import require_data
 
 PAGES = {
     "uk": ("uk", "print-view-storage-uk.txt"),

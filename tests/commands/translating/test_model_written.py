@@ -19,7 +19,7 @@ from msgspec.structs import replace
 
 from tests.commands.conftest import git
 from tests.i18n.projects import edit_entry, read_entries
-from tests.small_sources import snapshot
+from tests.support.small_sources import snapshot
 
 MODEL = "model/kitchen/kettle-v1.yaml"
 CATALOG = "locales/uk/LC_MESSAGES/kitchen.po"

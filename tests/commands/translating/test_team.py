@@ -17,9 +17,9 @@ from apiglot.i18n.po.updating import is_wrapped
 
 from tests.commands.conftest import git
 from tests.commands.starting.test_workflows import PROJECT, run_job
-from tests.forwarded_command import forwarding_apiglot
 from tests.i18n.projects import edit_entry, invoke, po_file, read_entries, run, write_crd
-from tests.small_sources import snapshot
+from tests.support.forwarded_command import forwarding_apiglot
+from tests.support.small_sources import snapshot
 
 pytestmark = [
     pytest.mark.slow,

@@ -21,7 +21,7 @@ from tests.commands.translating.test_harvest_places import (
     read_site,
     save,
 )
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
 run = test_harvest_places.run

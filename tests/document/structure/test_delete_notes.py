@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
 from tests.document.builders import list_delete_notes
 from tests.model.short_forms.lamp import LAMP, PAGE, build_crd
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 DRY_RUN = phrases.DRY_RUN_IGNORED.msgid
 OPTIONS = phrases.DELETE_OPTIONS_IGNORED.msgid

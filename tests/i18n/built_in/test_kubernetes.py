@@ -17,10 +17,10 @@ from apiglot.i18n.po.entries import PoEntry
 from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
-from tests.data_folder import require_data
 from tests.i18n.builders import message
 from tests.i18n.projects import invoke, run, write_crd
 from tests.sources.real import kubernetes_releases, require_release
+from tests.support.data_folder import require_data
 
 RELEASES = ("1.32", "1.33", "1.34", "1.35", "1.36", "1.37")
 LOCALES = ("uk", "ko")

@@ -16,7 +16,7 @@ from babel.messages.frontend import CommandLineInterface
 
 from tests.i18n.ferry import BERTH, CHILD_FARE, DECK, FARE, FIELDS, GERMAN, PETS, import_ferry, make_ferry
 from tests.i18n.projects import configure, edit_entry, po_file, read_entries, run
-from tests.small_sources import snapshot
+from tests.support.small_sources import snapshot
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,7 @@ import pytest
 from apiglot import Project
 
 from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, invoke, read_entries, read_stats, render_page, run
-from tests.small_sources import HENHOUSE, write
+from tests.support.small_sources import HENHOUSE, write
 
 COLOUR, WATTS = DESCRIPTIONS["colour"], DESCRIPTIONS["watts"]
 LIST = "A list of {kind} objects."

@@ -17,9 +17,9 @@ from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
 from msgspec.structs import replace
 
-from tests.data_folder import require_data
 from tests.i18n.checks.corruptions import CORRUPTIONS, Target, exchange_numbers
 from tests.i18n.projects import invoke, run
+from tests.support.data_folder import require_data
 
 DIFY = "translated/dify/current"
 SAMPLE = 150

@@ -26,7 +26,7 @@ from tests.i18n.projects import (
     run_in_thread,
     write_crd,
 )
-from tests.small_sources import rest_document
+from tests.support.small_sources import rest_document
 
 COLOUR = "Колір лампи."
 DELAY = "Лампа чекає 30 секунд."

@@ -13,8 +13,8 @@ from apiglot.kubernetes.examples.generating import generate_example
 from apiglot.model.api import Resource
 from jsonschema import Draft4Validator
 
-from tests.data_folder import list_data
 from tests.sources.real import document, imported, kubernetes_releases
+from tests.support.data_folder import list_data
 
 CRDS = list_data("crds/*.yaml")
 

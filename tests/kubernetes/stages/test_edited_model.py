@@ -7,9 +7,9 @@ from apiglot.cli import main
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from click.testing import CliRunner
 
-from tests.installed_commands import run
 from tests.kubernetes.stages.documents import CORE, STORAGE_CLASS, inlined, kubernetes, save, widget
 from tests.site.projects import write_files
+from tests.support.installed_commands import run
 
 UNKNOWN = "the Kubernetes release is unknown"
 OWNER = {"name": "owner", "type": "string", "description": "The owning team."}

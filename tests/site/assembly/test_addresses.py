@@ -14,9 +14,9 @@ from apiglot.site.records import MkDocsOptions
 from msgspec.structs import replace
 
 from tests.guest.hosts import find_with_plugins
-from tests.installed_commands import run
 from tests.site.moved_site import URL, move_site
 from tests.site.projects import contents, new_project, write_files
+from tests.support.installed_commands import run
 
 pytestmark = pytest.mark.slow
 

@@ -9,9 +9,9 @@ from apiglot.site.records import BuiltLocale
 
 from tests.commands.checking.test_build_inputs import BASE
 from tests.commands.checking.test_site_files import check
-from tests.guide_runner import blocks
-from tests.installed_commands import run
 from tests.site.projects import contents, new_project, write_files
+from tests.support.guide_runner import blocks
+from tests.support.installed_commands import run
 
 SECURITY = ".well-known/security.txt"
 HOST_FILES = {

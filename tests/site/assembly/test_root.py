@@ -15,7 +15,7 @@ from apiglot.site.csp import hash_scripts
 from apiglot.site.records import BuiltLocale, BuiltPage, Site
 from msgspec.structs import replace
 
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 NS = {"s": "http://www.sitemaps.org/schemas/sitemap/0.9", "x": "http://www.w3.org/1999/xhtml"}
 ROOT = "https://example.org/docs/api/"

@@ -3,7 +3,7 @@
 import pytest
 from apiglot.site.assembly.site_files import SiteFiles
 
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 from apiglot import Project, RenderError
 
 from tests.site.projects import write_files
-from tests.small_sources import use_full_layout
+from tests.support.small_sources import use_full_layout
 
 pytestmark = pytest.mark.slow
 

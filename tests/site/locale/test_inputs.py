@@ -10,8 +10,8 @@ from apiglot.site.locale.settings_key import describe_settings
 from click.testing import CliRunner
 
 from tests.commands.conftest import translate_everything
-from tests.installed_commands import ROOT
 from tests.site.projects import new_project, write_files
+from tests.support.installed_commands import ROOT
 
 pytestmark = pytest.mark.slow
 

@@ -11,11 +11,11 @@ import polib
 import pytest
 
 from tests.kubernetes.stages.documents import save
-from tests.outputs import OUTPUTS
 from tests.security.hostile import done
 from tests.site.projects import write_files
-from tests.small_sources import use_full_layout
 from tests.sources.build import crd_data
+from tests.support.outputs import OUTPUTS
+from tests.support.small_sources import use_full_layout
 
 RELEASE = "Harbour 4.2"
 GUIDE, TRANSLATED_GUIDE = "Mooring guide", "Посібник зі швартування"

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.installed_commands import create_lanterns, serving, translate, wait_for_text
 from tests.site.projects import write_files
+from tests.support.installed_commands import create_lanterns, serving, translate, wait_for_text
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ import pytest
 from apiglot.errors import ConfigError
 from apiglot.site.locale.runner import load_locale_config
 
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 
 @pytest.mark.parametrize(("plugin", "is_missing"), [("absent", True), ("{search: 1}", False)])

@@ -11,8 +11,8 @@ import pytest
 from apiglot import Project
 from apiglot.listing.translated_pages import compute_checksum
 
-from tests.installed_commands import serving, wait_for_text
 from tests.site.projects import write_files
+from tests.support.installed_commands import serving, wait_for_text
 
 pytestmark = pytest.mark.slow
 

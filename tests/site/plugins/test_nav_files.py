@@ -10,8 +10,8 @@ import pytest
 from apiglot import Project
 
 from tests.guest.hosts import find_with_plugins, run
-from tests.installed_commands import serving, wait_for_text
 from tests.site.projects import write_files
+from tests.support.installed_commands import serving, wait_for_text
 
 pytestmark = pytest.mark.plugins
 

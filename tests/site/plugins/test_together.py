@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 
 from tests.guest.hosts import find_with_plugins, read_page, write_files
-from tests.installed_commands import serving, wait_for_text
 from tests.site.plugins.sites import GUIDES, Setup, build, find_lost_reference, read_section, write_project
 from tests.site.projects import contents
+from tests.support.installed_commands import serving, wait_for_text
 
 pytestmark = pytest.mark.plugins
 

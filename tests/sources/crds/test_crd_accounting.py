@@ -12,9 +12,9 @@ import yaml
 from apiglot.model.api import Definition, Keywords, RequiredSet
 from msgspec import UNSET
 
-from tests.data_folder import list_data, require_data
 from tests.sources.accounting import words
 from tests.sources.real import imported
+from tests.support.data_folder import list_data, require_data
 
 pytestmark = pytest.mark.data
 FILES = list_data("crds/*.yaml") or ["crds"]

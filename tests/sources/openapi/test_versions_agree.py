@@ -13,8 +13,8 @@ from apiglot.model.types import parse_type
 from apiglot.sources import InputFile, import_documents
 from msgspec import UNSET
 
-from tests.data_folder import require_data
 from tests.sources.real import imported
+from tests.support.data_folder import require_data
 
 pytestmark = pytest.mark.data
 

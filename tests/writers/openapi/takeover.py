@@ -11,7 +11,7 @@ from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_writer import dump_data
 from apiglot.sources import InputFile, import_documents
 
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 _IMPORT_RECORDS = ("name", "format", "left_out", "misplaced_keywords", "keeps_zero_defaults")
 

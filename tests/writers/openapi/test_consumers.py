@@ -11,7 +11,7 @@ from threading import Thread
 import pytest
 
 from tests.security.hostile import done
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 pytestmark = [pytest.mark.slow, pytest.mark.consumers]
 

@@ -5,8 +5,8 @@ import json
 import pytest
 from openapi_spec_validator import OpenAPIV31SpecValidator
 
-from tests.data_folder import require_data
 from tests.security.hostile import done
+from tests.support.data_folder import require_data
 from tests.writers.openapi.takeover import take_over
 
 pytestmark = pytest.mark.slow

@@ -6,7 +6,7 @@ import pytest
 
 from tests.rest.test_download import translate
 from tests.security.hostile import done
-from tests.small_sources import LAMP, write
+from tests.support.small_sources import LAMP, write
 
 URL = "https://kubernetes.io/docs/concepts/colors/warm-and-cold-light/#warm-light"
 

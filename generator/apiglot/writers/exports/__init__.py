@@ -6,5 +6,5 @@
     forwarding.py     the pages that forward old links
     wrapping.py       lets long words wrap in a host's tables
 
-A new format needs a template, a module here, and entries in export.py, config.py and tests/outputs.py.
+A new format needs a template, a module here, and entries in export.py, config.py and tests/support/outputs.py.
 """

@@ -2,7 +2,7 @@
 
 from apiglot.project import Project
 
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 DISCOVERY = """\
 title: Counters

@@ -11,8 +11,8 @@ from apiglot.workspace.samples import sample_watch_paths
 
 from tests.commands.conftest import Apiglot
 from tests.kubernetes.cases import INT, obj, rule, string
-from tests.small_sources import LAMP, write
 from tests.sources.build import SPECS, crd_data
+from tests.support.small_sources import LAMP, write
 
 SOUND = """\
 example: |

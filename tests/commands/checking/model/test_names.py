@@ -8,7 +8,7 @@ from apiglot.model.storage.files import FORMAT
 from apiglot.project import Project
 
 from tests.security.hostile import done
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 MODEL = {
     "api": f"""\

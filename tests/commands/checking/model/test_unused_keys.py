@@ -24,7 +24,7 @@ from apiglot.project import Project
 
 from tests.compat.test_overlays import render
 from tests.model.short_forms.lamp import LAMP, PAGE
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 KIND = """
 group: light.example.com

@@ -11,7 +11,7 @@ from apiglot.i18n.po.files import format_po
 from msgspec.structs import replace
 
 from tests.changes.builders import api, definition, field, resource
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 SIZE, UKRAINIAN = "The size in metres.", "Розмір у метрах."
 TRANSLATED = PoEntry(msgid=SIZE, msgstr=UKRAINIAN)

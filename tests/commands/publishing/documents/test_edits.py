@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from tests.commands.conftest import git
-from tests.small_sources import LAMP, snapshot, write
+from tests.support.small_sources import LAMP, snapshot, write
 
 pytestmark = pytest.mark.slow
 

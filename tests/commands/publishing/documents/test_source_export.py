@@ -16,8 +16,8 @@ from click.testing import Result
 from openapi_spec_validator.shortcuts import get_validator_cls
 
 from tests.commands.conftest import Apiglot
-from tests.guide_runner import Block, Reader, blocks
 from tests.sources.build import crd_data
+from tests.support.guide_runner import Block, Reader, blocks
 
 ENGLISH = """\
 openapi: 3.0.3

@@ -13,9 +13,9 @@ from apiglot.config import By, FormatName
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE
 
 from tests.commands.publishing.exports.test_formats import check_links, read
-from tests.host_engines import build_sphinx
-from tests.operator_sources import Schema, crd, firing, kiln, obj, text, twins, wheel, write_sources
-from tests.small_sources import write
+from tests.support.host_engines import build_sphinx
+from tests.support.operator_sources import Schema, crd, firing, kiln, obj, text, twins, wheel, write_sources
+from tests.support.small_sources import write
 
 LAYOUTS = pytest.mark.parametrize("layout", ["full", "compact"])
 

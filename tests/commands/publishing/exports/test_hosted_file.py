@@ -10,9 +10,9 @@ from pathlib import Path
 import lxml.html
 import pytest
 
-from tests.operator_sources import POD_TEMPLATE, embed
-from tests.pottery import CRDOC, GROUP, KILN_CRD, describe_object, describe_text, write_crd
-from tests.small_sources import write
+from tests.support.operator_sources import POD_TEMPLATE, embed
+from tests.support.pottery import CRDOC, GROUP, KILN_CRD, describe_object, describe_text, write_crd
+from tests.support.small_sources import write
 
 SOURCES = {
     "kiln.json": KILN_CRD,

@@ -19,7 +19,7 @@ from apiglot import Output, Project
 from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.writers.exports.hugo_layout import name_files, page_url
 
-from tests.data_folder import require_data
+from tests.support.data_folder import require_data
 
 pytestmark = pytest.mark.slow
 BASE = "docs/reference/kubernetes-api"

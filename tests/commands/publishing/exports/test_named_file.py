@@ -7,8 +7,8 @@ import pytest
 from apiglot import Project
 
 from tests.commands.publishing.exports.test_formats import read
-from tests.pottery import CRDOC, KILN_CRD, describe_object, describe_text, write_crd
-from tests.small_sources import write
+from tests.support.pottery import CRDOC, KILN_CRD, describe_object, describe_text, write_crd
+from tests.support.small_sources import write
 
 
 @pytest.fixture

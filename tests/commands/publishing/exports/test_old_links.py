@@ -7,10 +7,10 @@ import subprocess
 import pytest
 from apiglot import Project
 
-from tests.host_engines import build_sphinx
-from tests.operator_sources import wheel, write_sources
-from tests.pottery import CRDOC, KILN_CRD, describe_object, describe_text, write_crd
-from tests.small_sources import write
+from tests.support.host_engines import build_sphinx
+from tests.support.operator_sources import wheel, write_sources
+from tests.support.pottery import CRDOC, KILN_CRD, describe_object, describe_text, write_crd
+from tests.support.small_sources import write
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from tests.commands.publishing.exports.test_formats import hugo, read
-from tests.small_sources import write
+from tests.support.small_sources import write
 
 KILNS = """\
 openapi: 3.0.3

@@ -9,9 +9,9 @@ import polib
 import pytest
 from apiglot.bundled import bundled_path
 
-from tests.data_folder import require_data
-from tests.guide_runner import Reader, blocks
-from tests.small_sources import LAMP, snapshot, write
+from tests.support.data_folder import require_data
+from tests.support.guide_runner import Reader, blocks
+from tests.support.small_sources import LAMP, snapshot, write
 
 ENGLISH = "A lamp gives light."
 UKRAINIAN = "Лампа дає світло."

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from apiglot import Output, Project
 
-from tests.small_sources import FAN, LAMP, write
+from tests.support.small_sources import FAN, LAMP, write
 
 PREFIX = "io.k8s.api."
 GROUPS = {"core": "", "harbour": "ports.k8s.io", "discovery": "discovery.k8s.io"}

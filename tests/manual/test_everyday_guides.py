@@ -1,0 +1,245 @@
+"""The commands of the everyday guides print what the guides show. The tutorials have their own tests."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from tests.support.guide_runner import ROOT, Block, Reader, blocks, read_section
+
+# An untranslated label would change the counts in the outputs.
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("all_labels")]
+
+ROBOTS = {"uk": "Скільки роботів поливають грядки.", "ko": "화단에 물을 주는 로봇의 수이다."}
+WITH_NUMBER = {"uk": "Скільки роботів поливають 2 грядки.", "ko": "화단 2개에 물을 주는 로봇의 수이다."}
+
+
+def list_steps(guide: str, locale: str = "en", files: tuple[str, ...] = ()) -> list[Block]:
+    """Return the sessions and edits of a guide, and the named files."""
+    return [block for block in blocks(guide, locale) if block.language in ("console", "diff") or block.title in files]
+
+
+def translate(reader: Reader, locale: str, old: str, new: str) -> None:
+    edit = f' msgid "How many robots water the beds."\n-msgstr "{old}"\n+msgstr "{new}"\n'
+    reader.follow(Block("diff", f"locales/{locale}/LC_MESSAGES/garden.po", edit))
+
+
+def pop_sources(path: Path) -> Any:
+    """Delete the key `sources` from a YAML file, and return its value."""
+    content = yaml.safe_load(path.read_text("utf-8"))
+    sources = content.pop("sources")
+    path.write_text(yaml.safe_dump(content), "utf-8")
+    return sources
+
+
+@pytest.fixture(scope="module")
+def started(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The folder of the tutorial, with one message translated."""
+    folder = tmp_path_factory.mktemp("everyday")
+    shutil.copy(ROOT / "docs/en/guides/greenhouse.yaml", folder)
+    reader = Reader(folder, in_process=True)
+    reader.follow(list_steps("tutorial")[0])
+    for locale, text in ROBOTS.items():
+        translate(reader, locale, "", text)
+    return folder
+
+
+@pytest.fixture
+def reader(started: Path, tmp_path: Path) -> Reader:
+    """A shell in a committed copy of the tutorial's project."""
+    reader = Reader(tmp_path, in_process=True)
+    shutil.copytree(started, tmp_path, dirs_exist_ok=True)
+    reader.commit()
+    reader.run("cd garden")
+    return reader
+
+
+def test_a_first_site_is_built_without_a_project(tmp_path: Path):
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(Block("yaml", "crds/greenhouse.yaml", (ROOT / "docs/en/guides/greenhouse.yaml").read_text("utf-8")))
+    (build,) = list_steps("installation")
+
+    reader.follow(build)
+
+    assert (tmp_path / "out/index.html").is_file()
+
+
+def test_an_imported_rest_api_is_taken_over_with_its_texts_and_translations(tmp_path: Path):
+    remove_marks, compare = read_section("overlays", "take-over")
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(blocks("rest")[0])
+    reader.run("apiglot init . lamps.yaml --locales en,de")
+    translation = ' msgid "List the lamps"\n-msgstr ""\n+msgstr "Lampen auflisten"\n'
+    reader.follow(Block("diff", "locales/de/LC_MESSAGES/common.po", translation))
+    reader.run("apiglot sync")
+    reader.commit()
+
+    pop_sources(tmp_path / "apiglot.yml")
+    reader.follow(remove_marks)
+    (source,) = pop_sources(tmp_path / "model/api.yaml")
+    api_keys = {key: value for key, value in source.items() if key not in ("name", "format", "keeps_zero_defaults")}
+    discovery = tmp_path / "model/discovery.yaml"
+    discovery.write_text(yaml.safe_dump(api_keys) + discovery.read_text("utf-8"), "utf-8")
+    reader.follow(compare)
+
+    reader.follow(Block("text", "", "...\n...: no API changes...\n"))
+    assert "source:" not in discovery.read_text("utf-8")
+    assert "Lampen auflisten" in (tmp_path / "docs/de/reference/operations/lamps.md").read_text("utf-8")
+
+
+def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(tmp_path: Path):
+    plugin, *others = blocks("existing-site")
+    directive = next(block for block in others if block.language == "markdown")
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(Block("yaml", "crds/greenhouse.yaml", (ROOT / "docs/en/guides/greenhouse.yaml").read_text("utf-8")))
+    reader.follow(Block("yaml", "mkdocs.yml", f"site_name: Garden\n{plugin.text}"))
+    reader.follow(
+        Block("markdown", "docs/index.md", directive.text.replace("Lamp.spec.tls", "Greenhouse.spec.climate"))
+    )
+
+    reader.run("mkdocs build --strict")
+
+    site = tmp_path / "site"
+    assert 'id="Greenhouse.spec-climate"' in (site / "reference/garden/greenhouse-v1/index.html").read_text("utf-8")
+    assert 'id="Greenhouse.spec.climate-heating"' in (site / "index.html").read_text("utf-8")
+
+
+def test_a_footer_shows_in_the_page_diff(reader: Reader):
+    copy, footer, diff = list_steps("templates", files=("templates/resource.md.j2",))
+
+    for step in (copy, footer, diff):
+        reader.follow(step)
+
+
+def test_a_renamed_field_fails_ci_until_it_is_acknowledged(reader: Reader):
+    rename, check, acknowledge, diff = list_steps("ci", files=("acknowledgements.yml",))
+
+    for step in (rename, check, acknowledge, diff):
+        reader.follow(step)
+    reader.run("apiglot diff main... --api-only", exit_code=1)
+
+
+def test_a_renamed_field_is_reported_without_a_project(reader: Reader):
+    report, acknowledge = list_steps("diff", files=("acknowledgements.yml",))
+    reader.follow(list_steps("ci")[0])
+    reader.run("cd ..")
+
+    reader.follow(report)
+    reader.follow(acknowledge)
+    reader.run("apiglot diff main... greenhouse.yaml --api-only --ack acknowledgements.yml")
+
+
+def test_a_lower_maximum_is_not_checked_in_the_project_and_has_a_counterexample_in_the_source(reader: Reader):
+    not_checked, _, _, counterexample = list_steps("diff-details")
+    reader.follow(Block("diff", "../greenhouse.yaml", "-maximum: 100\n+maximum: 90\n"))
+
+    reader.follow(not_checked)
+    reader.run("cd ..")
+    reader.follow(counterexample)
+
+
+def test_a_narrower_enum_breaks_only_the_request(tmp_path: Path):
+    _, report, _, _ = list_steps("diff-details")
+    schema = {"type": "object", "properties": {"color": {"type": "string", "enum": ["red", "blue"]}}}
+    body = {"description": "The lamp.", "content": {"application/json": {"schema": schema}}}
+    operations = {"get": {"responses": {"200": body}}, "put": {"requestBody": body, "responses": {}}}
+    document = json.dumps({"openapi": "3.0.3", "info": {"title": "Lamps"}, "paths": {"/lamps": operations}}, indent=2)
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(Block("yaml", "lamps.yaml", document))
+    reader.commit()
+
+    reader.follow(Block("yaml", "lamps.yaml", re.sub(r',\s+"blue"', "", document)))
+
+    reader.follow(report)
+
+
+def test_an_unreleased_field_can_be_removed(reader: Reader):
+    _, _, report, _ = list_steps("diff-details")
+    reader.run("cd ..; git tag v1.0.0")
+    indent = " " * 20
+    add_lights = f"+{indent}lights: {{type: boolean}}\n {indent}humidity:\n"
+    reader.follow(Block("diff", "greenhouse.yaml", add_lights))
+    reader.commit()
+
+    reader.run("git checkout v1.0.0 greenhouse.yaml")
+
+    reader.follow(report)
+
+
+def test_a_rest_operation_gets_its_sample_and_an_internal_one_is_withheld(tmp_path: Path):
+    document, sample, *_ = blocks("rest")
+    add_internal, sync, build = list_steps("rest")
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(document)
+    reader.run("apiglot init . lamps.yaml --locales en")
+
+    reader.follow(add_internal)
+    reader.follow(sync)
+    reader.follow(Block("diff", "lamps.yaml", "-List the lamps\n+List all lamps\n"))
+    reader.follow(build)
+
+    page = (tmp_path / "site/en/reference/operations/lamps/index.md").read_text("utf-8")
+    assert sample.text in page
+    assert "DELETE" not in page
+
+
+def test_two_translations_of_a_message_stop_the_merge(reader: Reader):
+    (sync,) = list_steps("msgids")
+    paragraphs, conflict, *_ = (block.text for block in blocks("msgids") if block.language == "po")
+    catalog = reader.folder / "locales/uk/LC_MESSAGES/garden.po"
+    assert paragraphs in catalog.read_text("utf-8")
+    translate(reader, "uk", ROBOTS["uk"], "")
+    reader.commit()
+    reader.run("git branch robots")
+    translate(reader, "uk", "", "Кількість роботів, що поливають грядки.")
+    reader.commit()
+    reader.run("git switch robots")
+    translate(reader, "uk", "", ROBOTS["uk"])
+    reader.commit()
+    reader.run("git -c user.name=A -c user.email=a@example.org merge main", exit_code=1)
+
+    reader.follow(sync)
+    assert conflict in catalog.read_text("utf-8")
+
+
+@pytest.mark.parametrize(("page", "locale"), [("en", "uk"), ("ko", "ko")])
+def test_a_translator_finds_a_sentence_and_a_mistake(reader: Reader, page: str, locale: str):
+    *steps, finding = list_steps("translating", page)
+    for step in steps:
+        reader.follow(step)
+
+    translate(reader, locale, ROBOTS[locale], WITH_NUMBER[locale])
+    reader.follow(finding)
+
+
+@pytest.mark.parametrize("page", ["en", "ko"])
+def test_a_reworded_sentence_keeps_its_translations(reader: Reader, page: str):
+    (reword,) = (step for step in list_steps("tutorial") if step.title == "../greenhouse.yaml")
+    reader.follow(reword)
+    reader.run("apiglot sync")
+
+    reader.follow(list_steps("reviewing", page)[-1])
+
+
+@pytest.mark.data
+@pytest.mark.parametrize(("page", "locale"), [("en", "uk"), ("ko", "ko")])
+def test_the_built_in_translations_of_a_kind_are_reviewed(data: Path, tmp_path: Path, page: str, locale: str):
+    review, accept, _ = list_steps("reviewing", page)
+    reader = Reader(tmp_path, in_process=True)
+    reader.run(f"apiglot init . --locales en,{locale}")
+    reader.run(f"apiglot import '{data}/openapi/kubernetes-1.36-swagger.json' --only apps/v1 --only core/v1/Pod")
+
+    reader.follow(review)
+    reader.follow(accept)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("guide", ["translating", "reviewing"])
+def test_the_ukrainian_guide_has_the_sessions_of_the_english_one(guide: str):
+    assert list_steps(guide) == list_steps(guide, "uk")

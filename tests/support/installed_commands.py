@@ -1,0 +1,85 @@
+"""Run installed commands, and the servers that they start, on a small project in git."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import signal
+import socket
+import subprocess
+import sys
+import time
+from pathlib import Path
+from urllib.request import ProxyHandler, build_opener
+
+import polib
+from apiglot import NewProject, Project
+from apiglot.commands.starting.planning import create_project
+
+from tests.commands.conftest import git
+
+ROOT = Path(__file__).parents[2]
+LANTERNS = ROOT / "tests/specs/one-kind.json"
+_ENVIRONMENT = os.environ | {"PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"}
+
+
+def create_lanterns(folder):
+    create_project(folder, NewProject(locales=("en", "uk")))
+    project = Project.load(folder)
+    project.import_sources(LANTERNS)
+    project.update_catalogs()
+    git(folder, "init")
+    git(folder, "config", "user.name", "A")
+    git(folder, "config", "user.email", "a@example.org")
+    commit_and_tag(folder, "v1.0")
+    return folder
+
+
+def commit_and_tag(folder, tag):
+    git(folder, "add", "--all")
+    git(folder, "commit", "--allow-empty", "-m", tag)
+    git(folder, "tag", tag)
+
+
+def translate(project, prefix):
+    for path in project.glob("locales/*/LC_MESSAGES/light.po"):
+        catalog = polib.pofile(str(path))
+        for entry in catalog:
+            entry.msgstr, entry.flags, entry.previous_msgid = f"{prefix} {entry.msgid}", [], None
+        catalog.save()
+
+
+def run(*command, cwd, status=0):
+    done = subprocess.run(command, cwd=cwd, env=_ENVIRONMENT, capture_output=True, text=True, check=False)
+    assert status == done.returncode, done.stdout + done.stderr
+    return done.stdout + done.stderr
+
+
+@contextlib.contextmanager
+def serving(*command, cwd):
+    """Run a server, with `{port}` in its arguments replaced by a free port, and yield its URL."""
+    with socket.create_server(("127.0.0.1", 0)) as probe:
+        port = probe.getsockname()[1]
+    with subprocess.Popen([word.format(port=port) for word in command], cwd=cwd, env=_ENVIRONMENT) as server:
+        try:
+            while not _is_listening(port):
+                assert server.poll() is None
+                time.sleep(0.2)
+            yield f"http://127.0.0.1:{port}/"
+        finally:
+            server.send_signal(signal.SIGINT)
+
+
+def _is_listening(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+def wait_for_text(url, text):
+    deadline = time.monotonic() + 60
+    while time.monotonic() < deadline:
+        with contextlib.suppress(OSError), build_opener(ProxyHandler({})).open(url, timeout=60) as response:
+            if text in response.read().decode():
+                return
+        time.sleep(0.2)
+    raise AssertionError(f"{url} never showed {text!r}")
