@@ -39,19 +39,18 @@ KEYWORD_TESTS = tests/sources/test_parameters.py tests/sources/schemas/test_sche
 .PHONY: help setup site serve test test-extended test-all test-weblate test-quick fuzz check docs golden bench canary wheel lock audit clean
 .DELETE_ON_ERROR:
 
-help: ## print this list
-	@echo "To get started, run: make site, make test."
-	@echo
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
+# Lists each target that has a `##` comment, under the `##@` heading above it.
+help:
+	@awk -F ':.*## ' '/^##@ / { printf "%s%s:\n", gap, substr($$0, 5); gap = "\n" } \
+		/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
-setup: $(VENV)/.ready ## install the development tools into .venv; site, serve, diff and wheel do not need them
+# These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
+site serve diff check docs test test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+
+##@ Everyday
 
 site: $(VENV)/.runtime ## build the site of this repository in every language, into site/
 	@$(BIN)/apiglot build $(ARGS)
-	@echo
-	@echo "The site is in site/, with one folder per language. You can open site/index.html, but search needs a server."
-	@echo "Run 'make serve' for a live preview, or serve the built site with"
-	@echo "  $(BIN)/python -m http.server --bind 127.0.0.1 --directory site 8000    and http://127.0.0.1:8000/"
 
 serve: $(VENV)/.runtime ## preview the site, reloading when catalogs, the model or templates change
 	@$(BIN)/apiglot serve $(ARGS)
@@ -60,11 +59,48 @@ serve: $(VENV)/.runtime ## preview the site, reloading when catalogs, the model 
 diff: $(VENV)/.runtime ## show the doc-diff that a pull request against BASE=main would get
 	@$(BIN)/apiglot diff "$(BASE)..." --ack .github/acknowledgements.yml --output html=build/diff.html $(ARGS)
 
-# These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
-site serve diff check docs test test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
-
-test: setup ## run the fast tests that need only Python; select some with ARGS="tests/i18n -k merge"
+test: setup ## run the fast tests that need only Python
 	@$(PYTEST) -m "not extended" $(ARGS)
+
+check: setup ## check the program's formatting, lint, types and import layers
+	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy bench tools" lint-imports; do \
+		echo "== $$each"; $(BIN)/$$each || failed="$$failed, $$each"; done; \
+		test -z "$$failed" || { echo "Failed: $${failed#, }" >&2; exit 1; }
+
+clean: ## remove the environment, the site, the test data and every cache
+	rm -rf $(VENV) build dist site .apiglot .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache
+
+##@ Changing Apiglot
+
+setup: $(VENV)/.ready ## install the development tools into .venv; site, serve, diff and wheel do not need them
+
+docs: setup ## regenerate the manual's reference pages, the built-in catalogs, and the site's catalogs and pages
+	@$(BIN)/python -m tools.reference_pages
+	@$(BIN)/python -m tools.built_in_catalogs
+	@$(BIN)/apiglot sync
+
+golden: setup ## regenerate the golden files and the built-in catalogs; review the diff afterwards
+	@$(BIN)/python -m tools.built_in_catalogs
+	@$(BIN)/python -m pytest --golden $(ARGS)
+	@git --no-pager diff --stat -- tests/golden
+
+.PHONY: pictures
+pictures: setup ## retake the pictures of the README and the manual; needs Chromium
+	@$(BIN)/python -m tools.pictures
+
+.PHONY: lint-js
+lint-js: build/eslint/.ready ## lint the theme's JavaScript; needs Node.js 20
+	@build/eslint/node_modules/.bin/eslint templates
+
+# The runtime lock is a subset of the full one, plus hatchling to install this project.
+lock: $(TOOLS)/.ready ## write both lock files from pyproject.toml; upgrade with ARGS=--upgrade
+	@$(LOCK) --group dev --output-file requirements.lock $(ARGS)
+	@echo hatchling | $(LOCK) - --constraint requirements.lock --no-annotate --output-file requirements-runtime.lock
+
+audit: $(TOOLS)/.ready ## check the locked dependencies for known vulnerabilities
+	@$(TOOLS)/bin/pip-audit --requirement requirements.lock --require-hashes --disable-pip --strict --progress-spinner off $(ARGS)
+
+##@ More tests and measurements
 
 test-quick: setup ## run the fast tests that need no project on disk
 	@$(PYTEST) -m "not extended and not disk" $(ARGS)
@@ -79,10 +115,6 @@ test-all: setup ## run the fast and the extended tests, including the repetition
 keyword-tests: setup ## run the tests that guard a new schema keyword, badge, diff rule or label
 	@$(BIN)/python -m pytest -m "not extended" $(KEYWORD_TESTS) $(ARGS)
 
-.PHONY: release-check
-release-check: setup ## check that the Ukrainian and Korean labels and guides are complete
-	@$(BIN)/python -m pytest -m release $(ARGS)
-
 test-weblate: setup build/weblate/.ready ## run the translation loop against a real Weblate; needs PostgreSQL
 	@APIGLOT_WEBLATE=build/weblate $(BIN)/python -m pytest tests/weblate $(ARGS)
 
@@ -90,6 +122,19 @@ test-weblate: setup build/weblate/.ready ## run the translation loop against a r
 test-model: setup build/model/small.gguf ## run `apiglot translate` against a small real model; needs llama-server
 	@command -v llama-server >/dev/null || { echo "Put llama.cpp's llama-server on your path; see tests/README.md" >&2; exit 1; }
 	@APIGLOT_GGUF=build/model/small.gguf $(BIN)/python -m pytest --capture no tests/real_model $(ARGS)
+
+fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI
+	@APIGLOT_FUZZ=$(ROUNDS) $(BIN)/python -m pytest tests/security $(ARGS)
+
+canary: setup $(TOOLS)/.ready ## build with the newest Zensical and list the pages that differ
+	@$(TOOLS)/bin/python $(PIP) install --upgrade zensical
+	@echo "Zensical $$($(TOOLS)/bin/zensical --version)"
+	@$(BIN)/python -m bench.canary $(TOOLS)/bin/zensical $(ARGS)
+
+bench: setup ## measure speed and page sizes; select rows with ARGS="peer whole"
+	@$(BIN)/python -m bench --data $(DATA) --rounds $(ROUNDS) $(ARGS)
+
+##@ Data and programs for those tests
 
 .PHONY: data
 data: ## download the real documents for the tests and the benchmark into build/data
@@ -108,30 +153,7 @@ plugins: build/plugins/.ready ## install popular MkDocs plugins, for the tests t
 .PHONY: python-client
 python-client: build/python-client/.ready ## install openapi-python-client, for the tests that are marked `consumers`
 
-fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI
-	@APIGLOT_FUZZ=$(ROUNDS) $(BIN)/python -m pytest tests/security $(ARGS)
-
-check: setup ## check formatting, lint, types and import layers
-	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy bench tools" lint-imports; do \
-		echo "== $$each"; $(BIN)/$$each || failed="$$failed, $$each"; done; \
-		test -z "$$failed" || { echo "Failed: $${failed#, }" >&2; exit 1; }
-
-.PHONY: lint-js
-lint-js: build/eslint/.ready ## lint the theme's JavaScript; needs Node.js 20
-	@build/eslint/node_modules/.bin/eslint templates
-
-build/eslint/.ready:
-	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@9.39.5 @eslint/js@9.39.5 globals@14.0.0
-	@touch $@
-
-docs: setup ## regenerate the manual's reference pages, the built-in catalogs, and the site's catalogs and pages
-	@$(BIN)/python -m tools.reference_pages
-	@$(BIN)/python -m tools.built_in_catalogs
-	@$(BIN)/apiglot sync
-
-.PHONY: pictures
-pictures: setup ## retake the pictures of the README and the manual; needs Chromium
-	@$(BIN)/python -m tools.pictures
+##@ A new Kubernetes release
 
 .PHONY: built-in-export built-in-import
 built-in-export: setup ## write the untranslated messages of DOCUMENT=swagger.json to build/built-in/<language>.po
@@ -146,37 +168,23 @@ feature-gates: setup ## add RELEASE=1.38 to the tables of stages, from KUBERNETE
 	@test -n "$(KUBERNETES)" -a -n "$(RELEASE)" || { echo "Name a checkout and its release: make $@ KUBERNETES=../kubernetes RELEASE=1.38" >&2; exit 2; }
 	@$(BIN)/python -m tools.feature_gates "$(KUBERNETES)" "$(RELEASE)"
 
-golden: setup ## regenerate the golden files and the built-in catalogs; review the diff afterwards
-	@$(BIN)/python -m tools.built_in_catalogs
-	@$(BIN)/python -m pytest --golden $(ARGS)
-	@git --no-pager diff --stat -- tests/golden
+##@ Releasing Apiglot
 
-bench: setup ## measure speed and page sizes; select rows with ARGS="peer whole"
-	@$(BIN)/python -m bench --data $(DATA) --rounds $(ROUNDS) $(ARGS)
-
-canary: setup $(TOOLS)/.ready ## build with the newest Zensical and list the pages that differ
-	@$(TOOLS)/bin/python $(PIP) install --upgrade zensical
-	@echo "Zensical $$($(TOOLS)/bin/zensical --version)"
-	@$(BIN)/python -m bench.canary $(TOOLS)/bin/zensical $(ARGS)
-
-wheel: $(VENV)/.runtime ## build the wheel into dist/
-	@$(BIN)/python -m hatchling build -t wheel -d dist
+.PHONY: release-check
+release-check: setup ## check that the Ukrainian and Korean labels and guides are complete
+	@$(BIN)/python -m pytest -m release $(ARGS)
 
 .PHONY: release
 release: setup ## prepare the files for VERSION=1.2.0, the first time with URL=<repository>; see RELEASING.md
 	@$(BIN)/python -m tools.release --version "$$VERSION" --url "$$URL"
 	@$(MAKE) --no-print-directory docs
 
-# The runtime lock is a subset of the full one, plus hatchling to install this project.
-lock: $(TOOLS)/.ready ## write both lock files from pyproject.toml; upgrade with ARGS=--upgrade
-	@$(LOCK) --group dev --output-file requirements.lock $(ARGS)
-	@echo hatchling | $(LOCK) - --constraint requirements.lock --no-annotate --output-file requirements-runtime.lock
+wheel: $(VENV)/.runtime ## build the wheel into dist/
+	@$(BIN)/python -m hatchling build -t wheel -d dist
 
-audit: $(TOOLS)/.ready ## check the locked dependencies for known vulnerabilities
-	@$(TOOLS)/bin/pip-audit --requirement requirements.lock --require-hashes --disable-pip --strict --progress-spinner off $(ARGS)
-
-clean: ## remove the environment, the site, the test data and every cache
-	rm -rf $(VENV) build dist site .apiglot .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache
+build/eslint/.ready:
+	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@9.39.5 @eslint/js@9.39.5 globals@14.0.0
+	@touch $@
 
 $(VENV)/.ready: requirements.lock | $(VENV)/.runtime
 	@echo "Installing the development tools into $(VENV) (the first time takes a few minutes) ..."

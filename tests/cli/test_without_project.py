@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import re
 import shlex
+import shutil
+import sys
 from pathlib import Path
 
 import jsonschema
@@ -166,3 +169,19 @@ def test_an_old_page_with_another_suffix_must_go_before_its_url_is_forwarded(tmp
     Path(f"docs/kiln{suffix}").unlink()
     invoke(f"{EXPORT} docs/api")
     assert "api/pottery/kiln-v1.md" in Path("docs/kiln.md").read_text()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("on_path", ["python", "python3", "neither"])
+def test_a_build_names_one_command_that_can_serve_the_site(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, on_path: str
+):
+    (tmp_path / "bin").mkdir()
+    (tmp_path / "bin" / on_path).symlink_to(sys.executable)
+    monkeypatch.setenv("PATH", str(tmp_path / "bin"))
+
+    (command,) = re.findall("`(.*?)`", invoke("build crds --site 'our site'").stdout.splitlines()[-1])
+
+    python, *arguments = shlex.split(command)
+    assert Path(shutil.which(python)).samefile(sys.executable)
+    assert ["-m", "http.server", "--bind", "127.0.0.1", "-d", "our site"] == arguments

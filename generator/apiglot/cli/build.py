@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shlex
+import shutil
 import sys
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -105,6 +106,7 @@ def build(
 
     root = Path() if sources else project.root
     folder = site_dir or root / project.config.paths.site
-    server = f"python -m http.server --bind 127.0.0.1 -d {shlex.quote(str(folder))}"
-    preview = shlex.join(("apiglot", "serve", *sources))
-    run.info(f"{format_count(report.pages, 'page')} in {folder}; view them with `{server}`, or with `{preview}`")
+    # Outside a virtual environment, Debian and macOS have only `python3`.
+    python = next(filter(shutil.which, ("python", "python3")), sys.executable)
+    server = shlex.join((python, "-m", "http.server", "--bind", "127.0.0.1", "-d", str(folder)))
+    run.info(f"{format_count(report.pages, 'page')} in {folder}; view them with `{server}`")
