@@ -64,17 +64,17 @@ def cut_first_parameter(page: Page, anchor: str) -> bytes:
 
 
 def photograph_model(browser: Browser, scratch: Path) -> Pictures:
-    """Yield the picture of the README: a hand-written model, and its page in two languages."""
+    """Yield the picture of the README: a hand-written model, and its page in each language."""
     project = scratch / "hand-written"
     model = sites.write_lamp(project)
     site = sites.build_project(project)
 
-    with open_page(browser, site, LAMP_URL, COLUMN, height=770) as page:
-        english = page.screenshot()
-    with open_page(browser, site, LAMP_URL.replace("en/", "uk/"), PHONE, height=770) as page:
-        ukrainian = page.screenshot()
+    pages = []
+    for locale in LOCALES:
+        with open_page(browser, site, LAMP_URL.replace("en/", f"{locale}/"), PHONE, height=770) as page:
+            pages.append(frame(page.screenshot()))
     source = frame_code(model.text.partition("\n")[2], "yaml", caption=model.title)  # The first line is for editors.
-    yield README_PICTURE, print_row(browser, source, frame(english), frame(ukrainian))
+    yield README_PICTURE, print_row(browser, source, *pages)
 
 
 def photograph_parameter(browser: Browser, scratch: Path) -> Pictures:

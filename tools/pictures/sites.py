@@ -28,11 +28,20 @@ WINDOWS = "The windows in the roof."
 TRANSLATIONS = {HUMIDITY: "Відносна вологість у відсотках. `0` — без регулювання.", WINDOWS: "Вікна на стелі."}  # noqa: RUF001
 CORRECTIONS = {WINDOWS: "Вікна в даху."}
 LAMP_TRANSLATIONS = {
-    "A lamp lights a room.": "Лампа освітлює кімнату.",
-    "The desired state of the lamp.": "Бажаний стан лампи.",
-    "The power of the bulb.": "Потужність лампочки.",
-    "The colors to cycle through.": "Кольори, що змінюються по колу.",
-    "Light": "Світло",
+    "uk": {
+        "A lamp lights a room.": "Лампа освітлює кімнату.",
+        "The desired state of the lamp.": "Бажаний стан лампи.",
+        "The power of the bulb.": "Потужність лампочки.",
+        "The colors to cycle through.": "Кольори, що змінюються по колу.",
+        "Light": "Світло",
+    },
+    "ko": {
+        "A lamp lights a room.": "램프는 방을 밝힌다.",
+        "The desired state of the lamp.": "램프의 의도한 상태이다.",
+        "The power of the bulb.": "전구의 소비 전력이다.",
+        "The colors to cycle through.": "차례로 순환할 색상이다.",
+        "Light": "조명",
+    },
 }
 
 COMMIT = """
@@ -89,14 +98,14 @@ def translate_as_in_the_tutorial(project: Path) -> None:
                 reader.follow(block)
 
 
-def translate(project: Path, translations: dict[str, str]) -> None:
-    """Write Ukrainian translations, keyed by their English, into a project's catalogs."""
-    catalogs = [polib.pofile(str(path)) for path in project.glob("locales/uk/LC_MESSAGES/*.po")]
+def translate(project: Path, translations: dict[str, str], locale: str = "uk") -> None:
+    """Write translations, keyed by their English, into a project's catalogs."""
+    catalogs = [polib.pofile(str(path)) for path in project.glob(f"locales/{locale}/LC_MESSAGES/*.po")]
     entries = {entry.msgid: entry for catalog in catalogs for entry in catalog}
-    for english, ukrainian in translations.items():
+    for english, translation in translations.items():
         if english not in entries:
             sys.exit(f"{project.name} no longer has the message {english!r}; update {Path(__file__).name}")
-        entries[english].msgstr = ukrainian
+        entries[english].msgstr = translation
         entries[english].flags = []  # The title of a group starts as a fuzzy draft.
     for catalog in catalogs:
         catalog.save()
@@ -105,10 +114,11 @@ def translate(project: Path, translations: dict[str, str]) -> None:
 def write_lamp(project: Path) -> Block:
     """Create a translated project with the hand-written Lamp of the guide to the model, and return that file."""
     model = next(block for block in blocks("model") if block.title == "model/light/lamp-v1.yaml")
-    run_apiglot(project.parent, "init", project.name, "--locales", "en,uk", "--title", "Lamp API")
+    run_apiglot(project.parent, "init", project.name, "--locales", "en,uk,ko", "--title", "Lamp API")
     Reader(project).follow(model)
     run_apiglot(project, "sync")
-    translate(project, LAMP_TRANSLATIONS)
+    for locale, translations in LAMP_TRANSLATIONS.items():
+        translate(project, translations, locale)
     return model
 
 
