@@ -1,7 +1,6 @@
 """The tabs and menus of REST operations in a browser."""
 
 import json
-import shutil
 
 import pytest
 import yaml
@@ -11,6 +10,7 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
+from tests.compat.archives import read_file
 from tests.guest.hosts import HOSTS, run, run_apiglot, write_files
 from tests.i18n.projects import edit_entry
 from tests.rest.ferry import FORM, describe_ferry
@@ -238,12 +238,12 @@ def test_the_choices_work_in_a_host_site(tabs, tmp_path, host):
         assert [text in read(page.locator(".response").first) for text in ("Too many", "Malformed")] == [True, False]
 
 
-def test_an_override_that_lists_the_statuses_hides_no_response(tabs, root, tmp_path):
+def test_an_override_that_lists_the_statuses_hides_no_response(tabs, tmp_path):
     write_files(tmp_path, {"api.json": json.dumps(describe_ferry())})
     for command in (["init", "shop"], ["--project", "shop", "import", "api.json"]):
         run_apiglot(tmp_path, *command)
     (tmp_path / "shop/templates/parts").mkdir(parents=True)
-    shutil.copy(root / "tests/compat/released_templates/0.2.0/parts/responses.md.j2", tmp_path / "shop/templates/parts")
+    (tmp_path / "shop/templates/parts/responses.md.j2").write_text(read_file("0.2.0/templates/parts/responses.md.j2"))
     run_apiglot(tmp_path / "shop", "build")
 
     with serving(tmp_path / "shop/site") as served, tabs.lent(served) as tab:

@@ -14,6 +14,7 @@ from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.browser.test_rest_choices import PHONE, choose, read
 from tests.browser.test_rest_reach import describe_tickets
+from tests.compat.archives import read_file
 from tests.guest.hosts import run_apiglot, write_files
 from tests.rest.large import CEILING
 from tests.rest.pages import OK, describe_api, json_body
@@ -167,8 +168,8 @@ def test_a_page_that_continues_an_operation_has_every_language(tabs, tmp_path):
     assert max(path.stat().st_size for path in tmp_path.glob(f"site/{PAGES}beds/post-*/index.html")) < CEILING
 
 
-def test_the_template_of_the_previous_release_gets_languages_and_the_field(tabs, root, tmp_path):
-    released = (root / "tests/compat/released_templates/0.6.0/parts/exchange.md.j2").read_text()
+def test_the_template_of_the_previous_release_gets_languages_and_the_field(tabs, tmp_path):
+    released = read_file("0.6.0/templates/parts/exchange.md.j2")
     run_apiglot(tmp_path, "init", ".")
     write_files(tmp_path, {"api.json": json.dumps(SEEDS), "templates/parts/exchange.md.j2": released})
     run_apiglot(tmp_path, "import", "api.json")

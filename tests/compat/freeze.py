@@ -2,8 +2,8 @@
 
 Usage: python -m tests.compat.freeze VERSION VENV CHECKOUT
 
-VENV has the release installed, and CHECKOUT is its source tree. The results, releases/VERSION and
-released_templates/VERSION, are never edited. Two releases have the version 0.1.0, so their folders are 0.1.0-first
+VENV has the release installed, and CHECKOUT is its source tree. The result, releases/VERSION.zip, has `project`,
+`templates` and interface.json, and is never edited. Two releases have the version 0.1.0, so their names are 0.1.0-first
 and 0.1.0-second. The releases up to 0.12.0 have no tag; their commits are:
 
     0.1.0-first   0e8087c     0.3.0  1e8844d2     0.6.0  f880c3cf     0.9.0   15508087
@@ -11,11 +11,12 @@ and 0.1.0-second. The releases up to 0.12.0 have no tag; their commits are:
     0.2.0         4d2452df    0.5.0  ab4d462d     0.8.0  1769bcb4     0.11.0  69fa7dba
                                                                       0.12.0  1a83e550
 
-For 0.4.0 and 0.5.0, releases/VERSION also has a REST project in `rest`, one with waiting translations in `waiting`,
+For 0.4.0 and 0.5.0, the archive also has a REST project in `rest`, one with waiting translations in `waiting`,
 and a site that uses only the plugin in `plugin`. For 0.5.0, it has translated documents in `documents`, a Japanese
-source in `japanese`, and acknowledged REST changes in `gate`.
+source in `japanese`, and acknowledged REST changes in `gate`. This script did not write `rest` in the archives of
+0.2.0 and 0.3.0; see test_rest_model.py and test_rest_schemas.py.
 
-From 0.6.0 on, there is only `project`, the smallest one with each thing that is new in the release's formats.
+From 0.6.0 on, the only project is the smallest one with each thing that is new in the release's formats.
 From 0.7.0 on, a module such as project_0_7.py makes it.
 """
 
@@ -32,6 +33,7 @@ from pathlib import Path
 import lxml.html
 import polib
 
+from tests.compat.archives import ARCHIVES, pack
 from tests.compat.editing import edit_entry, write
 from tests.compat.project_0_7 import make_project_of_0_7
 from tests.compat.project_0_8 import make_project_of_0_8
@@ -468,7 +470,7 @@ def freeze(name, venv, checkout, project):
     site = project / "site"
     record["translations"] = list_api_translations(site, project)
     record["urls"] = list_urls(site)
-    target = HERE / "releases" / name
+    target = project.parent / "archive"
     if (0, 4) <= version < (0, 6):
         record["other_urls"] = freeze_projects_of_0_4(project.parent, venv, target)
     if (0, 5) <= version < (0, 6):
@@ -476,8 +478,9 @@ def freeze(name, venv, checkout, project):
     shutil.copytree(project, target / "project", ignore=NOT_STORED)
     templates = checkout / "templates"
     for path in templates.rglob("*.j2"):
-        write(HERE / "released_templates" / name / path.relative_to(templates), path.read_text(encoding="utf-8"))
+        write(target / "templates" / path.relative_to(templates), path.read_text(encoding="utf-8"))
     write(target / "interface.json", json.dumps(record, indent=1, ensure_ascii=False) + "\n")
+    pack(target, ARCHIVES / f"{name}.zip")
 
 
 if __name__ == "__main__":

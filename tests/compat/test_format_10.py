@@ -2,28 +2,31 @@
 
 import json
 import re
-import shutil
 
 import pytest
 from apiglot.files.plan import read_tree
 
 from tests.commands.conftest import git
+from tests.compat.archives import read_interface, unpack
 from tests.compat.editing import replace_text
-from tests.compat.freeze import HERE, list_anchors, list_urls
+from tests.compat.freeze import list_urls
 from tests.compat.project_0_10 import GO_COMMENT, TITLE_FROM_ID
-from tests.compat.test_format_7 import find_article, read_article
-from tests.compat.test_format_9 import commit
-from tests.compat.test_releases import follow_redirect, run
+from tests.compat.upgrading import assert_urls_are_kept, commit, find_article, read_article, run
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/0.10.0/project"
-URLS = json.loads((FROZEN.parent / "interface.json").read_bytes())["urls"]
+FROZEN = "0.10.0/project"
+URLS = read_interface("0.10.0")["urls"]
+
+
+@pytest.fixture(scope="module")
+def frozen(tmp_path_factory):
+    return unpack(FROZEN, tmp_path_factory.mktemp("frozen"))
 
 
 @pytest.fixture(scope="module", params=[(), ("sync", "check")], ids=["as stored", "upgraded"])
 def built(request, tmp_path_factory):
-    project = shutil.copytree(FROZEN, tmp_path_factory.mktemp("pottery") / "project")
+    project = unpack(FROZEN, tmp_path_factory.mktemp("pottery") / "project")
     for command in (*request.param, "build --strict"):
         run(project, command)
     return project
@@ -31,17 +34,14 @@ def built(request, tmp_path_factory):
 
 @pytest.fixture
 def repository(tmp_path):
-    project = shutil.copytree(FROZEN, tmp_path / "project")
+    project = unpack(FROZEN, tmp_path / "project")
     git(project, "init", "-qb", "main")
     commit(project)
     return project
 
 
 def test_urls_and_anchors_are_kept(built):
-    for url, anchors in URLS.items():
-        assert (built / "site" / url).is_file(), url
-        if anchors:
-            assert set(anchors.split()) <= set(list_anchors(follow_redirect(built / "site" / url))), url
+    assert_urls_are_kept(URLS, built / "site")
 
 
 def test_an_upgrade_publishes_no_untranslated_guide_in_another_language(built):
@@ -75,11 +75,11 @@ def test_the_download_has_the_keys_of_the_api(built):
     assert document["components"]["schemas"]["Firing"]["properties"]["pin"]["writeOnly"] is True
 
 
-def test_catalogs_and_translated_guides_are_not_rewritten(built):
+def test_catalogs_and_translated_guides_are_not_rewritten(frozen, built):
     new_title = re.compile(rb'#\. info\.title\n#: .*\nmsgid "Pottery"\nmsgstr ""\n\n')
     for folder in ("locales", "docs/uk/guides"):
         files = {name: new_title.sub(b"", content) for name, content in read_tree(built / folder).items()}
-        assert files == read_tree(FROZEN / folder)
+        assert files == read_tree(frozen / folder)
 
 
 def test_the_pull_request_that_only_upgrades_passes(repository):

@@ -1,27 +1,31 @@
 """Each thing that 0.6.0 was the first to store keeps its meaning."""
 
 import json
-import shutil
 
 import polib
 import pytest
 import yaml
 from apiglot import Project
 
+from tests.compat.archives import read_interface, unpack
 from tests.compat.editing import replace_text
-from tests.compat.freeze import FRAMES, HERE, HIVE_TRANSLATIONS, LABEL, OPTIONAL_TITLE, list_anchors, read_page
-from tests.compat.test_releases import follow_redirect, run
-from tests.compat.test_waiting_translations import STEPS, list_reviewed, read_text
+from tests.compat.freeze import FRAMES, HIVE_TRANSLATIONS, LABEL, OPTIONAL_TITLE, read_page
+from tests.compat.upgrading import STEPS, assert_urls_are_kept, list_reviewed, read_text, run
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/0.6.0/project"
+FROZEN = "0.6.0/project"
 DOCUMENT = "translated/uk/api.yaml"
+
+
+@pytest.fixture(scope="module")
+def frozen(tmp_path_factory):
+    return unpack(FROZEN, tmp_path_factory.mktemp("frozen"))
 
 
 @pytest.fixture(scope="module", params=[(), STEPS], ids=["as stored", "upgraded"])
 def built(request, tmp_path_factory):
-    project = shutil.copytree(FROZEN, tmp_path_factory.mktemp("hives") / "project")
+    project = unpack(FROZEN, tmp_path_factory.mktemp("hives") / "project")
     for command in (*request.param, "build --strict"):
         run(project, command)
     return project
@@ -29,7 +33,7 @@ def built(request, tmp_path_factory):
 
 @pytest.fixture
 def project(tmp_path):
-    return shutil.copytree(FROZEN, tmp_path / "project")
+    return unpack(FROZEN, tmp_path / "project")
 
 
 def read_articles(project, locale):
@@ -38,22 +42,17 @@ def read_articles(project, locale):
 
 
 def test_urls_and_anchors_are_kept(built):
-    urls = json.loads((FROZEN.parent / "interface.json").read_bytes())["urls"]
-
-    for url, anchors in urls.items():
-        assert (built / "site" / url).is_file(), url
-        if anchors:
-            assert set(anchors.split()) <= set(list_anchors(follow_redirect(built / "site" / url))), url
+    assert_urls_are_kept(read_interface("0.6.0")["urls"], built / "site")
 
 
-def test_reviewed_text_is_published_and_a_draft_is_not(built):
+def test_reviewed_text_is_published_and_a_draft_is_not(frozen, built):
     pages = read_articles(built, "uk")
 
     for text in ("Додає вулик на пасіку, поруч з іншими.", "Підніміть дах.", "Новий вулик.", *FRAMES.values()):
         assert text in pages
     assert "Вентилятор" not in pages
     assert LABEL in read_articles(built, "eo")
-    assert list_reviewed(FROZEN) <= list_reviewed(built)
+    assert list_reviewed(frozen) <= list_reviewed(built)
 
 
 def test_internal_and_hidden_parts_stay_unpublished(built):
@@ -77,18 +76,18 @@ def test_a_revised_draft_keeps_the_text_that_it_replaced(built):
     assert HIVE_TRANSLATIONS[draft.previous_msgid] in draft.tcomment
 
 
-def test_dots_are_work_but_a_deleted_draft_and_an_optional_title_are_not(built):
+def test_dots_are_work_but_a_deleted_draft_and_an_optional_title_are_not(frozen, built):
     work = {
         (locale, entry.msgid) for locale in ("uk", "eo") for _, entry in Project.load(built).list_untranslated(locale)
     }
 
-    assert 'msgid "The wall is thick."\nmsgstr "..."' in read_text(FROZEN / "locales/eo", "*.po")
+    assert 'msgid "The wall is thick."\nmsgstr "..."' in read_text(frozen / "locales/eo", "*.po")
     assert ("eo", "The wall is thick.") in work
     assert work.isdisjoint({("uk", "The color of the glaze."), ("eo", "Queen Age")})
 
 
-def test_the_upgrade_is_no_change_of_the_api(built):
-    report = json.loads(run(built, f"diff {FROZEN} --api-only --format json"))
+def test_the_upgrade_is_no_change_of_the_api(frozen, built):
+    report = json.loads(run(built, f"diff {frozen} --api-only --format json"))
 
     assert [] == report["changes"]
 

@@ -1,15 +1,14 @@
 """Each thing that 0.7.0 was the first to store keeps its meaning."""
 
 import json
-import shutil
 
 import polib
 import pytest
-import yaml
 from apiglot import Project
 
+from tests.compat.archives import read_interface, unpack
 from tests.compat.editing import replace_text
-from tests.compat.freeze import HERE, list_anchors, read_page
+from tests.compat.freeze import read_page
 from tests.compat.project_0_7 import (
     ACCEPTED_LABEL,
     CATALOGS,
@@ -22,18 +21,31 @@ from tests.compat.project_0_7 import (
     WHOLE,
     rebuild_like_a_platform,
 )
-from tests.compat.test_releases import follow_redirect, run
-from tests.compat.test_waiting_translations import STEPS, list_reviewed
+from tests.compat.upgrading import (
+    DOCUMENT,
+    STEPS,
+    assert_urls_are_kept,
+    find_article,
+    has_model_notice,
+    list_reviewed,
+    read_article,
+    read_document,
+    run,
+)
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/0.7.0/project"
-DOCUMENT = "translated/uk/api.yaml"
+FROZEN = "0.7.0/project"
+
+
+@pytest.fixture(scope="module")
+def frozen(tmp_path_factory):
+    return unpack(FROZEN, tmp_path_factory.mktemp("frozen"))
 
 
 @pytest.fixture(scope="module", params=[(), STEPS], ids=["as stored", "upgraded"])
 def built(request, tmp_path_factory):
-    project = shutil.copytree(FROZEN, tmp_path_factory.mktemp("stoves") / "project")
+    project = unpack(FROZEN, tmp_path_factory.mktemp("stoves") / "project")
     for command in (*request.param, "build --strict"):
         run(project, command)
     return project
@@ -41,43 +53,21 @@ def built(request, tmp_path_factory):
 
 @pytest.fixture
 def project(tmp_path):
-    return shutil.copytree(FROZEN, tmp_path / "project")
-
-
-def find_article(project, url):
-    page = read_page(project / "site/uk/reference" / url / "index.html")
-    return page.find(".//article")
-
-
-def read_article(project, url):
-    return find_article(project, url).text_content()
-
-
-def read_document(project):
-    return yaml.safe_load((project / DOCUMENT).read_bytes())
-
-
-def has_model_notice(text):
-    return "мовна модель" in text
+    return unpack(FROZEN, tmp_path / "project")
 
 
 def test_urls_and_anchors_are_kept(built):
-    urls = json.loads((FROZEN.parent / "interface.json").read_bytes())["urls"]
-
-    for url, anchors in urls.items():
-        assert (built / "site" / url).is_file(), url
-        if anchors:
-            assert set(anchors.split()) <= set(list_anchors(follow_redirect(built / "site" / url))), url
+    assert_urls_are_kept(read_interface("0.7.0")["urls"], built / "site")
 
 
-def test_reviewed_text_is_published(built):
+def test_reviewed_text_is_published(frozen, built):
     stove = read_article(built, "heat/stove-v1")
 
     for translation in STOVE_TRANSLATIONS.values():
         assert translation in stove
     assert OTHER_TRANSLATIONS["Wood or coal."] in read_article(built, "definitions/fuel")
     # A model-written entry was never reviewed, and format 8 says so with the fuzzy flag.
-    assert {text for _, text in list_reviewed(FROZEN) - list_reviewed(built)} <= {MODEL_WRITTEN}
+    assert {text for _, text in list_reviewed(frozen) - list_reviewed(built)} <= {MODEL_WRITTEN}
 
 
 @pytest.mark.parametrize(
@@ -103,9 +93,9 @@ def test_an_own_set_applies_its_conditions_and_common_keys(built):
     assert STOVE_TRANSLATIONS["Only for small stoves."] in stove
 
 
-def test_short_forms_are_not_rewritten(built):
-    for path in (*FROZEN.glob("model/heat/*"), FROZEN / "model/operations.yaml"):
-        assert path.read_bytes() == (built / path.relative_to(FROZEN)).read_bytes(), path.name
+def test_short_forms_are_not_rewritten(frozen, built):
+    for path in (*frozen.glob("model/heat/*"), frozen / "model/operations.yaml"):
+        assert path.read_bytes() == (built / path.relative_to(frozen)).read_bytes(), path.name
 
 
 def test_overrides_add_to_the_built_in_templates(built):
@@ -153,8 +143,8 @@ def test_a_draft_that_lost_its_comments_is_kept_but_not_published(built):
     assert draft.msgid in stove
 
 
-def test_a_stand_in_is_untranslated_english(built):
-    stored = polib.pofile(str(FROZEN / CATALOGS / "common.po")).find(STAND_IN)
+def test_a_stand_in_is_untranslated_english(frozen, built):
+    stored = polib.pofile(str(frozen / CATALOGS / "common.po")).find(STAND_IN)
     work = [entry.msgid for _, entry in Project.load(built).list_untranslated("uk")]
     billet = find_article(built, "definitions/billet")
 
@@ -185,12 +175,12 @@ def test_the_servers_setting_changes_pages_but_not_the_translated_document(built
     assert [{"url": "http://localhost:8080"}] == read_document(built)["servers"]
 
 
-def test_operations_link_to_the_console(built):
+def test_operations_link_to_the_console(frozen, built):
     links = find_article(built, "operations/logs").xpath(".//a/@href")
     scripts = {path.read_bytes() for path in built.glob("site/**/*.js")}
 
     assert any("console/" in link for link in links)
-    assert (FROZEN / "scalar.js").read_bytes() in scripts
+    assert (frozen / "scalar.js").read_bytes() in scripts
 
 
 @pytest.mark.parametrize(("old_page", "target"), [("stove", "heat/stove-v1"), ("winter", "")])
@@ -202,8 +192,8 @@ def test_a_hand_written_page_forwards_to_its_kind_or_to_the_index(built, old_pag
     assert (built / "site/uk/reference" / target).resolve() in targets
 
 
-def test_the_upgrade_is_no_change_of_the_api(built):
-    report = json.loads(run(built, f"diff {FROZEN} --api-only --format json"))
+def test_the_upgrade_is_no_change_of_the_api(frozen, built):
+    report = json.loads(run(built, f"diff {frozen} --api-only --format json"))
 
     assert [] == report["changes"]
 

@@ -2,7 +2,6 @@
 
 import json
 import re
-import shutil
 from contextlib import suppress
 from subprocess import CalledProcessError
 
@@ -10,33 +9,39 @@ import pytest
 from apiglot import Project
 
 from tests.commands.conftest import git
-from tests.compat.freeze import HERE, list_anchors, read_page
+from tests.compat.archives import read_interface, unpack
+from tests.compat.freeze import read_page
 from tests.compat.project_0_7 import MODEL_WRITTEN
 from tests.compat.project_0_8 import BERTH_TRANSLATIONS, BUOY_TRANSLATIONS, EXAMPLE, UNTRANSLATED
-from tests.compat.test_format_7 import has_model_notice, read_article, read_document
-from tests.compat.test_releases import follow_redirect, run
-from tests.compat.test_waiting_translations import list_reviewed
+from tests.compat.upgrading import (
+    assert_urls_are_kept,
+    has_model_notice,
+    list_reviewed,
+    read_article,
+    read_document,
+    run,
+)
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/0.8.0/project"
+FROZEN = "0.8.0/project"
+
+
+@pytest.fixture(scope="module")
+def frozen(tmp_path_factory):
+    return unpack(FROZEN, tmp_path_factory.mktemp("frozen"))
 
 
 @pytest.fixture(scope="module", params=[(), ("sync", "check")], ids=["as stored", "upgraded"])
 def built(request, tmp_path_factory):
-    project = shutil.copytree(FROZEN, tmp_path_factory.mktemp("harbour") / "project")
+    project = unpack(FROZEN, tmp_path_factory.mktemp("harbour") / "project")
     for command in (*request.param, "build --strict"):
         run(project, command)
     return project
 
 
 def test_urls_and_anchors_are_kept(built):
-    urls = json.loads((FROZEN.parent / "interface.json").read_bytes())["urls"]
-
-    for url, anchors in urls.items():
-        assert (built / "site" / url).is_file(), url
-        if anchors:
-            assert set(anchors.split()) <= set(list_anchors(follow_redirect(built / "site" / url))), url
+    assert_urls_are_kept(read_interface("0.8.0")["urls"], built / "site")
 
 
 def test_a_handwritten_kind_wins_over_its_source_and_rewords_one_parameter(built):
@@ -67,8 +72,8 @@ def test_a_model_written_draft_is_published_with_a_notice(built):
     assert has_model_notice(tide)
 
 
-def test_entries_keep_their_review_states(built):
-    assert list_reviewed(FROZEN) == list_reviewed(built)
+def test_entries_keep_their_review_states(frozen, built):
+    assert list_reviewed(frozen) == list_reviewed(built)
     assert UNTRANSLATED in [entry.msgid for _, entry in Project.load(built).list_untranslated("uk")]
 
 
@@ -76,8 +81,8 @@ def test_a_harvested_example_stays_in_the_translated_document(built):
     assert EXAMPLE == read_document(built)["components"]["schemas"]["Tide"]["properties"]["remark"]["example"]
 
 
-def test_a_review_that_began_before_the_upgrade_is_merged_whole(tmp_path):
-    project = shutil.copytree(FROZEN, tmp_path / "project")
+def test_a_review_that_began_before_the_upgrade_is_merged_whole(frozen, tmp_path):
+    project = unpack(FROZEN, tmp_path / "project")
 
     def commit():
         git(project, "add", "-A")
@@ -99,12 +104,12 @@ def test_a_review_that_began_before_the_upgrade_is_merged_whole(tmp_path):
         git(project, "merge", "--no-edit", "review")
     run(project, "sync")
 
-    assert list_reviewed(FROZEN) < reviewed <= list_reviewed(project)
+    assert list_reviewed(frozen) < reviewed <= list_reviewed(project)
     for file in project.glob("locales/*/LC_MESSAGES/*.po"):
         assert not re.search(r'added-later|beside-removed|lines-\d|msgstr  |\n""\n', file.read_text("utf-8"))
 
 
-def test_the_upgrade_is_no_change_of_the_api(built):
-    report = json.loads(run(built, f"diff {FROZEN} --api-only --format json"))
+def test_the_upgrade_is_no_change_of_the_api(frozen, built):
+    report = json.loads(run(built, f"diff {frozen} --api-only --format json"))
 
     assert [] == report["changes"]

@@ -1,53 +1,46 @@
 """Each thing that 0.9.0 was the first to store keeps its meaning, and an upgrade disturbs no open work."""
 
 import json
-import shutil
 
 import polib
 import pytest
 
 from tests.commands.conftest import git
+from tests.compat.archives import read_interface, unpack
 from tests.compat.editing import edit_entry, replace_text
-from tests.compat.freeze import HERE, list_anchors, read_page
+from tests.compat.freeze import read_page
 from tests.compat.project_0_7 import MODEL_WRITTEN
 from tests.compat.project_0_9 import OUTDATED, POND_TRANSLATIONS, SEED_TRANSLATIONS
-from tests.compat.test_format_7 import has_model_notice, read_article
-from tests.compat.test_releases import follow_redirect, run
-from tests.compat.test_waiting_translations import list_reviewed
+from tests.compat.upgrading import assert_urls_are_kept, commit, has_model_notice, list_reviewed, read_article, run
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/0.9.0/project"
+FROZEN = "0.9.0/project"
+
+
+@pytest.fixture(scope="module")
+def frozen(tmp_path_factory):
+    return unpack(FROZEN, tmp_path_factory.mktemp("frozen"))
 
 
 @pytest.fixture(scope="module", params=[(), ("sync", "check")], ids=["as stored", "upgraded"])
 def built(request, tmp_path_factory):
-    project = shutil.copytree(FROZEN, tmp_path_factory.mktemp("garden") / "project")
+    project = unpack(FROZEN, tmp_path_factory.mktemp("garden") / "project")
     for command in (*request.param, "build --strict"):
         run(project, command)
     return project
 
 
-def commit(project):
-    git(project, "add", "-A")
-    git(project, "commit", "-q", "-m", "Change")
-
-
 @pytest.fixture
 def repository(tmp_path):
-    project = shutil.copytree(FROZEN, tmp_path / "project")
+    project = unpack(FROZEN, tmp_path / "project")
     git(project, "init", "-qb", "main")
     commit(project)
     return project
 
 
 def test_urls_and_anchors_are_kept(built):
-    urls = json.loads((FROZEN.parent / "interface.json").read_bytes())["urls"]
-
-    for url, anchors in urls.items():
-        assert (built / "site" / url).is_file(), url
-        if anchors:
-            assert set(anchors.split()) <= set(list_anchors(follow_redirect(built / "site" / url))), url
+    assert_urls_are_kept(read_interface("0.9.0")["urls"], built / "site")
 
 
 def test_the_meanings_of_an_enum_and_the_url_of_a_link_stay_translated(built):
@@ -73,8 +66,8 @@ def test_an_approved_draft_has_no_notice_and_an_outdated_text_is_not_published(b
     assert OUTDATED in (built / "locales/uk/LC_MESSAGES/common.po").read_text("utf-8")
 
 
-def test_entries_keep_their_review_states(built):
-    assert list_reviewed(FROZEN) == list_reviewed(built)
+def test_entries_keep_their_review_states(frozen, built):
+    assert list_reviewed(frozen) == list_reviewed(built)
 
 
 def test_the_pull_request_that_only_upgrades_passes(repository):

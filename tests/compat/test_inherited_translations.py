@@ -3,22 +3,26 @@
 Built-in translations are reworded between releases, so the expected texts come from the frozen files.
 """
 
-import shutil
-
 import polib
 import pytest
 from apiglot.model.views.corrections import correct_paragraph
 
-from tests.compat.freeze import CORRECTED, HERE, SHARED
-from tests.compat.test_releases import run
+from tests.compat.archives import unpack
+from tests.compat.freeze import CORRECTED, SHARED
+from tests.compat.upgrading import run
 
-FROZEN = HERE / "releases/0.3.0/project"
+FROZEN = "0.3.0/project"
 COMMON = "locales/uk/LC_MESSAGES/common.po"
 
 
 @pytest.fixture(scope="module")
+def frozen(tmp_path_factory):
+    return unpack(FROZEN, tmp_path_factory.mktemp("frozen"))
+
+
+@pytest.fixture(scope="module")
 def upgraded(tmp_path_factory):
-    project = shutil.copytree(FROZEN, tmp_path_factory.mktemp("upgraded") / "project")
+    project = unpack(FROZEN, tmp_path_factory.mktemp("upgraded") / "project")
     for command in ("update", "generate"):
         run(project, command)
     return project
@@ -29,8 +33,8 @@ def read_pages(folder):
 
 
 @pytest.mark.slow
-def test_reviewed_copies_of_built_in_translations_stay_as_they_were_approved(upgraded):
-    approved, corrected = polib.pofile(str(FROZEN / COMMON)).translated_entries()
+def test_reviewed_copies_of_built_in_translations_stay_as_they_were_approved(frozen, upgraded):
+    approved, corrected = polib.pofile(str(frozen / COMMON)).translated_entries()
     catalog = polib.pofile(str(upgraded / COMMON))
 
     assert corrected.msgstr.startswith(CORRECTED)
@@ -41,8 +45,8 @@ def test_reviewed_copies_of_built_in_translations_stay_as_they_were_approved(upg
 
 
 @pytest.mark.slow
-def test_unedited_copies_stay_drafts(upgraded):
-    copies = {correct_paragraph(entry.msgid) for entry in polib.pofile(str(FROZEN / COMMON)).fuzzy_entries()}
+def test_unedited_copies_stay_drafts(frozen, upgraded):
+    copies = {correct_paragraph(entry.msgid) for entry in polib.pofile(str(frozen / COMMON)).fuzzy_entries()}
 
     assert copies
     assert copies == {entry.msgid for entry in polib.pofile(str(upgraded / COMMON)).fuzzy_entries()}
@@ -50,16 +54,16 @@ def test_unedited_copies_stay_drafts(upgraded):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("folder", ["docs/uk", "exports/hugo/uk"])
-def test_shared_translations_and_adopted_descriptions_are_shown(upgraded, folder):
+def test_shared_translations_and_adopted_descriptions_are_shown(frozen, upgraded, folder):
     pages = read_pages(upgraded / folder)
 
-    for entry in polib.pofile(str(FROZEN / SHARED)).translated_entries():
+    for entry in polib.pofile(str(frozen / SHARED)).translated_entries():
         assert entry.msgstr.partition(". ")[0] in pages
     assert "Wattage" in pages
-    assert (upgraded / SHARED).read_bytes() == (FROZEN / SHARED).read_bytes()
+    assert (upgraded / SHARED).read_bytes() == (frozen / SHARED).read_bytes()
 
 
 @pytest.mark.slow
-def test_the_hugo_export_keeps_its_files(upgraded):
-    for path in (FROZEN / "exports/hugo").rglob("*.md"):
-        assert (upgraded / path.relative_to(FROZEN)).is_file()
+def test_the_hugo_export_keeps_its_files(frozen, upgraded):
+    for path in (frozen / "exports/hugo").rglob("*.md"):
+        assert (upgraded / path.relative_to(frozen)).is_file()

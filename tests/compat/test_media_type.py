@@ -2,7 +2,6 @@
 
 import json
 import re
-import shutil
 from subprocess import CalledProcessError
 
 import pytest
@@ -16,11 +15,11 @@ from apiglot.model.views.corrections import correct_paragraph
 from msgspec.structs import replace
 
 from tests.commands.conftest import git
-from tests.compat.editing import replace_text
-from tests.compat.freeze import HERE
-from tests.compat.test_format_9 import FROZEN, commit
-from tests.compat.test_releases import RELEASES, run
+from tests.compat.archives import RELEASES, read_file, unpack
+from tests.compat.editing import replace_text, write
+from tests.compat.upgrading import commit, run
 
+FROZEN = "0.9.0/project"
 OLD = (
     "Apply requests (`application/apply-patch`) require it. For patches of other types (`JsonPatch`, `MergePatch`, "
     "`StrategicMergePatch`), it is optional."
@@ -86,7 +85,7 @@ def read_entries(path):
 @pytest.mark.parametrize("release", WITH_OLD_MEDIA_TYPE)
 @pytest.mark.ci_cases(release=["0.1.0-first", "0.5.0"])
 def test_the_project_of_each_release_gets_the_right_media_type(release, tmp_path):
-    project = shutil.copytree(HERE / "releases" / release / "project", tmp_path / "project")
+    project = unpack(f"{release}/project", tmp_path / "project")
     before = {path: read_entries(path) for path in project.glob("locales/*/*/common.po")}
 
     run(project, "update")
@@ -110,7 +109,7 @@ def translate(project, entry):
 
 @pytest.fixture
 def project(tmp_path):
-    project = shutil.copytree(FROZEN, tmp_path / "project")
+    project = unpack(FROZEN, tmp_path / "project")
     replace_text(project / "apiglot.yml", "layout: compact", "layout: full")
     git(project, "init", "-qb", "main")
     return project
@@ -142,7 +141,7 @@ def test_the_upgrade_keeps_a_translation_published_and_its_pull_request_passes(p
 def test_a_late_file_is_corrected(project):
     translate(project, PoEntry(msgid=OLD, msgstr=OURS))
     late_file = (project / CATALOG).read_bytes()
-    shutil.copy(FROZEN / CATALOG, project / CATALOG)
+    write(project / CATALOG, read_file(f"{FROZEN}/{CATALOG}"))
     run(project, "sync")
 
     (project / CATALOG).write_bytes(late_file)
@@ -175,7 +174,7 @@ def test_a_branch_that_translates_the_old_paragraph_merges(project, before):
 
 @pytest.mark.slow
 def test_a_shared_catalog_of_an_earlier_release_still_applies(project, tmp_path):
-    other = shutil.copytree(FROZEN, tmp_path / "other")
+    other = unpack(FROZEN, tmp_path / "other")
     translate(other, PoEntry(msgid=OLD, msgstr=OURS))
     stored = (other / CATALOG).read_bytes()
     replace_text(project / "apiglot.yml", "title:", "translations: {shared: [../other]}\ntitle:")

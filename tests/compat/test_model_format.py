@@ -6,9 +6,7 @@ from pathlib import Path
 import pytest
 from apiglot.model.storage.files import FORMAT, read_format
 
-from tests.compat.freeze import HERE
-
-RELEASED_MODELS = sorted(HERE.glob("releases/*/project/model"))
+from tests.compat.archives import RELEASES, unpack
 
 
 def list_keys(model: Path) -> set[str]:
@@ -22,8 +20,9 @@ def list_keys(model: Path) -> set[str]:
     return keys
 
 
-@pytest.mark.parametrize("model", RELEASED_MODELS, ids=lambda model: model.parts[-3])
-def test_a_key_that_a_release_does_not_know_needs_a_higher_format(sample: Path, model: Path):
+@pytest.mark.parametrize("release", RELEASES)
+def test_a_key_that_a_release_does_not_know_needs_a_higher_format(sample: Path, release: str, tmp_path: Path):
+    model = unpack(f"{release}/project/model", tmp_path)
     released_format = read_format((model / "api.yaml").read_text(encoding="utf-8"), "api.yaml")
 
     new_keys = list_keys(sample / "model") - list_keys(model)

@@ -11,10 +11,11 @@ from apiglot.commands.publishing.generating import render_pages
 from apiglot.model.api import Keywords
 from apiglot.model.overlays.patches import CHILDREN, IDENTITY
 
+from tests.compat.archives import RELEASES, read_folder, unpack
 from tests.compat.editing import write
 from tests.compat.freeze import HERE
 from tests.compat.overlay_keys import KEYWORDS, LAMP, LINKS, MANIFEST, TARGETS
-from tests.compat.test_releases import RELEASES, WITH_LAMPS, commit_sources_then_edit, records_imports, run
+from tests.compat.upgrading import WITH_LAMPS, commit_sources_then_edit, records_imports, run
 
 BADGES = {
     **dict.fromkeys(("required", "immutable", "read_only", "deprecated"), True),
@@ -25,7 +26,7 @@ BADGES = {
 
 
 def copy_release(name, folder):
-    project = shutil.copytree(HERE / "releases" / name / "project", folder / "project")
+    project = unpack(f"{name}/project", folder / "project")
     # This override leaves out the example.
     shutil.rmtree(project / "templates")
     if records_imports(project):
@@ -45,9 +46,9 @@ def upgrade(project):
 def read_schemas(release):
     """Return the keys of each record that a release accepts."""
     keys = {}
-    for path in (HERE / "releases" / release / "project/model/.schema").iterdir():
-        schema = json.loads(path.read_bytes())
-        for name, record in {path.name: schema, **schema.get("$defs", {})}.items():
+    for file, content in read_folder(f"{release}/project/model/.schema").items():
+        schema = json.loads(content)
+        for name, record in {file: schema, **schema.get("$defs", {})}.items():
             keys[name] = set(record.get("properties", ()))
     return keys
 

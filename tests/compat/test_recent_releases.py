@@ -1,19 +1,17 @@
 """Each thing that 0.11.0 or 0.12.0 was the first to store keeps its meaning, and an upgrade disturbs no open work."""
 
 import json
-import shutil
 
 import polib
 import pytest
 from apiglot.files.plan import read_tree
 
 from tests.commands.conftest import git
-from tests.compat.freeze import HERE, list_anchors, read_page
+from tests.compat.archives import read_interface, unpack
+from tests.compat.freeze import read_page
 from tests.compat.project_0_11 import INHERITED
 from tests.compat.project_0_12 import SEAT, WELCOME
-from tests.compat.test_format_7 import read_article
-from tests.compat.test_format_9 import commit
-from tests.compat.test_releases import follow_redirect, run
+from tests.compat.upgrading import assert_urls_are_kept, commit, read_article, run
 
 pytestmark = pytest.mark.slow
 
@@ -27,14 +25,14 @@ def release(request):
 
 
 @pytest.fixture
-def frozen(release):
-    return HERE / "releases" / release / "project"
+def frozen(release, tmp_path):
+    return unpack(f"{release}/project", tmp_path / "project")
 
 
 @pytest.fixture(params=[(), ("sync", "check")], ids=["as stored", "upgraded"])
-def built(request, release, frozen, once):
+def built(request, release, once):
     def build(folder):
-        project = shutil.copytree(frozen, folder / "project")
+        project = unpack(f"{release}/project", folder / "project")
         for command in (*request.param, "build --strict"):
             run(project, command)
 
@@ -42,12 +40,8 @@ def built(request, release, frozen, once):
     return folder / "project"
 
 
-def test_urls_and_anchors_are_kept(frozen, built):
-    urls = json.loads((frozen.parent / "interface.json").read_bytes())["urls"]
-    for url, anchors in urls.items():
-        assert (built / "site" / url).is_file(), url
-        if anchors:
-            assert set(anchors.split()) <= set(list_anchors(follow_redirect(built / "site" / url))), url
+def test_urls_and_anchors_are_kept(release, built):
+    assert_urls_are_kept(read_interface(release)["urls"], built / "site")
 
 
 @of_0_11
@@ -93,8 +87,8 @@ def test_catalog_entries_are_neither_rewritten_nor_moved(frozen, built):
         assert stored == [entry for entry in current if entry in stored], path
 
 
-def test_the_pull_request_that_only_upgrades_passes(frozen, tmp_path):
-    project = shutil.copytree(frozen, tmp_path / "project")
+def test_the_pull_request_that_only_upgrades_passes(release, tmp_path):
+    project = unpack(f"{release}/project", tmp_path / "project")
     git(project, "init", "-qb", "main")
     commit(project)
     for command in ("update --if-translated", "generate", "check"):

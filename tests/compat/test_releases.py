@@ -2,7 +2,6 @@
 
 import json
 import re
-import shutil
 import subprocess
 import sys
 from contextlib import chdir
@@ -14,16 +13,15 @@ from apiglot.changes.rules import RULES
 from apiglot.cli import main
 from click.testing import CliRunner
 
+from tests.compat.archives import RELEASES, read_interface, unpack
 from tests.compat.freeze import HERE, list_anchors, list_json_keys, name_source, read_page
 from tests.compat.surface import describe_api, list_flags
+from tests.compat.upgrading import WITH_LAMPS, commit_sources_then_edit, follow_redirect, records_imports, run
 
 BOILERPLATE = re.compile(
     r"Ü (?:Standard metadata of the|The version of the schema|The REST resource|More info: \S+/api-conventions\.md#)"
 )
 """The first release described apiVersion, kind and metadata in every kind. No language shows these texts now."""
-RELEASES = sorted(path.name for path in (HERE / "releases").iterdir())
-WITH_LAMPS = [name for name in RELEASES if (HERE / "releases" / name / "project/crd.yaml").exists()]
-"""The releases up to 0.5.0, whose projects have the same API. Each later project has a test file of its own."""
 UPGRADE = ("update", "import crd.yaml api.json", "update")
 NEWEST = "0.12.0"
 WITH_MOST_FIELDS = "0.5.0"
@@ -33,53 +31,21 @@ with_lamps = pytest.mark.parametrize("release", WITH_LAMPS, indirect=True)
 
 @pytest.fixture(scope="module", params=RELEASES)
 def release(request):
-    return HERE / "releases" / request.param
+    return request.param
 
 
 @pytest.fixture(scope="module")
 def interface(release):
-    return json.loads((release / "interface.json").read_text(encoding="utf-8"))
+    return read_interface(release)
 
 
 @pytest.fixture
 def project(release, tmp_path):
-    return shutil.copytree(release / "project", tmp_path / "project")
+    return unpack(f"{release}/project", tmp_path / "project")
 
 
 def read_interfaces():
-    return [json.loads(path.read_bytes()) for path in HERE.glob("releases/*/interface.json")]
-
-
-def run(project, command, exit_code=0):
-    with chdir(project):
-        result = CliRunner().invoke(main, command.split(), catch_exceptions=False)
-    assert result.exit_code == exit_code, result.output
-    return result.stdout
-
-
-def follow_redirect(path):
-    page = read_page(path)
-    for content in page.xpath("//meta[@http-equiv='refresh']/@content"):
-        target = path.parent / re.search(r"url=([^#]*)", content)[1]
-        return follow_redirect(target / "index.html" if target.is_dir() else target)
-    return page
-
-
-def commit_sources_then_edit(project):
-    """Give a frozen project its history. Format 1 has no other record of which text is the user's own."""
-    git = ["git", "-C", project, "-c", "user.name=Test", "-c", "user.email=test@example.com"]
-    file = project / "model/stock/bulb-v1.yaml"
-    edited = file.read_text(encoding="utf-8")
-    source = json.loads((project / "api.json").read_bytes())["definitions"]["com.example.stock.v1.Bulb"]
-    file.write_text(edited.replace("An edit of the model.", source["description"]), encoding="utf-8")
-    for command in ("init -q", "add -A", "commit -qm Import"):
-        subprocess.run([*git, *command.split()], check=True)
-    file.write_text(edited, encoding="utf-8")
-    subprocess.run([*git, "commit", "-qam", "Edit"], check=True)
-
-
-def records_imports(project):
-    return (project / "model/.imported.json").exists()
+    return [read_interface(release) for release in RELEASES]
 
 
 @with_lamps
@@ -204,11 +170,11 @@ def test_the_site_keeps_its_urls_translations_and_customizations(interface, proj
 
 
 @pytest.mark.slow
-def test_a_program_for_the_python_api_runs(release, tmp_path):
-    sources = (release / "project/before.yaml", release / "project" / name_source(release / "project"))
-    version = re.sub(r"\W", "_", release.name)
+def test_a_program_for_the_python_api_runs(release, project, tmp_path_factory):
+    sources = (project / "before.yaml", project / name_source(project))
+    version = re.sub(r"\W", "_", release)
     command = [sys.executable, HERE / f"programs/release_{version}.py", *sources]
 
-    result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    result = subprocess.run(command, cwd=tmp_path_factory.mktemp("empty"), capture_output=True, text=True, check=False)
 
     assert result.returncode == 0, result.stderr

@@ -5,10 +5,8 @@ import subprocess
 
 import yaml
 
-from tests.compat.freeze import HERE
-from tests.compat.test_releases import run
-
-FROZEN = HERE / "releases/0.5.0/gate"
+from tests.compat.archives import unpack
+from tests.compat.upgrading import run
 
 
 def commit(repository):
@@ -17,14 +15,15 @@ def commit(repository):
         subprocess.run([*git, *command.split()], check=True)
 
 
-def test_an_entry_for_several_operations_passes_the_pull_request_that_adds_it(tmp_path):
-    shutil.copy(FROZEN / "before.yaml", tmp_path / "api.yaml")
+def test_an_entry_for_several_operations_passes_the_pull_request_that_adds_it(tmp_path, tmp_path_factory):
+    frozen = unpack("0.5.0/gate", tmp_path_factory.mktemp("frozen"))
+    shutil.copy(frozen / "before.yaml", tmp_path / "api.yaml")
     commit(tmp_path)
-    shutil.copy(FROZEN / "after.yaml", tmp_path / "api.yaml")
-    shutil.copy(FROZEN / "ack.yml", tmp_path)
+    shutil.copy(frozen / "after.yaml", tmp_path / "api.yaml")
+    shutil.copy(frozen / "ack.yml", tmp_path)
     commit(tmp_path)
 
     # A response and a parameter were each removed from two operations.
-    assert len(yaml.safe_load((FROZEN / "ack.yml").read_bytes())["acknowledgements"]) == 2
+    assert len(yaml.safe_load((frozen / "ack.yml").read_bytes())["acknowledgements"]) == 2
     run(tmp_path, "diff HEAD^1 api.yaml --api-only", exit_code=1)
     run(tmp_path, "diff HEAD^1 api.yaml --api-only --ack ack.yml")

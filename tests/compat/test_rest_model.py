@@ -1,7 +1,7 @@
 """A REST project of version 0.2.0 opens whole in model format 3.
 
-Version 0.2.0 wrote rest-0.2/: a model with an overlay, a recorded release and a manual edit, a German catalog, and
-the anchors of its pages. ferry.yaml is its source, and before.yaml the previous release.
+Version 0.2.0 wrote `rest` in its archive: a model with an overlay, a recorded release and a manual edit, a German
+catalog, and the anchors of its pages. ferry.yaml is its source, and before.yaml the previous release.
 """
 
 import json
@@ -12,17 +12,18 @@ import pytest
 from apiglot import ApiglotError, Project
 from apiglot.model.storage.files import FORMAT
 
-from tests.compat.freeze import HERE, list_anchors
-from tests.compat.test_releases import follow_redirect, run
+from tests.compat.archives import read_file, unpack
+from tests.compat.freeze import list_anchors
+from tests.compat.upgrading import follow_redirect, run
 
-STORED = HERE / "rest-0.2"
+STORED = "0.2.0/rest"
 STEPS = [(), ("update",), ("import ferry.yaml --keep-edits", "update")]
 
 
 @pytest.fixture
 def project(tmp_path):
     run(tmp_path, "init . --locales en,de --title Ferry")
-    return shutil.copytree(STORED, tmp_path, dirs_exist_ok=True)
+    return unpack(STORED, tmp_path)
 
 
 def downgrade_to_format_1(project):
@@ -39,11 +40,11 @@ def test_urls_anchors_overlays_edits_and_translations_survive(project, number, s
     for command in (*steps, "build --strict"):
         run(project, command)
 
-    anchors = json.loads((STORED / "anchors.json").read_text())
+    anchors = json.loads(read_file(f"{STORED}/anchors.json"))
     pages = {url: follow_redirect(project / "site/de" / url / "index.html") for url in anchors}
     assert {} == {url: gone for url in anchors if (gone := set(anchors[url].split()) - set(list_anchors(pages[url])))}
     shown = " ".join(article.text_content() for page in pages.values() for article in page.iter("article"))
-    catalog = polib.pofile(str(STORED / "locales/de/LC_MESSAGES/common.po"))
+    catalog = polib.pofile(read_file(f"{STORED}/locales/de/LC_MESSAGES/common.po"))
     assert {"A sailing boat.", "Needs a radio.", "An edit of the model."} <= {each.msgid for each in catalog}
     assert [] == [each.msgstr for each in catalog if each.msgstr not in shown]
     assert "9999" in shown

@@ -1,6 +1,6 @@
 """The schemas and tags that model format 3 did not keep come with the next import, and break nothing.
 
-Version 0.3.0 wrote rest-0.3/ from tests/specs/rest/open-schemas.yaml.
+Version 0.3.0 wrote `rest` in its archive from tests/specs/rest/open-schemas.yaml.
 """
 
 import json
@@ -8,27 +8,30 @@ import shutil
 
 import pytest
 
-from tests.commands.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
-from tests.compat.freeze import HERE
+from tests.compat.archives import unpack
+from tests.compat.editing import replace_text
+from tests.compat.upgrading import run
 from tests.sources.build import SPECS
 
-STORED = HERE / "rest-0.3/model"
-SOURCE = SPECS / "rest/open-schemas.yaml"
+STORED = "0.3.0/rest/model"
 
 
-@pytest.mark.parametrize("sides", [(STORED, SOURCE), (SOURCE, STORED)], ids=["upgrade", "back"])
-def test_an_old_model_and_its_new_import_differ_in_nothing_that_breaks(apiglot, sides):  # noqa: F811
-    result = apiglot("diff", *sides, "--format", "json")
+@pytest.mark.parametrize("sides", ["model source.yaml", "source.yaml model"], ids=["upgrade", "back"])
+def test_an_old_model_and_its_new_import_differ_in_nothing_that_breaks(tmp_path, sides):
+    unpack(STORED, tmp_path / "model")
+    shutil.copy(SPECS / "rest/open-schemas.yaml", tmp_path / "source.yaml")
 
-    changes = json.loads(result.stdout)["changes"]
+    changes = json.loads(run(tmp_path, f"diff {sides} --format json"))["changes"]
+
     assert [] == [each for each in changes if each["level"] in {"error", "warning"}]
-    assert result.exit_code == 0
 
 
 @pytest.mark.slow
-def test_an_old_model_still_shows_its_patterns_as_rules(apiglot, project):  # noqa: F811
-    shutil.copytree(STORED, project / "model", dirs_exist_ok=True)
+def test_an_old_model_still_shows_its_patterns_as_rules(tmp_path):
+    run(tmp_path, "init . --locales en,uk")
+    replace_text(tmp_path / "apiglot.yml", "layout: compact", "layout: full")
+    unpack(STORED, tmp_path / "model")
 
-    assert apiglot("--project", project, "generate").exit_code == 0
+    run(tmp_path, "generate")
 
-    assert '"patternProperties"' in (project / "docs/en/reference/definitions/notes.md").read_text()
+    assert '"patternProperties"' in (tmp_path / "docs/en/reference/definitions/notes.md").read_text()

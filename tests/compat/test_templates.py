@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import re
-import shutil
-from pathlib import Path
 
 import pytest
 from apiglot.bundled import bundled_path
@@ -14,31 +12,32 @@ from apiglot.i18n.extraction.messages import extract_ui_messages
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.po.files import read_po
 
+from tests.compat.archives import RELEASES, read_folder, unpack
+from tests.compat.editing import write
 from tests.document.builders import TEMPLATES
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html, walk
 from tests.writers.pages.test_translation_states import with_drafts
 
-RELEASED = Path(__file__).parent / "released_templates"
-RELEASES = sorted(path.name for path in RELEASED.iterdir())
 
-
-def list_distinct_templates():
-    """Return each version of a template once, with the first release that has it."""
+def read_distinct_templates():
+    """Return the text of each version of a template, by its name and the first release that has it."""
     first_releases = {}
     for release in RELEASES:
-        for path in sorted((RELEASED / release).rglob("*.j2")):
-            name = path.relative_to(RELEASED / release).as_posix()
-            first_releases.setdefault((name, path.read_bytes()), release)
-    return [(release, name) for (name, _), release in first_releases.items()]
+        for name, content in read_folder(f"{release}/templates").items():
+            first_releases.setdefault((name, content), release)
+    return {(release, name): content.decode("utf-8") for (name, content), release in first_releases.items()}
 
 
-FILES = list_distinct_templates()
+FILES = read_distinct_templates()
 CHANGED_FILES = [
-    (release, name)
-    for release, name in FILES
-    if (RELEASED / release / name).read_bytes() != (TEMPLATES / name).read_bytes()
+    (release, name) for (release, name), text in FILES.items() if text != (TEMPLATES / name).read_text(encoding="utf-8")
 ]
 """A template that equals today's overrides nothing."""
+
+
+@pytest.fixture
+def templates(release, tmp_path):
+    return unpack(f"{release}/templates", tmp_path)
 
 
 def assert_complete(folder, form):
@@ -65,8 +64,7 @@ def assert_complete(folder, form):
 @pytest.mark.slow
 @pytest.mark.parametrize(("release", "name"), CHANGED_FILES)
 def test_a_released_template_works_alone(tmp_path, release, name):
-    (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-    shutil.copy(RELEASED / release / name, tmp_path / name)
+    write(tmp_path / name, FILES[release, name])
 
     form = name.split("/")[1].partition(".")[0] if name.startswith("formats/") else "site"
     for each in (form,) if form in {"site", "markdown", "hugo"} else ("markdown", "hugo"):
@@ -74,10 +72,9 @@ def test_a_released_template_works_alone(tmp_path, release, name):
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_the_templates_of_a_release_still_mark_english_and_drafts(release):
+def test_the_templates_of_a_release_still_mark_english_and_drafts(templates):
     english, drafts = (
-        to_html(render(with_drafts(publish=publish), "site", RELEASED / release)[PAGE], "site")
-        for publish in (False, True)
+        to_html(render(with_drafts(publish=publish), "site", templates)[PAGE], "site") for publish in (False, True)
     )
 
     assert english.xpath("//*[@lang='en'][@data-message][. = 'Where it sits.']")
@@ -87,13 +84,13 @@ def test_the_templates_of_a_release_still_mark_english_and_drafts(release):
 
 @pytest.mark.parametrize("form", ["site", "copy", "markdown", "hugo"])
 @pytest.mark.parametrize("release", RELEASES)
-def test_all_templates_of_a_release_work_together(release, form):
-    assert_complete(RELEASED / release, form)
+def test_all_templates_of_a_release_work_together(templates, form):
+    assert_complete(templates, form)
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_released_attributes_and_helpers_still_give_their_facts(release):
-    pages = render(document_of(outline()), "site", RELEASED / release)
+def test_released_attributes_and_helpers_still_give_their_facts(templates):
+    pages = render(document_of(outline()), "site", templates)
     text = " ".join(to_html(page, "site").text_content() for page in pages.values())
 
     for fact in (
@@ -111,19 +108,17 @@ def test_released_attributes_and_helpers_still_give_their_facts(release):
 
 @pytest.mark.parametrize(("release", "name"), FILES)
 def test_an_override_can_still_import_every_released_macro(release, name):
-    def macros(path):
-        return set(re.findall(r"\{% macro (\w+)", path.read_text(encoding="utf-8")))
+    def macros(text):
+        return set(re.findall(r"\{% macro (\w+)", text))
 
-    assert macros(RELEASED / release / name) <= macros(TEMPLATES / name)
+    assert macros(FILES[release, name]) <= macros((TEMPLATES / name).read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_the_strings_of_released_templates_keep_their_built_in_translations(locale):
     catalog = read_po(bundled_path(f"locales/{locale}/LC_MESSAGES/ui.po").read_bytes(), "ui.po", "ui", locale)
     catalog = add_released_wordings(catalog)
-    messages = extract_ui_messages(
-        (name, (RELEASED / release / name).read_text(encoding="utf-8")) for release, name in FILES
-    )
+    messages = extract_ui_messages((name, text) for (_, name), text in FILES.items())
 
     assert set() == {message.key for message in messages} - {entry.key for entry in catalog.entries if entry.translated}
 

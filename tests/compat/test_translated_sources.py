@@ -1,25 +1,28 @@
 """The translated documents and the Japanese project of 0.5.0 open whole."""
 
-import shutil
-
 import pytest
 import yaml
 
-from tests.compat.freeze import FROM_JAPANESE, HERE, UNTRANSLATED, read_page
-from tests.compat.test_releases import run
-from tests.compat.test_waiting_translations import STEPS, assert_urls_are_kept, read_text
+from tests.compat.archives import read_interface, unpack
+from tests.compat.freeze import FROM_JAPANESE, UNTRANSLATED, read_page
+from tests.compat.upgrading import STEPS, assert_urls_are_kept, read_text, run
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/0.5.0"
+FROZEN = "0.5.0"
 OUTPUTS = {"documents": "translated/**/*.[jy]*", "japanese": "tea.en.yaml"}
+
+
+@pytest.fixture(scope="module")
+def frozen(tmp_path_factory):
+    return unpack(FROZEN, tmp_path_factory.mktemp("frozen"))
 
 
 @pytest.fixture(scope="module")
 def upgraded(tmp_path_factory):
     folder = tmp_path_factory.mktemp("upgraded")
     for name in OUTPUTS:
-        shutil.copytree(FROZEN / name, folder / name)
+        unpack(f"{FROZEN}/{name}", folder / name)
         for command in STEPS:
             run(folder / name, command)
     return folder
@@ -32,22 +35,22 @@ def read_documents(project, pattern):
 
 
 @pytest.mark.parametrize(("name", "count"), [("documents", 6), ("japanese", 1)])
-def test_translated_documents_keep_their_content(upgraded, name, count):
-    before = read_documents(FROZEN / name, OUTPUTS[name])
+def test_translated_documents_keep_their_content(frozen, upgraded, name, count):
+    before = read_documents(frozen / name, OUTPUTS[name])
 
     assert len(before) == count
     assert read_documents(upgraded / name, OUTPUTS[name]) == before
 
 
-def test_the_sources_are_not_touched(upgraded):
-    sources = [FROZEN / "japanese/tea.yaml", *FROZEN.glob("documents/api/**/*.*")]
+def test_the_sources_are_not_touched(frozen, upgraded):
+    sources = [frozen / "japanese/tea.yaml", *frozen.glob("documents/api/**/*.*")]
 
     for source in sources:
-        assert (upgraded / source.relative_to(FROZEN)).read_bytes() == source.read_bytes()
+        assert (upgraded / source.relative_to(frozen)).read_bytes() == source.read_bytes()
 
 
 def test_documents_of_the_release_are_replaced_when_the_source_changes(tmp_path):
-    project = shutil.copytree(FROZEN / "documents", tmp_path / "project")
+    project = unpack(f"{FROZEN}/documents", tmp_path / "project")
     for source in project.glob("api/**/*.*"):
         source.write_text(source.read_text().replace("loaves", "rolls").replace(UNTRANSLATED, "The miller."))
 
@@ -61,7 +64,7 @@ def test_documents_of_the_release_are_replaced_when_the_source_changes(tmp_path)
 
 
 def test_a_document_of_the_release_is_removed_with_its_source_and_others_stay(tmp_path):
-    project = shutil.copytree(FROZEN / "documents", tmp_path / "project")
+    project = unpack(f"{FROZEN}/documents", tmp_path / "project")
     (project / "translated/de/notes.yaml").write_text("mine: true\n")
     (project / "api/crds/oven.yaml").rename(project / "api/crds/ovens.yaml")
 
@@ -74,7 +77,7 @@ def test_a_document_of_the_release_is_removed_with_its_source_and_others_stay(tm
 def test_the_compact_site_keeps_its_urls(upgraded):
     run(upgraded / "documents", "build --strict")
 
-    assert_urls_are_kept(FROZEN, "documents", upgraded / "documents/site")
+    assert_urls_are_kept(read_interface("0.5.0")["other_urls"]["documents"], upgraded / "documents/site")
 
 
 def test_a_japanese_source_keeps_its_urls_and_its_english(upgraded):
@@ -82,7 +85,7 @@ def test_a_japanese_source_keeps_its_urls_and_its_english(upgraded):
 
     run(site.parent, "build --strict")
 
-    assert_urls_are_kept(FROZEN, "japanese", site)
+    assert_urls_are_kept(read_interface("0.5.0")["other_urls"]["japanese"], site)
     japanese, english = (
         "".join(read_page(path).text_content() for path in site.glob(f"{locale}/**/index.html"))
         for locale in ("ja", "en")

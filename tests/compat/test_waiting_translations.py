@@ -1,6 +1,5 @@
 """After an upgrade from 0.4.0 or later, reviewed text is still reviewed, and waiting text still waits."""
 
-import json
 import shutil
 import subprocess
 import sys
@@ -9,13 +8,12 @@ import polib
 import pytest
 from apiglot.document.fields.legend import build_legend
 
-from tests.compat.freeze import ALTERNATIVE, FIRST_TRANSLATIONS, HERE, MACHINE_DRAFT, list_anchors
-from tests.compat.test_releases import follow_redirect, run
+from tests.compat.archives import RELEASES, has_file, read_interface, unpack
+from tests.compat.freeze import ALTERNATIVE, FIRST_TRANSLATIONS, HERE, MACHINE_DRAFT
+from tests.compat.upgrading import STEPS, assert_urls_are_kept, list_reviewed, read_entries, read_text, run
 
 pytestmark = pytest.mark.slow
 
-STEPS = ("update", "import", "update", "generate", "check")
-"""The steps of the upgrading guide."""
 WAITING = {
     "outdated": "Кришку можна підіймати під час випалювання.",
     "revised": "Дверцята лишаються замкненими, поки піч холоне.",
@@ -26,9 +24,14 @@ WAITING = {
 }
 
 
-@pytest.fixture(scope="module", params=sorted(path.parent.name for path in HERE.glob("releases/*/waiting")))
-def frozen(request):
-    return HERE / "releases" / request.param
+@pytest.fixture(scope="module", params=[name for name in RELEASES if has_file(f"{name}/waiting/apiglot.yml")])
+def release(request):
+    return request.param
+
+
+@pytest.fixture(scope="module")
+def frozen(release, tmp_path_factory):
+    return unpack(release, tmp_path_factory.mktemp("frozen"))
 
 
 @pytest.fixture(scope="module")
@@ -39,28 +42,6 @@ def upgraded(frozen, tmp_path_factory):
         for command in STEPS:
             run(folder / name, command)
     return folder
-
-
-def read_entries(project):
-    paths = [path for path in project.glob("locales/*/LC_MESSAGES/*.po") if path.stem != "archive"]
-    return [entry for path in paths for entry in polib.pofile(str(path))]
-
-
-def list_reviewed(project):
-    return {(entry.msgid, entry.msgstr) for entry in read_entries(project) if entry.translated() and entry.msgstr}
-
-
-def read_text(folder, pattern):
-    return "".join(path.read_text(encoding="utf-8") for path in folder.rglob(pattern))
-
-
-def assert_urls_are_kept(frozen, name, site):
-    urls = json.loads((frozen / "interface.json").read_bytes())["other_urls"][name]
-    assert any(urls.values())
-    for url, anchors in urls.items():
-        assert (site / url).is_file(), url
-        if anchors:
-            assert set(anchors.split()) <= set(list_anchors(follow_redirect(site / url))), url
 
 
 @pytest.mark.parametrize(("name", "pages"), [("rest", "docs/de"), ("waiting", "exports/uk")])
@@ -116,16 +97,16 @@ def test_the_harvest_record_is_kept(frozen, upgraded):
     assert all(line in current for line in pages)
 
 
-def test_the_rest_site_keeps_its_urls(frozen, upgraded):
+def test_the_rest_site_keeps_its_urls(release, upgraded):
     run(upgraded / "rest", "build --strict")
 
-    assert_urls_are_kept(frozen, "rest", upgraded / "rest/site")
+    assert_urls_are_kept(read_interface(release)["other_urls"]["rest"], upgraded / "rest/site")
 
 
-def test_a_site_with_only_the_plugin_keeps_its_urls(frozen, tmp_path):
+def test_a_site_with_only_the_plugin_keeps_its_urls(release, frozen, tmp_path):
     site = shutil.copytree(frozen / "plugin", tmp_path / "plugin")
 
     subprocess.run([sys.executable, "-m", "mkdocs", "build", "--strict"], cwd=site, check=True)
 
-    assert_urls_are_kept(frozen, "plugin", site / "site")
+    assert_urls_are_kept(read_interface(release)["other_urls"]["plugin"], site / "site")
     assert "The power." in (site / "site/index.html").read_text(encoding="utf-8")

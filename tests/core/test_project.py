@@ -2,7 +2,6 @@
 
 import gc
 import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -13,11 +12,13 @@ from apiglot.cli import main
 from apiglot.commands.comparing.request import DiffRequest
 from click.testing import CliRunner
 
+from tests.compat.archives import read_file
+
 
 @pytest.fixture(autouse=True)
-def sources(root, tmp_path, monkeypatch):
+def sources(tmp_path, monkeypatch):
     for name in ("before.yaml", "crd.yaml"):
-        shutil.copy(root / "tests/compat/releases/0.1.0-second/project" / name, tmp_path)
+        (tmp_path / name).write_text(read_file(f"0.1.0-second/project/{name}"), encoding="utf-8")
     monkeypatch.chdir(tmp_path)
 
 

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import fnmatch
 from pathlib import Path
 
 import pytest
 from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.listing.home_page import is_starter
+
+from tests.compat.archives import RELEASES, unpack
 
 
 @pytest.mark.parametrize("locale", ["en", "uk", "ja", "it"])
@@ -21,8 +24,10 @@ def test_a_home_page_is_a_starter_until_someone_edits_its_text(locale: str):
     assert not is_starter("guides/index.md", page.encode(), locale)
 
 
-def test_the_starters_of_earlier_releases_are_recognized(root: Path):
-    pages = sorted(root.glob("tests/compat/releases/0.[1-9].*/project/docs/*/index.md"))
+def test_the_starters_of_earlier_releases_are_recognized(tmp_path: Path):
+    for release in fnmatch.filter(RELEASES, "0.[1-9].*"):
+        unpack(f"{release}/project/docs", tmp_path / release)
+    pages = sorted(tmp_path.glob("*/*/index.md"))
 
     assert pages
     assert [] == [page for page in pages if not is_starter(page.name, page.read_bytes(), page.parent.name)]

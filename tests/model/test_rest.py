@@ -8,7 +8,7 @@ from apiglot.model.storage.files import load_model
 from apiglot.project import Project
 from msgspec.structs import replace
 
-from tests.compat.test_releases import run
+from tests.compat.upgrading import run
 from tests.model.short_forms.lamp import LAMP, PAGE
 from tests.support.small_sources import write
 

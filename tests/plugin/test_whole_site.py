@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shutil
 
 import pytest
 from apiglot import Project
@@ -11,6 +10,7 @@ from apiglot.errors import ConfigError
 from apiglot.site.locale.runner import load_locale_config
 
 from tests.commands.conftest import git
+from tests.compat.archives import unpack
 from tests.site.projects import contents, new_project, with_address, write_files
 from tests.support.installed_commands import ROOT, create_lanterns, run, serving, translate, wait_for_text
 
@@ -24,7 +24,7 @@ def project(tmp_path):
 
 @pytest.fixture
 def earlier(tmp_path):
-    return shutil.copytree(ROOT / "tests/compat/releases/0.1.0-second/project", tmp_path / "earlier")
+    return unpack("0.1.0-second/project", tmp_path / "earlier")
 
 
 def test_locale_settings_are_derived_from_mkdocs_yml(tmp_path):

@@ -8,11 +8,13 @@ import re
 import subprocess
 import sys
 import tomllib
+from collections.abc import Iterator
 from graphlib import TopologicalSorter
 from importlib.metadata import packages_distributions
 from itertools import pairwise, product
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 import grimp
 import pytest
@@ -56,6 +58,16 @@ def targets() -> set[str]:
 def committed() -> tuple[str, ...]:
     """Every file of the repository, also those that are not added yet."""
     return tuple(list_checkout_files(ROOT))
+
+
+def read_committed() -> Iterator[tuple[str, bytes]]:
+    """Yield the name and content of every file of the repository. The files in an archive take its place."""
+    for name in committed():
+        if name.endswith(".zip"):
+            with ZipFile(ROOT / name) as archive:
+                yield from ((f"{name}/{member}", archive.read(member)) for member in archive.namelist())
+        else:
+            yield name, (ROOT / name).read_bytes()
 
 
 def layers() -> set[str]:
@@ -200,8 +212,8 @@ def test_make_names_no_index():
 def test_no_file_names_the_paths_of_one_machine():
     found = {
         (name, match.group())
-        for name in committed()
-        for match in MACHINE_PATH.finditer((ROOT / name).read_text(encoding="utf-8", errors="replace"))
+        for name, content in read_committed()
+        for match in MACHINE_PATH.finditer(content.decode("utf-8", errors="replace"))
         if name not in NAMES_THE_DATA
     }
 

@@ -18,7 +18,7 @@ from apiglot.project import Project
 from apiglot.sources import InputFile, import_documents
 
 from tests.commands.conftest import git
-from tests.compat.test_releases import run
+from tests.compat.upgrading import run
 from tests.model.short_forms.lamp import LAMP, PAGE
 from tests.support.small_sources import write
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.compat.editing import edit_entry
-from tests.compat.test_releases import run
+from tests.compat.upgrading import run
 from tests.site.projects import write_files
 from tests.support.operator_sources import kiln, write_sources
 

@@ -16,7 +16,7 @@ from tests.commands.comparing.pages.lamps import read_diff
 from tests.commands.conftest import git
 from tests.commands.importing.test_model_edits import Workspace
 from tests.commands.test_sync import REST
-from tests.conftest import ROOT
+from tests.compat.archives import read_file
 from tests.model.short_forms.lamp import LAMP
 from tests.site.assembly.test_serve import Watched
 from tests.support.guide_runner import read_section
@@ -199,7 +199,7 @@ def test_an_operation_that_joins_an_imported_tag_moves_nothing(start):
 
 def test_the_released_common_page_has_a_parameter_with_a_link(start):
     parameters = [query("after", "See [the first one](#tag/T0).")]
-    released = (ROOT / "tests/compat/released_templates/0.7.0/parameters.md.j2").read_text()
+    released = read_file("0.7.0/templates/parameters.md.j2")
     shop = start({"shop.json": describe_shop(parameters, parameters), "templates/parameters.md.j2": released})
 
     shop.run("import", shop.root / "shop.json", "--update")

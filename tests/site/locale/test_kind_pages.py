@@ -10,6 +10,7 @@ import lxml.html
 import polib
 import pytest
 
+from tests.compat.archives import read_file
 from tests.kubernetes.stages.documents import save
 from tests.security.hostile import done
 from tests.site.projects import write_files
@@ -70,10 +71,9 @@ def test_whole_description_precedes_the_fields(project: Path):
 
 
 @pytest.mark.parametrize("template", ["resource.md.j2", "parts/head.md.j2"])
-def test_released_override_prints_the_description_once(project: Path, root: Path, tmp_path: Path, template: str):
+def test_released_override_prints_the_description_once(project: Path, tmp_path: Path, template: str):
     copy = shutil.copytree(project, tmp_path / "project", ignore=shutil.ignore_patterns("site"))
-    released = root / "tests/compat/released_templates/0.3.0" / template
-    write_files(copy / "templates", {template: released.read_text(encoding="utf-8")})
+    write_files(copy / "templates", {template: read_file(f"0.3.0/templates/{template}")})
     done("--project", copy, "generate")
 
     assert 1 == sum(page.read_text(encoding="utf-8").count(LAST) for page in (copy / "docs/en").rglob("*.md"))

@@ -1,2 +1,0 @@
-acknowledgements:
-- {fingerprint: "01520156d3e4", reason: Intended.}

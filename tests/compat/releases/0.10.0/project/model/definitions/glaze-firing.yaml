@@ -1,7 +1,0 @@
-definitions:
-- name: GlazeFiring
-  bases: [Firing]
-  fields:
-  - {name: heat, type: integer, description: The heat in degrees.}
-  - {name: pin, type: string, write_only: true, description: The code of the door.}
-  - {name: glaze, type: string, description: The name of the glaze.}

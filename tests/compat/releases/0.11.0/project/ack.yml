@@ -1,2 +1,0 @@
-acknowledgements:
-- {fingerprint: "f1de2748d781", reason: Intended.}

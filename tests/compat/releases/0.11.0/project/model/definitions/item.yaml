@@ -1,4 +1,0 @@
-definitions:
-- name: Item
-  fields:
-  - {name: shelf, type: string, description: The shelf of the item.}

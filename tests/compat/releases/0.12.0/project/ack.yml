@@ -1,2 +1,0 @@
-acknowledgements:
-- {fingerprint: "50cb0ca14c10", reason: Intended.}

@@ -1,5 +1,0 @@
-definitions:
-- name: Reservation
-  type: Ticket
-  fields:
-  - {name: seat, type: string, nullable: false}

@@ -1,4 +1,0 @@
-apiVersion: light.example.com/v1
-kind: Lamp
-metadata: {name: reading-lamp}
-spec: {watts: 40}

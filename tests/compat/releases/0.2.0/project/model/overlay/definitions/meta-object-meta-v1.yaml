@@ -1,1 +1,0 @@
-texts: {ObjectMeta.name: Our own words.}

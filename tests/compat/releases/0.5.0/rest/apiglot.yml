@@ -1,6 +1,0 @@
-# yaml-language-server: $schema=model/.schema/apiglot.json
-# Project settings. Run `apiglot --help` to list the commands.
-title: Parcels
-locales: [en, de]
-layout: compact  # embedded Kubernetes types are links; `full` describes every field
-schemas: true  # publish JSON Schemas for editors, in each language

@@ -1,2 +1,0 @@
-acknowledgements:
-- {fingerprint: "5816224e0530", reason: Intended.}

@@ -1,2 +1,0 @@
-acknowledgements:
-- {fingerprint: "fe87892b303f", reason: Intended.}

@@ -1,2 +1,0 @@
-definitions:
-- {name: Fuel, type: string, description: Wood or coal.}

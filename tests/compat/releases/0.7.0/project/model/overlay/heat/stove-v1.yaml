@@ -1,1 +1,0 @@
-texts: {StoveSpec.capacity: The volume of the firebox.}

@@ -1,2 +1,0 @@
-// Stands in for Scalar's standalone.js.
-window.Scalar = {};

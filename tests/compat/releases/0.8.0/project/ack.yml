@@ -1,2 +1,0 @@
-acknowledgements:
-- {fingerprint: "840dd2f51ab7", reason: Intended.}

@@ -1,1 +1,0 @@
-parameter_groups: {place: [pier]}
