@@ -180,7 +180,7 @@ def test_a_build_names_one_command_that_can_serve_the_site(
     (tmp_path / "bin" / on_path).symlink_to(sys.executable)
     monkeypatch.setenv("PATH", str(tmp_path / "bin"))
 
-    (command,) = re.findall("`(.*?)`", invoke("build crds --site 'our site'").stdout.splitlines()[-1])
+    (command,) = re.findall("`(.*?)`", invoke("build crds --site 'our site'").stderr.splitlines()[-1])
 
     python, *arguments = shlex.split(command)
     assert Path(shutil.which(python)).samefile(sys.executable)

@@ -81,8 +81,10 @@ def normalised(requirement: str) -> str:
 
 def test_make_alone_prints_each_target_with_its_purpose():
     printed = subprocess.run(["make"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    listed = re.findall(r"^  make ([a-z-]+) +\S", printed, re.MULTILINE)
 
-    assert targets() == set(re.findall(r"^  make ([a-z-]+) +\S", printed, re.MULTILINE))
+    assert targets() - {"help"} == set(listed)
+    assert printed.startswith("Everyday:\n  make site ")
 
 
 @pytest.mark.parametrize("name", DOCUMENTS)
