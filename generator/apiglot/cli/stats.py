@@ -29,6 +29,7 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
       apiglot stats --locale uk --next 20
       apiglot stats --format json
     """
+    from apiglot.i18n.review.priorities import UNCOUNTED_STEPS
     from apiglot.i18n.review.stats_report import choose_work, format_next, format_stats, format_stats_json
 
     if verbose and limit and form == "text":
@@ -50,8 +51,10 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
         job, steps = choose_work(report.steps[locale], report.review_steps[locale])
         if job == "Review":
             command = f"apiglot update --locale {locale} --review FILE"
-            run.info(f"{locale}: all translated; review these first. `{command}` fills the empty entries.")
-        elif steps and steps[0].name == "unused":
-            run.info(f"{locale}: all translated and reviewed, except these labels, which are not counted.")
+            has_titles = any(step.name == "site" for step in report.steps[locale])
+            state = "all translated except titles or overrides, which come last" if has_titles else "all translated"
+            run.info(f"{locale}: {state}; review these first. `{command}` fills the empty entries.")
+        elif steps and steps[0].name in UNCOUNTED_STEPS:
+            run.info(f"{locale}: all translated and reviewed, except these messages, which are not counted.")
         for line in format_next(locale, steps, limit):
             click.echo(sanitize_line(line))

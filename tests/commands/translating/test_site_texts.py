@@ -50,7 +50,7 @@ def read_total(project):
 def test_the_messages_are_listed_but_not_counted(project):
     assert list_msgids(project, "ja", IN_NAV) == TITLES
     assert "ja: 8 untranslated messages for titles or overrides" in run(project, "sync")
-    listed = {line.partition(": ")[2] for line in run(project, "stats", "--next", "20").splitlines()}
+    listed = {line.partition(": ")[2] for line in run(project, "stats", "--next", "999").splitlines()}
     assert listed >= {*TITLES, TITLE, "We close in May."}
     total = read_total(project)
 

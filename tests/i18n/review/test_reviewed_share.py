@@ -104,3 +104,36 @@ def test_a_finished_language_has_nothing_left(lamps):
     assert run(lamps, "stats", "--locale", "uk", "--next", "5") == "uk: nothing left to translate or review\n"
     assert "Lamp" not in run(lamps, "stats", "--locale", "uk")
     assert "Lamp" in run(lamps, "stats", "--locale", "uk", "--verbose")
+
+
+def add_link_to_nav(project):
+    with (project / "mkdocs.yml").open("a") as settings:
+        settings.write("nav: [index.md, reference/light/lamp-v1.md, GitHub: 'https://example.org']\n")
+    run(project, "update")
+
+
+def list_next(project, locale):
+    return run(project, "stats", "--locale", locale, "--next", "999").splitlines()
+
+
+@pytest.mark.parametrize("locale", ["uk", "pt-BR"])
+def test_an_untranslated_title_follows_all_other_untranslated_messages(lamps, locale):
+    before = [line.partition(": ")[2] for line in list_next(lamps, locale)]
+
+    add_link_to_nav(lamps)
+
+    assert [line.partition(": ")[2] for line in list_next(lamps, locale)] == [*before, "GitHub"]
+    assert read_stats(lamps, locale)["steps"][-1]["name"] == "site"
+
+
+def test_an_untranslated_title_follows_the_review_queue(lamps):
+    translate_the_rest(lamps)
+    _, *queue = (line.partition(": ")[2] for line in list_next(lamps, "uk"))
+
+    add_link_to_nav(lamps)
+
+    note, *listed = (line.partition(": ")[2] for line in list_next(lamps, "uk"))
+    assert note.startswith("all translated except titles or overrides, which come last; review these first.")
+    assert listed == [*queue, "GitHub"]
+    order = run(lamps, "stats", "--locale", "uk").partition("Review in this order")[2]
+    assert "Then translate titles and overrides" in order.strip().splitlines()[-1]

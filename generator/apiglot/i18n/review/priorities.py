@@ -17,14 +17,15 @@ from apiglot.record import Record
 STEP_TITLES = {
     "outdated": "Outdated translations",
     "labels": "Headings and labels on your pages",
-    "site": "Your site's titles and overrides (not counted)",
     "summaries": "Kinds and their top-level fields",
     "fields": "Nested fields and shared types",
     "theme": "Navigation, search and notices",
     "operations": "Operations and parameters (collapsed)",
     "unused": "Other labels: menus, editors, exports (not counted)",
+    "site": "Your site's titles and overrides (not counted)",
 }
-"""The steps, in order."""
+"""The steps, in order. Titles are last because teams leave many of them, such as product names, in English."""
+UNCOUNTED_STEPS = frozenset({"unused", "site"})
 _THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/fragments/", "/indexes/", "/coverage.md.j2")
 
 

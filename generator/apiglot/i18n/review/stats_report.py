@@ -11,7 +11,7 @@ from typing import Literal
 from msgspec.structs import asdict
 
 from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
-from apiglot.i18n.review.priorities import STEP_TITLES, Pending, PriorityGroup
+from apiglot.i18n.review.priorities import STEP_TITLES, UNCOUNTED_STEPS, Pending, PriorityGroup
 from apiglot.output import format_count
 
 SCHEMA_VERSION = 1
@@ -46,12 +46,15 @@ def format_stats(
             yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
         if locale.built_in_descriptions:
             yield f"Built-in standard descriptions (model-written, not counted above): {locale.built_in_descriptions}"
-        verb, remaining = choose_work(steps.get(code, ()), review_steps.get(code, ()))
+        untranslated = steps.get(code, ())
+        verb, remaining = choose_work(untranslated, review_steps.get(code, ()))
         if remaining:
             yield f"{verb} in this order (`apiglot stats --locale {code} --next 20` lists the messages):"
             rows = []
             for number, step in enumerate(remaining, 1):
                 title = STEP_TITLES[step.name] if has_pages else STEP_TITLES[step.name].removesuffix(" (collapsed)")
+                if verb == "Review" and step in untranslated:
+                    title = "Then translate titles and overrides (not counted)"
                 rows.append((f"  {number}. {title}", _format_size(len(step.messages), step.words)))
             yield from _align(rows)
         yield ""
@@ -60,9 +63,13 @@ def format_stats(
 def choose_work(
     steps: Sequence[PriorityGroup], review_steps: Sequence[PriorityGroup]
 ) -> tuple[Job, Sequence[PriorityGroup]]:
-    """Return what a locale should do next. Review comes after everything that the site shows is translated."""
-    if review_steps and all(step.name == "unused" for step in steps):
-        return "Review", review_steps
+    """Return what a locale should do next. Review begins once every message that coverage counts is translated.
+
+    The untranslated titles then follow the review, which in a language with built-in translations may never end.
+    """
+    if review_steps and all(step.name in UNCOUNTED_STEPS for step in steps):
+        titles = [step for step in steps if step.name == "site"]
+        return "Review", (*review_steps, *titles)
     return "Translate", steps
 
 
