@@ -5,22 +5,26 @@ from __future__ import annotations
 import gc
 import os
 import signal
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Generator, Iterator
+from functools import partial
 from pathlib import Path
 
 import hypothesis
 import pytest
 from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 
+from tests.support.command_line import Apiglot, run_apiglot
 from tests.support.cpu_times import CpuTimes
 from tests.support.data_folder import NO_DATA, copy_required_data
 from tests.support.git_settings import isolate_git
+from tests.support.golden_files import Golden
 from tests.support.lagging_labels import LOCALES, list_missing_labels
+from tests.support.markers import EXTENDED
+from tests.support.paths import ROOT
 from tests.support.repetitions import mark_repetitions
 from tests.support.sample_project import write_sample_project
 from tests.support.shared_folders import Once, common_folder, once_in
 
-ROOT = Path(__file__).parent.parent
 NEVER_SKIPPED_IN_CI = (
     "browser",
     "consumers",
@@ -35,16 +39,9 @@ NEVER_SKIPPED_IN_CI = (
     "samples",
     "server",
 )
-EXTENDED = (
-    *("browser", "server", "data", "fuzz", "lowest", "materialx", "plugins", "editor", "gettext", "renderers"),
-    "slow",
-    "exhaustive",
-)
-"""The markers of the tests that `make test` leaves out, slowest first."""
 BUILT = {"hostile", "half"}
 """Fixtures that build a large site."""
 
-Golden = Callable[[str, str], None]
 
 # A property test tries the same cases on every run, unless it asks for others as `make fuzz` does.
 hypothesis.settings.register_profile("seeded", derandomize=True, deadline=None)
@@ -145,6 +142,12 @@ def isolated_git() -> Iterator[None]:
 def root() -> Path:
     """The repository's folder. Only tests/repository/test_site.py may read the model, catalogs and pages in it."""
     return ROOT
+
+
+@pytest.fixture(scope="session")
+def apiglot() -> Apiglot:
+    """Runs the command, whatever its exit code: `apiglot("--project", project, "generate")`."""
+    return partial(run_apiglot, exit_code=None)
 
 
 @pytest.fixture(scope="session")

@@ -8,7 +8,7 @@ from __future__ import annotations
 import contextlib
 import shutil
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from http import HTTPStatus
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -171,3 +171,6 @@ class Tabs:
         tab.page.mouse.move(0, 0)
         tab.troubles.clear()
         free.append(tab)
+
+
+Opener = Callable[..., Tab]

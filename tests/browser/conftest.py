@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
@@ -19,15 +19,12 @@ from apiglot.site.records import BuildReport
 from apiglot.workspace.state import ProjectState
 from playwright.sync_api import Browser, expect
 
-from tests.browser.chromium import Tab, Tabs, chromium, chromium_path, serving
+from tests.browser.chromium import Opener, Tabs, chromium, chromium_path, serving
+from tests.browser.sample_site import LOCALES, UNTRANSLATED
 from tests.support.shared_folders import Once
 
-LOCALES = ("en", "uk", "ko")
-UNTRANSLATED = "The specification of the CSI driver."
-"""A text of storage.k8s.io/v1 CSIDriver, at CSIDriver.spec, that has no translation in the site of these tests."""
 UNTRANSLATED_IN = "locales/uk/LC_MESSAGES/storage.po"
 
-Opener = Callable[..., Tab]
 
 # No test measures speed, and on a busy machine the largest pages need more than the default of five seconds.
 expect.set_options(timeout=20_000)

@@ -3,33 +3,15 @@
 from __future__ import annotations
 
 from itertools import pairwise
-from typing import Any, Literal
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
-from playwright.sync_api import Page
 
-from tests.browser.conftest import Opener
+from tests.browser.accessibility import SCHEMES, barriers
+from tests.browser.chromium import Opener
 from tests.browser.page_types import MISSING, PAGE_TYPES, PRINT, RESOURCE
 
-SCHEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
 # The other view is the same at ten times the length, and takes axe-core a minute.
 CHECKED = PAGE_TYPES | {"print": "reference/definitions/print/"}
-TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
-
-
-def barriers(page: Page, within: str = "html", rules: tuple[str, ...] = ()) -> list[str]:
-    """What axe-core finds on the page as it is shown now, or in a part of it; by all rules unless some are named."""
-    # axe measures all of it; what has not come into view yet has no place of its own.
-    page.add_style_tag(content="article * { content-visibility: visible !important }")
-    page.evaluate(AXE_SCRIPT)
-    options = {"runOnly": rules or TAGS, "resultTypes": ["violations"]}
-    found: dict[str, Any] = page.evaluate("([within, options]) => axe.run(within, options)", [within, options])
-    return [
-        f"{rule['id']}: {node['html'][:160]} {node['failureSummary'][:300]}"
-        for rule in found["violations"]
-        for node in rule["nodes"]
-    ]
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)

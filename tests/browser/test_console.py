@@ -3,22 +3,16 @@
 import json
 import re
 import threading
-from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from pathlib import Path
-from urllib.parse import quote
 
 import pytest
 from apiglot.project import Project
 from playwright.sync_api import expect
 
-from tests.browser.chromium import serving
+from tests.browser.console import SCALAR, expect_form, follow_link, visit
+from tests.rest.downloads import create_project, translate, write_sources
 from tests.rest.pages import OK, describe_api, json_body
-from tests.rest.test_download import create_project, translate, write_sources
 
-SCALAR = Path(__file__).parents[2] / "build/scalar/node_modules/@scalar/api-reference/dist/browser/standalone.js"
-RECORD_VIOLATIONS = """window.blocked = [];
-addEventListener("securitypolicyviolation", (event) => blocked.push(event.blockedURI));"""
 LONG_TITLE = "Water a plot, optionally with all the beds that lie underneath it"
 AWKWARD = {
     "/plots/{id}/": ["Ділянки / 100%"],
@@ -89,52 +83,12 @@ def site(api, tmp_path_factory):
     return folder / "site"
 
 
-@contextmanager
-def visit(browser, site, api):
-    """Yield a page that can reach only the site and the API, and fail if it attempts anything else."""
-    attempts = []
-
-    def refuse(route):
-        attempts.append(route.request.url)
-        route.abort()
-
-    with serving(site) as address, browser.new_context(base_url=address, service_workers="block") as context:
-        context.route(lambda url: not url.startswith((address, f"{api.url}/", "blob:")), refuse)
-        context.route_web_socket("**", lambda socket: attempts.append(socket.url))
-        context.add_init_script(RECORD_VIOLATIONS)
-        page = context.new_page()
-        yield page
-        # The page's policy stops a request before the route sees it.
-        for tab in context.pages:
-            assert attempts + [url for url in tab.evaluate("blocked") if "//" in url] == []
-            assert tab.evaluate("window.ran") is None
-
-
-def expect_form(console, summary):
-    expect(console.get_by_role("dialog").get_by_role("heading", name=summary)).to_be_visible(timeout=30_000)
-
-
 def send(console, api, summary, button="Send"):
     expect_form(console, summary)
     with console.expect_response(lambda response: response.request.method == "POST"):
         console.get_by_role("dialog").get_by_role("button", name=button).first.click()
     expect(console.get_by_role("dialog")).to_contain_text("sprouting")
     return api.received.pop()
-
-
-def follow_link(page, site, summary, locale="en"):
-    """Click the link of an operation on its page, and return the tab of the console."""
-    for file in sorted(site.glob(f"{locale}/reference/operations/*/index.md")):
-        if f"## {summary}" in file.read_text(encoding="utf-8"):
-            page.goto(quote(f"{file.parent.relative_to(site)}/"))
-    link = page.locator(f"h2:has-text('{summary}') + .http > a.try")
-    if len(page.context.pages) > 1:
-        link.click()
-    else:
-        with page.context.expect_page():
-            link.click()
-    (console,) = (tab for tab in page.context.pages if tab is not page)
-    return console
 
 
 def test_a_ukrainian_reader_logs_in_once_and_sends_two_operations(browser, site, api):

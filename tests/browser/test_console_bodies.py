@@ -2,43 +2,24 @@
 
 import json
 import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import ThreadingHTTPServer
 
 import pytest
 from apiglot.project import Project
 from playwright.sync_api import expect
 
-from tests.browser.test_console import SCALAR, expect_form, visit
+from tests.browser.console import FORM, SCALAR, Pottery, expect_form, visit
+from tests.rest.bodies import STRING, requiring
+from tests.rest.downloads import write_sources
+from tests.rest.operations import FLAG, JSON, offering
 from tests.rest.pages import OK, describe_api, json_body
-from tests.rest.test_bodies import requiring
-from tests.rest.test_download import write_sources
-from tests.rest.test_first_samples import FLAG, JSON, STRING, offering
-from tests.rest.test_languages import require
+from tests.rest.printed_samples import require
 
-FORM = "application/x-www-form-urlencoded"
 MERGE = "application/merge-patch+json"
 SHELF = offering(name=STRING, description=STRING, public=FLAG)
 SHOWN = '{"description": "string"}'
 EXAMPLES = {"cup": {"value": {"name": "cup"}}, "jar": {"value": {"name": "항아리"}}}
 POT = {"oneOf": [requiring(name=STRING), requiring(sort={"enum": ["tile"]}) | {"title": "Tile"}]}
-
-
-class Pottery(BaseHTTPRequestHandler):
-    def do_OPTIONS(self):
-        self.send_response(204)
-        for name in ("Origin", "Methods", "Headers"):
-            self.send_header(f"Access-Control-Allow-{name}", "*")
-        self.end_headers()
-
-    def do_POST(self):
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
-        self.server.received.append((self.path, self.headers["Content-Type"], body))
-        self.do_OPTIONS()
-
-    do_PATCH = do_POST  # noqa: N815 - the library's name
-
-    def log_message(self, *_arguments):
-        """Keep the output of tests clean."""
 
 
 def describe_pottery(url):

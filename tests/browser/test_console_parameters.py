@@ -8,12 +8,12 @@ import pytest
 from apiglot.project import Project
 from playwright.sync_api import expect
 
-from tests.browser.test_console import SCALAR, visit
-from tests.browser.test_console_bodies import FORM, Pottery
+from tests.browser.console import FORM, SCALAR, Pottery, visit
+from tests.rest.bodies import STRING
+from tests.rest.downloads import write_sources
+from tests.rest.operations import FLAG, JSON, offering
 from tests.rest.pages import OK, describe_api, json_body
-from tests.rest.test_download import write_sources
-from tests.rest.test_first_samples import FLAG, JSON, STRING, offering
-from tests.rest.test_languages import require
+from tests.rest.printed_samples import require
 
 REFUSAL = "Path parameters must have values."
 

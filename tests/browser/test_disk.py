@@ -8,7 +8,7 @@ import pytest
 from apiglot.site.records import BuildReport
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Opener
+from tests.browser.chromium import Opener
 
 KIND = "reference/storage/csi-driver-v1/"
 FIELD = "CSIDriverSpec-attachRequired"

@@ -7,10 +7,11 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.chromium import serving
-from tests.browser.test_accessibility import barriers
-from tests.browser.test_fields import PHONE, arrived, click_name, row
-from tests.indexes.test_site_indexes import crd
+from tests.browser.field_tree import arrived, click_name, row
+from tests.browser.screens import PHONE
+from tests.indexes.crds import crd
 from tests.security.hostile import done
 from tests.support.small_sources import use_full_layout
 

@@ -10,7 +10,7 @@ from apiglot import Output, Project
 from playwright.sync_api import Browser
 
 from tests.browser.chromium import serving
-from tests.commands.publishing.exports.test_rest_exports import KILNS
+from tests.commands.publishing.exports.kilns import KILNS
 from tests.support.host_engines import build_docsy, build_sphinx
 from tests.support.operator_sources import crd, embed, obj, text, write_sources
 from tests.support.small_sources import write

@@ -3,34 +3,17 @@
 from __future__ import annotations
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import expect
 
-from tests.browser.chromium import Tab, serving
-from tests.browser.conftest import Opener
+from tests.browser.accessibility import barriers
+from tests.browser.chromium import Opener, Tab, serving
+from tests.browser.field_tree import arrived, click_name, row
 from tests.browser.page_types import RESOURCE
-from tests.browser.test_accessibility import barriers
 from tests.support.real_sites import built
 
-PHONE = {"width": 360, "height": 760}
 AUDIENCE = "spec.tokenRequests[].audience"
 OWNER = "metadata.ownerReferences[].controller"
 """A field of a type that another page has."""
-
-
-def row(shown: Page, path: str) -> Locator:
-    return shown.locator(f"[role=treeitem][data-path='{path}']")
-
-
-def click_name(shown: Page, path: str) -> None:
-    row(shown, path).locator(".term > a").click()
-
-
-def arrived(shown: Page, path: str) -> Locator:
-    """The row of a path, once the tree is open there."""
-    found = row(shown, path)
-    expect(found).to_have_attribute("aria-selected", "true")
-    expect(found).to_be_focused()
-    return found
 
 
 def test_spec_is_open_and_the_rest_is_closed(opened: Opener):

@@ -3,22 +3,13 @@
 import pytest
 
 from tests.browser.chromium import serving
+from tests.browser.screens import BROKEN_WORDS
 from tests.guest.hosts import MATERIAL, ROOT, Host, build_host
 
 OLD_VERSIONS = """\
   - {name: v1beta1, served: true, deprecated: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
   - {name: v1alpha1, served: false, storage: false, schema: {openAPIV3Schema: {type: object}}}
 """
-BROKEN_WORDS = """(list) => {
-  const texts = document.createTreeWalker(list, NodeFilter.SHOW_TEXT), range = new Range(), broken = [];
-  while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(/[\\p{L}\\d]+/gu)) {
-    range.setStart(texts.currentNode, word.index);
-    range.setEnd(texts.currentNode, word.index + word[0].length);
-    const boxes = range.getClientRects();
-    if (boxes.length > 1 || boxes[0]?.right > list.getBoundingClientRect().right + 1) broken.push(word[0]);
-  }
-  return broken;
-}"""
 
 
 @pytest.fixture(params=["mkdocs-uk", "mkdocs-de", "zensical-uk", "zensical-de"])

@@ -3,7 +3,7 @@
 from apiglot import Project
 
 from tests.browser.chromium import serving
-from tests.browser.test_guest_header import BROKEN_WORDS
+from tests.browser.screens import BROKEN_WORDS
 
 
 def test_the_words_of_the_header_stay_whole(root, tmp_path, tabs):

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.browser.conftest import LOCALES, Opener
+from tests.browser.chromium import Opener
+from tests.browser.sample_site import LOCALES
 
 KIND = "reference/storage/csi-driver-v1/"
 FIELD = "CSIDriverSpec-attachRequired"

@@ -8,7 +8,6 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.browser.search_worker import ask_worker
-from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
 from tests.i18n.projects import edit_entry
 from tests.rest.large import OPERATIONS, describe_kilns
 
@@ -16,7 +15,7 @@ KILNS = "reference/operations/kilns/"
 
 
 @pytest.fixture(scope="module")
-def address(apiglot, tmp_path_factory):  # noqa: F811
+def address(apiglot, tmp_path_factory):
     folder = tmp_path_factory.mktemp("kilns")
     assert apiglot("init", folder, "--locales", "en,uk").exit_code == 0
     (folder / "api.json").write_text(json.dumps(describe_kilns()))

@@ -4,19 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from tests.browser.conftest import LOCALES, UNTRANSLATED, Opener
+from tests.browser.chromium import Opener
 from tests.browser.page_types import MISSING, PAGE_TYPES, RESOURCE
+from tests.browser.sample_site import LOCALES, UNTRANSLATED
+from tests.browser.screens import UNFOLD, WIDER
 
 PHONE = {"width": 360, "height": 760}
 LONG_NAME = "reference/flowcontrol/priority-level-configuration-v1/"
 WIDTHS = (1280, 768, 360, 320)
-UNFOLD = "for (const fold of document.querySelectorAll('details')) fold.open = true"
-WIDER = """() => [...document.querySelectorAll('article *')].filter((each) => {
-  if (each.closest('.md-nav, [hidden]')) return false;
-  for (let box = each.parentElement; box; box = box.parentElement)
-    if (/auto|scroll|hidden/.test(getComputedStyle(box).overflowX)) return false;
-  return each.getBoundingClientRect().right > document.documentElement.clientWidth + 1;
-}).map((each) => each.outerHTML.slice(0, 120))"""
 
 LINES = """(element) => {
   const lines = new Map();

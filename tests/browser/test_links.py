@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import Opener
+from tests.browser.chromium import Opener
 from tests.browser.page_types import RESOURCE
 
 PREVIEW = "#preview"

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.browser.conftest import LOCALES, Opener
+from tests.browser.chromium import Opener
 from tests.browser.page_types import PAGE_TYPES, PRINT, RESOURCE
+from tests.browser.sample_site import LOCALES
 
 LISTED = re.compile(r"^- \[[^\]]+\]\(([^)]+\.md)\)", re.MULTILINE)
 NOISE = re.compile(r"(?<!`)\{ ?[.#][^}]*\}|--8<--|^\s*(?:\?\?\?|!!!|:   )|lang=en", re.MULTILINE)

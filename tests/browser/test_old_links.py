@@ -5,7 +5,7 @@ from apiglot import Project
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.commands.publishing.test_shared_parameters import describe_shop, query
+from tests.commands.publishing.shop import describe_shop, query
 from tests.guest.hosts import CRDS, OLD_ANCHOR, OLD_PAGE, built_site_with_old_page, run, run_apiglot, write_files
 from tests.support.pottery import CRDOC, KILN_CRD
 

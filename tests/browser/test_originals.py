@@ -11,8 +11,8 @@ from apiglot.guest.assets import SCRIPT, read_assets
 from markdown_it import MarkdownIt
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.chromium import serving
-from tests.browser.test_accessibility import barriers
 from tests.guest.hosts import ENGLISH, built_site, create_project
 from tests.i18n.projects import configure, invoke, make_project, run, write_crd
 from tests.rest.pages import describe_api, json_body, ref

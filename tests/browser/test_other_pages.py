@@ -10,10 +10,9 @@ from apiglot.cli import main
 from click.testing import CliRunner
 from playwright.sync_api import expect
 
-from tests.browser.chromium import serving
-from tests.browser.conftest import Opener
-from tests.browser.test_accessibility import SCHEMES, barriers
-from tests.browser.test_layout import UNFOLD, WIDER
+from tests.browser.accessibility import SCHEMES, barriers
+from tests.browser.chromium import Opener, serving
+from tests.browser.screens import UNFOLD, WIDER
 from tests.support.small_sources import use_full_layout
 
 NEWEST = "reference/fruit/tree-v1/"

@@ -7,8 +7,9 @@ import re
 import pytest
 from apiglot.site.records import BuildReport
 
-from tests.browser.conftest import LOCALES, Opener
+from tests.browser.chromium import Opener
 from tests.browser.page_types import MISSING, PAGE_TYPES
+from tests.browser.sample_site import LOCALES
 
 KIND = "reference/storage/csi-driver-v1/"
 FIELD = "CSIDriverSpec-attachRequired"

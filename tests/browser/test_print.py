@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 from apiglot import Project
 
-from tests.browser.chromium import serving
-from tests.browser.conftest import LOCALES, Opener
+from tests.browser.chromium import Opener, serving
 from tests.browser.page_types import PRINT, RESOURCE
+from tests.browser.sample_site import LOCALES
 
 GROUP = "reference/storage/"
 CONTENT = "getComputedStyle(link, '::after').content"

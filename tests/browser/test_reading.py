@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 from axe_playwright_python.base import AXE_SCRIPT
 
-from tests.browser.conftest import LOCALES, Opener
+from tests.browser.chromium import Opener
 from tests.browser.page_types import RESOURCE
+from tests.browser.sample_site import LOCALES
 
 PHONE = {"width": 360, "height": 760}
 DESK = {"width": 1280, "height": 900}

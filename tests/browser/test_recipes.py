@@ -6,8 +6,8 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import SCHEMES, barriers
 from tests.browser.chromium import serving
-from tests.browser.test_accessibility import SCHEMES, barriers
 from tests.guest.hosts import find_with_materialx, read_page, run, run_apiglot, write_files
 from tests.support import installed_commands
 from tests.support.pottery import describe_object, describe_text, write_crd

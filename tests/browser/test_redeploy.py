@@ -15,11 +15,12 @@ from apiglot.indexes.search_files import INDEX, TEXTS
 from apiglot.project import Project
 from playwright.sync_api import expect
 
-from tests.browser.test_console import SCALAR, expect_form
-from tests.browser.test_search import ready
+from tests.browser.console import SCALAR, expect_form
+from tests.browser.search_box import ready
+from tests.rest.bodies import STRING
+from tests.rest.downloads import write_sources
+from tests.rest.operations import offering
 from tests.rest.pages import OK, describe_api, json_body
-from tests.rest.test_download import write_sources
-from tests.rest.test_first_samples import STRING, offering
 
 LAMP = "reference/light/lamp-v1/"
 SHOP = "reference/operations/shop/"

@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
+from tests.browser.field_tree import arrived, click_name, row
 from tests.browser.search_worker import ask_worker
-from tests.browser.test_fields import arrived, click_name, row
 from tests.kubernetes.stages.documents import kubernetes, save
 from tests.security.hostile import done
 

@@ -3,10 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.rest_sites import serving_document
-from tests.browser.test_accessibility import barriers
 from tests.rest.pages import describe_api, json_body, ref
-from tests.rest.test_subtypes import describe_tools
+from tests.rest.subtypes import describe_tools
 
 PAGE = "en/reference/operations/pets/"
 SCHEMAS = {

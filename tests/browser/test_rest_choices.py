@@ -7,16 +7,16 @@ import yaml
 from apiglot import Project
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.chromium import serving
+from tests.browser.rest_controls import PHONE, choose, read
 from tests.browser.rest_sites import serving_document
-from tests.browser.test_accessibility import barriers
 from tests.compat.archives import read_file
 from tests.guest.hosts import HOSTS, run, run_apiglot, write_files
 from tests.i18n.projects import edit_entry
 from tests.rest.ferry import FORM, describe_ferry
 
 PAGE = "en/reference/operations/ferry/"
-PHONE = {"width": 360, "height": 740}
 EVERYTHING = ("Too many attempts.", "What went wrong.", "From the email.", "method=one_time", "DE89", "Try later")
 
 
@@ -33,15 +33,6 @@ def page(opened, address):
     expect(tab.page.locator(".body-fields > dl")).to_have_count(0)
     yield tab.page
     assert tab.troubles == []
-
-
-def read(locator):
-    """Return the text that a reader sees."""
-    return " ".join(locator.inner_text().split())
-
-
-def choose(scope, name):
-    scope.get_by_role("tab", name=name, exact=True).click()
 
 
 def test_each_status_has_a_tab_with_its_body_headers_and_sample(page):

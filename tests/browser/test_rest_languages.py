@@ -9,11 +9,11 @@ from apiglot.bundled import bundled_path
 from apiglot.fragments.tree import SAMPLE_LANGUAGES
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.chromium import serving
+from tests.browser.rest_controls import PHONE, choose, read
 from tests.browser.rest_sites import serving_document
-from tests.browser.test_accessibility import barriers
-from tests.browser.test_rest_choices import PHONE, choose, read
-from tests.browser.test_rest_reach import describe_tickets
+from tests.browser.tickets import describe_tickets
 from tests.compat.archives import read_file
 from tests.guest.hosts import run_apiglot, write_files
 from tests.rest.large import CEILING

@@ -2,12 +2,12 @@
 
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
+from tests.browser.rest_controls import read
 from tests.browser.rest_sites import serving_document
-from tests.browser.test_accessibility import barriers
-from tests.browser.test_rest_choices import read
-from tests.rest.test_first_samples import STRING, WARNING, describe
-from tests.rest.test_needs import ENCODE, PREFIX, describe_shed
-from tests.rest.test_url_values import ENCODE_QUERY
+from tests.rest.bodies import STRING
+from tests.rest.operations import WARNING, describe
+from tests.rest.shed import ENCODE, ENCODE_QUERY, PREFIX, describe_shed
 
 LINE = "Environment variables to set:"
 

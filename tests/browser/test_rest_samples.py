@@ -5,11 +5,11 @@ import json
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
+from tests.browser.rest_controls import choose, read
 from tests.browser.rest_sites import serving_document
-from tests.browser.test_accessibility import barriers
-from tests.browser.test_rest_choices import choose, read
+from tests.rest.bodies import STRING, requiring
 from tests.rest.pages import describe_api, json_body, ref
-from tests.rest.test_bodies import STRING, requiring
 
 POTTER = {"name": "Ada", "town": "Leeds"}
 FIRINGS = {"content": [{"potter": POTTER, **{f"reading{number}": number for number in range(24)}}], "size": 1}

@@ -13,10 +13,10 @@ from click.testing import CliRunner
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.browser.test_search import ready, results
+from tests.browser.search_box import ready, results
 from tests.guest.hosts import run, write_files
 from tests.sources.build import crd_data
-from tests.text.translated.test_direction import VALUES
+from tests.text.translated.directions import VALUES
 
 pytestmark = pytest.mark.browser
 

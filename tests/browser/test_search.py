@@ -10,10 +10,11 @@ from pathlib import Path
 import pytest
 from apiglot.indexes.search_files import FIRST_QUERY
 from apiglot.site.assembly.build import build_site
-from playwright.sync_api import Browser, Locator, Page, Route, expect
+from playwright.sync_api import Browser, Route, expect
 
-from tests.browser.chromium import SUB_PATH, Tab, serving
-from tests.browser.conftest import LOCALES, Opener
+from tests.browser.chromium import SUB_PATH, Opener, Tab, serving
+from tests.browser.sample_site import LOCALES
+from tests.browser.search_box import Results, ready, results
 from tests.site.projects import new_project, with_address
 
 DRIVER = "reference/storage/csi-driver-v1/"
@@ -46,45 +47,6 @@ Word = Callable[[str, str], set[str]]
 Searchable = Callable[[str], Tab]
 
 
-class Results:
-    """The list of results that the theme shows for a query."""
-
-    def __init__(self, shown: Page) -> None:
-        self.shown = shown
-        self.groups = shown.locator(".md-search-result__item")
-
-    def hrefs(self, group: int) -> list[str]:
-        """Where the rows of a page lead: the page first, then its places."""
-        return self._hrefs(self.groups.nth(group).locator("a"))
-
-    def all_hrefs(self) -> set[str]:
-        return set(self._hrefs(self.groups.locator("a")))
-
-    def best(self) -> str:
-        """Where the best row of the first page leads, by the score that the theme's Enter key reads."""
-        rows = self.groups.first.locator("a")
-        scores = rows.evaluate_all("rows => rows.map(row => Number(row.querySelector('article').dataset.mdScore ?? 0))")
-        return self._hrefs(rows)[scores.index(max(scores))]
-
-    def _hrefs(self, links: Locator) -> list[str]:
-        base = self.shown.evaluate(
-            "new URL(JSON.parse(document.querySelector('#__config').textContent).base, location).href"
-        )
-        return [href.removeprefix(base) for href in links.evaluate_all("links => links.map(link => link.href)")]
-
-
-def results(shown: Page, query: str) -> Results:
-    """Types a query and waits until the theme has shown what it leads to."""
-    meta = ".md-search-result__meta"
-    box = shown.locator(".md-search__input")
-    box.focus()
-    shown.evaluate(f"document.querySelector('{meta}').textContent = ''")
-    box.fill(query)
-    box.dispatch_event("keyup")
-    shown.wait_for_function(f"document.querySelector('{meta}').textContent.trim() !== ''")
-    return Results(shown)
-
-
 @pytest.fixture(scope="module")
 def searchable(browser: Browser, address: str) -> Iterator[Searchable]:
     """The home page of a locale with a search box that is ready; one tab a locale for all queries."""
@@ -112,14 +74,6 @@ def fresh(opened: Opener) -> Searchable:
         return tab
 
     return home
-
-
-def ready(shown: Page) -> None:
-    """Waits until the theme has heard from the worker: then it asks for the empty query and shows its own words."""
-    shown.wait_for_function(
-        "document.querySelector('.md-search-result__meta').textContent.trim() === "
-        "JSON.parse(document.querySelector('#__config').textContent).translations['search.result.placeholder']"
-    )
 
 
 @pytest.mark.parametrize("locale", LOCALES)

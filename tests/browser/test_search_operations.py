@@ -12,7 +12,6 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.browser.search_worker import ask_worker
-from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
 from tests.rest.documents import build_real_site
 from tests.rest.pages import OK, describe_api, json_body, ref
 from tests.sources.build import SPECS
@@ -60,7 +59,7 @@ LEAST_RATE = 60
 
 
 @pytest.fixture(scope="module")
-def address(apiglot, tmp_path_factory):  # noqa: F811
+def address(apiglot, tmp_path_factory):
     """A site with two REST APIs and a CRD, in English and Ukrainian."""
     folder = tmp_path_factory.mktemp("operations")
     assert apiglot("init", folder, "--locales", "en,uk").exit_code == 0

@@ -9,7 +9,6 @@ import pytest
 import yaml
 from apiglot.sources import InputFile
 
-from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
 from tests.rest.documents import REST_DOCUMENTS, SMALL_DOCUMENTS, build_real_site
 from tests.rest.pages import OK
 from tests.sources.build import SPECS, api
@@ -28,7 +27,7 @@ def assert_found_first(site, folder, targets):
     assert f"en: {len(targets)} of {len(targets)} first (100%)\n" == report.stdout
 
 
-def test_a_literal_path_wins_over_a_template(apiglot, tmp_path):  # noqa: F811
+def test_a_literal_path_wins_over_a_template(apiglot, tmp_path):
     document = yaml.safe_load((SPECS / "rest/paths.yaml").read_text())
     more = ("/{farm}/me", "/pickers/{id}.csv", "/pickers/v{n}", "/crates", "/crates/", "/crates?beta=true", "/")
     document["paths"] |= {path: {"get": {"tags": ["Crates"], "responses": OK}} for path in more}

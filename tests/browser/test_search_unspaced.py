@@ -13,7 +13,6 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.browser.search_worker import ask_worker
-from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
 from tests.i18n.projects import edit_entry
 from tests.rest.pages import OK, describe_api, json_body
 from tests.support.data_folder import require_data
@@ -70,7 +69,7 @@ needs_node = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js"
 
 
 @pytest.fixture(scope="module")
-def address(apiglot, tmp_path_factory):  # noqa: F811
+def address(apiglot, tmp_path_factory):
     """A site with a CRD and a REST API, in the compact layout and without a glossary."""
     folder = tmp_path_factory.mktemp("unspaced")
     assert apiglot("init", folder, "--locales", "en,zh,ja,fr").exit_code == 0
@@ -213,7 +212,7 @@ def assert_queries_are_found(site: Path, name: str) -> None:
 
 @needs_node
 @pytest.mark.repeats("test_every_word_of_an_unspaced_query_is_found")
-def test_kubernetes_in_the_chinese_of_kubernetes_io(apiglot, data, tmp_path):  # noqa: F811
+def test_kubernetes_in_the_chinese_of_kubernetes_io(apiglot, data, tmp_path):
     assert apiglot("init", tmp_path, "--locales", "en,zh-CN").exit_code == 0
     for command in (
         ("import", data / "openapi/kubernetes-1.35-swagger.json", "--update"),
@@ -227,7 +226,7 @@ def test_kubernetes_in_the_chinese_of_kubernetes_io(apiglot, data, tmp_path):  #
 
 @needs_node
 @pytest.mark.repeats("test_task_leads_to_its_operation")
-def test_dify_in_its_own_chinese_and_japanese(apiglot, data, tmp_path):  # noqa: F811
+def test_dify_in_its_own_chinese_and_japanese(apiglot, data, tmp_path):
     documents = data / "translated/dify/current"
     options = ("--source-pages", documents / "en.json", "--accept")
     assert apiglot("init", tmp_path, "--locales", "en,zh,ja").exit_code == 0

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from tests.browser.chromium import serving
-from tests.commands.conftest import git
 from tests.site.projects import write_files
+from tests.support.git_commands import git
 from tests.support.installed_commands import create_lanterns, run
 
 PAGE = "reference/light/lantern-v1/"

@@ -8,8 +8,8 @@ import pytest
 from apiglot.project import Project
 from playwright.sync_api import expect
 
-from tests.browser.test_console import SCALAR, expect_form, follow_link, visit
-from tests.commands.test_sync import REST
+from tests.browser.console import SCALAR, expect_form, follow_link, visit
+from tests.commands.library import REST
 from tests.security.hostile import done
 from tests.support.small_sources import write
 

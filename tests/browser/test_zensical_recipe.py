@@ -4,7 +4,7 @@ import pytest
 
 from tests.browser.chromium import serving
 from tests.guest.hosts import run
-from tests.guest.test_zensical_languages import LAMP, follow_recipe
+from tests.guest.zensical_recipe import LAMP, follow_recipe
 
 
 @pytest.mark.slow

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 from tests.support.small_sources import LAMP, rest_document, snapshot, write
 
 pytestmark = pytest.mark.slow

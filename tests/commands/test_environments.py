@@ -18,7 +18,10 @@ from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.files import plan
 from apiglot.files.locking import lock_project
 
-from tests.commands.conftest import Apiglot, copied, git
+from tests.commands.poedit import save_as_poedit_does
+from tests.commands.projects import copied
+from tests.support.command_line import Apiglot
+from tests.support.git_commands import git
 
 ROOT = Path(__file__).parents[2]
 
@@ -168,12 +171,6 @@ def monorepo(committed_project: Path, tmp_path: Path, apiglot: Apiglot) -> Path:
     git(top, "commit", "-q", "-m", "Start")
     git(top, "push", "-q", "-u", "origin", "main")
     return top
-
-
-def save_as_poedit_does(catalog: Path) -> None:
-    """One sentence changed; the file in another form than ours: wrapped, with a header of the editor's."""
-    text = catalog.read_text(encoding="utf-8").replace("Переклад The colour", "Колір скла, The colour", 1)
-    catalog.write_text(text.replace('msgstr ""\n', 'msgstr ""\n"X-Generator: Poedit 3.4\\n"\n', 1), encoding="utf-8")
 
 
 @pytest.mark.slow

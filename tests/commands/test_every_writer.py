@@ -7,18 +7,15 @@ each of them. A refusal hides the files after it, so the refused ones are moved 
 import ast
 import posixpath
 import shutil
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import chdir
-from functools import partial
 from pathlib import Path
 
 import pytest
 from apiglot.cli import main
 from apiglot.files.ownership import read_record
-from click.testing import CliRunner
 
-from tests.commands.conftest import git
+from tests.commands.invoking import invoke
 from tests.i18n.chat_server import serve_chat
+from tests.support.git_commands import git
 from tests.support.outputs import EXPORTS, OUTPUTS
 from tests.support.small_sources import LAMP, snapshot, write
 
@@ -83,13 +80,6 @@ SCRATCH_WRITERS = {
     "site/": "staging folders; assembly/staging.py publishes them by the site's record",
 }
 """The only modules that may call the file system to overwrite or remove something."""
-
-
-def invoke(folder, command):
-    run = partial(CliRunner().invoke, main, command.split(), catch_exceptions=False)
-    with chdir(folder), ThreadPoolExecutor(1) as pool:
-        # `translate` starts an event loop, and Playwright leaves one running in the main thread.
-        return pool.submit(run).result() if command.startswith("translate") else run()
 
 
 def succeed(folder, command):

@@ -6,9 +6,9 @@ import shutil
 import pytest
 from apiglot.i18n.extraction.texts import ARCHIVE
 
-from tests.commands.conftest import git
-from tests.commands.importing.test_model_edits import Workspace
-from tests.conftest import ROOT
+from tests.commands.importing.workspace import Workspace
+from tests.support.git_commands import git
+from tests.support.paths import ROOT
 from tests.support.small_sources import rest_document, write
 
 pytestmark = pytest.mark.slow

@@ -13,7 +13,7 @@ from apiglot.changes.diff import find_changes
 from apiglot.model.api import MediaType, Omission, TagGroup
 from msgspec.structs import replace
 
-from tests.changes.test_verdicts import worst_effect
+from tests.changes.verdict_cases import worst_effect
 from tests.sources.build import SPECS, api, document, left_out, text
 
 KILNS = (SPECS / "rest/openapi-3.2.yaml").read_text(encoding="utf-8")

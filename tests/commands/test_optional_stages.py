@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 from apiglot import Project
 
-from tests.commands.conftest import edited, git
+from tests.commands.projects import edited
 from tests.site.projects import contents, write_files
+from tests.support.git_commands import git
 from tests.support.installed_commands import LANTERNS
 
 

@@ -11,8 +11,8 @@ import polib
 import pytest
 import yaml
 
-from tests.commands.conftest import git
-from tests.commands.test_every_writer import invoke
+from tests.commands.invoking import invoke
+from tests.support.git_commands import git
 from tests.support.outputs import EXPORTS, OUTPUTS
 from tests.support.small_sources import LAMP, snapshot, write
 

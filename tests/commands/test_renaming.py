@@ -13,7 +13,7 @@ from apiglot.i18n.merging.renames import pair_renamed
 from apiglot.model.storage.files import FORMAT
 from apiglot.project import Project
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 from tests.support.small_sources import write
 
 LAMP = """\

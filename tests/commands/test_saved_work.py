@@ -2,8 +2,6 @@
 
 import re
 import shutil
-import subprocess
-import sys
 from unittest.mock import Mock
 
 import pytest
@@ -21,8 +19,9 @@ from apiglot.project import commands
 from apiglot.text import stand_ins
 from apiglot.text.sentences import split_sentences
 
-from tests.conftest import ROOT
+from tests.commands.loaded_modules import list_loaded_modules
 from tests.i18n.projects import DESCRIPTIONS, make_project, run, write_crd
+from tests.support.paths import ROOT
 
 
 @pytest.mark.parametrize("language", ["uk", "ko"])
@@ -41,13 +40,6 @@ def test_a_file_of_passages_has_no_digest_on_its_first_line(language):
     files = list_group_files(descriptions.built_in_folder(language))
 
     assert {file.read_bytes()[:1] for file in files} == {b"#"}
-
-
-def list_loaded_modules(project, *arguments):
-    script = "import atexit, sys; atexit.register(lambda: print(*sys.modules)); from apiglot.cli import main; main()"
-    command = [sys.executable, "-c", script, *arguments]
-    result = subprocess.run(command, cwd=project, capture_output=True, text=True, check=False)
-    return {name.removeprefix("apiglot.") for name in result.stdout.splitlines()[-1].split()}
 
 
 @pytest.mark.slow

@@ -9,12 +9,10 @@ from apiglot.commands.publishing.building import index_project
 from apiglot.files.plan import read_tree
 from apiglot.project import Project
 
-from tests.commands.importing.test_model_edits import PAGE, Workspace
-from tests.conftest import ROOT
+from tests.commands.importing.workspace import PAGE, Workspace
+from tests.commands.library import REST
 from tests.model.short_forms.lamp import LAMP, build_crd
 
-LIBRARY = ROOT / "tests/specs/written-library"
-REST = {f"model/{path}": content.decode() for path, content in read_tree(LIBRARY).items()}
 pytestmark = pytest.mark.slow
 
 

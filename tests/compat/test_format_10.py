@@ -6,12 +6,12 @@ import re
 import pytest
 from apiglot.files.plan import read_tree
 
-from tests.commands.conftest import git
 from tests.compat.archives import read_interface, unpack
 from tests.compat.editing import replace_text
 from tests.compat.freeze import list_urls
 from tests.compat.project_0_10 import GO_COMMENT, TITLE_FROM_ID
 from tests.compat.upgrading import assert_urls_are_kept, commit, find_article, read_article, run
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 

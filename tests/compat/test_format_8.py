@@ -8,7 +8,6 @@ from subprocess import CalledProcessError
 import pytest
 from apiglot import Project
 
-from tests.commands.conftest import git
 from tests.compat.archives import read_interface, unpack
 from tests.compat.freeze import read_page
 from tests.compat.project_0_7 import MODEL_WRITTEN
@@ -21,6 +20,7 @@ from tests.compat.upgrading import (
     read_document,
     run,
 )
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 

@@ -5,13 +5,13 @@ import json
 import polib
 import pytest
 
-from tests.commands.conftest import git
 from tests.compat.archives import read_interface, unpack
 from tests.compat.editing import edit_entry, replace_text
 from tests.compat.freeze import read_page
 from tests.compat.project_0_7 import MODEL_WRITTEN
 from tests.compat.project_0_9 import OUTDATED, POND_TRANSLATIONS, SEED_TRANSLATIONS
 from tests.compat.upgrading import assert_urls_are_kept, commit, has_model_notice, list_reviewed, read_article, run
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 

@@ -14,10 +14,10 @@ from apiglot.i18n.review.built_in_review import make_copy
 from apiglot.model.views.corrections import correct_paragraph
 from msgspec.structs import replace
 
-from tests.commands.conftest import git
 from tests.compat.archives import RELEASES, read_file, unpack
 from tests.compat.editing import replace_text, write
 from tests.compat.upgrading import commit, run
+from tests.support.git_commands import git
 
 FROZEN = "0.9.0/project"
 OLD = (

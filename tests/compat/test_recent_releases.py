@@ -6,12 +6,12 @@ import polib
 import pytest
 from apiglot.files.plan import read_tree
 
-from tests.commands.conftest import git
 from tests.compat.archives import read_interface, unpack
 from tests.compat.freeze import read_page
 from tests.compat.project_0_11 import INHERITED
 from tests.compat.project_0_12 import SEAT, WELCOME
 from tests.compat.upgrading import assert_urls_are_kept, commit, read_article, run
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 

@@ -16,7 +16,7 @@ from tests.compat.archives import RELEASES, read_folder, unpack
 from tests.compat.editing import write
 from tests.document.builders import TEMPLATES
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html, walk
-from tests.writers.pages.test_translation_states import with_drafts
+from tests.writers.pages.drafts import with_drafts
 
 
 def read_distinct_templates():

@@ -10,9 +10,9 @@ import yaml
 from apiglot.cli import main
 from click.testing import CliRunner
 
-from tests.commands.conftest import git
 from tests.compat.archives import RELEASES, has_file
 from tests.compat.freeze import list_anchors, read_page
+from tests.support.git_commands import git
 
 STEPS = ("update", "import", "update", "generate", "check")
 """The steps of the upgrading guide."""

@@ -6,6 +6,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from apiglot.bundled import bundled_path
 from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.fields.details import build_details
@@ -18,6 +19,7 @@ from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource, Response
 from apiglot.model.types import parse_type
 from apiglot.sources import InputFile, import_documents
+from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
@@ -128,3 +130,8 @@ def details_of(subject):
     if isinstance(subject, Parameter):
         return build_details(subject, badges.for_parameter(subject))
     return build_details(subject, badges.for_field(subject, definition("g.v1.Owner", subject)))
+
+
+@cache
+def bundled() -> Outline:
+    return ProjectState(bundled_path()).outline

@@ -3,22 +3,14 @@
 from __future__ import annotations
 
 import re
-from functools import cache
 
-from apiglot.bundled import bundled_path
-from apiglot.document.nodes import DefinitionPage, Outline, ResourcePage
+from apiglot.document.nodes import DefinitionPage, ResourcePage
 from apiglot.document.phrases import QUERY_PARAMETERS
 from apiglot.i18n.translations import PseudoTranslations
-from apiglot.workspace.state import ProjectState
 
-from tests.document.builders import entries, orchard, rendered
+from tests.document.builders import bundled, entries, orchard, rendered
 
 _ANCHOR = re.compile(r"\{#([^ }]+)")
-
-
-@cache
-def bundled() -> Outline:
-    return ProjectState(bundled_path()).outline
 
 
 def test_the_bundled_kinds_hold_what_the_release_has():

@@ -20,7 +20,7 @@ from apiglot.document.phrases import BODY_PARAMETERS, PATH_PARAMETERS, QUERY_PAR
 from apiglot.text.blocks import EnumTable
 
 from tests.document.builders import entries
-from tests.document.conftest import Release
+from tests.document.kubernetes_releases import Release
 from tests.sources.accounting import words
 
 pytestmark = pytest.mark.ci_cases(release=["1.36"])

@@ -21,9 +21,9 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.terminal.explain import flatten_fields, format_json, format_markdown
 from apiglot.writers.terminal.styling import format_answer
 
-from tests.conftest import Golden
 from tests.document.builders import api, definition, field, resource
 from tests.sources.real import document
+from tests.support.golden_files import Golden
 
 BUNDLED = """
     storageclass sc.reclaimPolicy sc.allowedTopologies.matchLabelExpressions csidriver.spec

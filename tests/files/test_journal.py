@@ -16,7 +16,7 @@ from apiglot import Project, QueryError, RenderError
 from apiglot.files.journal import PROJECT_JOURNAL
 from apiglot.files.locking import write_project
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 from tests.support.small_sources import snapshot, write
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX signals and limits")]

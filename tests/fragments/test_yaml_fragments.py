@@ -7,7 +7,7 @@ import yaml
 from apiglot import Project
 
 from tests.fragments.yaml_fragments import Trees
-from tests.indexes.test_site_indexes import crd
+from tests.indexes.crds import crd
 from tests.kubernetes.stages.documents import STORAGE_CLASS, fields_of, kubernetes, opened
 
 KIND = "farm.example.com/v1 Goose"

@@ -1,48 +1,16 @@
 """The guide's recipe for moving a project with several languages to Zensical."""
 
-import re
-import shutil
-from urllib.parse import urlsplit
-
 import pytest
 
 from tests.guest.hosts import (
-    CRDS,
     ENGLISH,
     UKRAINIAN,
     find_broken_links,
     read_page,
     run,
-    run_apiglot,
     translate,
-    write_files,
 )
-from tests.support.small_sources import use_full_layout
-
-LAMP = "reference/lights/lamp-v1"
-OWN_PAGE = "# Notes\n\n!!! note\n    Hot.\n\n??? tip\n    Wait.\n\nLumen\n:   A unit.\n"
-
-
-def follow_recipe(root, tmp_path, site_url="https://example.org/"):
-    """Create a project and move it to Zensical. Return the commands that build it."""
-    guide = (root / "docs/en/guides/building.md").read_text(encoding="utf-8").partition("{#zensical}")[2]
-    ukrainian, commands = re.findall(r"^```\w[^\n]*\n(.*?)^```", guide, re.DOTALL | re.MULTILINE)[:2]
-    ukrainian = ukrainian.replace("https://example.org/", site_url)
-    ukrainian = ukrainian.replace('link="/', f'link="{urlsplit(site_url).path}')
-    english = re.sub(r'^((?:\w+_dir|site_url|theme\.language) = .*)uk(/?")', r"\1en\2", ukrainian, flags=re.MULTILINE)
-    run_apiglot(tmp_path, "init", ".", CRDS, "--locales", "en,uk")
-    use_full_layout(tmp_path)
-    run_apiglot(tmp_path, "generate")
-    write_files(tmp_path, {"docs/en/notes.md": OWN_PAGE})
-    translate(tmp_path, UKRAINIAN)
-
-    settings = (tmp_path / "apiglot.yml").read_text(encoding="utf-8") + "site: false\n"
-    write_files(tmp_path, {"apiglot.yml": settings, "zensical.en.toml": english, "zensical.uk.toml": ukrainian})
-    assert (tmp_path / "docs/en/_partials").is_dir()
-    for pattern in re.findall(r"`(docs/\*/\w+)/`", guide):
-        for folder in tmp_path.glob(pattern):
-            shutil.rmtree(folder)
-    return commands
+from tests.guest.zensical_recipe import LAMP, follow_recipe
 
 
 @pytest.mark.slow

@@ -10,8 +10,8 @@ import pytest
 import yaml
 from apiglot.site.csp import POLICY_FILE, hash_scripts
 
-from tests.rest.test_console import DOCUMENT, SCRIPT, configure
-from tests.rest.test_download import create_project
+from tests.rest.console import DOCUMENT, SCRIPT, configure
+from tests.rest.downloads import create_project
 from tests.site.projects import write_files
 from tests.support.guide_runner import blocks
 from tests.support.installed_commands import run, serving

@@ -12,7 +12,7 @@ import tomllib
 import pytest
 from packaging.requirements import Requirement
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 from tests.support.guide_runner import ROOT, Reader, blocks
 
 # `make lowest` installs uv.

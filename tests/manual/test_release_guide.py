@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 from tests.support.guide_runner import ROOT, Reader, blocks
 from tests.support.installed_commands import run
 

@@ -9,9 +9,9 @@ from apiglot import Project
 from apiglot.errors import ConfigError
 from apiglot.site.locale.runner import load_locale_config
 
-from tests.commands.conftest import git
 from tests.compat.archives import unpack
 from tests.site.projects import contents, new_project, with_address, write_files
+from tests.support.git_commands import git
 from tests.support.installed_commands import ROOT, create_lanterns, run, serving, translate, wait_for_text
 
 PAGE = "reference/light/lantern-v1/index.html"

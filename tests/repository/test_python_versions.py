@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 PYENV = 'import sysconfig; sysconfig.get_config_vars()["CONFIG_ARGS"] = "{}"; sys.base_prefix = ".pyenv"'

@@ -22,9 +22,9 @@ import yaml
 from apiglot.cli import main
 from markdown import markdown
 
-from tests.commands.conftest import git
-from tests.conftest import EXTENDED
+from tests.support.git_commands import git
 from tests.support.git_settings import list_checkout_files
+from tests.support.markers import EXTENDED
 
 ROOT = Path(__file__).parents[2]
 DOCUMENTS = (

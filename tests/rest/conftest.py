@@ -1,1 +1,1 @@
-from tests.commands.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
+from tests.commands.projects import new_project, project  # noqa: F401 - shared fixtures

@@ -1,5 +1,7 @@
 """The REST documents of the test data, and their sites."""
 
+from apiglot.project import Project
+
 from tests.security.hostile import done
 
 SMALL_DOCUMENTS = ("rest/museum.yaml", "rest/petstore.yaml", "rest/starter/openapi.yaml")
@@ -29,3 +31,15 @@ def build_real_site(once, data, name):
         done("build", data / name, "--site", folder / "site", "--strict")
 
     return once(f"site-{name.replace('/', '-')}", build)[0] / "site"
+
+
+def generate(folder, source):
+    project = Project.load(folder)
+    project.import_sources(source)
+    project.generate(locales=["en"])
+    return {
+        path.stem: path.read_text()
+        for path in sorted(
+            (folder / "docs/en/reference").rglob("*.md"), key=lambda path: (path.parent.name == "definitions", path)
+        )
+    }

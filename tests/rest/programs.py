@@ -16,7 +16,7 @@ import pytest
 from apiglot.bundled import bundled_path
 from apiglot.fragments.tree import LANGUAGE_MODULES, SAMPLE_LANGUAGES
 
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 
 PACKAGES = ROOT / "build/samples/node_modules"
 SCRIPTS = (

@@ -3,9 +3,8 @@
 import pytest
 
 from tests.rest import oracle
+from tests.rest.bodies import STRING, list_choices, requiring
 from tests.rest.pages import OK, describe_api, json_body, ref, render, text_of
-from tests.rest.test_bodies import STRING, requiring
-from tests.rest.test_sample_choices import list_choices
 
 
 def describe_option(title, field):

@@ -7,27 +7,9 @@ from apiglot.model.views.idioms import resolve_idioms
 from apiglot.sources import InputFile
 
 from tests.rest import oracle
+from tests.rest.bodies import STRING, build_samples, ref, requiring
 from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
-from tests.sources.build import SPECS, api, document
-
-STRING = {"type": "string"}
-
-
-def ref(name):
-    return {"$ref": f"#/components/schemas/{name}"}
-
-
-def requiring(**fields):
-    return {"type": "object", "required": list(fields), "properties": fields}
-
-
-def build_samples(schema, media_type="application/json", schemas=None, **media):
-    """Return the samples of a request and of a response with the same content."""
-    payload = {"content": {media_type: {"schema": schema, **media}}}
-    paths = {"/a": {"post": {"requestBody": payload, "responses": {"200": payload}}}}
-    model = resolve_idioms(api(document({"openapi": "3.1.0", "paths": paths, "components": {"schemas": schemas}})))
-    samples, (operation,) = BodySamples({each.name: each for each in model.definitions()}), model.standalone_operations
-    return samples.build(operation, operation.body), samples.build(operation, operation.responses[0])
+from tests.sources.build import SPECS, api
 
 
 def check_every_body(path):

@@ -6,7 +6,7 @@ import pytest
 from apiglot.text.commonmark.inline import read_inline
 from apiglot.text.inline import plain_text
 
-from tests.rest.test_documents import generate
+from tests.rest.documents import generate
 from tests.sources.build import SPECS
 
 

@@ -15,23 +15,13 @@ from apiglot.project import Project
 from apiglot.site.assembly.preview import EVENTS
 from apiglot.site.assembly.serve import Settings, serve_site
 
-from tests.rest.pages import OK, describe_api
-from tests.rest.test_download import create_project, open_sources, render, translate, write_sources
-from tests.rest.test_large_pages import describe_kilns
+from tests.rest.console import DOCUMENT, PLANT, SCRIPT, configure
+from tests.rest.downloads import create_project, open_sources, render, translate, write_sources
+from tests.rest.large import describe_kilns
+from tests.rest.pages import describe_api
 
-SCRIPT = "window.Scalar = {};"
-PLANT = {"post": {"summary": "Plant a plot", "tags": ["plots"], "responses": OK}}
-DOCUMENT = describe_api({"/plots": PLANT}, webhooks={"ripe": PLANT}, servers=[{"url": "https://plots.example/v1"}])
 PAGE = "uk/reference/operations/plots/index.html"
 DOWNLOADS = "//a[@download]/@href"
-
-
-def configure(folder, settings="console: scalar.js"):
-    file = folder / "apiglot.yml"
-    file.write_text(
-        file.read_text(encoding="utf-8").partition("\n# test")[0] + f"\n# test\n{settings}\n", encoding="utf-8"
-    )
-    return Project.load(folder)
 
 
 @pytest.fixture

@@ -19,6 +19,7 @@ from apiglot.config import Output
 from apiglot.project import Project
 
 from tests.rest.app import create_app
+from tests.rest.documents import generate
 from tests.sources.build import SPECS
 
 
@@ -85,18 +86,6 @@ def test_every_description_of_a_fastapi_document_is_published_and_translated(pro
     (project / "openapi.json").write_text(json.dumps(create_app().openapi()))
 
     assert_nothing_is_lost(project, project / "openapi.json")
-
-
-def generate(folder, source):
-    project = Project.load(folder)
-    project.import_sources(source)
-    project.generate(locales=["en"])
-    return {
-        path.stem: path.read_text()
-        for path in sorted(
-            (folder / "docs/en/reference").rglob("*.md"), key=lambda path: (path.parent.name == "definitions", path)
-        )
-    }
 
 
 def find_commands(pages):

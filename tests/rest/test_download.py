@@ -3,76 +3,30 @@
 import json
 import re
 import shutil
-from functools import partial
 
-import polib
 import pytest
 import yaml
 from apiglot.cli import main
-from apiglot.commands.publishing.documents.downloads import DownloadWriter
-from apiglot.model.views.syntax import list_rest_sources
 from apiglot.project import Project
 from apiglot.sources.prose.comments import remove_comments
 from click.testing import CliRunner
-from openapi_spec_validator.shortcuts import get_validator_cls
 
-from tests.rest import test_internal
+from tests.rest import internal_parts
+from tests.rest.downloads import (
+    PLAIN,
+    PLOT,
+    STRING,
+    create_project,
+    open_sources,
+    read_copy,
+    render,
+    translate,
+    write_sources,
+)
 from tests.rest.pages import OK, describe_api, json_body, ref
 from tests.support.small_sources import write
 
-STRING = {"type": "string"}
 SECRET = re.compile("zq", re.IGNORECASE)
-PLOT = {"type": "object", "description": "A plot of land.", "properties": {"name": STRING}}
-PLAIN = describe_api(
-    {"/plots": {"post": {"summary": "Plant a plot", "requestBody": json_body(ref("Plot")), "responses": OK}}},
-    {"Plot": PLOT},
-)
-
-
-def write_sources(folder, files):
-    write(
-        folder,
-        {
-            name: each if isinstance(each, str) else yaml.safe_dump(each, sort_keys=False)
-            for name, each in files.items()
-        },
-    )
-
-
-def read_files(project, source):
-    return [each for each in project.read_source_files() if each.source == source]
-
-
-def render(project, locale="en"):
-    return DownloadWriter(project, sorted(list_rest_sources(project.api)), partial(read_files, project)).render(locale)
-
-
-def read_copy(project, locale="en"):
-    downloads = render(project, locale)
-    assert downloads.notices == ()
-    (file,) = downloads.files
-    copy = json.loads(file.content)
-    assert get_validator_cls(copy)(copy).is_valid()
-    return copy
-
-
-def open_sources(folder, document, others=None, **settings):
-    write_sources(folder, {"api.yaml": document, **(others or {})})
-    return Project.from_sources(folder / "api.yaml", settings=settings)
-
-
-def create_project(folder, document=PLAIN, others=None):
-    write_sources(folder, {"api.yaml": document, **(others or {})})
-    return Project.create(folder, folder / "api.yaml", locales=["en", "uk"])
-
-
-def translate(folder, texts):
-    for path in folder.glob("locales/uk/LC_MESSAGES/*.po"):
-        catalog = polib.pofile(str(path))
-        for entry in (each for each in catalog if each.msgid in texts):
-            entry.msgstr, entry.flags = texts[entry.msgid], []
-        catalog.save()
-    return Project.load(folder)
 
 
 def test_a_plain_document_is_copied_as_it_is(tmp_path):
@@ -129,7 +83,7 @@ def test_comments_are_removed_except_in_code(text, expected):
 
 
 def test_a_copy_has_no_internal_part_unless_the_pages_do(tmp_path):
-    document = json.loads(json.dumps(test_internal.DOCUMENT))
+    document = json.loads(json.dumps(internal_parts.DOCUMENT))
     document["components"]["schemas"]["Plot"]["not"] = {"required": ["zqField", "trees"]}
     document["paths"]["/zq-path"]["get"]["responses"]["200"]["description"] = "zq"
     post = document["paths"]["/plots"]["post"]
@@ -137,7 +91,7 @@ def test_a_copy_has_no_internal_part_unless_the_pages_do(tmp_path):
     post["requestBody"] = json_body(
         ref("Plot"), example={"$ref": "plot.json"}, encoding={"zqField": {"contentType": "text/zq"}}
     )
-    others = {"plot.json": json.dumps(test_internal.EXAMPLE)}
+    others = {"plot.json": json.dumps(internal_parts.EXAMPLE)}
 
     public = json.dumps(read_copy(open_sources(tmp_path, document, others)))
     whole = json.dumps(read_copy(open_sources(tmp_path, document, others, show_internal=True)))
@@ -185,7 +139,7 @@ def test_a_field_that_is_hidden_only_where_it_is_inherited_prevents_a_copy(tmp_p
 
 
 def test_a_withheld_path_parameter_or_response_leaves_a_valid_document(tmp_path):
-    mark = test_internal.MARK
+    mark = internal_parts.MARK
     parameter = mark | {"name": "id", "in": "path", "required": True, "description": "zq", "type": "integer"}
     get = {"parameters": [parameter], "responses": {"200": mark | {"description": "zq"}}}
     document = {"swagger": "2.0", "info": PLAIN["info"], "paths": {"/plots/{id}": {"get": get}}}
@@ -389,14 +343,14 @@ def test_an_indented_comment_takes_no_other_text_with_it(text):
 
 
 def assert_no_secret(folder, paths, schemas=None, settings="", **more):
-    test_internal.create_project(folder, describe_api(paths, schemas, **more), settings)
-    for text in (test_internal.read_pages(folder), json.dumps(read_copy(Project.load(folder)))):
+    internal_parts.create_project(folder, describe_api(paths, schemas, **more), settings)
+    for text in (internal_parts.read_pages(folder), json.dumps(read_copy(Project.load(folder)))):
         assert re.findall(r"(?i).{0,40}zq.{0,20}", text) == []
         assert "Pears" in text
 
 
 def test_an_internal_callback_or_link_of_a_published_operation_is_withheld(tmp_path):
-    mark, event = test_internal.MARK, {"post": {"responses": OK}}
+    mark, event = internal_parts.MARK, {"post": {"responses": OK}}
     links = {
         "zq": mark | {"operationId": "plant"},
         "again": {"operationId": "plant", "parameters": {"zq": 1, "query.zq": 1}},
@@ -421,7 +375,7 @@ def test_no_example_has_a_withheld_field_however_it_is_nested(tmp_path):
         "pair": {"type": "array", "prefixItems": [ref("Tree")]},
         "rows": {"type": "object", "patternProperties": {"^r": ref("Tree")}},
     }
-    schemas = {"Plot": {"properties": fields}, "Tree": {"properties": {"name": STRING, "zq": test_internal.MARK}}}
+    schemas = {"Plot": {"properties": fields}, "Tree": {"properties": {"name": STRING, "zq": internal_parts.MARK}}}
     body = json_body(ref("Plot"), example={"zqHidden": "a", "pair": [tree], "rows": {"r1": tree}})
     body["content"]["application/xml"] = {"schema": ref("Plot"), "example": "<p><tree><zq>1</zq></tree></p>"}
 
@@ -440,4 +394,4 @@ def test_a_rule_that_is_shown_as_json_has_no_comment_or_extension(tmp_path):
 def test_an_internal_tag_of_a_published_operation_is_withheld(tmp_path, tags):
     paths = {"/plots": {"get": {"summary": "Pears", "tags": tags, "responses": OK}}}
 
-    assert_no_secret(tmp_path, paths, tags=[test_internal.MARK | {"name": "Zq", "description": "zq"}])
+    assert_no_secret(tmp_path, paths, tags=[internal_parts.MARK | {"name": "Zq", "description": "zq"}])

@@ -7,8 +7,8 @@ import pytest
 from apiglot.config import Output
 from apiglot.project import Project
 
+from tests.rest.bodies import STRING, requiring
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
-from tests.rest.test_bodies import STRING, requiring
 
 JSON = {"application/json": {"schema": requiring(peak={"type": "integer"})}}
 STALE_JSON = {"application/json": JSON["application/json"] | {"example": {"peak": "high"}}}

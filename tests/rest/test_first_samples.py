@@ -4,25 +4,9 @@ import json
 
 import pytest
 
-from tests.rest.pages import OK, describe_api, render, text_of
-from tests.rest.test_bodies import STRING, requiring
-from tests.rest.test_sent_bodies import FILE, MULTIPART
-
-JSON = "application/json"
-FLAG = {"type": "boolean"}
-WARNING = "These values are placeholders and will overwrite the stored ones."
-
-
-def offering(**fields):
-    return {"type": "object", "properties": fields}
-
-
-def describe(method, schema=None, media_types=(JSON,), **media):
-    code = {"name": "code", "in": "path", "required": True, "schema": STRING, "example": "basic"}
-    operation = {"tags": ["Club"], "parameters": [code], "responses": OK}
-    if schema:
-        operation["requestBody"] = {"content": {name: {"schema": schema, **media} for name in media_types}}
-    return describe_api({"/plans/{code}": {method: operation}}, servers=[{"url": "https://club.example"}])
+from tests.rest.bodies import FILE, MULTIPART, STRING, requiring
+from tests.rest.operations import FLAG, JSON, WARNING, describe, offering
+from tests.rest.pages import render, text_of
 
 
 def show(*arguments, **media):

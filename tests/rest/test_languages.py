@@ -14,12 +14,12 @@ from apiglot.sources import InputFile
 from apiglot.writers.pages.connection_data import encode_connection
 from msgspec.structs import replace
 
+from tests.rest.bodies import FILE, FORM, MULTIPART, STRING, requiring
 from tests.rest.documents import REST_DOCUMENTS
-from tests.rest.pages import OK, describe_api, json_body, render
+from tests.rest.pages import json_body
+from tests.rest.printed_samples import print_page, require
 from tests.rest.programs import evaluate, needs_programs, print_samples, send_samples
 from tests.rest.receiver import FILE_CONTENT, receive
-from tests.rest.test_bodies import STRING, requiring
-from tests.rest.test_sent_bodies import FILE, FORM, MULTIPART
 from tests.sources.build import api
 
 pytestmark = [pytest.mark.slow, pytest.mark.samples, needs_programs]
@@ -44,22 +44,6 @@ def receiver(tmp_path):
     assert not (tmp_path / "acted").exists()
 
 
-def print_page(url, paths, schemes=None, accept=None):
-    """Return the samples that a browser prints from a page. With the first choices, curl is what the page shows."""
-    tagged = {
-        path: {method: {"tags": ["Shop"], "responses": OK} | each for method, each in item.items()}
-        for path, item in paths.items()
-    }
-    document = describe_api(tagged)
-    document["components"]["securitySchemes"] = schemes or {}
-    page = render(document, "operations/shop")
-    printed = print_samples(list(map(unquote, page.xpath("//@data-connection"))), url, accept)
-    samples = [sample for each in printed for sample in each]
-    boxes = page.find_class("cmd") + page.find_class("command")
-    assert {each["built"] for each in samples} == {box.find(".//pre").text_content().strip() for box in boxes}
-    return samples
-
-
 def send(receiver, *operations, **values):
     paths = {f"/{number:02}": {"post": each} for number, each in enumerate(operations)}
     return send_samples(print_page(receiver.url, paths), receiver, **values)
@@ -67,10 +51,6 @@ def send(receiver, *operations, **values):
 
 def with_body(media_type, schema, **media):
     return {"requestBody": {"content": {media_type: {"schema": schema, **media}}}}
-
-
-def require(place, name, **more):
-    return {"name": name, "in": place, "required": True, **more}
 
 
 @pytest.mark.repeats(

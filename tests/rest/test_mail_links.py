@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.rest.downloads import create_project, translate
 from tests.rest.pages import OK, describe_api, render, text_of
-from tests.rest.test_download import create_project, translate
 
 MAIL = "mailto:help_desk@seeds.example"
 

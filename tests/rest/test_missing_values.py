@@ -1,44 +1,17 @@
 """A sample that writes sends nothing while a value of its path is missing."""
 
-import json
 import random
 import re
-import subprocess
-import sys
 
 import pytest
 from apiglot.fragments.tree import SAMPLE_LANGUAGES
 
-from tests.rest.pages import OK, describe_api, render
-from tests.rest.programs import ENVIRONMENT, PACKAGES, needs_programs, save_sample, send_samples
+from tests.rest.printed_samples import check_that_samples_stop, print_command, print_page, require
+from tests.rest.programs import ENVIRONMENT, needs_programs, send_samples
 from tests.rest.receiver import receive
-from tests.rest.test_languages import print_page, require
 
 WRITING_METHODS = ("post", "put", "patch", "delete")
 SEGMENTS = ("/{%s}", "/tags/{%s}", "/{%s}.json", "/{%s}:run", "/v{%s}x", "-{%s}")
-# To save time, one process tries all the programs of these languages, and prints why each stopped.
-TRY_PYTHON = """
-import json, os, sys
-for program, environment in json.load(sys.stdin):
-    os.environ.clear()
-    os.environ.update(environment)
-    try:
-        exec(program, {})
-    except SystemExit as error:
-        print(error)
-"""
-TRY_JAVASCRIPT = """
-import { json } from "node:stream/consumers";
-for (const [index, [program, environment]] of (await json(process.stdin)).entries()) {
-  process.env = environment;
-  const url = `data:text/javascript,${encodeURIComponent(program)}//${index}`;
-  await import(url).catch((error) => console.log(error.message));
-}
-"""
-BATCH_RUNNERS = {
-    "python": [sys.executable, "-c", TRY_PYTHON],
-    "javascript": ["node", "--input-type=module", "-e", TRY_JAVASCRIPT],
-}
 
 
 def draw_paths(seed):
@@ -61,25 +34,6 @@ def list_faulty_environments(path):
     for name in names:
         yield name, {key: value for key, value in complete.items() if key != name}
         yield name, complete | {name: ""}
-
-
-def print_command(path, method, **more):
-    document = describe_api({path: {method: {"tags": ["Shop"], "responses": OK, **more}}})
-    return render(document, "operations/shop").find(".//pre").text_content().strip()
-
-
-def check_that_samples_stop(cases, language, folder):
-    """Run samples whose environment lacks a value, and check that each stops with the name of that variable."""
-    if runner := BATCH_RUNNERS.get(language):
-        programs = json.dumps([(sample[language], environment) for sample, _, environment in cases])
-        result = subprocess.run(runner, input=programs, capture_output=True, text=True, check=True, cwd=PACKAGES)
-        assert result.stdout.splitlines() == [f"{name} is unset or empty" for _, name, _ in cases]
-        return
-    for sample, name, environment in cases:
-        command = save_sample(sample, language, folder)
-        result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
-        assert result.returncode != 0
-        assert name in result.stderr
 
 
 @pytest.mark.slow

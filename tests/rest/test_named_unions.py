@@ -4,8 +4,8 @@ import json
 
 import pytest
 
+from tests.rest.bodies import STRING, requiring
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
-from tests.rest.test_bodies import STRING, requiring
 
 
 def refer(name):

@@ -2,28 +2,9 @@
 
 import pytest
 
+from tests.rest.downloads import create_project, translate
 from tests.rest.pages import OK, describe_api, render, text_of
-from tests.rest.test_bodies import STRING, requiring
-from tests.rest.test_download import create_project, translate
-from tests.rest.test_sent_bodies import FILE, MULTIPART
-
-PREFIX = 'Put "token" and a space before the key.'
-ENCODE = "For curl, URL-encode the values in the path."
-
-
-def describe_shed():
-    content = {"application/json": {"schema": requiring(note=STRING)}, MULTIPART: {"schema": requiring(photo=FILE)}}
-    paths = {
-        "/tools": {"get": {"tags": ["Shed"], "responses": OK}},
-        "/tools/{id}": {"put": {"tags": ["Shed"], "requestBody": {"content": content}, "responses": OK}},
-    }
-    document = describe_api(paths, servers=[{"url": "/v1"}], security=[{"Key": []}, {"Login": []}, {}])
-    document["components"]["securitySchemes"] = {
-        "Key": {"type": "apiKey", "in": "header", "name": "Authorization", "description": PREFIX},
-        "Login": {"type": "http", "scheme": "basic", "description": "Use your **member** number."},
-        "Unused": {"type": "http", "scheme": "bearer", "description": "For the staff."},
-    }
-    return document
+from tests.rest.shed import ENCODE, PREFIX, describe_shed
 
 
 def test_each_operation_names_its_variables_and_a_page_describes_each_scheme_once():

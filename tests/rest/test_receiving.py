@@ -10,9 +10,8 @@ import pytest
 from apiglot.fragments.tree import SAMPLE_LANGUAGES
 
 from tests.rest.pages import render
+from tests.rest.printed_samples import print_command, print_page
 from tests.rest.programs import ENVIRONMENT, needs_programs, save_sample
-from tests.rest.test_languages import print_page
-from tests.rest.test_missing_values import print_command
 
 ARCHIVE = b"PK\x03\x04\xff\xfe\x00\x80"
 EVENT = "data: жито\r\n".encode()

@@ -4,8 +4,8 @@ import pytest
 from apiglot.cli import main
 from click.testing import CliRunner
 
+from tests.rest.downloads import open_sources, write_sources
 from tests.rest.pages import OK, describe_api, json_body, ref
-from tests.rest.test_download import open_sources, write_sources
 
 
 def describe_fields(schema, count):

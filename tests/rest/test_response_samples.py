@@ -9,10 +9,9 @@ from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.sources import InputFile
 
 from tests.rest import oracle
+from tests.rest.bodies import INTEGER, STRING, XML, build_samples, load, ref, requiring
 from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
 from tests.rest.pages import describe_api, json_body, render, text_of
-from tests.rest.test_bodies import STRING, build_samples, ref, requiring
-from tests.rest.test_sample_choices import INTEGER, XML, load
 
 
 def describe_record(count, **more):

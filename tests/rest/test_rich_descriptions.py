@@ -7,7 +7,7 @@ import polib
 import pytest
 
 from tests.i18n.projects import configure, run
-from tests.security.test_every_output import COMMONMARK, render
+from tests.security.rendering import COMMONMARK, render
 from tests.security.translated_api import describe_fields, start_project, translate
 from tests.support.outputs import OUTPUTS
 

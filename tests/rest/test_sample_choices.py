@@ -7,33 +7,16 @@ import pytest
 from apiglot.document.rest.bodies.abridging import MAX_NESTED_LINES
 from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.model.views.idioms import resolve_idioms
 from msgspec.structs import replace
 
-from tests.rest.test_bodies import STRING, build_samples, ref, requiring
+from tests.rest.bodies import INTEGER, STRING, XML, build_samples, list_choices, load, ref, requiring
 from tests.sources.build import api, document, spec
-
-INTEGER = {"type": "integer"}
-XML = "application/xml"
-
-
-def load(source):
-    model = resolve_idioms(api(source))
-    return {each.id: each for each in model.standalone_operations}, BodySamples(
-        {each.name: each for each in model.definitions()}
-    )
 
 
 def choose(operation_id, *, response=False):
     operations, samples = load(spec("rest/choices.yaml"))
     operation = operations[operation_id]
     return samples.list_choices(operation, operation.responses[0] if response else operation.body)
-
-
-def list_choices(schema, media_type="application/json", schemas=None, **media):
-    paths = {"/a": {"post": {"requestBody": {"content": {media_type: {"schema": schema, **media}}}}}}
-    operations, samples = load(document({"openapi": "3.1.0", "paths": paths, "components": {"schemas": schemas}}))
-    return samples.list_choices(operations["post/a"], operations["post/a"].body)
 
 
 def test_examples_and_their_keys_keep_the_authors_order():

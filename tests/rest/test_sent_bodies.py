@@ -13,15 +13,12 @@ from apiglot.sources import InputFile
 from msgspec.structs import replace
 
 from tests.rest import oracle
+from tests.rest.bodies import FILE, FORM, MULTIPART, STRING, requiring
 from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
 from tests.rest.receiver import FILE_CONTENT, parse_body, receive
-from tests.rest.test_bodies import STRING, requiring
 from tests.sources.build import SPECS, api, document
 
 pytestmark = pytest.mark.skipif(not (shutil.which("curl") and shutil.which("sh")), reason="needs curl and a shell")
-
-FORM, MULTIPART = "application/x-www-form-urlencoded", "multipart/form-data"
-FILE = {"type": "string", "format": "binary"}
 
 
 @pytest.fixture

@@ -5,8 +5,8 @@ from apiglot.config import parse_config
 from apiglot.errors import ConfigError
 from apiglot.project import Project
 
+from tests.rest.downloads import open_sources, read_copy, write_sources
 from tests.rest.pages import OK, describe_api
-from tests.rest.test_download import open_sources, read_copy, write_sources
 
 GET = {"get": {"responses": OK}}
 LOCAL, PUBLIC, FILES = "http://localhost:8080", "https://seeds.example/v1", "https://files.example"

@@ -6,8 +6,8 @@ import pytest
 import yaml
 from apiglot.project import Project
 
+from tests.rest.downloads import STRING, create_project, open_sources, read_copy, render, write_sources
 from tests.rest.pages import OK, describe_api, json_body, ref
-from tests.rest.test_download import STRING, create_project, open_sources, read_copy, render, write_sources
 from tests.support.outputs import OUTPUTS
 
 NEW = {"description": "Corrected."}

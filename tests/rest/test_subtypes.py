@@ -4,26 +4,9 @@ import pytest
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.workspace.documents import build_document
 
-from tests.rest.pages import OK, describe_api, json_body, ref
-from tests.rest.test_download import open_sources
-
-
-def extend(parent, field):
-    return {"allOf": [ref(parent), {"required": [field], "properties": {field: {"type": "integer"}}}]}
-
-
-def describe_tools(body, mapped=()):
-    discriminator = {"propertyName": "kind", "mapping": {name: ref(name)["$ref"] for name in mapped}}
-    schemas = {
-        "Tool": {"required": ["kind"], "properties": {"kind": {"type": "string"}}, "discriminator": discriminator},
-        "Hose": extend("Tool", "metres"),
-        "Rake": extend("Tool", "tines"),
-        "LeafRake": extend("Rake", "width"),
-        "Stick": {"allOf": [ref("Tool")]},
-        "Secret": {**extend("Tool", "code"), "x-internal": True},
-    }
-    operation = {"tags": ["tools"], "requestBody": json_body(body), "responses": OK}
-    return describe_api({"/tools": {"post": operation}}, schemas)
+from tests.rest.downloads import open_sources
+from tests.rest.pages import ref
+from tests.rest.subtypes import describe_tools
 
 
 def list_choices(document, name):

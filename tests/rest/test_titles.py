@@ -7,8 +7,8 @@ from apiglot.project import Project
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 
+from tests.rest.downloads import create_project, read_copy, translate, write_sources
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
-from tests.rest.test_download import create_project, read_copy, translate, write_sources
 from tests.security.hostile import done
 from tests.support.small_sources import HENHOUSE
 

@@ -5,17 +5,15 @@ from urllib.parse import parse_qsl, urlsplit
 import pytest
 from apiglot.fragments.tree import SAMPLE_LANGUAGES
 
+from tests.rest.bodies import STRING, requiring
+from tests.rest.downloads import write_sources
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
+from tests.rest.printed_samples import check_that_samples_stop, print_command, print_page, require
 from tests.rest.programs import ENVIRONMENT, needs_programs, send_samples
 from tests.rest.receiver import receive
-from tests.rest.test_bodies import STRING, requiring
-from tests.rest.test_download import write_sources
-from tests.rest.test_languages import print_page, require
-from tests.rest.test_missing_values import check_that_samples_stop, print_command
-from tests.rest.test_needs import ENCODE
+from tests.rest.shed import ENCODE, ENCODE_QUERY
 from tests.security.hostile import done
 
-ENCODE_QUERY = "For curl, URL-encode these query values:"
 MATCH = require("query", "match", schema=STRING)
 LIST = {"type": "array", "items": STRING}
 IDS = require("query", "ids", schema=LIST, explode=False)

@@ -18,8 +18,8 @@ from apiglot.text.commonmark.inline import keep_target
 from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text
 
+from tests.rest.bodies import STRING, requiring
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
-from tests.rest.test_bodies import STRING, requiring
 
 EITHER = {"oneOf": [STRING, {"type": "integer"}]}
 WARNING = "Books a kiln.\n\n> [!WARNING]\n> A booking cannot be moved."

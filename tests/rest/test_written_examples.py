@@ -11,10 +11,9 @@ from apiglot.model.views.idioms import resolve_idioms
 from apiglot.sources import InputFile
 
 from tests.rest import oracle
+from tests.rest.bodies import STRING, list_choices, ref, requiring
 from tests.rest.documents import REST_DOCUMENTS
 from tests.rest.pages import render, text_of
-from tests.rest.test_bodies import STRING, ref, requiring
-from tests.rest.test_sample_choices import list_choices
 from tests.sources.build import SPECS, api
 
 READ_ONLY = STRING | {"readOnly": True}

@@ -8,7 +8,7 @@ from apiglot.schema.conversion import Converter
 from apiglot.schema.validation import ExampleBudget, RestValidator
 from jsonschema import Draft202012Validator
 
-from tests.rest.test_bodies import STRING, ref, requiring
+from tests.rest.bodies import STRING, ref, requiring
 from tests.sources.build import api, document
 
 INTEGER = {"type": "integer"}

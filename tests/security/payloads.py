@@ -9,6 +9,11 @@ from typing import NamedTuple
 
 OUTSIDE = "evil.example"
 """A host that no page may ask anything of."""
+REPEATED = (
+    "`", "``a", "[", "](", "[a](", "*", "**a", "_", "<", "<a", "&", "&amp;", "\\", "|", "- ", "- a\n", "1. a\n", "{", "{#a}", "!", "![", "# a\n", "> a\n",
+    "```\n", "~~~\n", "    a\n", "(", "https://a/", "https://a(", "a.", "e.g. ", "--8<-- ", "\n", "* a ", "a * b ", "One of ", '- `"a"` b\n', "  - a\n",
+    "Possible enum values:\n", "Deprecated: ", "Notes:\n- a\n\n", "{% ", "| a | b |\n", "!!! a\n", "[^1]", "---\n", "{{",
+)  # fmt: skip
 
 
 class Payload(NamedTuple):

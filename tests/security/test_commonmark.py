@@ -9,9 +9,8 @@ from apiglot.text.translated.replacing import replace_texts
 
 from tests.rest.pages import OK, describe_api, render
 from tests.security.fuzzing import bounded
-from tests.security.payloads import BROKEN_LINES, CONTROLS, TEXTS
+from tests.security.payloads import BROKEN_LINES, CONTROLS, REPEATED, TEXTS
 from tests.security.reading import PageReader
-from tests.security.test_limits import REPEATED
 
 pytestmark = pytest.mark.slow
 

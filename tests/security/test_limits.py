@@ -22,13 +22,9 @@ from tests.document.rendered_text import Reader, squeezed
 from tests.i18n.checks.examples import context, entry_findings
 from tests.security.fuzzing import bounded
 from tests.security.hostile import done, run
+from tests.security.payloads import REPEATED
 
 MEMORY = 1024**3
-REPEATED = (
-    "`", "``a", "[", "](", "[a](", "*", "**a", "_", "<", "<a", "&", "&amp;", "\\", "|", "- ", "- a\n", "1. a\n", "{", "{#a}", "!", "![", "# a\n", "> a\n",
-    "```\n", "~~~\n", "    a\n", "(", "https://a/", "https://a(", "a.", "e.g. ", "--8<-- ", "\n", "* a ", "a * b ", "One of ", '- `"a"` b\n', "  - a\n",
-    "Possible enum values:\n", "Deprecated: ", "Notes:\n- a\n\n", "{% ", "| a | b |\n", "!!! a\n", "[^1]", "---\n", "{{",
-)  # fmt: skip
 BOMBS = {
     "aliases": "a: &a [x,x,x,x,x,x,x,x,x]\n"
     + "".join(f"{chr(98 + n)}: &{chr(98 + n)} [{','.join([f'*{chr(97 + n)}'] * 9)}]\n" for n in range(12)),

@@ -8,8 +8,8 @@ import lxml.html
 import pytest
 from markdown_it import MarkdownIt
 
+from tests.security.control_characters import COMMAND, acting
 from tests.security.hostile import diff_in_formats
-from tests.security.test_reports import COMMAND, acting
 
 pytestmark = pytest.mark.slow
 

@@ -11,12 +11,10 @@ import pytest
 from apiglot.output import sanitize_json, sanitize_line, sanitize_text
 from markdown_it import MarkdownIt
 
+from tests.security.control_characters import COMMAND, acting
 from tests.security.documents import GROUP, openapi
 from tests.security.hostile import diff_in_formats, done, run
 from tests.security.reading import PageReader
-
-# What the runner of GitHub takes for a command.
-COMMAND = re.compile(r"^\s*::|##\[", re.MULTILINE)
 
 
 @pytest.fixture(scope="module")
@@ -33,14 +31,6 @@ def other(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("other") / "other.json"
     path.write_text(json.dumps(document), encoding="utf-8")
     return path
-
-
-_HARMLESS = "\n\t\xa0\u200c\u200d\u3000"
-
-
-def acting(text: str) -> list[str]:
-    """The characters that a terminal or a reader's eye would obey; joiners make one sign of several, as in emoji."""
-    return [ascii(letter) for letter in text if not letter.isprintable() and letter not in _HARMLESS]
 
 
 @pytest.fixture(scope="module")

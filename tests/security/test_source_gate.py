@@ -10,7 +10,7 @@ from apiglot.commands.starting.scaffold import NewProject
 from apiglot.guest.reference import GuestReference
 from apiglot.hosting.settings import GuestSettings
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 MARK = "OUTSIDEMARK"

@@ -10,7 +10,6 @@ from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, kubectl
 from apiglot.kubernetes.examples.choosing import built_in_examples
 from apiglot.kubernetes.rbac import rbac_rule
 
-from tests.commands.conftest import apiglot  # noqa: F401 - a fixture
 from tests.kubernetes.cases import CRD, resource_of, widget
 from tests.server.cluster import PATCH_TYPES, move_to_group, wait_until
 from tests.sources import build
@@ -122,7 +121,7 @@ def test_each_rbac_rule_is_the_one_that_the_server_asks_for(cluster, api):
             assert f'cannot {rule.verbs[0]} resource "{rule.resource}" in API group "{rule.api_group}"' in message
 
 
-def test_a_role_written_from_the_page_can_watch_pods_and_read_logs(cluster, documents, namespace, tmp_path, apiglot):  # noqa: F811
+def test_a_role_written_from_the_page_can_watch_pods_and_read_logs(cluster, documents, namespace, tmp_path, apiglot):
     source, project = tmp_path / "core.json", tmp_path / "project"
     paths = {path: item for path, item in documents[0]["paths"].items() if "/pods" in path}
     source.write_text(json.dumps(documents[0] | {"paths": paths}))

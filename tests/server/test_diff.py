@@ -15,10 +15,10 @@ from apiglot.changes.diff import find_changes
 from apiglot.changes.reports.counterexample import format_counterexample
 
 from tests.changes import crd_mutations as mutations
-from tests.changes.test_object_names import RESTRICTIONS, build_derived_name_pair, build_singleton_pairs
-from tests.changes.test_verdicts import ADDRESS_RULES, FORMAT_CHANGES, PAIRS, compare_pair, schema, string_with_rule
+from tests.changes.name_restrictions import RESTRICTIONS, build_derived_name_pair, build_singleton_pairs
+from tests.changes.verdict_cases import ADDRESS_RULES, FORMAT_CHANGES, PAIRS, compare_pair, schema, string_with_rule
 from tests.kubernetes.cases import obj, rule, string
-from tests.kubernetes.examples.test_unusual_kinds import build_crds, generate
+from tests.kubernetes.examples.unusual_kinds import build_crds, generate
 from tests.server.cluster import CRDS, wait_until
 from tests.sources.build import api, crd_data, document
 

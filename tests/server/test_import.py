@@ -10,7 +10,7 @@ import pytest
 from apiglot.project import Project
 from apiglot.sources import InputFile
 
-from tests.commands.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
+from tests.commands.projects import new_project, project  # noqa: F401 - shared fixtures
 from tests.kubernetes.cases import read_documents
 from tests.server.cluster import CRDS, move_to_group, wait_until
 from tests.server.launch import search_path

@@ -6,8 +6,8 @@ import pytest
 from apiglot import OutputError, Project
 from apiglot.site.cache import read_entry, write_entry
 
-from tests.commands.conftest import git
 from tests.site.projects import contents, write_files
+from tests.support.git_commands import git
 from tests.support.installed_commands import ROOT
 
 pytestmark = pytest.mark.slow

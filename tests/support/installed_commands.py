@@ -16,7 +16,7 @@ import polib
 from apiglot import NewProject, Project
 from apiglot.commands.starting.planning import create_project
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 ROOT = Path(__file__).parents[2]
 LANTERNS = ROOT / "tests/specs/one-kind.json"

@@ -14,7 +14,6 @@ from apiglot.i18n.translations import PoPosition
 from playwright.sync_api import expect
 
 from tests.browser.chromium import chromium, serving
-from tests.commands.conftest import git
 from tests.i18n.projects import (
     DESCRIPTIONS,
     configure,
@@ -25,6 +24,7 @@ from tests.i18n.projects import (
     run,
     write_crd,
 )
+from tests.support.git_commands import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("project")]
 

@@ -8,8 +8,8 @@ import pytest
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import PseudoTranslations
 
-from tests.conftest import Golden
 from tests.document.builders import imported, orchard, rendered
+from tests.support.golden_files import Golden
 
 PAGES = (
     "_partials/fieldManager.patch.md",

@@ -17,8 +17,8 @@ from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.sandbox import Sandbox
 from apiglot.writers.templates import create_environment, render_template
 
-from tests.conftest import ROOT
 from tests.support.guide_runner import blocks, parse_blocks
+from tests.support.paths import ROOT
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html
 
 GUIDE = (ROOT / "docs/en/guides/templates.md").read_text(encoding="utf-8")

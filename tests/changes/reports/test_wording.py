@@ -13,7 +13,7 @@ from apiglot.model.api import Api
 from msgspec.structs import replace
 
 from tests.changes.builders import common, definition, field
-from tests.changes.test_verdicts import parse_table, schema
+from tests.changes.verdict_cases import parse_table, schema
 from tests.sources.build import api, crd_data, document
 
 SCHEMES = """

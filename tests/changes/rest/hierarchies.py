@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from tests.changes.test_verdicts import schema
+from tests.changes.verdict_cases import schema
 from tests.sources.build import api, document
 
 STYLES = {

@@ -5,7 +5,7 @@ from apiglot.changes.diff import find_changes
 from apiglot.model.api import Omission
 from msgspec.structs import replace
 
-from tests.changes.test_verdicts import parse_table, schema, worst_effect
+from tests.changes.verdict_cases import parse_table, schema, worst_effect
 from tests.sources.build import api, v2, v3
 
 FORM = schema(

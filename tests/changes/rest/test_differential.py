@@ -17,7 +17,7 @@ from jsonschema import Draft202012Validator
 
 from tests.changes.capped import open_comparer
 from tests.changes.rest.hierarchies import PLACES, STYLES, Hierarchy, refer
-from tests.changes.test_verdicts import schema, worst_effect
+from tests.changes.verdict_cases import schema, worst_effect
 from tests.sources.build import api, document
 
 FEW = 20

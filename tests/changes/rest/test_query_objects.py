@@ -5,7 +5,7 @@ import yaml
 from apiglot.changes.diff import find_changes
 from apiglot.model.storage.files import load_model
 
-from tests.changes.test_verdicts import worst_effect
+from tests.changes.verdict_cases import worst_effect
 from tests.sources.build import api, document
 
 INTEGER = {"type": "integer"}

@@ -7,7 +7,7 @@ from apiglot.changes.diff import find_changes
 
 from tests.changes.capped import open_comparer
 from tests.changes.rest.hierarchies import PLACES, SUBTYPES, Hierarchy, refer
-from tests.changes.test_verdicts import schema, worst_effect
+from tests.changes.verdict_cases import schema, worst_effect
 from tests.sources.build import api, document
 
 STRICT_CAT = SUBTYPES | {"Cat": "properties: {lives: INT}, required: [lives]"}

@@ -8,7 +8,7 @@ from apiglot.model.types import Json
 from msgspec.structs import replace
 
 from tests.changes.builders import of_field
-from tests.changes.test_verdicts import PAIRS, compare_pair, parse_table, schema, worst_effect
+from tests.changes.verdict_cases import PAIRS, compare_pair, parse_table, schema, worst_effect
 from tests.sources import real
 from tests.sources.build import api, document, text
 

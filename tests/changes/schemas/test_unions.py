@@ -6,7 +6,7 @@ import pytest
 from apiglot.changes.diff import find_changes
 from apiglot.changes.verdicts.acknowledgements import Ack, apply_acknowledgements
 
-from tests.changes.test_verdicts import parse_table, schema, worst_effect
+from tests.changes.verdict_cases import parse_table, schema, worst_effect
 from tests.sources.build import api, document
 
 TYPES = """

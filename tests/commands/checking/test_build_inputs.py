@@ -9,38 +9,22 @@ import pytest
 from apiglot.commands.checking.runner import run_checks
 from apiglot.workspace.state import ProjectState
 
-from tests.commands.conftest import Apiglot
+from tests.commands.checking.site_inputs import BASE, HOOK, HOOKS, MODEL, PAGE_HOOK
+from tests.support.command_line import Apiglot
 from tests.support.small_sources import write
 
-BASE = "site_name: Shop\ntheme: {name: material}\nplugins: [search, apiglot]\n"
 GONE = '--8<-- "gone.md"\n'
 NAV = "nav:\n- index.md\n- More:\n  - Gone: gone.md\n"
-HOOK = """\
-from mkdocs.structure.files import File
-
-def on_files(files, config):
-    files.append(File.generated(config, "gone.md", content="# Generated"))
-"""
 SETUP_HOOK = "def on_config(config):\n    config.copyright = 'Us'\n"
-PAGE_HOOK = "def on_page_markdown(markdown, **_):\n    return markdown\n"
 WRITING_HOOK = """\
 from pathlib import Path
 
 def on_config(config):
     Path(config.docs_dir, "gone.md").write_text("# Generated")
 """
-HOOKS = "hooks: [hook.py]\n"
 REDIRECTS = "plugins: [search, apiglot, redirects]\n"
 MACROS = "plugins: [search, apiglot, {macros: {j2_comment_start_string: '{##'}}]\n"
 """Jinja would take the `{#anchor}` of a heading for a comment."""
-MODEL = {
-    "model/discovery.yaml": """\
-title: Parcels
-operations:
-- {id: listParcels, tag: Parcels, method: GET, path: /parcels, parameters: [limit], responses: [{code: 204}]}
-""",
-    "model/parameters.yaml": "parameters: [{key: limit, name: limit, in: query, type: integer, description: A size.}]",
-}
 
 
 class Case(NamedTuple):

@@ -15,8 +15,8 @@ from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary.terms import parse_glossary
 from apiglot.i18n.po.files import Catalog, PoEntry
 
-from tests.commands.conftest import Apiglot
 from tests.i18n.checks.examples import EXAMPLES
+from tests.support.command_line import Apiglot
 
 SINGLE = {example.check for example in EXAMPLES}
 """Checks of one message: the tests beside EXAMPLES show that each is found there."""

@@ -7,9 +7,8 @@ from pathlib import Path
 import pytest
 from apiglot import Project
 
-from tests.commands.checking.test_build_inputs import BASE, HOOK, HOOKS, PAGE_HOOK
-from tests.commands.checking.test_site_files import PROJECT, check
-from tests.commands.conftest import git
+from tests.commands.checking.site_inputs import BASE, HOOK, HOOKS, PAGE_HOOK, PROJECT, check
+from tests.support.git_commands import git
 from tests.support.small_sources import write
 
 ABOUT = {"docs/about.md": "# About us\n"}

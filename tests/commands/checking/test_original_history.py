@@ -10,7 +10,7 @@ import pytest
 from apiglot.commands.checking.site.original_history import MAX_REVISIONS, find_diff_commands
 from apiglot.listing.translated_pages import compute_checksum
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 NAME = "docs/it's $5 [ціна].md"
 

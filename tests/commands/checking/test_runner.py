@@ -9,7 +9,7 @@ from apiglot.commands.checking.runner import run_checks
 from apiglot.errors import RenderError
 from apiglot.workspace.state import ProjectState
 
-from tests.commands.conftest import edited
+from tests.commands.projects import edited
 from tests.site.projects import write_files
 
 pytestmark = pytest.mark.slow

@@ -5,29 +5,14 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from apiglot.commands.checking.runner import run_checks
-from apiglot.workspace.state import ProjectState
 
-from tests.commands.checking.test_build_inputs import BASE, HOOK, HOOKS, MODEL, PAGE_HOOK
-from tests.commands.conftest import Apiglot
+from tests.commands.checking.site_inputs import BASE, HOOK, HOOKS, PAGE_HOOK, PROJECT, check
+from tests.support.command_line import Apiglot
 from tests.support.small_sources import write
 
 FALLBACK = {"apiglot.yml": "locales: [en, uk]\npage_fallback: true\n"}
-PROJECT = {
-    **MODEL,
-    "apiglot.yml": "locales: [en, uk]\n",
-    "mkdocs.yml": BASE,
-    "docs/en/index.md": "# Home\n",
-    "docs/uk/index.md": "# Домівка\n",
-}
 LOGO = {"mkdocs.yml": BASE.replace("name: material", "name: material, logo: assets/logo.svg")}
 COPYING_HOOK = "import shutil\n\ndef on_post_build(config):\n    shutil.copytree('docs/assets', config.site_dir)\n"
-
-
-def check(folder: Path, files: dict[str, str]) -> list[tuple[str, str, str, str]]:
-    write(folder, PROJECT | files)
-    findings = run_checks(ProjectState(folder), ("links",))
-    return [(each.severity, each.check, f"{each.file}:{each.line}", each.advice) for each in findings]
 
 
 def test_a_translated_page_may_link_to_the_pages_and_images_of_the_source(tmp_path: Path):

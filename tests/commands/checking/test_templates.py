@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from apiglot.bundled import bundled_path
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 
 
 @pytest.fixture

@@ -8,8 +8,9 @@ from pathlib import Path
 import pytest
 from apiglot.listing.translated_pages import compute_checksum
 
-from tests.commands.conftest import Apiglot, git
 from tests.site.projects import write_files
+from tests.support.command_line import Apiglot
+from tests.support.git_commands import git
 
 ORIGINAL = "# Loans\n\nA loan lasts 10 days.\n"
 LINE = f"translated_from: {compute_checksum(ORIGINAL.encode())}"

@@ -11,8 +11,8 @@ from apiglot.cli import main
 from click.testing import CliRunner, Result
 
 from tests.commands.comparing.pages.lamps import commit, configure, regenerate, write
-from tests.commands.conftest import git
 from tests.sources.build import crd_data
+from tests.support.git_commands import git
 from tests.support.small_sources import use_full_layout
 
 FIELDS = ("door", "fuel", "steam")

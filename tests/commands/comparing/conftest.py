@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.commands.comparing.bakery import create_repository
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 
 @pytest.fixture(scope="session")

@@ -8,7 +8,7 @@ from typing import Any
 
 from tests.commands.comparing.bakery import read_report
 from tests.commands.comparing.pages.lamps import commit, write
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 HOST = "https://farm.example.org"
 

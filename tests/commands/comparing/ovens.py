@@ -8,7 +8,7 @@ from typing import Any
 
 from tests.commands.comparing.bakery import read_report
 from tests.commands.comparing.pages.lamps import commit, write
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 SPEC_LINE = 17
 """The line of the schema's `spec`. Its first property is three lines below."""

@@ -7,7 +7,7 @@ import time
 from collections.abc import Mapping
 from pathlib import Path
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 _DAY_SECONDS = 24 * 60 * 60
 

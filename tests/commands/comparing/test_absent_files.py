@@ -9,7 +9,7 @@ import pytest
 from tests.commands.comparing.bakery import diff, list_notices, list_rules, read_report
 from tests.commands.comparing.ovens import format_crd, format_rest, format_template, run_gate, start_branch
 from tests.commands.comparing.pages.lamps import commit, write
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 UNCHECKED = "Failed: 1 input not checked"

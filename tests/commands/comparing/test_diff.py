@@ -12,9 +12,11 @@ import pytest
 from apiglot import Project
 from apiglot.model.storage.files import FORMAT
 
-from tests.changes.test_verdicts import PAIRS, schema
-from tests.commands.conftest import Apiglot, edited, git, sentence
+from tests.changes.verdict_cases import PAIRS, schema
+from tests.commands.projects import edited, sentence
 from tests.sources.build import crd, v3
+from tests.support.command_line import Apiglot
+from tests.support.git_commands import git
 
 
 def test_nothing_changed_against_the_last_commit(repository: Path, apiglot: Apiglot):

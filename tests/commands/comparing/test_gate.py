@@ -5,9 +5,10 @@ import shutil
 
 import pytest
 
-from tests.commands.conftest import git
+from tests.commands.comparing.commits import commit
 from tests.rest.pages import OK, describe_api
 from tests.sources.build import crd_data
+from tests.support.git_commands import git
 
 
 def write_crd(path, *fields, kind="Widget"):
@@ -28,11 +29,6 @@ def top(tmp_path, monkeypatch):
     git(top, "init", "-q", "-b", "main")
     monkeypatch.chdir(top / "api")
     return top
-
-
-def commit(top):
-    git(top, "add", "-A")
-    git(top, "commit", "-q", "--allow-empty", "-m", "Change")
 
 
 def check(apiglot):

@@ -17,9 +17,9 @@ from apiglot.model.storage.files import format_file, load_model, split_into_file
 from apiglot.project import Project
 from apiglot.sources import InputFile, import_documents
 
-from tests.commands.conftest import git
 from tests.compat.upgrading import run
 from tests.model.short_forms.lamp import LAMP, PAGE
+from tests.support.git_commands import git
 from tests.support.small_sources import write
 
 SEED = 7

@@ -8,8 +8,9 @@ import pytest
 from apiglot import Project
 from apiglot.errors import ConfigError, SourceError
 
-from tests.commands.conftest import edited, git
+from tests.commands.projects import edited
 from tests.site.projects import contents, write_files
+from tests.support.git_commands import git
 from tests.support.installed_commands import LANTERNS, commit_and_tag, create_lanterns, translate
 
 

@@ -18,7 +18,7 @@ from tests.commands.comparing.ovens import (
     start_branch,
 )
 from tests.commands.comparing.pages.lamps import commit, regenerate, substitute, write
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 STRICT, LOWERED = [("Oven.spec.dor", "error", "")], [("Oven.spec.dor", "info", "v1.0.0")]

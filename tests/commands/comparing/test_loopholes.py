@@ -9,7 +9,7 @@ from apiglot import Project
 
 from tests.commands.comparing.bakery import FIELDS, diff, list_notices, list_rules, read_report, write_crd
 from tests.commands.comparing.pages.lamps import commit, configure, regenerate, substitute, write
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 UNCHECKED = "Failed: 1 input not checked"

@@ -15,7 +15,7 @@ from tests.commands.comparing.farm import get
 from tests.commands.comparing.ovens import format_crd
 from tests.commands.comparing.pages.lamps import write
 from tests.commands.comparing.tagged import History
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 ROUNDS = int(os.environ.get("APIGLOT_HISTORY_ROUNDS", "30"))

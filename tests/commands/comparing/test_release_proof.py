@@ -12,7 +12,7 @@ from tests.commands.comparing.farm import HOST, get
 from tests.commands.comparing.ovens import format_crd, list_breaks
 from tests.commands.comparing.pages.lamps import write
 from tests.commands.comparing.tagged import History
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from apiglot.files.plan import read_tree
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ import pytest
 from tests.commands.comparing.bakery import diff, list_notices, read_report
 from tests.commands.comparing.ovens import format_crd, format_template, list_breaks, run_gate, start_branch
 from tests.commands.comparing.pages.lamps import commit, write
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 DOOR = [("Oven.spec.door", "error")]

@@ -8,7 +8,7 @@ import pytest
 import yaml
 from apiglot import Output, Project
 
-from tests.commands.publishing.exports.test_formats import read
+from tests.commands.publishing.exports.engines import read
 from tests.support.pottery import GROUP, KILN, describe_object, describe_text, write_crd
 from tests.support.small_sources import write
 

@@ -11,10 +11,10 @@ import pytest
 import yaml
 from apiglot.files.plan import read_tree
 
-from tests.commands.conftest import Apiglot
 from tests.commands.crd_accounting import Version, letters, places, shown, squeezed, statements, versions
-from tests.conftest import Golden
+from tests.support.command_line import Apiglot
 from tests.support.data_folder import list_data, require_data
+from tests.support.golden_files import Golden
 from tests.support.real_sites import built, is_in_custom_site
 from tests.support.shared_folders import Once
 from tests.support.small_sources import use_full_layout

@@ -8,7 +8,7 @@ from apiglot.bundled import bundled_path
 from apiglot.files.plan import read_tree
 from apiglot.project import Project
 
-from tests.commands.importing.test_model_edits import Workspace
+from tests.commands.importing.handwritten import Site, create_rest_document, ref
 from tests.sources.build import SPECS
 
 META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
@@ -41,10 +41,6 @@ definitions:
 OWN_PRETTY = "parameters:\n- {key: pretty, name: pretty, in: query, type: string, description: Our pretty.}\n"
 
 
-def ref(name):
-    return {"$ref": f"#/definitions/{name}"}
-
-
 def create_document(**lease_fields):
     """Return a Kubernetes document with Lease, and with Job, which uses a type of Lease's page."""
     lease, job = "io.k8s.api.coordination.v1.Lease", "io.k8s.api.batch.v1.Job"
@@ -75,20 +71,6 @@ def create_document(**lease_fields):
     return {"swagger": "2.0", "info": {"title": "Kubernetes", "version": "v1.37.0"}, "paths": paths} | {
         "definitions": definitions
     }
-
-
-class Site(Workspace):
-    def take_in(self, document, *flags, code=0):
-        path = self.root.parent / "swagger.json"
-        path.write_text(json.dumps(document))
-        return self.run("import", path, *flags, code=code)
-
-    @property
-    def api(self):
-        return Project(self.root).api
-
-    def list_parameters(self, name):
-        return {each.key: each.description for each in self.api.parameters if each.name == name}
 
 
 @pytest.fixture
@@ -278,20 +260,6 @@ def test_a_numbered_key_of_an_earlier_import_stays(site):
     site.take_in(create_document())
 
     assert {"pretty": "Our pretty.", "pretty.2": "Their words."} == site.list_parameters("pretty")
-
-
-def create_rest_document():
-    text = {"type": "string", "description": "Their words."}
-    parameters = [{"name": "id", "in": "path", "required": True, **text}, {"name": "pretty", "in": "query", **text}]
-    read = {
-        "tags": ["Shop"],
-        "parameters": parameters,
-        "responses": {"200": {"description": "OK", "schema": ref("Book")}},
-    }
-    paths = {f"/{name}/{{id}}": {"get": read | {"operationId": name}} for name in ("books", "users")}
-    paths["/users/{id}"]["get"]["parameters"] = [parameters[0] | {"description": "The user."}, parameters[1]]
-    book = {"properties": {"title": text, "pages": {"type": "integer"}}}
-    return {"swagger": "2.0", "info": {"title": "Shop", "version": "1"}, "paths": paths, "definitions": {"Book": book}}
 
 
 def test_a_rest_api_keeps_its_own_operation_type_and_parameter(empty):

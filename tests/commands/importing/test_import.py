@@ -12,7 +12,7 @@ from apiglot.files.plan import read_tree
 from apiglot.model.storage.files import load_model
 from click.testing import Result
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 
 
 def snapshot(folder: Path) -> dict[str, bytes]:

@@ -1,6 +1,5 @@
 """Imports and updates never lose what a user wrote in the model folder."""
 
-import json
 import shutil
 
 import pytest
@@ -8,52 +7,13 @@ from apiglot.files.plan import read_tree
 from apiglot.model.storage.files import FORMAT
 from apiglot.project import Project
 
-from tests.commands.conftest import git
+from tests.commands.importing.workspace import PAGE, Workspace
 from tests.sources.build import SPECS
 
-PAGE = "model/light/lamp-v1.yaml"
 OVERLAY = "model/overlay/light/lamp-v1.yaml"
 BACKUP = "model/.backup/light/lamp-v1.yaml"
 WATTS = "The power of the bulb."
 HANDWRITTEN = (SPECS / "edits/hand-written-lamp-v1.yaml").read_text()
-
-
-class Workspace:
-    def __init__(self, root, apiglot):
-        self.root, self._apiglot = root, apiglot
-
-    def run(self, *words, code=0):
-        result = self._apiglot("--project", self.root, *words)
-        assert code == result.exit_code, result.output
-        return result.output
-
-    def read(self, path):
-        return (self.root / path).read_text()
-
-    def write(self, path, text):
-        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
-        (self.root / path).write_text(text)
-
-    def edit(self, path, old, new):
-        assert old in self.read(path)
-        self.write(path, self.read(path).replace(old, new, 1))
-
-    def field(self, name):
-        return next(
-            each for owner in Project(self.root).api.definitions() for each in owner.fields if each.name == name
-        )
-
-    def check(self):
-        result = self._apiglot("--project", self.root, "check", "--only", "model", "--format", "json")
-        return {each["check"]: json.dumps(each) for each in json.loads(result.stdout)["findings"]}
-
-    def commit(self):
-        for words in (("init", "-q"), ("add", "-A"), ("commit", "-qm", "Save")):
-            git(self.root, *words)
-
-    def downgrade(self):
-        self.edit("model/api.yaml", f"format: {FORMAT}", "format: 1")
-        (self.root / "model/.imported.json").unlink()
 
 
 @pytest.fixture

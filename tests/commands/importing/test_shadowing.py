@@ -7,9 +7,10 @@ import pytest
 from apiglot.model.storage.files import FORMAT
 from apiglot.project import Project
 
-from tests.commands.comparing.test_gate import commit, git
-from tests.commands.importing.test_handwritten import Site, create_rest_document
+from tests.commands.comparing.commits import commit
+from tests.commands.importing.handwritten import Site, create_rest_document
 from tests.compat.project_0_8 import INPUTS
+from tests.support.git_commands import git
 
 BUOY = "model/sea/buoy-v1.yaml"
 OWN_BUOY = """\

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from apiglot.workspace.state import ProjectState
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 
 DEFINITION = """\
 apiVersion: apiextensions.k8s.io/v1

@@ -1,11 +1,7 @@
 import pytest
 
-from tests.commands.merging.team import KINDS, Team
-
-DEPTH, LIGHT, OWNER, SOUND = KINDS["Buoy"]["fields"].values()
-LINE, TAIL = KINDS["Kite"]["fields"].values()
-GERMAN = {DEPTH: "Die Tiefe des Ankers in Metern.", LIGHT: "Die Farbe in der Nacht.", LINE: "Die Länge der Schnur."}
-DRAFT = "Ob bei Nebel eine Glocke läutet."
+from tests.commands.merging.team import Team
+from tests.commands.merging.texts import DRAFT, GERMAN, SOUND
 
 
 def start_team(top, subfolder, *options):

@@ -10,8 +10,8 @@ from apiglot.i18n.po.files import format_po, read_po
 from apiglot.i18n.po.stored_entries import interpret_entry
 from msgspec.structs import replace
 
-from tests.commands.conftest import git
-from tests.commands.test_every_writer import invoke
+from tests.commands.invoking import invoke
+from tests.support.git_commands import git
 from tests.support.small_sources import snapshot, write
 
 KINDS = {

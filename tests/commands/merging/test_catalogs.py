@@ -7,8 +7,8 @@ import subprocess
 import polib
 import pytest
 
-from tests.commands.merging.conftest import DEPTH, DRAFT, GERMAN, LIGHT, LINE, OWNER, SOUND, TAIL
 from tests.commands.merging.team import WAYS
+from tests.commands.merging.texts import DEPTH, DRAFT, GERMAN, LIGHT, LINE, OWNER, SOUND, TAIL
 
 pytestmark = pytest.mark.slow
 SEA = "locales/de/LC_MESSAGES/sea.po"

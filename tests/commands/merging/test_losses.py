@@ -5,8 +5,8 @@ import shutil
 
 import pytest
 
-from tests.commands.merging.conftest import DEPTH, GERMAN, LIGHT
 from tests.commands.merging.team import Team
+from tests.commands.merging.texts import DEPTH, GERMAN, LIGHT
 from tests.support.small_sources import snapshot, write
 
 pytestmark = pytest.mark.slow

@@ -5,8 +5,8 @@ import shutil
 import pytest
 import yaml
 
-from tests.commands.merging.conftest import DEPTH, LIGHT
 from tests.commands.merging.team import Team
+from tests.commands.merging.texts import DEPTH, LIGHT
 from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow

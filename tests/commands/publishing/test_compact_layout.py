@@ -14,7 +14,7 @@ from apiglot import Output, Project
 from apiglot.document.nodes import ResourcePage, Section
 from apiglot.kubernetes.linking import load_website_urls
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 from tests.support.data_folder import require_data
 from tests.support.operator_sources import (
     POD_TEMPLATE,

@@ -9,8 +9,8 @@ from apiglot.document.localize import message_id
 from apiglot.i18n.review.links import translation_url
 from apiglot.i18n.translations import PoPosition
 
-from tests.commands.conftest import git
 from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, make_project, run
+from tests.support.git_commands import git
 
 GITLAB = "https://gitlab.com/example/tools/lamps"
 WEBLATE = "https://weblate.example.org/translate/lamps/{domain}/{locale}/?q=source:={text}"

@@ -14,7 +14,7 @@ from apiglot.commands.publishing.explaining import choose_terminal_locale, load_
 from apiglot.config import load_config
 from click.testing import CliRunner, Result
 
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 
 QUERY = "storageclass.provisioner"
 

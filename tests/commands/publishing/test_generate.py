@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from apiglot.files.plan import read_tree
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 from tests.support.unprivileged import run_python_unprivileged
 
 

@@ -8,7 +8,7 @@ import yaml
 from apiglot import Project
 from apiglot.files.ownership import read_record
 
-from tests.commands.publishing.exports.test_website_layout import describe_api
+from tests.commands.publishing.exports.small_apis import describe_api
 from tests.support.installed_commands import ROOT
 from tests.support.small_sources import write
 

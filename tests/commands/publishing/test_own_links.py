@@ -17,8 +17,9 @@ from apiglot.project import Project
 from mkdocs.commands.build import build
 from mkdocs.config import load_config
 
-from tests.commands.conftest import Apiglot, git
-from tests.site.assembly.test_serve import Watched
+from tests.site.assembly.preview import Watched
+from tests.support.command_line import Apiglot
+from tests.support.git_commands import git
 from tests.support.outputs import OUTPUTS, Output
 from tests.support.small_sources import rest_document, write
 

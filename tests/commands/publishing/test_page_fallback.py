@@ -11,8 +11,8 @@ from urllib.parse import unquote, urljoin
 import lxml.html
 import pytest
 
-from tests.commands.conftest import Apiglot
 from tests.site.projects import contents
+from tests.support.command_line import Apiglot
 from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow

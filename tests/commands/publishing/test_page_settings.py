@@ -7,7 +7,7 @@ import re
 from pathlib import Path
 from typing import Any
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 
 
 def settings(project: Path, text: str) -> None:

@@ -11,7 +11,7 @@ from apiglot.cli import main
 from apiglot.workspace.state import ProjectState
 from click.testing import CliRunner
 
-from tests.conftest import ROOT
+from tests.support.paths import ROOT
 from tests.support.small_sources import LAMP, snapshot, write
 
 _ADDRESS = re.compile(r"-schema-location '[^']+/schemas/([^']+)'")

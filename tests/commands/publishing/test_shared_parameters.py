@@ -13,12 +13,13 @@ from apiglot.commands.publishing.previewing import Regeneration
 from apiglot.project import Project
 
 from tests.commands.comparing.pages.lamps import read_diff
-from tests.commands.conftest import git
-from tests.commands.importing.test_model_edits import Workspace
-from tests.commands.test_sync import REST
+from tests.commands.importing.workspace import Workspace
+from tests.commands.library import REST
+from tests.commands.publishing.shop import describe_shop, query
 from tests.compat.archives import read_file
 from tests.model.short_forms.lamp import LAMP
-from tests.site.assembly.test_serve import Watched
+from tests.site.assembly.preview import Watched
+from tests.support.git_commands import git
 from tests.support.guide_runner import read_section
 
 COMMON = "docs/en/reference/query-parameters.md"
@@ -52,20 +53,6 @@ def commit(project):
 
 def read_article(project, url):
     return lxml.html.fromstring(project.read(f"site/{url}/index.html")).find(".//article")
-
-
-def describe_shop(*parameter_lists):
-    paths = {}
-    for number, parameters in enumerate(parameter_lists):
-        operation = {"tags": [f"T{number}"], "parameters": parameters, "responses": {"204": {"description": "Done."}}}
-        paths[f"/p{number}"] = {"get": operation}
-    components = {"parameters": {"page": query("page", "The page to return.")}}
-    info = {"title": "Shop", "version": "1"}
-    return json.dumps({"openapi": "3.0.3", "info": info, "paths": paths, "components": components})
-
-
-def query(name, description):
-    return {"name": name, "in": "query", "description": description, "schema": {"type": "string"}}
 
 
 def test_the_common_page_is_open_and_names_operations(start):

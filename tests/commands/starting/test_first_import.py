@@ -7,7 +7,7 @@ import pytest
 import yaml
 from apiglot import Project
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 from tests.support.pottery import KILN_CRD
 from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 

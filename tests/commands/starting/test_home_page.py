@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import Apiglot
 from tests.site.projects import write_files
+from tests.support.command_line import Apiglot
 
 WRITTEN = "---\ngroups: true\n---\n\n# Library\n\nGet a card first.\n"
 

@@ -15,7 +15,7 @@ from apiglot.bundled import PACKAGE_DIR
 from apiglot.commands.starting.install_source import InstallSource, find_install_source, format_install_source
 from apiglot.commands.starting.scaffold import NewProject, project_files
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 REMOTE = "https://example.org/team/apiglot"
 MANUAL = "https://example.org/manual/en/guides/"

@@ -11,7 +11,8 @@ import pytest
 from apiglot.bundled import bundled_path
 from apiglot.fragments.theme_strings import load_glossary, load_ui_translations
 
-from tests.commands.conftest import Apiglot, translate_everything
+from tests.commands.projects import translate_everything
+from tests.support.command_line import Apiglot
 
 
 def with_german(project: Path) -> None:

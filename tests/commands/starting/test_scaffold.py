@@ -9,7 +9,7 @@ import yaml
 from apiglot.commands.starting.scaffold import NewProject, project_files, theme_language, yaml_scalar
 from apiglot.config import load_config
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 OWN = NewProject(
     locales=("en", "uk", "ko"),

@@ -11,7 +11,6 @@ import subprocess
 import sys
 import tomllib
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
@@ -20,13 +19,14 @@ from apiglot.changes.reports.markdown import MARKER, render_markdown
 from apiglot.commands.starting.scaffold import NewProject, project_files
 
 from tests.commands.comparing.ovens import format_crd, save_oven
-from tests.commands.conftest import edited, git
-from tests.commands.test_environments import save_as_poedit_does
+from tests.commands.poedit import save_as_poedit_does
+from tests.commands.projects import edited
+from tests.commands.starting.jobs import PACKAGE, PROJECT, ROOT, run, run_job, workflow
 from tests.guest.hosts import write_files
 from tests.support.forwarded_command import forwarding_apiglot
+from tests.support.git_commands import git
 from tests.support.guide_runner import read_blocks
 
-ROOT = Path(__file__).parents[3]
 WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
 WRITING_JOBS = {
     ("ci.yml", "docs"): {"contents": "read", "pull-requests": "write"},
@@ -34,10 +34,6 @@ WRITING_JOBS = {
     ("release.yml", "package"): {"id-token": "write"},
     ("release.yml", "manual"): {"pages": "write", "id-token": "write"},
 }
-
-
-def workflow(name: str) -> dict[str, Any]:
-    return yaml.safe_load((ROOT / ".github" / "workflows" / name).read_text(encoding="utf-8"))
 
 
 def step(job: str, name: str) -> str:
@@ -138,19 +134,6 @@ def test_the_container_file_builds_or_is_sound(tmp_path: Path):
         pytest.skip("neither a Docker engine nor hadolint is here")
 
 
-def run(script: str, folder: Path, **environment: str) -> subprocess.CompletedProcess[str]:
-    """A step as the runner would run it."""
-    path = f"{folder / 'bin'}:{Path(sys.executable).parent}:{os.environ['PATH']}"
-    return subprocess.run(
-        ["bash", "-e", "-o", "pipefail", "-c", script],
-        cwd=folder,
-        env=os.environ | {"PATH": path, "RUNNER_TEMP": str(folder / "runner")} | environment,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-
-
 def command(folder: Path) -> None:
     """`apiglot` on the path, whatever environment the tests run in."""
     script = folder / "bin" / "apiglot"
@@ -159,8 +142,6 @@ def command(folder: Path) -> None:
     script.chmod(script.stat().st_mode | stat.S_IXUSR)
 
 
-PROJECT = "web site/api"
-PACKAGE = "git+https://example.org/apiglot@1234"
 CI_FILES = ("scaffold", "reusable", "action")
 
 
@@ -176,61 +157,6 @@ def checkout(committed_project, tmp_path):
         (tmp_path / "bin/pip").write_text(f'#!/bin/sh\necho "$@" > "{tmp_path}/pip-arguments"\n')
         (tmp_path / "bin/pip").chmod(0o755)
         yield top
-
-
-def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
-    """Run the shell steps of a CI file for a pull request, with their own variables and directories.
-
-    Returns the result of the first step that fails, or of the last one. `given` has further inputs, and the `event`.
-    """
-    event = given.pop("event", {})
-    context = {
-        "github.action_path": str(ROOT),
-        "github.event_name == 'pull_request' && 'HEAD^1'": "HEAD^1",
-        "github.event_name": given.pop("event_name", "pull_request"),
-        "inputs.base": "HEAD~",
-        "inputs.project": PROJECT,
-        "inputs.ack": ack,
-    } | {f"inputs.{key}": value for key, value in given.items()}
-    context |= {f"github.event.pull_request.{key}": value for key, value in event.items()}
-    outputs = top.parent / "outputs"
-    variables = {"RUNNER_TEMP": str(top.parent), "GITHUB_STEP_SUMMARY": str(top.parent / "summary.md")}
-    variables["GITHUB_OUTPUT"] = str(outputs)
-    variables["PATH"] = f"{top.parent / 'bin'}:{os.environ['PATH']}"
-    if name == "scaffold":
-        files = dict(project_files(NewProject(locales=("en",), below=f"{PROJECT}/", package=package)))
-        document = yaml.safe_load(files[".github/workflows/apiglot.yml"])
-        job, inputs = document["jobs"]["site"], {}
-        variables |= document["env"] | {"APIGLOT_ACK": ack}
-    elif name == "reusable":
-        document = workflow("docs.yml")
-        job, inputs = document["jobs"]["check"], document[True]["workflow_call"]["inputs"]
-        context["inputs.package"] = package
-    else:
-        document = yaml.safe_load((ROOT / "action.yml").read_text())
-        job, inputs = document["runs"], document["inputs"]
-    context = {f"inputs.{key}": value.get("default") for key, value in inputs.items()} | context
-
-    def expand(text):
-        return re.sub(
-            r"\${{ (.*?) }}", lambda match: next(filter(None, map(context.get, match[1].split(" || "))), ""), text
-        )
-
-    for each in job["steps"]:
-        if "run" not in each or (only and each["name"] not in (*only, "Look for a project")):
-            continue
-        if name == "action" and each["name"] == "Install Apiglot":
-            continue  # test_action_install.py runs it.
-        if "steps.find.outputs.project == 'true'" in each.get("if", "") and "steps.find.outputs.project" not in context:
-            continue
-        outputs.write_text("")
-        folder = (job.get("defaults", {}).get("run", {}) | each).get("working-directory", ".")
-        own = {key: expand(value) for key, value in (job.get("env", {}) | each.get("env", {})).items()}
-        if (result := run(each["run"], top / expand(folder), **variables | own)).returncode:
-            break
-        for key, _, value in (line.partition("=") for line in outputs.read_text().splitlines()):
-            context[f"steps.{each['id']}.outputs.{key}"] = value
-    return result
 
 
 @pytest.mark.slow

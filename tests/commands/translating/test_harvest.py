@@ -13,8 +13,9 @@ from apiglot.indexes.records import encode_indexes
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 
-from tests.commands.conftest import Apiglot, copied
+from tests.commands.projects import copied
 from tests.harvest.lanterns import PACKAGE, new_layout, openapi
+from tests.support.command_line import Apiglot
 
 KEEPER = "Keeper fills the lantern."
 PAGE = new_layout(

@@ -11,8 +11,8 @@ from typing import Any
 import polib
 import pytest
 
-from tests.commands.conftest import Apiglot
 from tests.harvest.localized import Document, letters, loaded, rows, twins
+from tests.support.command_line import Apiglot
 from tests.support.data_folder import require_data
 
 PAGES = {

@@ -9,7 +9,7 @@ from typing import Any
 import polib
 import pytest
 
-from tests.commands.conftest import Apiglot
+from tests.support.command_line import Apiglot
 
 SHARED = "How it is held."
 

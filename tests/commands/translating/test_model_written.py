@@ -17,8 +17,8 @@ from apiglot.i18n.po.formats import FORMAT
 from apiglot.i18n.review.built_in_review import make_copy
 from msgspec.structs import replace
 
-from tests.commands.conftest import git
 from tests.i18n.projects import edit_entry, read_entries
+from tests.support.git_commands import git
 from tests.support.small_sources import snapshot
 
 MODEL = "model/kitchen/kettle-v1.yaml"

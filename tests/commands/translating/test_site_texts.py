@@ -6,7 +6,7 @@ import shutil
 import lxml.html
 import pytest
 
-from tests.commands.test_saved_work import list_loaded_modules
+from tests.commands.loaded_modules import list_loaded_modules
 from tests.i18n.projects import configure, run
 from tests.support.installed_commands import serving, wait_for_text
 from tests.support.site_texts import TITLE, announce, create_site, edit, list_msgids, set_nav, translate

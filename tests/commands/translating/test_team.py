@@ -15,10 +15,10 @@ from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.po.updating import is_wrapped
 
-from tests.commands.conftest import git
-from tests.commands.starting.test_workflows import PROJECT, run_job
+from tests.commands.starting.jobs import PROJECT, run_job
 from tests.i18n.projects import edit_entry, invoke, po_file, read_entries, run, write_crd
 from tests.support.forwarded_command import forwarding_apiglot
+from tests.support.git_commands import git
 from tests.support.small_sources import snapshot
 
 pytestmark = [

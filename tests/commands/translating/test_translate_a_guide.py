@@ -10,8 +10,9 @@ import lxml.html
 import polib
 import pytest
 
-from tests.commands.conftest import Apiglot, git
 from tests.site.projects import write_files
+from tests.support.command_line import Apiglot
+from tests.support.git_commands import git
 
 ORIGINAL = """\
 # Fares

@@ -17,7 +17,9 @@ from apiglot.i18n.merging.proposals import PROPOSED
 from apiglot.i18n.po.entries import HAS_BUILT_IN, OUTDATED
 from apiglot.i18n.po.files import MAX_BYTES, Catalog, PoEntry
 
-from tests.commands.conftest import Apiglot, git, translate_everything
+from tests.commands.projects import translate_everything
+from tests.support.command_line import Apiglot
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.ci_cases(kubernetes=["some groups"])
 

@@ -9,8 +9,9 @@ import polib
 import pytest
 from apiglot.files.plan import read_tree
 
-from tests.commands.conftest import Apiglot, edited
+from tests.commands.projects import edited
 from tests.i18n.projects import configure
+from tests.support.command_line import Apiglot
 
 
 def catalog(project: Path, domain: str = "light") -> Path:

@@ -7,9 +7,7 @@ import polib
 import pytest
 import yaml
 
-from tests.commands.conftest import git
-from tests.commands.translating import test_harvest_places
-from tests.commands.translating.test_harvest_places import (
+from tests.commands.translating.harvested_documents import (
     SETTINGS,
     adopt,
     describe,
@@ -19,17 +17,24 @@ from tests.commands.translating.test_harvest_places import (
     read_crd,
     read_export,
     read_site,
+    run_lines,
     save,
 )
+from tests.support.git_commands import git
 from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
-run = test_harvest_places.run
 
 CATALOG = Path("locales/de/LC_MESSAGES/common.po")
 SEAT = "The seat in the lounge.\n\nSeats by the window cost more."
 GERMAN = "Der Sitzplatz im Salon, am Fenster gegen Aufpreis."
 FRENCH = "Le siège dans le salon.\n\nLes sièges côté fenêtre coûtent plus."
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    return run_lines
 
 
 def assert_shown(expected, locale="de"):

@@ -1,5 +1,4 @@
 """Which Delete operations get which notes. tests/server/test_deletion.py confirms what the notes say."""
-# ruff: noqa: F811 - pytest passes the imported fixture by name
 
 import json
 
@@ -12,7 +11,6 @@ from apiglot.model.storage.files import load_model
 from apiglot.workspace.state import ProjectState
 from msgspec.structs import replace
 
-from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
 from tests.document.builders import list_delete_notes
 from tests.model.short_forms.lamp import LAMP, PAGE, build_crd
 from tests.support.small_sources import write

@@ -10,8 +10,7 @@ import pytest
 from apiglot.document.structure.outline import build_outline
 from apiglot.document.structure.sitemap import folder_uri
 
-from tests.document.builders import rendered
-from tests.document.test_bundled import bundled
+from tests.document.builders import bundled, rendered
 from tests.sources.real import imported
 
 

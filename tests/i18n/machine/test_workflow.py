@@ -11,7 +11,6 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.commands.conftest import git
 from tests.i18n.ferry import (
     BERTH,
     CHILD_FARE,
@@ -27,6 +26,7 @@ from tests.i18n.ferry import (
 )
 from tests.i18n.projects import configure, edit_entry, po_file, run
 from tests.support.forwarded_command import forwarding_apiglot
+from tests.support.git_commands import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not shutil.which("jq"), reason="jq is not installed")]
 

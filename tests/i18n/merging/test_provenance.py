@@ -16,9 +16,9 @@ from apiglot.i18n.merging.provenance import (
 from apiglot.i18n.po.entries import DRAFT, WRITTEN_FOR, PoEntry
 from msgspec.structs import replace
 
-from tests.commands.conftest import git
 from tests.i18n.builders import entry, message, started, texts, translated, updated
 from tests.i18n.projects import configure, edit_entry, make_project, po_file, read_entries, render_page, run, write_crd
+from tests.support.git_commands import git
 
 OPEN, LOCKED, WARM = "The door stays open.", "The door stays locked.", "The door stays warm."
 GERMAN_OPEN, GERMAN_LOCKED = "Die Tür bleibt offen.", "Die Tür bleibt verriegelt."

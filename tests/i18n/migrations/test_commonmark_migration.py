@@ -10,8 +10,7 @@ from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
 
-from tests.i18n.migrations.test_msgid_migration import po, published
-from tests.i18n.migrations.test_quote_migration import pot
+from tests.i18n.migrations.old_catalogs import po, pot, published
 from tests.rest.pages import OK, describe_api
 from tests.sources import build
 

@@ -3,19 +3,13 @@
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.migrations.carrying import ENGLISH_NOTE
 from apiglot.i18n.migrations.msgids import migrate_catalogs
-from apiglot.i18n.po.entries import Catalog, PoEntry
-from apiglot.i18n.po.formats import FORMAT_HEADER
+from apiglot.i18n.po.entries import Catalog
 
-from tests.i18n.migrations.test_msgid_migration import api_with, po, published
+from tests.i18n.migrations.old_catalogs import api_with, po, pot, published
 
 QUOTE = "A lamp.\n\n> Switch it off\n> before you leave.\n\nThat is all."
 JOINED = "> Switch it off before you leave."
 LINES = {"> Switch it off": "> Schalte sie aus,", "> before you leave.": "> bevor du gehst."}
-
-
-def pot(number, *msgids):
-    entries = tuple(PoEntry(msgid=msgid) for msgid in msgids)
-    return Catalog(domain="example", header=((FORMAT_HEADER[0], number),), entries=entries)
 
 
 def migrate(file, *pots, splits=None):

@@ -6,28 +6,13 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.kubernetes.examples.generating import generate_example
 from apiglot.kubernetes.examples.skeleton import build_skeleton
-from apiglot.model.api import Definition, Keywords, RequiredSet, Resource, Union, Validation
+from apiglot.model.api import Definition, Keywords, RequiredSet, Union, Validation
 from apiglot.model.types import Json, parse_type
 from apiglot.schema.patterns import matches, sample_string
 
 from tests.document.builders import definition, field, operation, resource
-
-FREE = "<string>"
-
-
-def example_of(of: Resource, *others: Definition) -> str:
-    return generate_example(of, {each.name: each for each in (*of.definitions, *others)})
-
-
-def parsed(*definitions: Definition) -> Any:
-    return yaml.safe_load(example_of(resource("Tree", *definitions)))
-
-
-def spec(*fields: Any, **stated: Any) -> tuple[Definition, ...]:
-    """A kind with a spec of these fields."""
-    return definition("g.v1.Tree", field("spec", "g.v1.TreeSpec")), definition("g.v1.TreeSpec", *fields, **stated)
+from tests.kubernetes.examples.manifests import FREE, example_of, parsed, spec
 
 
 def value(type_: str = "string", **stated: Any) -> Any:

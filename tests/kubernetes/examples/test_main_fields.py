@@ -6,7 +6,7 @@ from apiglot.model.api import PrinterColumn, Validation
 from apiglot.model.types import Json
 
 from tests.document.builders import definition, field, resource
-from tests.kubernetes.examples.test_generating import FREE, example_of, parsed, spec
+from tests.kubernetes.examples.manifests import FREE, example_of, parsed, spec
 
 STORE = definition("g.v1.Store", field("bucket"))
 

@@ -7,8 +7,7 @@ from apiglot.site.assembly.root import write_root
 from apiglot.site.assembly.staging import publish
 from apiglot.site.records import BuiltLocale
 
-from tests.commands.checking.test_build_inputs import BASE
-from tests.commands.checking.test_site_files import check
+from tests.commands.checking.site_inputs import BASE, check
 from tests.site.projects import contents, new_project, write_files
 from tests.support.guide_runner import blocks
 from tests.support.installed_commands import run

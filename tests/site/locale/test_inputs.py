@@ -9,7 +9,7 @@ from apiglot.site.locale.runner import load_locale_config
 from apiglot.site.locale.settings_key import describe_settings
 from click.testing import CliRunner
 
-from tests.commands.conftest import translate_everything
+from tests.commands.projects import translate_everything
 from tests.site.projects import new_project, write_files
 from tests.support.installed_commands import ROOT
 

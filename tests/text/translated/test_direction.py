@@ -8,10 +8,7 @@ from apiglot.text.translated.direction import mark_direction
 from apiglot.text.translated.isolation import isolate_code, isolate_values
 from lxml.etree import fromstring
 
-VALUES = (
-    "-1", "--no-rinse", "./logs", "/var/log/", "*.example.com", "+5", "10%", "<=3", "$(VAR)", "a/b/", "1.2-3", "foo()",
-    "C++",
-)  # fmt: skip
+from tests.text.translated.directions import VALUES
 
 
 def test_a_right_to_left_text_that_starts_with_a_latin_name_gets_a_mark():

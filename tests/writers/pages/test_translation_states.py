@@ -13,17 +13,7 @@ from apiglot.writers.templates import create_environment
 
 from tests.document.builders import TEMPLATES
 from tests.writers.fixture import FORMATS, PAGE, document_of, outline, render, to_html, walk
-
-
-def with_drafts(*, publish=True):
-    """Return a Document in which every description has a draft."""
-    english = document_of(outline())
-    msgids = dict.fromkeys(text.text for text in english.iter_texts(english.pages))
-    entries = tuple(
-        PoEntry(msgid=msgid, msgstr=f"Переклад {number}.", flags=("fuzzy",)) for number, msgid in enumerate(msgids)
-    )
-    catalog = Catalog(domain="g", locale="uk", entries=entries)
-    return document_of(outline(), Translations("uk", [catalog], drafts=catalog.by_key if publish else ()))
+from tests.writers.pages.drafts import with_drafts
 
 
 def test_every_text_is_translated_and_keeps_its_key():

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.rest.test_download import translate
+from tests.rest.downloads import translate
 from tests.security.hostile import done
 from tests.support.small_sources import LAMP, write
 

@@ -25,7 +25,7 @@ from apiglot.writers.schemas.patterns import translate_pattern
 from jsonschema import Draft7Validator
 
 from tests.document.builders import api, definition, field, imported, resource
-from tests.document.conftest import Release
+from tests.document.kubernetes_releases import Release
 from tests.kubernetes.cases import CASES, cases_api, widget
 from tests.sources.real import imported as imported_real
 

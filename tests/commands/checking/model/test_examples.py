@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from apiglot.workspace.samples import sample_watch_paths
 
-from tests.commands.conftest import Apiglot
 from tests.kubernetes.cases import INT, obj, rule, string
 from tests.sources.build import SPECS, crd_data
+from tests.support.command_line import Apiglot
 from tests.support.small_sources import LAMP, write
 
 SOUND = """\

@@ -13,7 +13,7 @@ from apiglot.bundled import bundled_path
 from apiglot.cli import main
 from click.testing import CliRunner, Result
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 LAMP, OLD_LAMP, TIMER = (f"reference/lights/{name}.md" for name in ("lamp-v1", "lamp-v1beta1", "sunset-timer-v1"))
 BRIGHTNESS = "The light output in percent."

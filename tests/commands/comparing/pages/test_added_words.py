@@ -15,8 +15,8 @@ from tests.commands.comparing.pages.lamps import (
     substitute,
     translate,
 )
-from tests.commands.conftest import git
 from tests.kubernetes.stages.documents import kubernetes, save
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 OVEN = "reference/example/oven-v1.md"

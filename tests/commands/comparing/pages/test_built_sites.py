@@ -25,8 +25,8 @@ from tests.commands.comparing.pages.lamps import (
     write,
     write_catalog,
 )
-from tests.commands.conftest import git
 from tests.guest.hosts import run_apiglot
+from tests.support.git_commands import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.fuzz]
 ROUNDS = int(os.environ.get("APIGLOT_PAGE_DIFF_ROUNDS", "7"))

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 
 from tests.commands.comparing.bakery import diff
 from tests.commands.comparing.pages.lamps import TRANSLATIONS, commit, regenerate, run, substitute, translate
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow

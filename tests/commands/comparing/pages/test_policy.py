@@ -22,7 +22,7 @@ from tests.commands.comparing.pages.lamps import (
     translate,
     write,
 )
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 EDITS = {

@@ -28,7 +28,7 @@ from tests.commands.comparing.pages.lamps import (
     write,
     write_catalog,
 )
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 LOCALES = ("en", "uk", "ko")

@@ -21,8 +21,8 @@ from tests.commands.comparing.pages.lamps import (
     translate,
     write,
 )
-from tests.commands.conftest import git
-from tests.security.test_reports import COMMAND, acting
+from tests.security.control_characters import COMMAND, acting
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 EXAMPLE = "{% if page.example %}"

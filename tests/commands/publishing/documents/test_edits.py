@@ -11,7 +11,7 @@ import polib
 import pytest
 import yaml
 
-from tests.commands.conftest import git
+from tests.support.git_commands import git
 from tests.support.small_sources import LAMP, snapshot, write
 
 pytestmark = pytest.mark.slow

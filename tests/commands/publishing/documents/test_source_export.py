@@ -15,8 +15,8 @@ from apiglot.changes.rules import TEXT_RULES
 from click.testing import Result
 from openapi_spec_validator.shortcuts import get_validator_cls
 
-from tests.commands.conftest import Apiglot
 from tests.sources.build import crd_data
+from tests.support.command_line import Apiglot
 from tests.support.guide_runner import Block, Reader, blocks
 
 ENGLISH = """\

@@ -12,7 +12,7 @@ from apiglot import Output, Project
 from apiglot.config import By, FormatName
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE
 
-from tests.commands.publishing.exports.test_formats import check_links, read
+from tests.commands.publishing.exports.engines import check_links, read
 from tests.support.host_engines import build_sphinx
 from tests.support.operator_sources import Schema, crd, firing, kiln, obj, text, twins, wheel, write_sources
 from tests.support.small_sources import write

@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 import json
-import posixpath
 import re
-import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
@@ -16,13 +13,12 @@ import yaml
 from apiglot import ConfigError, Output, Project
 from apiglot.document.nodes import DefinitionPage, ResourcePage
 from apiglot.workspace.state import ProjectState
-from markdown_it import MarkdownIt
 from mkdocs.commands.build import build
 from mkdocs.config import load_config
 
-from tests.commands.conftest import Apiglot
+from tests.commands.publishing.exports.engines import check_links, hugo, read
+from tests.support.command_line import Apiglot
 
-GFM = MarkdownIt("commonmark").enable(["table", "strikethrough"])
 FORMS = [("markdown", "kind"), ("markdown", "group"), ("markdown", "all"), ("hugo", "kind")]
 HOSTILE = """\
 Marks: *a* _b_ `c` [x](javascript:alert(1)) <script>alert(2)</script> {{< ref "no" >}} {{% no %}} {% raw %} | a bar,
@@ -38,11 +34,6 @@ $x$, :smile:, ~~gone~~, &lt;b&gt;, www.example.org, {: #id }, --8<-- "no.md".
 ```
 
 End."""
-SETTINGS = """\
-baseURL: https://example.org/
-markup: {goldmark: {renderer: {unsafe: true}}}
-disableKinds: [taxonomy, term, rss, sitemap]
-"""
 
 
 def written(apiglot: Apiglot, project: Path, folder: Path, form: str, by: str = "kind") -> dict[str, str]:
@@ -50,30 +41,6 @@ def written(apiglot: Apiglot, project: Path, folder: Path, form: str, by: str = 
     result = apiglot("generate", "--project", project, *words)
     assert 0 == result.exit_code, result.stderr
     return {path.relative_to(folder).as_posix(): path.read_text(encoding="utf-8") for path in folder.rglob("*.md")}
-
-
-def read(text: str) -> lxml.html.HtmlElement:
-    """A page as GitHub reads it."""
-    body = text.split("---\n", 2)[2]
-    return lxml.html.document_fromstring(f"<div>{GFM.render(body)}</div>")
-
-
-def hugo(folder: Path) -> dict[str, lxml.html.HtmlElement]:
-    """The pages that Hugo makes of `content/`; a warning ends it."""
-    (folder / "hugo.yaml").write_text(SETTINGS, encoding="utf-8")
-    layouts = folder / "layouts/_default"
-    layouts.mkdir(parents=True)
-    for name in ("single", "list"):
-        (layouts / f"{name}.html").write_text("<!doctype html><body><main>{{ .Content }}</main>", encoding="utf-8")
-    done = subprocess.run(
-        [sys.executable, "-m", "hugo", "--panicOnWarning"], cwd=folder, capture_output=True, text=True, check=False
-    )
-    assert 0 == done.returncode, done.stdout + done.stderr
-    public = folder / "public"
-    return {
-        path.relative_to(public).as_posix(): lxml.html.document_fromstring(path.read_text(encoding="utf-8"))
-        for path in public.rglob("*.html")
-    }
 
 
 def names(tree: lxml.html.HtmlElement) -> set[str]:
@@ -102,19 +69,6 @@ def test_every_type_field_parameter_and_response_is_there(
 @pytest.mark.parametrize("by", ["kind", "group", "all"])
 def test_every_link_and_anchor_of_plain_markdown_resolves(sample: Path, tmp_path: Path, apiglot: Apiglot, by: str):
     check_links({path: read(text) for path, text in written(apiglot, sample, tmp_path, "markdown", by).items()})
-
-
-def check_links(trees: dict[str, lxml.html.HtmlElement]) -> None:
-    ids = {path: [each.get("id") for each in tree.iter() if each.get("id")] for path, tree in trees.items()}
-
-    assert all(len(each) == len({*each}) for each in ids.values())
-    for path, tree in trees.items():
-        for link in tree.iter("a"):
-            target, _, anchor = (link.get("href") or "").partition("#")
-            if link.get("href") and ":" not in target:
-                page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
-                assert page in ids, (path, link.get("href"))
-                assert not anchor or anchor in ids[page], (path, link.get("href"))
 
 
 @pytest.fixture

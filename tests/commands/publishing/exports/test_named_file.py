@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from apiglot import Project
 
-from tests.commands.publishing.exports.test_formats import read
+from tests.commands.publishing.exports.engines import read
 from tests.support.pottery import CRDOC, KILN_CRD, describe_object, describe_text, write_crd
 from tests.support.small_sources import write
 

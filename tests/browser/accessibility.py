@@ -1,0 +1,27 @@
+"""Find the barriers of a page with axe."""
+
+from __future__ import annotations
+
+from typing import Any, Literal
+
+from axe_playwright_python.base import AXE_SCRIPT
+from playwright.sync_api import Page
+
+SCHEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
+
+
+TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
+
+
+def barriers(page: Page, within: str = "html", rules: tuple[str, ...] = ()) -> list[str]:
+    """What axe-core finds on the page as it is shown now, or in a part of it; by all rules unless some are named."""
+    # axe measures all of it; what has not come into view yet has no place of its own.
+    page.add_style_tag(content="article * { content-visibility: visible !important }")
+    page.evaluate(AXE_SCRIPT)
+    options = {"runOnly": rules or TAGS, "resultTypes": ["violations"]}
+    found: dict[str, Any] = page.evaluate("([within, options]) => axe.run(within, options)", [within, options])
+    return [
+        f"{rule['id']}: {node['html'][:160]} {node['failureSummary'][:300]}"
+        for rule in found["violations"]
+        for node in rule["nodes"]
+    ]

@@ -1,0 +1,8 @@
+"""The markers that divide the tests into `make test` and the rest."""
+
+EXTENDED = (
+    *("browser", "server", "data", "fuzz", "lowest", "materialx", "plugins", "editor", "gettext", "renderers"),
+    "slow",
+    "exhaustive",
+)
+"""The markers of the tests that `make test` leaves out, slowest first."""
