@@ -2,6 +2,8 @@
 
 from typing import NamedTuple
 
+from apiglot.commands.publishing.generating import render_pages
+
 LAMP = "light/lamp-v2"
 MANIFEST = "apiVersion: light.example.com/v2\nkind: Lamp\nmetadata: {name: zqlamp}\n"
 LINKS = [{"text": "zqlink", "url": "https://example.com"}]
@@ -124,3 +126,7 @@ TARGETS = {
     "common type": Target("definition.json", "definitions/order", (), COMMON),
     "source": Target("Source", "api", ("sources", "shop.yaml"), SOURCE),
 }
+
+
+def render(project):
+    return str(render_pages(project, "en")).lower()

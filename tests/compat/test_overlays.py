@@ -7,14 +7,13 @@ import shutil
 import pytest
 from apiglot import Project
 from apiglot.commands.checking.model.overlays import check_overlay_effects
-from apiglot.commands.publishing.generating import render_pages
 from apiglot.model.api import Keywords
 from apiglot.model.overlays.patches import CHILDREN, IDENTITY
 
 from tests.compat.archives import RELEASES, read_folder, unpack
 from tests.compat.editing import write
 from tests.compat.freeze import HERE
-from tests.compat.overlay_keys import KEYWORDS, LAMP, LINKS, MANIFEST, TARGETS
+from tests.compat.overlay_keys import KEYWORDS, LAMP, LINKS, MANIFEST, TARGETS, render
 from tests.compat.upgrading import WITH_LAMPS, commit_sources_then_edit, records_imports, run
 
 BADGES = {
@@ -51,10 +50,6 @@ def read_schemas(release):
         for name, record in {file: schema, **schema.get("$defs", {})}.items():
             keys[name] = set(record.get("properties", ()))
     return keys
-
-
-def render(project):
-    return str(render_pages(project, "en")).lower()
 
 
 @pytest.fixture(scope="module")

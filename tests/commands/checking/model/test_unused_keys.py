@@ -22,7 +22,7 @@ from apiglot.errors import ModelError
 from apiglot.model.jsonschema import build_model_schemas
 from apiglot.project import Project
 
-from tests.compat.test_overlays import render
+from tests.compat.overlay_keys import render
 from tests.model.short_forms.lamp import LAMP, PAGE
 from tests.support.small_sources import write
 
