@@ -1,4 +1,4 @@
-"""Each thing that 0.11.0 or 0.12.0 was the first to store keeps its meaning, and an upgrade disturbs no open work."""
+"""Each thing that a release since 0.11.0 first stored keeps its meaning, and an upgrade disturbs no open work."""
 
 import json
 
@@ -10,16 +10,18 @@ from tests.compat.archives import read_interface, unpack
 from tests.compat.freeze import read_page
 from tests.compat.project_0_11 import INHERITED
 from tests.compat.project_0_12 import SEAT, WELCOME
-from tests.compat.upgrading import assert_urls_are_kept, commit, read_article, run
+from tests.compat.project_0_13 import ANNOUNCEMENT, API_TITLE, HOST_FILES, NAV_TITLES
+from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 
 of_0_11 = pytest.mark.parametrize("release", ["0.11.0"])
 of_0_12 = pytest.mark.parametrize("release", ["0.12.0"])
+of_0_13 = pytest.mark.parametrize("release", ["0.13.0"])
 
 
-@pytest.fixture(params=["0.11.0", "0.12.0"])
+@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0"])
 def release(request):
     return request.param
 
@@ -73,6 +75,26 @@ def test_a_borrowed_home_page_has_its_text_and_the_announcement(built):
 
     assert WELCOME in text
     assert "The night ferry is back." in text
+
+
+@of_0_13
+def test_nav_titles_and_the_string_of_an_override_stay_translated(built):
+    page = read_page(built / "site/uk/fares/index.html")
+
+    assert {"Home", *NAV_TITLES.values()} <= {text.strip() for text in page.xpath("//nav//text()")}
+    assert ANNOUNCEMENT in page.text_content()
+
+
+@of_0_13
+def test_the_title_of_the_api_stays_translated(built):
+    assert API_TITLE in read_article(built, "")
+
+
+@of_0_13
+def test_the_root_keeps_its_host_files_and_redirects(frozen, built):
+    for name in HOST_FILES:
+        assert (built / "site" / name).read_bytes() == (frozen / "docs" / name).read_bytes()
+    assert "A ride costs two euros." in follow_redirect(built / "site/fares/index.html").text_content()
 
 
 def test_no_page_is_rewritten(frozen, built):
