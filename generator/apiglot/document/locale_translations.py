@@ -150,11 +150,14 @@ class LocaleTranslations:
     def translate_title(self, title: str) -> str:
         """Return the title of a tag or of an alternative in this language."""
         # The message of `1. Basics` is `Basics`, as in any description.
-        parts = self._look_up_title(title)
-        for part in parts:
-            title = title.replace(part.source, part.text, 1)
-        is_draft = any(part.state == "draft" for part in parts)
-        return self.label_title(str(title), is_draft=is_draft)
+        translated = str(title)
+        for part in self._look_up_title(title):
+            translated = translated.replace(part.source, part.text, 1)
+        return self.label_title(translated, is_draft=self.is_draft_title(title))
+
+    def is_draft_title(self, title: str) -> bool:
+        """Return whether the translation of a title is a published draft."""
+        return any(part.state == "draft" for part in self._look_up_title(title))
 
     def _look_up_title(self, title: str) -> list[Localized]:
         nodes = iter_translatable(parse_description(title).blocks)

@@ -424,9 +424,14 @@ class Document:
         return self._translate_api_title(title) + release.removeprefix(title)
 
     def _translate_api_title(self, title: str) -> str:
-        """Return the title of a REST API in this language. Without a translation it gets no mark: it may be a name."""
+        """Return the reviewed translation of a REST API's title, or else the title without a mark: it may be a name.
+
+        A draft is not shown, because "Ferry API (draft) 2" would say that the API itself is one.
+        """
         for with_context in self.outline.api_titles:
-            if str(with_context) == title and self.locale.translate_title(with_context) != title:
+            if str(with_context) != title or self.locale.is_draft_title(with_context):
+                continue
+            if self.locale.translate_title(with_context) != title:
                 return self._translate_plain_title(with_context)
         return title
 
