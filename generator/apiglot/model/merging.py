@@ -74,10 +74,11 @@ def merge_import(
     needed_sources = set(replaced_sources)
     for entries in (resources, common, operations):
         needed_sources.update(entry.source for entry in entries)
+    sources = _merge_sources(current, added, needed_sources)
     merged = Api(
-        title=current.title or added.title,
+        title=_choose_title(current, added, sources),
         groups=Stems(current).groups(),
-        sources=_merge_sources(current, added, needed_sources),
+        sources=sources,
         resources=resources,
         common=common,
         standalone_operations=operations,
@@ -147,6 +148,18 @@ def _merge_sources(current: Api, imported: Api, needed: set[str]) -> tuple[Sourc
     for source in imported.sources:
         sources[source.name] = source
     return tuple(sources.values())
+
+
+def _choose_title(current: Api, imported: Api, sources: Sequence[Source]) -> str:
+    """Return the API's title. It follows the source that it came from, and stays if someone has written another."""
+    if not current.title:
+        return imported.title
+    new_titles = {source.name: source.title for source in sources}
+    origin = next((source for source in current.sources if source.title == current.title), None)
+    if origin is None or current.title in new_titles.values():
+        return current.title
+    # A source is gone once the import has taken over all its content under another name.
+    return new_titles.get(origin.name, imported.title) or current.title
 
 
 def _find_reserved_parameters(kept: Api, imported: Api, current: Api, handwritten: Api) -> dict[str, Parameter]:
