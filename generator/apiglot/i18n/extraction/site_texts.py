@@ -17,6 +17,8 @@ from apiglot.i18n.po.entries import NAV_TITLE, OVERRIDE, Catalog, MessageKey, is
 
 _TAG = re.compile(r"<[A-Za-z/!][^<>]*>")
 """`<code>` and `</b>`, but not `a < b`."""
+_TITLE_FOR = "The sidebar's title for "
+_SECTION = "a section"
 
 
 def find_title_msgid(title: object) -> str:
@@ -47,17 +49,27 @@ def extract_nav_titles(nav: object, file: str) -> Iterator[Message]:
     """Yield a message for each distinct title in a `nav` setting, in its order."""
     targets: dict[str, list[str]] = {}
     for msgid, target in iter_nav_titles(nav):
-        targets.setdefault(msgid, []).append(" ".join(target.split()) or "a section")
+        targets.setdefault(msgid, []).append(" ".join(target.split()) or _SECTION)
     for msgid, names in targets.items():
         yield Message(
             msgid=msgid,
             msgctxt=NAV_TITLE,
             domain=UI,
-            comment=f"The sidebar's title for {', '.join(dict.fromkeys(names))}",
+            comment=_TITLE_FOR + ", ".join(dict.fromkeys(names)),
             paths=(TextPath(owner=file),),
             file=file,
             is_counted=False,
         )
+
+
+def read_targets(comment: str) -> list[str]:
+    """Return the pages and URLs that the comment of a title names. A section, or any other text, has an empty one.
+
+    >>> read_targets("The sidebar's title for fees.md, a section"), read_targets("Keep it short.")
+    (['fees.md', ''], [''])
+    """
+    _, _, names = " ".join(comment.split()).partition(_TITLE_FOR)
+    return ["" if name == _SECTION else name for name in names.split(", ")]
 
 
 def create_override_key(text: str, context: str = "") -> MessageKey:

@@ -3,6 +3,7 @@
 merge.py is the entry point, and decides which translation a changed message starts with. It uses these modules:
 
     predecessors.py     the message that a new one replaced; late_files.py does that for a file that arrived late
+    rewordings.py       the previous wording of a title in `nav`, or of an override's string
     inheritance.py      the translation that a new message gets from the one that it replaced
     cosmetic.py         changes of the source text that need no new translation; addresses.py follows links
     sentence_drafts.py  drafts from sentences that other messages have translated
@@ -11,9 +12,9 @@ merge.py is the entry point, and decides which translation a changed message sta
     archive.py          the translations of messages that are no longer used
     unused_labels.py    sets aside the labels that the site does not show
 
-Predecessors are matched by field path, because similar text can have the opposite meaning. Only a late file, which has
-no paths, falls back on similarity, and its entries become outdated. The mark `apiglot-awaits-review` is stored in the
-archive because translation platforms drop comments.
+Predecessors are matched by field path, because similar text can have the opposite meaning. Only late files and the
+site's own texts, which have no paths, fall back on similarity, and such entries become outdated. The mark
+`apiglot-awaits-review` is stored in the archive because translation platforms drop comments.
 
 ui.pot records which labels are in use, so that `translate` need not run templates while it holds an API key. A new
 output that shows labels must be rendered in commands/publishing/label_recording.py, which finds them.

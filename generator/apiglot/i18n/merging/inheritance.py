@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from apiglot.i18n.extraction.contexts import HARVESTED
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.merging.addresses import pair_addresses, replace_addresses
-from apiglot.i18n.merging.cosmetic import carry_translation
+from apiglot.i18n.merging.cosmetic import carry_translation, is_cosmetic_change
 from apiglot.i18n.merging.predecessors import Predecessor
 from apiglot.i18n.merging.provenance import carry_record, forget_source, mark_outdated, record_text
 from apiglot.i18n.merging.supplied import has_own_text, is_unedited_copy
@@ -97,16 +97,33 @@ def _carry(candidate: _Candidate, message: Message) -> Inheritance | None:
         msgstr = carry_translation(old.msgstr, old.msgid, message.msgid, candidate.field)
     if msgstr is None:
         return None
+    plurals = _carry_plurals(old, message)
+    if plurals is None:
+        return None
 
     # A draft for the old msgid becomes a draft for the new one. An outdated entry keeps its previous msgid.
     previous = message.msgid if old.previous == old.msgid else old.previous
-    carried = carry_record(old, replace(old, msgid=message.msgid, msgstr=msgstr, previous=previous))
+    respelled = replace(old, msgid=message.msgid, msgid_plural=message.msgid_plural, msgstr=msgstr, plurals=plurals)
+    carried = carry_record(old, replace(respelled, previous=previous))
     leaves_harvested_context = old.msgctxt.startswith(HARVESTED) and old.msgctxt != message.msgctxt
     if old.translated and leaves_harvested_context:
         # It was harvested for some places only, and the new message can have others.
         doubtful = record_text(carried.as_fuzzy(), message.msgid, "person").with_notes(_FOR_OTHER_PLACES)
         return _make_inheritance(old, doubtful, message, is_carried=False)
     return _make_inheritance(old, carried, message, is_carried=True)
+
+
+def _carry_plurals(old: PoEntry, message: Message) -> tuple[str, ...] | None:
+    """Return the further forms of an override's string that depends on a number, or None if its plural was reworded."""
+    if not is_cosmetic_change(old.msgid_plural, message.msgid_plural):
+        return None
+    forms = []
+    for form in old.plurals:
+        carried = carry_translation(form, old.msgid_plural, message.msgid_plural)
+        if carried is None:
+            return None
+        forms.append(carried)
+    return tuple(forms)
 
 
 def _carry_whole_description(old: PoEntry, message: Message) -> str | None:

@@ -14,6 +14,7 @@ from typing import NamedTuple
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.merging.renames import PlacedText, pair_renamed
+from apiglot.i18n.merging.rewordings import pair_rewordings
 from apiglot.i18n.po.entries import MessageKey, PoEntry
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
@@ -58,7 +59,8 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
     """Map each message that the old POT files lack to the messages that were at its paths, in model order.
 
     A description that is new in its API version continues the same description in the other versions, the most
-    similar first. One at a new path can also continue that of a renamed part.
+    similar first. One at a new path can also continue that of a renamed part. For the titles in `nav` and the strings
+    of overrides, see rewordings.py.
     """
     old, messages = tuple(old), tuple(messages)
     old_keys = {entry.key for entry in old}
@@ -85,7 +87,8 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
 
     paired = old_keys | predecessors.keys()
     unpaired = [(place, key) for place, key in _list_texts_only_in(now, before) if key not in paired]
-    for new_key, old_key in pair_renamed(_list_texts_only_in(before, now), unpaired):
+    renamed = pair_renamed(_list_texts_only_in(before, now), unpaired)
+    for new_key, old_key in (*renamed, *pair_rewordings(old, messages)):
         predecessors.setdefault(new_key, {})[old_key] = Predecessor(old_key, field="")
     return {key: tuple(candidates.values()) for key, candidates in predecessors.items()}
 

@@ -12,7 +12,7 @@ A `Wording` is the translation that a page shows, whether it is the project's ow
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
@@ -23,7 +23,8 @@ from apiglot.i18n.extraction.messages import extract_link_titles
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.merging.predecessors import find_predecessors
-from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.merging.rewordings import pair_rewordings
+from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.i18n.translations import Translations
 
 
@@ -57,6 +58,7 @@ def list_unapproved_corrections(base: PageReader, revision: PageReader) -> list[
     """
     old, new = base.document.locale.translations, revision.document.locale.translations
     places = []
+    base_keys = base.edition.message_keys.union(_index_ui_strings(base))
     for catalog in revision.edition.languages.catalogs.of(new.locale):
         if catalog.domain == ARCHIVE:
             continue
@@ -64,7 +66,7 @@ def list_unapproved_corrections(base: PageReader, revision: PageReader) -> list[
             if entry.state in {"untranslated", "translated", "draft"}:
                 continue
             # One pull request can both reword a text and correct its translation.
-            is_reworded = (entry.msgctxt, entry.previous) in base.edition.message_keys
+            is_reworded = (entry.msgctxt, entry.previous) in base_keys
             old_entry = old.entry(entry.msgid, entry.msgctxt)
             if old_entry is None and is_reworded:
                 old_entry = old.entry(entry.previous, entry.msgctxt)
@@ -105,15 +107,15 @@ class _Comparison:
     def compare_ui_strings(self) -> Iterator[TranslationChange]:
         catalogs = (*self._base.ui_catalogs, *self._revision.ui_catalogs)
         keys = dict.fromkeys(key for catalog in catalogs for key in catalog.by_key)
-        pots = self._revision.edition.languages.catalogs.pots
-        in_use: set[MessageKey] = set()
-        for pot in pots:
-            if pot.domain == UI:
-                in_use.update(pot.by_key)
+        in_use = _index_ui_strings(self._revision)
+        previous_keys: dict[MessageKey, MessageKey] = {}
+        for new_key, old_key in pair_rewordings(_index_ui_strings(self._base).values(), in_use.values()):
+            if _read_ui_wording(self._base, old_key):
+                previous_keys.setdefault(new_key, old_key)
         for key in keys:
             if key in self._revision.edition.message_keys:  # `compare_descriptions` covers it.
                 continue
-            history = [_Shown(key, _read_ui_wording(reader, key)) for reader in self._readers]
+            history = [_read_ui_string(reader, key, previous_keys.get(key)) for reader in self._readers]
             before, after = history[0].wording, history[-1].wording
             is_obsolete = after is None and key not in in_use
             if before != after and not is_obsolete:
@@ -196,6 +198,18 @@ def _read_message(reader: PageReader, key: MessageKey, previous: MessageKey | No
     if shown is None:
         return _Shown(key, None)
     return _Shown(shown, _read_wording(reader.document.locale.translations, shown))
+
+
+def _read_ui_string(reader: PageReader, key: MessageKey, previous: MessageKey | None) -> _Shown:
+    """Return a UI string as an edition shows it, or its previous wording if the edition does not have it yet."""
+    shown = previous if previous and key not in _index_ui_strings(reader) else key
+    return _Shown(shown, _read_ui_wording(reader, shown))
+
+
+def _index_ui_strings(reader: PageReader) -> Mapping[MessageKey, PoEntry]:
+    """Return the entries of an edition's `ui.pot`."""
+    pots = reader.edition.languages.catalogs.pots
+    return next((pot.by_key for pot in pots if pot.domain == UI), {})
 
 
 def _read_draft(translations: Translations, key: MessageKey) -> str:
