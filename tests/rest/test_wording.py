@@ -30,6 +30,21 @@ def describe_booking(**operation):
 
 
 @pytest.mark.parametrize(
+    ("security", "expected"),
+    [
+        ([{"key": []}, {"login": []}], "key or login"),
+        ([{"key": [], "login": []}, {"oauth": []}, {}], "key and login or oauth · Authentication is optional"),
+        ([{"oauth": ["read", "write"]}, {"key": []}, {"login": []}], "oauth · scopes: read, write · or key or login"),
+        ([{"oauth": ["read"], "token": []}], "oauth · scopes: read · and token"),
+    ],
+)
+def test_a_dot_parts_two_security_schemes_only_after_scopes(security, expected):
+    page = render(describe_booking(security=security), "operations/kilns")
+
+    assert text_of(page.find_class("security")[0]) == f"Authentication: {expected}"
+
+
+@pytest.mark.parametrize(
     ("schema", "shown"),
     [
         (EITHER, "integer or string"),

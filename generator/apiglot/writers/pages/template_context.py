@@ -96,6 +96,8 @@ _STYLED_BADGES = frozenset({"since", "deprecated", "draft"})
 """Badges with a CSS class of their own."""
 _DIFF_TAGS = {"removed": "del", "added": "ins"}
 _RELATIVE_LINK = re.compile(r"\]\((?!#|https?:)")
+_NEXT_SCHEME = frozenset({phrases.AND_SCHEME.msgid, phrases.OR_SCHEME.msgid})
+_SCHEMES = _NEXT_SCHEME | {phrases.AUTHENTICATED_BY.msgid}
 _COMMON_LINK = "](#\0)"
 """Stands for the relative link to the common query parameters in markup that pages in several folders share."""
 _relative_path = lru_cache(maxsize=65_536)(relate_path)
@@ -475,10 +477,13 @@ class PageMarkdown(ReleasedLayouts):
 
     def constraints(self, constraints: Iterable[Phrase]) -> str:
         """Format constraints on one line."""
-        texts = list(map(self.phrase, constraints))
+        clauses = [self._join_phrases(map(self.phrase, clause), " ") for clause in _group_clauses(constraints)]
+        return self._join_phrases(clauses, SEPARATOR)
+
+    def _join_phrases(self, texts: Iterable[str], separator: str) -> str:
         if is_right_to_left(self._locale.translations.locale):
-            return join_by_direction(texts, SEPARATOR)
-        return SEPARATOR.join(texts)
+            return join_by_direction(list(texts), separator)
+        return separator.join(texts)
 
     def sentences(self, sentences: Iterable[Phrase]) -> str:
         """Format UI strings as one paragraph."""
@@ -855,3 +860,19 @@ class PageMarkdown(ReleasedLayouts):
         phrase = phrases.MORE_OF.filled(operation=self.title(whole.operation))
         link = markdown.link(self.title(phrase), f"#{whole.anchor}")
         return link + self.attr("", "again")
+
+
+def _group_clauses(constraints: Iterable[Phrase]) -> list[list[Phrase]]:
+    """Group the phrases that read as one, such as "Authentication: key" and "or token".
+
+    After "scopes: read, write", the words "or token" would read as a third scope, so they start a new clause.
+    """
+    clauses: list[list[Phrase]] = []
+    previous = ""
+    for phrase in constraints:
+        if phrase.msgid in _NEXT_SCHEME and previous in _SCHEMES:
+            clauses[-1].append(phrase)
+        else:
+            clauses.append([phrase])
+        previous = phrase.msgid
+    return clauses
