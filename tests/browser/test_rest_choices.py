@@ -37,7 +37,7 @@ def page(opened, address):
 
 def test_each_status_has_a_tab_with_its_body_headers_and_sample(page):
     response = page.locator(".exchanges").first
-    texts = ("Send it along.", "Calls that are left.", "What went wrong.", "Try later", "Too many attempts.")
+    texts = ("Send it along.", "Calls that are left.", "What went wrong.", "Try later", "Seconds until the next call.")
     shown = {}
     for code in ("200", "204", "400", "429"):
         choose(page.locator(".responses-head .statuses").first, code)
@@ -100,9 +100,9 @@ def test_an_example_changes_the_command_the_body_and_the_nested_alternative(page
 @pytest.mark.parametrize(
     ("anchor", "text"),
     [
-        ("post-sessions-response-429", "Too many attempts."),
-        ("post-sessions-response-429-header-X-Limit", "Too many attempts."),
-        ("post-sessions-response-400-body-fields-detail", "Malformed."),
+        ("post-sessions-response-429", "Seconds until the next call."),
+        ("post-sessions-response-429-header-X-Limit", "Seconds until the next call."),
+        ("post-sessions-response-400-body-fields-detail", "What went wrong."),
         ("post-sessions-body-option-2-digits", "From the email."),
         ("post-payments-body-example-2", "DE89"),
         ("path=to.name&tree=post-sessions-body-option-2", "Where it docks."),
@@ -117,6 +117,8 @@ def test_a_link_reveals_its_target(opened, address, anchor, text, is_loaded):
     page.goto(f"{address}{PAGE}#{anchor}")
 
     expect(page.locator("article")).to_contain_text(text, use_inner_text=True)
+    if "429" in anchor:
+        expect(page.locator("dt.answer:not(.other)").first).to_have_text("429 Too Many Requests")
     if "429-header" not in anchor:
         expect(page.get_by_text(text).locator("visible=true").first).to_be_in_viewport()
 
@@ -226,7 +228,7 @@ def test_the_choices_work_in_a_host_site(tabs, tmp_path, host):
         choose(page, "one_time")
 
         assert "4410" in read(page.locator(".panel .shown").first)
-        assert [text in read(page.locator(".response").first) for text in ("Too many", "Malformed")] == [True, False]
+        assert [text in read(page.locator(".response").first) for text in ("X-Wait", "Send it")] == [True, False]
 
 
 def test_an_override_that_lists_the_statuses_hides_no_response(tabs, tmp_path):

@@ -52,7 +52,7 @@ def test_the_statuses_stay_in_view_under_the_command(page):
     choose(panel, "409")
 
     assert "409 Conflict Sold out." in read(panel)
-    assert "Sold out." in read(page.locator(".response"))
+    assert read(page.locator("dt.answer:not(.other) + dd")) == "Sold out."
     expect(page.locator(".command")).to_be_in_viewport()
     assert barriers(page) == []
 
@@ -62,7 +62,7 @@ def test_on_a_phone_links_to_the_statuses_precede_the_command(page):
 
     page.locator(".request .status-links:has(+ .panel)").get_by_text("409").click()
 
-    expect(page.locator(".response dd").get_by_text("Sold out.")).to_be_in_viewport()
+    expect(page.locator("dt.answer:not(.other) + dd").get_by_text("Sold out.")).to_be_in_viewport()
 
 
 def test_the_server_and_credential_change_the_command_and_are_remembered(page, address):

@@ -48,7 +48,7 @@ def _locate_operations_modules(names: str) -> tuple[str, ...]:
     return tuple(f"assets/operations/{name}.js" for name in names.split())
 
 
-_SHARED_MODULES = _locate_operations_modules("controls folding literals languages")
+_SHARED_MODULES = _locate_operations_modules("controls folding meanings literals languages")
 LANGUAGE_MODULES = tuple(f"assets/operations/languages/{name}.js" for name in SAMPLE_LANGUAGES)
 _RELEASED_PRINTERS = _locate_operations_modules("python javascript")
 """The paths of these printers in 0.7.0. Only a project can have them now, and overrides.js then uses its copies."""

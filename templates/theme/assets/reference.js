@@ -158,12 +158,13 @@
   // Code that scrolls must be reachable by keyboard. The theme takes its tab stop away on a touch screen.
   const keepFocusable = (changes) => {
     for (const { target } of changes) {
-      if (!target.hasAttribute("tabindex") && target.scrollWidth > target.clientWidth) target.tabIndex = 0;
+      if (target.hasAttribute("tabindex")) continue;
+      if (target.scrollWidth > target.clientWidth || target.scrollHeight > target.clientHeight) target.tabIndex = 0;
     }
   };
   const [sizes, tabStops] = [new ResizeObserver(keepFocusable), new MutationObserver(keepFocusable)];
   const watchCode = (root) => {
-    for (const scroller of root.querySelectorAll("article pre > code:not(.samples *)")) {
+    for (const scroller of root.querySelectorAll("article :is(pre > code, .panel > .shown, .needs > div)")) {
       sizes.observe(scroller);
       tabStops.observe(scroller, { attributeFilter: ["tabindex"] });
     }

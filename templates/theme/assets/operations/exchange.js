@@ -1,10 +1,10 @@
 // Shows one status, media type, alternative and example of a request or response at a time.
 //
 // parts/exchange.md.j2 puts them all on the page. The classes `status-N`, `body-N` and `option-N` say what each box belongs
-// to. The boxes that are not chosen are hidden only on screen.
+// to. The boxes that are not chosen are hidden only on screen, where every status keeps one line of its meaning.
 "use strict";
 {
-  const { Panel, Tabs, createStatusLabel, element, linkAcceptHeader, listChildren, readName, readNumbers, readSample, setShown } = window.apiglotOperations;
+  const { Panel, Tabs, addMeaningLine, createStatusLabel, element, linkAcceptHeader, listChildren, readName, readNumbers, readSample, setShown } = window.apiglotOperations;
   const WIDE = matchMedia("print, (min-width: 76.25em)");
   /** On a narrow screen, the panel follows a description of up to this many characters, and interrupts a longer one. */
   const SHORT_DESCRIPTION = 400;
@@ -98,13 +98,15 @@
       this.#panel?.addStatusTabs(title.textContent, this.#statuses, onSelect);
       box.before(element("div", "responses-head", title, this.#statusTabs.list));
       box.tabIndex = 0;
+      if (terms.length < 2) return;
 
-      // The tab says which response this is. On paper, the labels have to.
-      for (const part of labels.body ? this.#parts : []) {
-        const label = part.querySelector("dt.body > strong, .label");
-        const word = part.querySelector("dt.body") ? labels.body : labels.headers;
-        label?.replaceChildren(element("span", "on-paper", ...label.childNodes), element("span", "on-screen", word));
-      }
+      this.#statuses.forEach(({ term, text }, index) => {
+        addMeaningLine(text, labels.draft ?? "").addEventListener("click", () => {
+          onSelect(index);
+          // A long description above may have collapsed.
+          term.scrollIntoView({ block: "nearest" });
+        });
+      });
     }
 
     #addAlternativeTabs(part, name) {
@@ -174,7 +176,9 @@
     #show(isByReader) {
       this.#statusTabs?.show(this.#status - 1);
       this.#statuses.forEach(({ term, text }, index) => {
-        for (const each of [term, text]) setShown(each, index + 1 === this.#status);
+        const isChosen = index + 1 === this.#status;
+        term.classList.toggle("other", !isChosen);
+        setShown(text, isChosen);
       });
       for (const part of this.#parts) {
         const [statuses, bodies] = [readNumbers(part, "status"), readNumbers(part, "body")];

@@ -2,7 +2,7 @@
 "use strict";
 {
   const { Menu, Tabs, createConnectionMenus, createStatusLabel, element, listChildren, offerFolds, preferences, readName, readNumbers, setShown } = window.apiglotOperations;
-  const { isOffered, sampleLanguages } = window.apiglotOperations;
+  const { isOffered, sampleLanguages, summarize } = window.apiglotOperations;
   const SHORT_SUMMARY = 60;
 
   function readSample(box) {
@@ -30,19 +30,6 @@
   /** Returns a link to the description and fields of a status. */
   function linkToStatus(term, label) {
     return Object.assign(element("a", "", label), { href: `#${encodeURIComponent(term.id)}` });
-  }
-
-  /** Returns a copy of the first paragraph of a description. The link to its status leads to the rest. */
-  function summarize(description, draftLabel) {
-    const paragraph = description.querySelector(":scope > p:first-child") ?? description;
-    const copy = paragraph.cloneNode(true);
-    for (const extra of copy.querySelectorAll(".original, .correction, .notice, ul, ol, table, details, div")) extra.remove();
-    const summary = element("p", "", copy.textContent.trim());
-    if (paragraph.dataset.original) summary.dataset.original = paragraph.dataset.original;
-    if (paragraph.matches(".draft")) summary.prepend(element("em", "draft", draftLabel), " ");
-    const lang = paragraph.lang || description.lang;
-    if (lang) summary.lang = lang;
-    return summary;
   }
 
   /** The dark panel, which shows one sample: its command or its body, or else one of the author's code samples. */
