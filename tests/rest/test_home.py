@@ -58,11 +58,32 @@ def test_a_site_built_from_a_file_opens_with_the_introduction(apiglot, tmp_path)
     assert "reference/operations/lamps/#get-lamps" in [link.get("href") for link in home.iter("a")]
     assert (sidebar["Rate limits"], sidebar["Authentication"]) == ("#section-rate-limits", "#Authentication")
     assert "Shop" not in [text_of(each).rstrip("¶") for each in home.iter("h2")]
+    assert text_of(home.find_class("operation-links")[0]) == "Operations Lamps"
+    assert '<main class="rest ' in (site / "404.html").read_text()
     assert "introduced" in next(home.iterancestors("main")).classes
     assert not any("about-shop" in href for href in sidebar.values())
     assert "Go slowly with [the list](reference/operations/lamps/#get-lamps)" in (site / "index.md").read_text()
     assert "Sells lamps." in text_of(read(site / OVERVIEW)[0].get_element_by_id("scheme-key").getroottree().getroot())
     assert '<link rel="canonical" href="https://example.com/en/">' in (site / OVERVIEW).read_text()
+
+
+@pytest.mark.parametrize(("name", "shown"), [("Topic number", 4), ("주제에 대한 설명", 3), ("Endless " * 12, 1)])
+def test_one_line_below_the_title_links_to_the_first_tags(apiglot, tmp_path, name, shown):
+    paths = {f"/{number}": {"get": {"tags": [f"{name} {number}"], "responses": OK}} for number in range(7)}
+    (tmp_path / "shop.json").write_text(json.dumps(SHOP | {"paths": paths, "info": {"title": "Shop", "version": "1"}}))
+    site = tmp_path / "site/en"
+
+    assert apiglot("build", tmp_path / "shop.json", "--site", site.parent, "--strict").exit_code == 0
+
+    home, _ = read(site / "index.html")
+    line = home.find("h1").getnext()
+    *tags, others = line.iter("a")
+    cards = home.find_class("kind-cards")[0]
+    assert text_of(line.find("b")) == "Operations"
+    assert [tag.get("href") for tag in tags] == [card.get("href") for card in cards[:shown]]
+    assert (text_of(others), others.get("href")) == (f"+{7 - shown}", "reference/#operations")
+    assert read(site / "reference/index.html")[0].get_element_by_id("operations") is not None
+    assert f"+{7 - shown}" not in (site / "index.md").read_text()
 
 
 def test_a_project_translates_the_introduction_and_follows_its_changes(apiglot, shop):
@@ -126,4 +147,5 @@ def test_a_site_with_more_than_one_api_lists_each(apiglot, shop, other, heading)
     assert {text_of(each) for each in home.iter("h2")} == {heading, "Shop"}
     assert "Sells lamps." in text_of(home)
     assert "X-Key" not in text_of(home)
+    assert not home.find_class("operation-links")
     assert "reference/operations/about-shop/ reference/operations/lamps/" in " ".join(sidebar.values())

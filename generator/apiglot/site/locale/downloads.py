@@ -14,7 +14,7 @@ from mkdocs.structure.pages import Page
 
 from apiglot.document.structure.sitemap import INDEX
 from apiglot.mkdocs_helpers import get_relative_url
-from apiglot.site.locale.home import INTRODUCTION
+from apiglot.site.locale.home import INTRODUCTION, insert_below_title
 from apiglot.site.records import Download
 
 _KEY = "apiglot_downloads"
@@ -48,5 +48,4 @@ def add_download_links(html: str, page: Page, env: jinja2.Environment, config: M
         return html
     urls = {download.path: get_relative_url(download.path, page.url) for download in downloads}
     links = env.get_template("partials/downloads.html").render(downloads=downloads, urls=urls).strip()
-    title, end_tag, rest = html.partition("</h1>")
-    return f"{title}{end_tag}\n{links}{rest}" if end_tag else f"{links}\n{html}"
+    return insert_below_title(html, links)

@@ -34,24 +34,25 @@ _PAGE_LINK = re.compile(r"(?<!\\)\]\((?P<target>[^\s():#]+\.md)(?=[#)])")
 def home_variables(indexes: Indexes, files: Files) -> dict[str, object]:
     """Return the theme's variables `reference`, a Home or None, and `page_urls`, by `src_uri`."""
     return {
-        "reference": _get_home(indexes),
+        "reference": get_home(indexes),
         "page_urls": {file.src_uri: file.url for file in files.documentation_pages()},
     }
 
 
-def _get_home(indexes: Indexes) -> Home | None:
+def get_home(indexes: Indexes) -> Home | None:
+    """Return the data of the home page, or None if the site has no reference."""
     return indexes[INDEX].home if INDEX in indexes else None
 
 
 def find_release(indexes: Indexes) -> str:
     """Return the API and its release, such as `Kubernetes 1.36`, or "" if the release is unknown."""
-    home = _get_home(indexes)
+    home = get_home(indexes)
     return home.release if home else ""
 
 
 def states_release(page: Page, indexes: Indexes) -> bool:
     """Return whether a page is the overview of a REST API whose own version is the release."""
-    home = _get_home(indexes)
+    home = get_home(indexes)
     overviews = {api.src_uri for api in home.apis} if home else set()
     is_overview = page.file.src_uri in overviews or INTRODUCTION in page.meta
     version = find_release(indexes).rpartition(" ")[2]
@@ -64,7 +65,7 @@ def add_introduction(markdown: str, page: Page, indexes: Indexes, files: Files, 
     The overview follows the user's own text, and replaces only the words that `apiglot init` wrote. Its path and
     description are recorded in `page.meta`.
     """
-    home = _get_home(indexes)
+    home = get_home(indexes)
     is_home_page = page.is_index and "/" not in page.file.src_uri
     if not is_home_page or not page.meta.get("groups"):
         return markdown
@@ -120,6 +121,18 @@ def mark_introduced(html: str) -> str:
     A `:has()` selector on this element would make the browser restyle a long page at every change inside it.
     """
     return html.replace('<main class="md-main', '<main class="introduced md-main', 1)
+
+
+def mark_rest_site(html: str, indexes: Indexes) -> str:
+    """Give any page of a site with REST operations the class that widens its sidebar to match theirs."""
+    home = get_home(indexes)
+    return html.replace('<main class="', '<main class="rest ', 1) if home and home.operations else html
+
+
+def insert_below_title(html: str, addition: str) -> str:
+    """Return a page's content with more HTML below its title, or at its start if it has none."""
+    title, end_tag, rest = html.partition("</h1>")
+    return f"{title}{end_tag}\n{addition}{rest}" if end_tag else f"{addition}\n{html}"
 
 
 def find_included_overview(files: Files) -> Page | None:

@@ -94,10 +94,12 @@ from apiglot.site.locale.home import (
     find_release,
     home_variables,
     mark_introduced,
+    mark_rest_site,
     split_at_introduction,
     states_release,
 )
 from apiglot.site.locale.inputs import loads_other_code
+from apiglot.site.locale.operation_links import add_operation_links
 from apiglot.site.locale.originals import add_switch, locate_originals
 from apiglot.site.locale.own_links import accept_own_anchors, add_deferred_urls
 from apiglot.site.locale.page_reuse import PageReuse
@@ -364,8 +366,10 @@ class LocalePlugin(BasePlugin[NoSettings]):
         return context
 
     def on_post_template(self, output_content: str, /, *, template_name: str, config: MkDocsConfig) -> str:
-        """Give the 404 page the same search as the others."""
-        return self.search.install_worker(output_content) if template_name == "404.html" else output_content
+        """Give the 404 page the same search and sidebar as the others."""
+        if template_name != "404.html":
+            return output_content
+        return self.search.install_worker(mark_rest_site(output_content, self.indexes))
 
     def _complete_page(
         self, context: TemplateContext, /, *, page: Page, config: MkDocsConfig, nav: Navigation
@@ -398,6 +402,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if index and index.requests:
             page.content = add_console_links(page, index.requests, config, self.translations.ui)
         page.content = add_download_links(page.content or "", page, self.env, config)
+        page.content = add_operation_links(page.content, page, self.indexes, self.env)
         variables = cast("dict[str, Any]", context)
         urls = {locale: self.blog.find_url(locale, page) for locale in self.folders.codes}
         lacking = {locale for locale, url in urls.items() if url is None}
@@ -452,6 +457,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             output = mark_untranslated(mark_introduced(output), shown.coverage)
         if index := self.indexes.get(page.file.src_uri):
             output = self._finish_generated_page(output, page, index, config)
+        output = mark_rest_site(output, self.indexes)
         return isolate_values(self.search.install_worker(output), self.locale)
 
     @event_priority(LAST)
