@@ -1,5 +1,7 @@
 """The preview rebuilds for a file of docs/ that belongs to no language, but never in a loop."""
 
+import os
+
 import pytest
 from apiglot.site.assembly.shared_files import SharedFiles
 
@@ -19,6 +21,17 @@ def test_other_files_and_the_same_content_need_no_build(tmp_path, shared, files)
     write_files(tmp_path, files)
 
     assert set() == shared.take_changes()
+
+
+@pytest.mark.parametrize("folder", ["node_modules", ".venv", "tools/node_modules", "snippets/.git"])
+def test_the_folders_of_tools_are_not_listed(tmp_path, shared, monkeypatch, folder):
+    write_files(tmp_path, {f"{folder}/lib/a.js": "A", NOTE: "Two"})
+    listed, scandir = [], os.scandir
+    monkeypatch.setattr(os, "scandir", lambda path: listed.append(str(path)) or scandir(path))
+
+    assert {tmp_path / NOTE} == shared.take_changes()
+    assert str(tmp_path / "snippets") in listed
+    assert str(tmp_path / folder) not in listed
 
 
 def test_a_moved_file_needs_one_build(tmp_path, shared):

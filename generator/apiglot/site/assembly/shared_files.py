@@ -17,6 +17,8 @@ from apiglot.site.cache import digest, read_file
 
 _REPEATS_WHILE_EDITING = 5
 """An editor that saves as the author types can change a file during several builds in a row."""
+_TOOL_FOLDERS = tuple(DefaultFilter.ignore_dirs)
+"""The preview ignores `node_modules`, `.venv` and the like. Listing their files would delay each save by seconds."""
 
 
 class SharedFiles:
@@ -62,7 +64,8 @@ class SharedFiles:
 
     def _scan(self) -> set[str]:
         """Return the files that were added, removed or given other content since the last scan."""
-        stamps = stamp_files(path for path in self._docs.glob("*") if path in self)
+        paths = [path for path in self._docs.glob("*") if path in self and path.name not in _TOOL_FOLDERS]
+        stamps = stamp_files(paths, skipped_folders=_TOOL_FOLDERS)
         digests = {}
         for file, stamp in stamps.items():
             if file in self._digests and stamp == self._stamps[file]:
