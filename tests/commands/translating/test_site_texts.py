@@ -158,7 +158,8 @@ def test_the_settings_of_a_host_site_give_no_messages(project):
     assert list_msgids(project, "ja", IN_NAV) + list_msgids(project, "ja", IN_THEME) == []
 
 
-def test_every_gettext_form_is_translated_and_no_mistake_stops_the_build(project):
+@pytest.mark.parametrize("is_new_style", [False, True])
+def test_every_gettext_form_is_translated_and_no_mistake_stops_the_build(project, is_new_style):
     forms = {
         "{% trans %}\n  We close\n  soon.\n{% endtrans %}": "<i>休業</i>",
         "{% trans who='A&B' %}Sale for {{ who }}{% endtrans %}": "A&B 50% off",
@@ -168,14 +169,30 @@ def test_every_gettext_form_is_translated_and_no_mistake_stops_the_build(project
         "{% do [].append(1) %}{{ _('Until {day}', day=3) }}": "3まで",
         "{% trans who='you' %}Hello {{ who }}{% endtrans %}": "Hello you",
         "{{ _('Bye {who}').format(who='you') }}": "Bye you",
+        "{% trans %}Now 20% off{% endtrans %}": "20%引き",
+        "{% trans %}Now 30% off{% endtrans %}": "Now 30% off",
+        "{% trans n=3 %}{{ n }} van{% pluralize %}{{ n }} vans{% endtrans %}": "3 vans",
+        "{% trans 'bar' who='Ann' %}Open for {{ who }}{% endtrans %}": "Annに開く",
+        "{% trans 'bar' who='Ann' %}Shut for {{ who }}{% endtrans %}": "Shut for Ann",
+        "{% trans 'bar' who='Ann' %}Ask {{ who }}{% endtrans %}": "Ask Ann",
+        "{% for n in [2] %}{{ npgettext('bar', 'A cup', 'Cups', n) }}{% endfor %}": "Cups",
+        "{{ _('See %(who)s') % {'who': 'Ann'} }}": "See Ann",
     }
     announce(project, "".join(f'<p class="form">{form}</p>' for form in forms))
-    hook = "def on_env(env, **_): env.add_extension('jinja2.ext.do')"
+    hook = f"""
+from mkdocs.plugins import event_priority
+
+@event_priority(100)
+def on_env(env, **_):
+    env.add_extension("jinja2.ext.do")
+    env.install_null_translations(newstyle={is_new_style})
+"""
     write(project, {"hook.py": hook, "mkdocs.ja.yml": "hooks: [hook.py]"})
     run(project, "sync")
     run(project, "check", "--only", "catalogs")
     texts = {"We close soon.": "<i>休業</i>", "Sale for %(who)s": "%(who)s 50% off", "%(n)s bike": "%(n)s台"}
-    mistakes = {"Hello %(who)s": "%(dare)s", "Bye {who}": "{dare}"}
+    texts |= {"Now 20% off": "20%引き", "Open for %(who)s": "%(who)sに開く"}
+    mistakes = {"Hello %(who)s": "%(dare)s", "Ask %(who)s": "%(dare)s", "Bye {who}": "{dare}"}
     translate(project, "ja", {**texts, **mistakes, "May": "五月", "Until {day}": "{day}まで"})
 
     assert list_texts(build(project), "form") == list(forms.values())

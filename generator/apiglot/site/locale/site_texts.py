@@ -7,10 +7,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from functools import partial
 from html import escape, unescape
 from typing import Any
 
 import jinja2
+from jinja2.runtime import Context
 from markupsafe import Markup
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure import StructureItem
@@ -64,30 +67,80 @@ def _escape_title(title: str) -> str:
 
 def translate_overrides(env: jinja2.Environment, translations: Translations) -> None:
     """Make the theme's gettext functions prefer the messages of `custom_dir` to what they have found so far."""
-    for name in ("_", "gettext", "ngettext", "pgettext", "npgettext"):
-        env.globals[name] = _wrap_gettext(name, env.globals[name], translations)
+    for name in ("_", "gettext", "ngettext"):
+        env.globals[name] = partial(_Gettext(name, env, translations).translate, env.globals[name])
+    for name in ("pgettext", "npgettext"):
+        env.globals[name] = _wrap_installed(_Gettext(name, env, translations), env.globals[name])
 
 
-def _wrap_gettext(name: str, original: Any, translations: Translations) -> Callable[..., object]:
-    has_context, has_plural = "pgettext" in name, name.startswith("n")
+def _wrap_installed(gettext: _Gettext, original: Any) -> Callable[..., object]:
+    """Wrap a function that MkDocs or a hook has installed. A new-style one needs the template's context."""
 
-    def translate(*arguments: Any, **values: object) -> object:
+    @jinja2.pass_context
+    def translate(template_context: Context, /, *arguments: Any, **values: object) -> object:
+        return gettext.translate(partial(template_context.call, original), *arguments, **values)
+
+    return translate
+
+
+@dataclass(frozen=True)
+class _Gettext:
+    """One of the gettext functions of the theme."""
+
+    name: str
+    env: jinja2.Environment
+    translations: Translations
+
+    def translate(self, original: Any, /, *arguments: Any, **values: object) -> object:
+        """Return the translation of an override's string, or else the result of the `original` function."""
+        has_context, has_plural = "pgettext" in self.name, self.name.startswith("n")
         context, text, *rest = arguments if has_context else ("", *arguments)
-        key = _find_translated_key(str(text), context, translations)
+        text = str(text)
+        variables = {"num": rest[1], **values} if has_plural else values
+        is_pattern = self._is_new_style_pattern(" ".join(map(str, arguments)), variables)
+
+        def show_source() -> Any:
+            source = original(*arguments, **values)
+            # The functions without a context are Apiglot's own, which fill only `{name}`.
+            return _fill_percent(source, variables) if is_pattern and not has_context else source
+
+        key = _find_translated_key(text, context, self.translations)
+        if key is None and is_pattern:
+            # `sync` extracts `{% trans %}50% off{% endtrans %}` in the old style, with one percent sign.
+            key = _find_translated_key(text.replace("%%", "%"), context, self.translations)
         if key is None:
-            return original(*arguments, **values)
+            return show_source()
         msgctxt, msgid = key
         if has_plural:
             plural, count = rest[:2]
-            shown = translations.ui_plural(msgid, plural, count, msgctxt, **values)
+            shown = self.translations.ui_plural(msgid, plural, count, msgctxt, **values)
         else:
-            shown = translations.ui(msgid, msgctxt, **values)
+            shown = self.translations.ui(msgid, msgctxt, **values)
         # In `{% trans %}Hello {% endtrans %}<b>`, the space separates words.
-        translation = _Translation(escape(str(text).replace(str(text).strip(), shown)))
-        translation.untranslated = lambda: original(*arguments, **values)
-        return translation
+        translation = _Translation(escape(text.replace(text.strip(), shown)))
+        translation.untranslated = show_source
+        if not is_pattern:
+            return translation
+        try:
+            return _fill_percent(translation, variables)
+        except (LookupError, TypeError, ValueError):
+            return show_source()
 
-    return translate
+    def _is_new_style_pattern(self, text: str, variables: Iterable[str]) -> bool:
+        """Return whether `%(name)s` and `%%` are left to this function, as a hook can ask with `newstyle=True`.
+
+        In the old style, the template applies `%` to the result.
+        """
+        if not getattr(self.env, "newstyle_gettext", False):
+            return False
+        directives = set(_PERCENT.findall(text))
+        return bool(directives) and directives <= {"%%", *(f"%({name})" for name in variables)}
+
+
+def _fill_percent(escaped: str, values: Any) -> Markup:
+    """Apply the operator `%` to escaped text, in which a lone percent sign is text."""
+    pattern = _PERCENT.sub(lambda match: "%%" if match[0] == "%" else match[0], escaped)
+    return Markup(pattern) % values  # noqa: S704 - it is escaped
 
 
 def _find_translated_key(text: str, context: str, translations: Translations) -> MessageKey | None:
@@ -110,9 +163,8 @@ class _Translation(Markup):
 
     def __mod__(self, values: Any) -> Any:
         """Fill `%(name)s`. `{% trans %}` compiles to this operator."""
-        pattern = _PERCENT.sub(lambda match: "%%" if match[0] == "%" else match[0], self)
         try:
-            return Markup(pattern) % values  # noqa: S704 - it is escaped
+            return _fill_percent(self, values)
         except (LookupError, TypeError, ValueError):
             return self.untranslated() % values
 
