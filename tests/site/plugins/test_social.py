@@ -1,5 +1,9 @@
 """Each language publishes its own social cards, drawn with the fonts in the project's cache."""
 
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+import lxml.etree
 import pytest
 
 from tests.guest.hosts import find_with_plugins, run
@@ -74,3 +78,36 @@ def test_the_next_build_reuses_the_cards(project, program):
     build(project, program)
 
     assert [f"{program} en".encode(), f"{program} uk".encode()] == read_cards(project / "site")
+
+
+@pytest.fixture
+def live_site():
+    """A server that has no files, and lists the paths that it is asked for."""
+
+    class Handler(BaseHTTPRequestHandler):
+        def log_request(self, *_):
+            server.requested.append(self.path)
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.requested = []
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.mark.parametrize(("program", "order"), [("apiglot", ["social", "rss"]), ("mkdocs", ["rss", "social"])])
+def test_a_feed_measures_the_card_of_its_language_without_a_request(ferry, tmp_path, live_site, program, order):
+    plugins = {
+        "social": {"cache_dir": "cards", "cards_include": ["guide/start.md"]},
+        "rss": {"match_path": "guide/start.md"},
+    }
+    settings = {"site_url": f"http://127.0.0.1:{live_site.server_port}/", "site_description": "Ferries"}
+    setup = Setup({name: plugins[name] for name in order}, files=SETUP.files, settings=SETUP.settings | settings)
+    root = write_project(ferry, tmp_path / "project", setup)
+    run(root, find_with_plugins("python"), "-c", SAVE_FONT)
+
+    build(root, program)
+
+    feeds = [lxml.etree.parse(root / "site" / locale / "feed_rss_created.xml") for locale in ("en", "uk")]
+    assert live_site.requested == []
+    assert [int(feed.find(".//enclosure").get("length")) for feed in feeds] == list(map(len, read_cards(root / "site")))

@@ -80,7 +80,7 @@ from apiglot.site.locale.adapters.private_api import (
 from apiglot.site.locale.adapters.search import SiteSearch
 from apiglot.site.locale.adapters.section_pages import split_section_pages
 from apiglot.site.locale.adapters.settings import add_page_requirements, configure_theme
-from apiglot.site.locale.adapters.social_cards import adapt_social_cards
+from apiglot.site.locale.adapters.social_cards import adapt_social_cards, announce_card_cache
 from apiglot.site.locale.adapters.styles import keep_system_font
 from apiglot.site.locale.borrowed_pages import BorrowedPages, is_borrowed
 from apiglot.site.locale.console_links import add_console_links
@@ -171,6 +171,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.translations = load_ui_translations(self.locale, self.project)
         self.attributions = load_attributions(self.locale, self.project)
         add_page_requirements(config)
+        announce_card_cache(config, self.locale)
         configure_theme(config, self.project, self.locale, self.translations.ui)
         self.search = SiteSearch(config)
         self.data_files: dict[str, list[str]] = {}
