@@ -1,5 +1,6 @@
 """`apiglot translate` against a local server that cannot follow batches, so that each message is sent alone."""
 
+import json
 import signal
 import subprocess
 import sys
@@ -120,6 +121,15 @@ def test_a_wrong_answer_is_retried_with_the_findings(lamps, server):
     [
         (completion("Вузол чекає 60 секунд."), "number-different"),
         (completion("Вузол чекає 30 сек", "length"), "cut off"),
+        (completion("Вузол чекає 30 секунд", "model_length"), "cut off at the model's context length"),
+        (completion("Вузол чекає 30 секунд", "error"), "cut off by an error in the server"),
+        ((200, '{"error": {"code": 502, "message": "Overloaded."}}'), "reported an error: Overloaded."),
+        ((200, '{"error": "No such route.", "choices": null}'), "reported an error: No such route."),
+        (
+            (200, '{"choices": [{"message": {"content": "Вузол чекає 30 секунд"}, "error": {"message": "Lost."}}]}'),
+            "reported an error: Lost.",
+        ),
+        ((403, '{"error": "Not allowed."}'), "HTTP 403: Not allowed."),
         (completion(None), "empty"),
         (completion(None, refusal="Declined by policy."), "the model refused: Declined by policy."),
         (completion([{"type": "refusal", "refusal": "No."}]), "the model refused: No."),
@@ -221,6 +231,7 @@ def test_a_doubtful_answer_is_kept_if_the_second_is_worse(lamps, server, second)
     [
         (completion(None, "length", reasoning="Hm."), "raise --max-tokens"),
         ((200, "<html>Sign in</html>"), "not a chat completion"),
+        ((200, '{"error": {"message": "Overloaded."}}'), "the last: the server reported an error: Overloaded."),
     ],
 )
 def test_a_run_stops_after_a_few_unusable_replies(tmp_path, server, response, reason):
@@ -323,6 +334,44 @@ def test_a_rejected_key_ends_the_run_and_is_not_printed(lamps, server, monkeypat
 
     assert (server.keys, len(server.requests)) == ({"Bearer sesame"}, 1)
     assert "Bad key ***; put a valid key in APIGLOT_API_KEY" in output
+
+
+@pytest.mark.parametrize(
+    ("reason", "is_certain"), [("Invalid API key.", True), ("Forbidden", False), ("Key limit exceeded.", False)]
+)
+def test_the_key_is_named_if_everything_is_forbidden(lamps, server, reason, is_certain):
+    server.intercept = lambda _: (403, json.dumps({"error": {"message": reason}}))
+
+    output = translate(lamps, server, "--concurrency", "1", code=3)
+
+    assert f"HTTP 403: {reason}; put a valid key in APIGLOT_API_KEY" in output
+    assert (len(server.requests) == 1) == is_certain
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        {"message": "Your input was flagged.", "metadata": {"flagged_input": "Fails for an invalid API key."}},
+        {"message": "Request blocked: prompt injection patterns detected"},
+    ],
+)
+def test_a_blocked_message_is_the_only_loss_of_this_run_and_the_next(lamps, server, error):
+    server.intercept = lambda request: (403, json.dumps({"error": error})) if DELAY in str(request) else None
+
+    for output in (translate(lamps, server, code=1), translate(lamps, server, code=1)):
+        assert f"HTTP 403: {error['message']}" in output
+        assert "APIGLOT_API_KEY" not in output
+    entries = read_entries(lamps, "uk")
+    assert (entries[DELAY].msgstr, entries[COLOUR].state, entries[WATTS].state) == ("", "draft", "draft")
+
+
+def test_a_complete_reply_can_have_an_empty_error_and_an_unknown_finish_reason(lamps, server):
+    choice = {"message": {"content": "Вузол чекає 30 секунд."}, "finish_reason": "eos", "error": None}
+    answer_delay_with(server, (200, json.dumps({"error": {}, "choices": [choice]})))
+
+    translate(lamps, server)
+
+    assert read_entries(lamps, "uk")[DELAY].msgstr == "Вузол чекає 30 секунд."
 
 
 def test_the_key_of_another_service_is_not_sent(lamps, server, monkeypatch):

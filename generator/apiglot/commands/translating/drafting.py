@@ -148,6 +148,10 @@ def _collect_memory(project: ProjectState, locale: str, tasks: Sequence[Task]) -
     return memory
 
 
+def _describe_lasting_error(error: Exception) -> str:
+    return f"{error}; {error.advice}" if isinstance(error, RequestError) and error.advice else str(error)
+
+
 class _LocaleRun:
     """The part of a run that translates into one locale."""
 
@@ -249,9 +253,9 @@ class _LocaleRun:
         ]
         # A small run never reaches the limit below, even if every request fails.
         if len(server_errors) == self._total and all(isinstance(error, RequestError) for error in server_errors):
-            raise EndpointError(str(server_errors[-1]), where=self._endpoint.base_url)
+            raise EndpointError(_describe_lasting_error(server_errors[-1]), where=self._endpoint.base_url)
         if len(server_errors) >= _MAX_SERVER_ERRORS:
-            last = server_errors[-1]
+            last = _describe_lasting_error(server_errors[-1])
             message = f"stopped after {len(server_errors)} messages in a row got no usable reply; the last: {last}"
             raise EndpointError(message, where=self._endpoint.base_url)
         if len(self._recent_failures) >= _MAX_REJECTIONS and self._queue:

@@ -21,6 +21,10 @@ _MAX_DETAIL = 200
 _PATIENCE = 300
 """Seconds. A rate limit that lets no request through for longer is a used-up quota."""
 _MAX_BACKOFF = 30
+_NO_CLIENT = (
+    "`translate` needs the openai package in Apiglot's environment; run `pipx inject apiglot openai`, "
+    "repeat `uv tool install` with `--with openai`, or run `pip install openai` in that environment"
+)
 
 
 class EndpointError(ApiglotError):
@@ -29,6 +33,11 @@ class EndpointError(ApiglotError):
 
 class RequestError(Exception):
     """One request failed, even after the client's retries."""
+
+    def __init__(self, problem: str, advice: str = "") -> None:
+        super().__init__(problem)
+        self.advice = advice
+        """The remedy if the other requests fail in the same way."""
 
 
 @dataclass
@@ -52,6 +61,16 @@ class Reply(NamedTuple):
     """Whether the defect lies in the server or its options, and not in the model's words."""
 
 
+_LIMIT_ADVICE = "raise --max-tokens, or limit the model's reasoning with --request-option"
+_CUT_OFF = {
+    "length": Reply("", f"the reply was cut off at the token limit; {_LIMIT_ADVICE}", blames_endpoint=True),
+    "model_length": Reply("", "the reply was cut off at the model's context length", blames_endpoint=True),
+    "error": Reply("", "the reply was cut off by an error in the server", blames_endpoint=True),
+    "content_filter": Reply("", "the reply was cut off by the server's content filter"),
+}
+"""By `finish_reason`. A complete reply can have any other value: some gateways send `eos` for `stop`."""
+
+
 class _Part(msgspec.Struct):
     type: str = "text"
     text: str | None = None
@@ -72,6 +91,15 @@ class _Completion(msgspec.Struct):
     choices: list[_Choice]
 
 
+class _ChoiceError(msgspec.Struct):
+    error: Any = None
+
+
+class _ReplyErrors(msgspec.Struct):
+    error: Any = None
+    choices: list[_ChoiceError] | None = None
+
+
 class _Tokens(msgspec.Struct):
     prompt_tokens: int = 0
     completion_tokens: int = 0
@@ -89,7 +117,7 @@ class ChatClient:
         try:
             import openai  # noqa: PLC0415 - optional, and slow to import
         except ImportError:
-            raise ConfigError("`translate` needs the openai package; run `pip install openai`") from None
+            raise ConfigError(_NO_CLIENT) from None
         self._openai = openai
         self._endpoint = endpoint
         self._usage = usage
@@ -136,13 +164,14 @@ class ChatClient:
                 status, body = error.status_code, error.response.text
                 problem = f"HTTP {status}: {_quote(server_errors.read_message(body), self._endpoint)}"
                 delay = server_errors.read_delay(error.response.headers, body)
-                if advice := server_errors.advise_on_fatal_error(status, body):
-                    raise EndpointError(f"{problem}; {advice}", where=self._endpoint.base_url) from None
+                if server_errors.is_blocked_text(status, body):
+                    return Reply("", problem)
+                self._stop_if_fatal(status, body, problem)
                 if server_errors.is_rate_limit(status, body):
                     self._pause(delay, problem)
                     continue
                 if not server_errors.is_temporary(status):
-                    raise RequestError(problem) from None
+                    raise RequestError(problem, server_errors.advise_on_lasting_error(status)) from None
 
             if failures >= self._endpoint.retries:
                 raise RequestError(problem)
@@ -150,6 +179,10 @@ class ChatClient:
             seconds = 2**failures / 2 if delay is None else delay
             await asyncio.sleep(min(seconds, _MAX_BACKOFF))
             failures += 1
+
+    def _stop_if_fatal(self, status: int, body: str, problem: str) -> None:
+        if advice := server_errors.advise_on_fatal_error(status, body):
+            raise EndpointError(f"{problem}; {advice}", where=self._endpoint.base_url) from None
 
     async def _wait_out_pause(self) -> None:
         # Another request can extend the pause meanwhile.
@@ -214,7 +247,22 @@ def _quote(text: str, endpoint: Endpoint) -> str:
     return " ".join(text.split())[:_MAX_DETAIL]
 
 
+def _find_reported_error(body: bytes) -> str:
+    """Return the reason in `{"error": {"message": "Overloaded"}}`, which can also be inside a choice, or else "".
+
+    OpenRouter has already sent status 200 when a model fails.
+    """
+    try:
+        reply = msgspec.json.decode(body, type=_ReplyErrors)
+    except (msgspec.MsgspecError, UnicodeError, RecursionError):
+        return ""
+    error = reply.error or (reply.choices and reply.choices[0].error)
+    return server_errors.read_message(msgspec.json.encode(error).decode()) if error else ""
+
+
 def _parse_reply(body: bytes, endpoint: Endpoint) -> Reply:
+    if reason := _find_reported_error(body):
+        return Reply("", f"the server reported an error: {_quote(reason, endpoint)}", blames_endpoint=True)
     # The library does not validate replies, and compatible servers differ in what they leave out.
     try:
         choice = msgspec.json.decode(body, type=_Completion).choices[0]
@@ -231,9 +279,6 @@ def _parse_reply(body: bytes, endpoint: Endpoint) -> Reply:
     text = "".join(part.text or "" for part in parts if part.type in {"text", "output_text"})
     # Some servers put a model's reasoning in front of its answer.
     text = text.rpartition("</think>")[2].strip()
-    if choice.finish_reason == "length":
-        advice = "raise --max-tokens, or limit the model's reasoning with --request-option"
-        return Reply("", f"the reply was cut off at the token limit; {advice}", blames_endpoint=True)
-    if choice.finish_reason == "content_filter":
-        return Reply("", "the reply was cut off by the server's content filter")
+    if choice.finish_reason in _CUT_OFF:
+        return _CUT_OFF[choice.finish_reason]
     return Reply(text) if text else Reply("", "the reply is empty")

@@ -25,6 +25,8 @@ _BAD_KEY = re.compile(
     r"API_KEY_INVALID|API key (?:not valid|expired)|(?:valid|invalid|incorrect) API key", re.IGNORECASE
 )
 _NO_KEY = "Missing or invalid Authorization header"
+_BLOCKED_TEXT = re.compile(r"moderation|flagged|guardrail|content.?(?:filter|policy)|prompt.injection", re.IGNORECASE)
+"""Matches `your input was flagged` and `Request blocked: prompt injection patterns detected`."""
 
 
 def read_message(body: str) -> str:
@@ -71,13 +73,23 @@ def is_temporary(status: int) -> bool:
     return status in {HTTPStatus.REQUEST_TIMEOUT, HTTPStatus.CONFLICT} or status >= HTTPStatus.INTERNAL_SERVER_ERROR
 
 
+def is_blocked_text(status: int, body: str) -> bool:
+    """Return whether the server says that it objects to the text of this request, as OpenRouter's moderation does."""
+    return status == HTTPStatus.FORBIDDEN and bool(_BLOCKED_TEXT.search(body))
+
+
+def advise_on_lasting_error(status: int) -> str:
+    """Return the remedy if message after message gets a status. A single 403 can also be about its message."""
+    return KEY_ADVICE if status == HTTPStatus.FORBIDDEN else ""
+
+
 def advise_on_fatal_error(status: int, body: str) -> str:
     """Return the remedy for an error that every request would get, or an empty string for any other error."""
     if status == HTTPStatus.UNAUTHORIZED and "subscription key" in body:
         return f"an Azure key works only with the URL of its own resource, so check both, and {KEY_ADVICE}"
-    # Gemini reports a wrong or missing key as a bad request.
-    has_bad_key = status == HTTPStatus.BAD_REQUEST and (_BAD_KEY.search(body) or _NO_KEY in body)
-    if has_bad_key or status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}:
+    # Gemini reports a wrong or missing key as a bad request, and some gateways use 403.
+    names_key = _BAD_KEY.search(body) or _NO_KEY in body
+    if status == HTTPStatus.UNAUTHORIZED or (names_key and status in {HTTPStatus.BAD_REQUEST, HTTPStatus.FORBIDDEN}):
         return KEY_ADVICE
     if status == HTTPStatus.NOT_FOUND and "DeploymentNotFound" in body:
         return "on Azure, --model is the name of your deployment"
