@@ -151,6 +151,9 @@ def test_the_order_of_the_files_does_not_matter():
         (r"^a\.yaml: .*hello.* is neither an OpenAPI .* nor a CustomResourceDefinition", "hello: world", "a.yaml"),
         (r"^a\.yaml: Deployment d is neither", "kind: Deployment\nmetadata: {name: d}", "a.yaml"),
         (r"^a\.yaml: a single value is neither", "just text", "a.yaml"),
+        (r"keys info, item is neither .*; if .*, convert it to OpenAPI first$", '{"info": {}, "item": []}', "a.json"),
+        (r"convert it to OpenAPI first$", "asyncapi: 3.0.0", "a.yaml"),
+        (r"convert it to OpenAPI first$", '{"kind": "discovery#restDescription"}', "a.json"),
         (
             r"^a\.json: this is an error response from an API server: forbidden: no; download",
             '{"kind": "Status", "apiVersion": "v1", "status": "Failure", "message": "forbidden: no"}',

@@ -172,7 +172,7 @@ def _explain_rejection(others: list[tuple[str, Any]], where: str) -> SourceError
         return SourceError(message, where=place)
     return SourceError(
         f"{_describe_object(first)} is neither an OpenAPI document nor a CustomResourceDefinition or Crossplane XRD; "
-        "see `kubectl get --raw /openapi/v2` and `kubectl get crd -o yaml`",
+        "if it describes an API in another format, convert it to OpenAPI first",
         where=place,
     )
 
