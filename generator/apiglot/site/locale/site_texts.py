@@ -137,7 +137,7 @@ class _Gettext:
         return bool(directives) and directives <= {"%%", *(f"%({name})" for name in variables)}
 
 
-def _fill_percent(escaped: str, values: Any) -> Markup:
+def _fill_percent(escaped: str, values: Any) -> Any:
     """Apply the operator `%` to escaped text, in which a lone percent sign is text."""
     pattern = _PERCENT.sub(lambda match: "%%" if match[0] == "%" else match[0], escaped)
     return Markup(pattern) % values  # noqa: S704 - it is escaped
