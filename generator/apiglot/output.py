@@ -12,6 +12,7 @@ import io
 import json
 import re
 import unicodedata
+from collections import Counter
 from collections.abc import Collection, Iterable
 from typing import Literal, NamedTuple
 
@@ -71,6 +72,16 @@ def format_list(names: Collection[str], most: int) -> str:
     """Join up to `most` names: "a, b and 3 more"."""
     more = f" and {len(names) - most} more" if len(names) > most else ""
     return ", ".join([*names][:most]) + more
+
+
+def format_file_counts(counts: Counter[str], most: int | None = None) -> str:
+    """Name the files of one folder, the largest count first: "locales/uk: b.po (5), a.po (1)", or "locales/uk/a.po"."""
+    first_file, *other_files = counts
+    if not other_files:
+        return first_file
+    folder = first_file.rpartition("/")[0]
+    names = [f"{path.removeprefix(f'{folder}/')} ({count})" for path, count in counts.most_common()]
+    return f"{folder}: {format_list(names, most or len(names))}"
 
 
 def is_displayable(letter: str) -> bool:

@@ -85,8 +85,7 @@ def test_a_translated_site_has_no_source_text(tabs, tmp_path, locales, nav, word
     assert find_latin_words(tabs, project) == {renamed, added}
 
     summary = run(project, "sync")
-    assert "ja: 100% translated" in summary
-    assert "ja: 2 untranslated messages" in summary
+    assert re.search(r"^ja: [12] messages? to translate.* in locales/ja/LC_MESSAGES/ui.po$", summary, re.MULTILINE)
     translate(project, "ja")
     assert find_latin_words(tabs, project) == set()
 

@@ -41,12 +41,12 @@ def test_it_writes_the_same_files_as_three_commands(project, tmp_path):
 def test_it_ends_with_the_remaining_work_of_each_language(project):
     last = run(project, "import", write_crd(project, NEXT), "--update").splitlines()[-1]
 
-    work = "1 message to translate, 1 outdated translation (11 words)"
+    work = "1 message to translate and 1 outdated translation"
     assert last == f"uk: 99% translated; {work} in locales/uk/LC_MESSAGES/light.po"
 
 
 def test_a_finished_language_has_nothing_left(project):
-    assert run(project, "import", "--update").endswith("uk: 100% translated; nothing to translate or update\n")
+    assert run(project, "import", "--update").endswith("uk: 100% translated\n")
 
 
 def test_a_broken_catalog_stops_it_before_anything_is_written(project):

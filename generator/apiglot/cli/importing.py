@@ -17,6 +17,7 @@ from apiglot.output import sanitize_line
 if TYPE_CHECKING:
     from apiglot.commands.importing.planning import Import
     from apiglot.commands.intake import Intake
+    from apiglot.files.plan import Plan
     from apiglot.project import Project
     from apiglot.sources import Selector
 
@@ -177,8 +178,6 @@ def _print_import(run: Run, result: Import | None, folder: str = "") -> None:
 
 def print_intake(run: Run, project: Project, intake: Intake) -> None:
     """Print the changes in each folder, and what is left to translate. Without any, print warnings and a summary."""
-    from apiglot.commands.translating.backlog import describe_uncounted
-
     if intake.has_changes:
         _print_steps(run, project, intake)
     else:
@@ -186,9 +185,6 @@ def print_intake(run: Run, project: Project, intake: Intake) -> None:
             _print_steps(run, project, intake)
         shares = [f"{backlog.locale}: {backlog.percent}% translated" for backlog in intake.backlogs]
         run.info("; ".join(("up to date", *shares)))
-    for backlog in intake.backlogs:
-        if line := describe_uncounted(backlog):
-            run.info(line)
 
 
 def _print_steps(run: Run, project: Project, intake: Intake) -> None:
@@ -206,18 +202,29 @@ def _print_steps(run: Run, project: Project, intake: Intake) -> None:
         run.info(summarize_plan(intake.update.plan, paths.locales))
     for folder, plan in intake.generated.items():
         if plan:
-            run.info(summarize_plan(plan, folder))
+            run.info(summarize_plan(plan, folder) + _explain_partials(plan))
     _print_remaining_work(run, intake)
+
+
+def _explain_partials(plan: Plan) -> str:
+    """Explain a surprising number: the first kind adds about 60 files in each language, but only a few pages."""
+    from apiglot.writers.pages.snippets import is_partial
+
+    partials = sum(is_partial(file.path) for file in plan.added)
+    others = len(plan.added) + len(plan.changed) + len(plan.removed) - partials
+    return "; most are the shared parameters that pages include" if partials > others else ""
 
 
 def _print_remaining_work(run: Run, intake: Intake) -> None:
     from apiglot.commands.translating.backlog import describe_backlog
     from apiglot.commands.translating.update_report import describe_places
 
-    for line in describe_places(intake.update.places if intake.update else (), counts_outdated=False):
-        run.info(line)
+    all_places = intake.update.places if intake.update else ()
     for backlog in intake.backlogs:
-        run.info(describe_backlog(backlog))
+        places = tuple(place for place in all_places if place.locale == backlog.locale)
+        for line in describe_places(places):
+            run.info(line)
+        run.info(describe_backlog(backlog, [place.file for place in places if place.status == "outdated"]))
     if intake.update:
         for warning in intake.update.warnings:
             click.echo(sanitize_line(f"warning: {warning}"), err=True)

@@ -29,6 +29,7 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
       apiglot stats --locale uk --next 20
       apiglot stats --format json
     """
+    from apiglot.commands.translating.translated_pages import list_untranslated_pages
     from apiglot.i18n.review.priorities import UNCOUNTED_STEPS
     from apiglot.i18n.review.stats_report import choose_work, format_next, format_stats, format_stats_json
 
@@ -41,8 +42,14 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
         click.echo(sanitize_json(format_stats_json(report.coverage, report.steps, report.review_steps, limit or 0)))
         return
     if not limit:
-        has_pages = not project.config.exports_only_sources
-        lines = format_stats(report.coverage, report.steps, report.review_steps, verbose=verbose, has_pages=has_pages)
+        lines = format_stats(
+            report.coverage,
+            report.steps,
+            report.review_steps,
+            untranslated_pages=list_untranslated_pages(project),
+            verbose=verbose,
+            has_pages=not project.config.exports_only_sources,
+        )
         for line in lines:
             click.echo(sanitize_line(line))
         return

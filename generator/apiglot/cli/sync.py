@@ -36,7 +36,7 @@ def sync(run: Run) -> None:
     intake = project.import_and_update(if_present=True)
     print_intake(run, project, intake)
     for line in describe_pending_pages(project):
-        run.info(line)
+        run.info(sanitize_line(line))
     written = (*check_handwritten_files(project), *check_description_links(project))
     findings = apply_ignores(written, project.config.checks.ignore, {}, ())
     mistakes = [finding for finding in findings if finding.line and finding.severity != "notice"]

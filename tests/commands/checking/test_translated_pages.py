@@ -78,13 +78,13 @@ def test_other_translations_get_no_finding(project: Path, apiglot: Apiglot, file
 @pytest.mark.parametrize(
     ("files", "expected"),
     [
-        ({}, ["uk: 1 page to translate, 1 page behind the original; see the translation status page"]),
+        ({}, [f"uk: 1 page behind the original: {TRANSLATION}; `apiglot check` says what to do"]),
         ({"apiglot.yml": "locales: [en, uk]\n"}, []),
         ({"mkdocs.yml": "theme: [\n"}, []),
     ],
     ids=["with the setting", "without it", "invalid MkDocs settings"],
 )
-def test_sync_counts_the_pages(project: Path, apiglot: Apiglot, files: dict[str, str], expected: list[str]):
+def test_sync_names_pages_that_are_behind(project: Path, apiglot: Apiglot, files: dict[str, str], expected: list[str]):
     originals = dict.fromkeys(("docs/en/loans.md", "docs/en/fees.md", "docs/en/cards.md"), ORIGINAL)
     write_files(project, {**originals, TRANSLATION: BEHIND, "docs/uk/cards.md": "# Картки\n"})
     write_files(project, {"apiglot.yml": "locales: [en, uk]\npage_fallback: true\n"} | files)
@@ -92,7 +92,7 @@ def test_sync_counts_the_pages(project: Path, apiglot: Apiglot, files: dict[str,
     result = apiglot("--project", project, "sync")
 
     assert 0 == result.exit_code, result.output
-    assert expected == [line for line in result.output.splitlines() if "status page" in line]
+    assert expected == [line for line in result.output.splitlines() if " page" in line]
 
 
 def test_history_is_read_only_for_a_page_that_is_behind(project: Path, apiglot: Apiglot, monkeypatch):

@@ -13,11 +13,17 @@ from tests.support.command_line import Apiglot
 WRITTEN = "---\ngroups: true\n---\n\n# Library\n\nGet a card first.\n"
 
 
+def list_untranslated(project: Path, apiglot: Apiglot) -> list[str]:
+    """Return the pages that `stats` names for each language."""
+    lines = apiglot("--project", project, "stats").output.splitlines()
+    return [line.partition(": ")[2] for line in lines if line.startswith("Your own pages")]
+
+
 def sync(project: Path, apiglot: Apiglot) -> list[str]:
     """Return the lines about pages."""
     result = apiglot("--project", project, "sync")
     assert 0 == result.exit_code, result.output
-    return [line for line in result.output.splitlines() if "status page" in line or "starter" in line]
+    return [line for line in result.output.splitlines() if "behind" in line or "starter" in line]
 
 
 @pytest.mark.parametrize(
@@ -46,9 +52,9 @@ def test_a_starter_is_kept_and_counts_as_untranslated(project: Path, apiglot: Ap
     write_files(project, {f"docs/en/{name}": WRITTEN})
 
     assert [
-        "uk: 1 page to translate; see the translation status page",
         f"uk: docs/uk/index.md is still the starter page; translate it, or delete it to show docs/en/{name}",
     ] == sync(project, apiglot)
+    assert [f"docs/en/{name}"] == list_untranslated(project, apiglot)
     assert starter == (project / "docs/uk/index.md").read_bytes()
 
 
@@ -57,9 +63,8 @@ def test_a_language_without_a_docs_folder_borrows_the_home_page_and_is_not_new(p
     shutil.rmtree(project / "docs/uk")
     (project / "locales/uk/glossary.csv").unlink()
 
-    assert ["uk: 1 page to translate", "ko: 1 page to translate"] == [
-        line.partition(";")[0] for line in sync(project, apiglot)
-    ]
+    assert [] == sync(project, apiglot)
+    assert ["docs/en/index.md"] * 2 == list_untranslated(project, apiglot)
     assert [project / "docs/en/index.md"] == list(project.glob("docs/*/index.md"))
     assert [project / "locales/ko/glossary.csv"] == list(project.glob("locales/*/glossary.csv"))
     assert 0 == apiglot("--project", project, "check", "--only", "links").exit_code

@@ -150,7 +150,8 @@ def test_an_outdated_entry_is_left_out_and_listed_before_the_unreviewed_ones(kit
     first, *_ = apiglot("--project", kitchen, "stats", "--next", "5").stdout.splitlines()
 
     assert ("The lid is off.", "") == look_up(kitchen, "The lid is off.")
-    assert re.search(rf"outdated translations.*\n  {CATALOG}:\d+: The lid is off.\n.*1 outdated .*, 1 draft", synced)
+    assert re.search(rf"uk: 1 outdated translation to update.*\n  {CATALOG}:\d+: The lid is off.\n", synced)
+    assert (synced.count("outdated"), synced.count("draft")) == (1, 0)
     assert listed.index("The lid is off.") < listed.index(ENGLISH)
     assert first.endswith("The lid is off.")
 

@@ -5,11 +5,12 @@ import shutil
 
 import lxml.html
 import pytest
+from apiglot import Project
 
 from tests.commands.loaded_modules import list_loaded_modules
 from tests.i18n.projects import configure, run
 from tests.support.installed_commands import serving, wait_for_text
-from tests.support.site_texts import TITLE, announce, create_site, edit, list_msgids, set_nav, translate
+from tests.support.site_texts import NAV, TITLE, announce, create_site, edit, list_msgids, set_nav, translate
 from tests.support.small_sources import snapshot, write
 
 pytestmark = pytest.mark.slow
@@ -47,16 +48,21 @@ def read_total(project):
     return json.loads(run(project, "stats", "--format", "json"))["locales"][0]["total"]
 
 
+def count_uncounted(project):
+    (backlog,) = Project.load(project).import_and_update(if_present=True).backlogs
+    return backlog.uncounted
+
+
 def test_the_messages_are_listed_but_not_counted(project):
     assert list_msgids(project, "ja", IN_NAV) == TITLES
-    assert "ja: 8 untranslated messages for titles or overrides" in run(project, "sync")
+    assert count_uncounted(project) == 8
     listed = {line.partition(": ")[2] for line in run(project, "stats", "--next", "999").splitlines()}
     assert listed >= {*TITLES, TITLE, "We close in May."}
     total = read_total(project)
 
     translate(project, "ja", {"Fees": "料金", TITLE: "貸自転車", "We close in May.": "五月は休業です。"})
 
-    assert "ja: 5 untranslated messages for titles or overrides" in run(project, "sync")
+    assert count_uncounted(project) == 5
     assert read_total(project) == total
 
 
@@ -265,24 +271,14 @@ def test_a_translated_title_has_the_anchors_that_the_site_gives_to_the_original(
     assert [(heading.text, heading.get("id")) for heading in headings] == [(title, anchor), ("貸自転車", second)]
 
 
-def test_sync_mentions_a_lone_title_only_once_translation_has_begun(project):
-    set_nav(project, "")
-    announce(project, "")
-    assert "not counted" not in run(project, "sync")
+def test_sync_names_the_files_of_untranslated_titles_but_not_of_drafts(project):
+    translate(project, "ja")
+    run(project, "sync")
+    set_nav(project, f"{NAV}  - Blog: https://blog.example.org/")
+    edit(project / "locales/ja/LC_MESSAGES/ui.po", f'msgctxt "{IN_NAV}"', f'#, fuzzy\nmsgctxt "{IN_NAV}"')
 
-    translate(project, "ja", {"Rent a bike.": "自転車を借ります。"})
-    assert "ja: 1 untranslated message for titles" in run(project, "sync")
-
-    kept = f'# apiglot-ignore: text-untranslated\nmsgid "{TITLE}"\nmsgstr "{TITLE}"'
-    edit(project / "locales/ja/LC_MESSAGES/common.po", f'msgid "{TITLE}"\nmsgstr ""', kept)
-    assert "not counted" not in run(project, "sync")
-
-
-def test_sync_tells_drafts_from_untranslated_titles(project):
-    entry = f'msgctxt "{IN_NAV}"\nmsgid "Fees"\nmsgstr '
-    edit(project / "locales/ja/LC_MESSAGES/ui.po", f'{entry}""', f'#, fuzzy\n{entry}"料金"')
-
-    assert "ja: 7 untranslated messages and 1 draft for titles" in run(project, "sync")
+    assert run(project, "sync").splitlines()[-1] == "ja: 1 message to translate in locales/ja/LC_MESSAGES/ui.po"
+    assert run(project, "sync") == "up to date; ja: 100% translated\n"
 
 
 def test_a_source_output_shares_the_title_and_counts_it(project):

@@ -26,7 +26,7 @@ def built_in(tmp_path):
 
 @pytest.mark.parametrize("english", [KEY.lower(), KEY.replace("label key", "Label  Key"), KEY[:-1]])
 def test_a_cosmetic_change_keeps_the_built_in_translation(project, built_in, english):
-    assert "uk: 99% translated; 1 message to translate (1 word)" in change_english(project, english)
+    assert "uk: 99% translated; 1 message to translate in" in change_english(project, english)
 
     assert built_in in render_page(project, "uk")
 

@@ -72,10 +72,21 @@ def test_what_is_left_to_do_is_counted_by_catalog_with_the_largest_first():
         for line in range(domain + 1)
     ]
 
-    assert ["uk", "  notice message-untranslated (45)", "    d8 9, d7 8, d6 7, d5 6, d4 5, d3 4, and 3 more"] == (
-        format_text(found).splitlines()[:3]
-    )
+    files = "d8.po (9), d7.po (8), d6.po (7), d5.po (6), d4.po (5), d3.po (4) and 3 more"
+    assert format_text(found).splitlines()[1:3] == [
+        "  notice message-untranslated (45)",
+        f"    45 messages to translate or review in locales/uk/LC_MESSAGES: {files}",
+    ]
     assert 45 == format_text(found, verbose=True).count("LC_MESSAGES/d")
+
+
+def test_other_notices_show_the_first_with_its_place_and_advice():
+    first, second = (finding(severity="notice", line=line) for line in (1, 2))
+    advice = "    locales/uk/LC_MESSAGES/storage.po:1: `size` is missing"
+
+    assert format_text([first]).splitlines()[2:] == [advice, "  0 errors, 0 warnings, 1 notice"]
+    assert format_text([first, second]).splitlines()[2:4] == [advice, "    and 1 more"]
+    assert "--verbose" in format_text([first, second])
 
 
 def test_many_checks_fit_two_screens():

@@ -391,6 +391,5 @@ def test_diff_reports_no_loss_of_a_copy_of_the_source_text(project, tmp_path):
     assert "lost" not in report
 
 
-def test_stats_do_not_call_the_text_of_the_authors_a_translation(project):
-    assert "Written or translated in this project: 3 messages" in run(project, "stats", "--locale", "uk")
-    assert "Translated in this project: 1 message" in run(project, "stats", "--locale", "en")
+def test_stats_count_the_text_of_the_authors_as_reviewed(project):
+    assert [read_stats(project, locale)["total"]["reviewed"] for locale in ("uk", "en")] == [3, 1]

@@ -11,7 +11,7 @@ def part(name: str, words: int, translated: int) -> CoveragePart:
 
 
 def stats(*domains: CoveragePart) -> tuple[LocaleStats, ...]:
-    total = Coverage(messages=1, words=1, translated_words=0)
+    total = Coverage(messages=1, words=100, translated_words=1)
     return (LocaleStats(locale="uk", total=total, domains=domains, kinds=(part("g/v1 Kind", 3, 0),)),)
 
 
@@ -38,8 +38,25 @@ def test_the_rest_is_counted_and_shown_on_demand():
 
 def test_a_kind_is_named_by_its_group_without_the_domain():
     kind = part("flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration", 100, 0)
-    total = Coverage(messages=1, words=11107, translated_words=0)
+    total = Coverage(messages=1, words=11107, translated_words=1)
     lines = list(format_stats((LocaleStats(locale="uk", total=total, domains=(), kinds=(kind,)),)))
 
     assert "flowcontrol/v1 PriorityLevelConfiguration" in names(lines)
     assert max(map(len, lines)) <= 80
+
+
+def test_model_written_entries_are_counted_once_and_rows_that_repeat_the_total_are_left_out():
+    messages = dict.fromkeys(("messages", "translated", "built_in", "unreviewed", "fuzzy", "drafts"), 2)
+    words = dict.fromkeys(("words", "translated_words", "built_in_words", "unreviewed_words", "draft_words"), 9)
+    total = Coverage(**messages, **words)
+    found = [LocaleStats(locale="uk", total=total, domains=(CoveragePart(name="storage", coverage=total),))]
+
+    assert list(format_stats(found, untranslated_pages={"uk": ["docs/en/a.md", "docs/en/b.md"]})) == [
+        "    translated  reviewed  drafted  words  fuzzy",
+        "uk  100 %         0 %     100 %    9      2",
+        "  The same for every domain and kind; --verbose lists them",
+        "Model-written translations, not reviewed: 2 messages, 9 words",
+        "Your own pages to translate (not counted above): docs/en/a.md and 1 more",
+        "",
+    ]
+    assert names(list(format_stats(found, verbose=True))) == ["storage"]

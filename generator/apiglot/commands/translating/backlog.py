@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Mapping
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
 
+from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.review.coverage import measure_messages
 from apiglot.i18n.translations import Translations
-from apiglot.output import format_count, format_list
+from apiglot.output import format_count, format_file_counts
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
-
-_FILES_SHOWN = 3
 
 
 class Backlog(Record, frozen=True, kw_only=True):
@@ -35,6 +34,10 @@ class Backlog(Record, frozen=True, kw_only=True):
     """The further messages to translate, which coverage leaves out: titles in `nav`, overrides and the API's title."""
     uncounted_drafts: int = 0
     """The drafts of such messages."""
+    untranslated_files: Mapping[str, int]
+    """The number of untranslated messages in each PO file, counted or not."""
+    outdated_files: Mapping[str, int]
+    """The same for outdated translations."""
 
 
 def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
@@ -46,31 +49,40 @@ def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
 
     shown = find_shown_messages(project)
     uncounted = [message for message in languages.messages if not message.is_counted]
-    backlogs = []
-    for locale in languages.targets:
-        translations = languages.translations(locale)
-        messages = [message for message in shown if message.concerns(locale)]
-        counts: Counter[str] = Counter()
-        files: Counter[str] = Counter()
-        outdated_files = set()
-        for message in messages:
-            if job := _classify(message, translations):
-                counts[job] += 1
-                counts["words"] += count_words(message.msgid)
-                path = languages.layout.po_path(locale, message.domain)
-                files[path] += 1
-                if job == "outdated":
-                    outdated_files.add(path)
-        largest_first = [path for path, _ in files.most_common()]
-        outdated_first = sorted(largest_first, key=lambda path: path not in outdated_files)
-        ranked = {path: files[path] for path in outdated_first}
-        percent = measure_messages(shown, translations).percent
-        # Every REST API has a title, which alone deserves no line before translation has begun.
-        if percent or languages.site_texts:
-            jobs = Counter(_classify(message, translations) for message in uncounted if message.concerns(locale))
-            counts.update(uncounted=jobs["untranslated"] + jobs["outdated"], uncounted_drafts=jobs["drafts"])
-        backlogs.append(Backlog(locale=locale, percent=percent, files=ranked, **counts))
-    return tuple(backlogs)
+    return tuple(
+        _collect_backlog(languages.translations(locale), languages.layout, shown, uncounted)
+        for locale in languages.targets
+    )
+
+
+def _collect_backlog(
+    translations: Translations, layout: Layout, shown: Sequence[Message], uncounted: Sequence[Message]
+) -> Backlog:
+    locale = translations.locale
+    counts: Counter[str] = Counter()
+    counted_files: Counter[str] = Counter()
+    files_by_job: defaultdict[str, Counter[str]] = defaultdict(Counter)
+    for message in (*shown, *uncounted):
+        job = _classify(message, translations) if message.concerns(locale) else ""
+        if not job:
+            continue
+        path = layout.po_path(locale, message.domain)
+        files_by_job[job][path] += 1
+        if message.is_counted:
+            counts[job] += 1
+            counts["words"] += count_words(message.msgid)
+            counted_files[path] += 1
+        else:
+            counts["uncounted_drafts" if job == "drafts" else "uncounted"] += 1
+    outdated_first = sorted(counted_files.most_common(), key=lambda item: item[0] not in files_by_job["outdated"])
+    return Backlog(
+        locale=locale,
+        percent=measure_messages(shown, translations).percent,
+        files=dict(outdated_first),
+        untranslated_files=dict(files_by_job["untranslated"]),
+        outdated_files=dict(files_by_job["outdated"]),
+        **counts,
+    )
 
 
 def _classify(message: Message, translations: Translations) -> str:
@@ -87,30 +99,24 @@ def _classify(message: Message, translations: Translations) -> str:
     return "outdated" if entry.state == "outdated" else "drafts"
 
 
-def describe_uncounted(backlog: Backlog) -> str:
-    """Return a line about the work that coverage leaves out, or "" if there is none."""
-    jobs = ((backlog.uncounted, "untranslated message"), (backlog.uncounted_drafts, "draft"))
-    work = " and ".join(format_count(count, noun) for count, noun in jobs if count)
-    if not work:
-        return ""
-    return f"{backlog.locale}: {work} for titles or overrides (not counted); see `apiglot stats --next 20`"
+def describe_backlog(backlog: Backlog, listed_outdated: Sequence[str] = ()) -> str:
+    """Return a line such as `uk: 96% translated; 4 messages to translate in locales/uk/LC_MESSAGES/node.po`.
 
-
-def describe_backlog(backlog: Backlog) -> str:
-    """Return a line such as `uk: 96% translated; 4 messages to translate (90 words) in locales/uk/...`."""
-    start = f"{backlog.locale}: {backlog.percent}% translated"
-    if not backlog.files:
-        return start if describe_uncounted(backlog) else f"{start}; nothing to translate or update"
-    jobs = (
-        (backlog.untranslated, f"{format_count(backlog.untranslated, 'message')} to translate"),
-        (backlog.outdated, format_count(backlog.outdated, "outdated translation")),
-        (backlog.drafts, f"{format_count(backlog.drafts, 'draft')} to review"),
-    )
-    work = ", ".join(label for count, label in jobs if count)
-    summary = f"{start}; {work} ({format_count(backlog.words, 'word')})"
-    first_file, *other_files = backlog.files
-    if not other_files:
-        return f"{summary} in {first_file}"
-    folder = first_file.rpartition("/")[0]
-    names = [f"{path.rpartition('/')[2]} ({count})" for path, count in backlog.files.items()]
-    return f"{summary} in {folder}: {format_list(names, _FILES_SHOWN)}"
+    `listed_outdated` has the file of each outdated translation that was already printed. The line leaves those out.
+    """
+    untranslated = Counter(backlog.untranslated_files)
+    outdated = Counter(backlog.outdated_files) - Counter(listed_outdated)
+    share = f"{backlog.percent}% translated"
+    is_complete = backlog.percent == 100  # noqa: PLR2004 - a percentage
+    jobs = []
+    if untranslated:
+        jobs.append(f"{format_count(untranslated.total(), 'message')} to translate")
+    if outdated:
+        noun = "other outdated translation" if listed_outdated else "outdated translation"
+        jobs.append(format_count(outdated.total(), noun))
+    if not jobs:
+        has_only_drafts = backlog.drafts and not is_complete and not listed_outdated
+        return f"{backlog.locale}: {share}; the rest needs review" if has_only_drafts else f"{backlog.locale}: {share}"
+    work = f"{' and '.join(jobs)} in {format_file_counts(untranslated + outdated)}"
+    # The share does not count titles, and "100% translated" would contradict the work.
+    return f"{backlog.locale}: {work}" if is_complete else f"{backlog.locale}: {share}; {work}"

@@ -1,9 +1,8 @@
-"""Count the hand-written pages that each language has left to translate, for `apiglot sync`."""
+"""Find the hand-written pages that each language has left to translate or update, for `sync` and `stats`."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache, partial
 
 from apiglot.config import ConfigFile
@@ -12,33 +11,45 @@ from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.listing.files import Folder, is_page
 from apiglot.listing.home_page import HOME_PAGES, is_starter
 from apiglot.listing.translated_pages import CHECKSUM_KEY, PageTranslation, compare_translations
-from apiglot.output import format_count
+from apiglot.output import format_count, format_list
 from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import is_partial
 
+_PAGES_SHOWN = 3
 
-def describe_pending_pages(project: ProjectState) -> Iterator[str]:
-    """Yield a line for each language with pages that are untranslated or known to be behind, with `page_fallback`."""
+
+def compare_own_pages(project: ProjectState) -> Mapping[str, Sequence[PageTranslation]]:
+    """Return the state of each hand-written page, by language. It is empty without `page_fallback`."""
     root, config = project.root, project.config
     if not config.page_fallback:
-        return
+        return {}
     open_folder = cache(partial(read_folder, root, config))
     try:
         if _has_only_starter(config, open_folder):
-            return  # Most projects end here, and so `sync` does not have to load MkDocs.
-        translations = compare_translations(root, config, open_folder)
+            return {}  # Most projects end here, and so `sync` does not have to load MkDocs.
+        return compare_translations(root, config, open_folder)
     except ConfigError:
-        return  # Nothing tells which pages are published. `check` and the build report the settings.
-    for locale, pages in translations.items():
-        states = Counter(page.state for page in pages)
-        parts = []
-        if states["untranslated"]:
-            parts.append(f"{format_count(states['untranslated'], 'page')} to translate")
-        if states["behind"]:
-            parts.append(f"{format_count(states['behind'], 'page')} behind the original")
-        if parts:
-            yield f"{locale}: {', '.join(parts)}; see the translation status page"
+        return {}  # Nothing tells which pages are published. `check` and the build report the settings.
+
+
+def list_untranslated_pages(project: ProjectState) -> dict[str, list[str]]:
+    """Return the paths of the originals that each language has not translated."""
+    folder = f"{project.config.paths.docs}/{project.config.source_locale}"
+    return {
+        locale: [f"{folder}/{page.src_uri}" for page in pages if page.state == "untranslated"]
+        for locale, pages in compare_own_pages(project).items()
+    }
+
+
+def describe_pending_pages(project: ProjectState) -> Iterator[str]:
+    """Yield a line for each language with pages that are known to be behind, and the hints about home pages."""
+    config = project.config
+    for locale, pages in compare_own_pages(project).items():
+        behind = [f"{config.paths.docs}/{locale}/{page.own_uri}" for page in pages if page.state == "behind"]
+        if behind:
+            count, paths = format_count(len(behind), "page"), format_list(behind, _PAGES_SHOWN)
+            yield f"{locale}: {count} behind the original: {paths}; `apiglot check` says what to do"
         for page in pages:
             if page.src_uri in HOME_PAGES:
                 yield from _describe_home_page(page, locale, config)

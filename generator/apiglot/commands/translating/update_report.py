@@ -30,10 +30,11 @@ _HEADINGS: dict[PlaceStatus, tuple[str, str]] = {
 
 
 def update_lines(update: Update) -> Iterator[str]:
-    """Yield the summary of an update: a line for each locale, the entries under review, and the next step."""
+    """Yield the summary of an update: a line for each affected locale, the entries under review, and the next step."""
     report = update.report
-    yield f"{format_count(len(report.added), 'new message')}, {len(report.removed)} removed"
-    yield from map(_summarize_locale, report.locales)
+    if report.added or report.removed:
+        yield f"{format_count(len(report.added), 'new message')}, {len(report.removed)} removed"
+    yield from filter(None, map(_summarize_locale, report.locales))
     built_in_counts = [f"{locale}: {count}" for locale, count in update.built_in if count]
     if report.added and built_in_counts:
         counts = ", ".join(built_in_counts)
@@ -47,11 +48,8 @@ def update_lines(update: Update) -> Iterator[str]:
         yield f"Apiglot can propose translations for more messages ({counts}); {advice}"
 
 
-def describe_places(places: tuple[ReviewItem, ...], *, counts_outdated: bool = True) -> Iterator[str]:
-    """Yield a heading for each locale and status, followed by the files and lines.
-
-    `sync` turns off `counts_outdated`, because its last lines have that number.
-    """
+def describe_places(places: tuple[ReviewItem, ...]) -> Iterator[str]:
+    """Yield a heading for each locale and status, followed by the files and lines."""
     groups: dict[tuple[str, PlaceStatus], list[ReviewItem]] = {}
     outdated_first = sorted(places, key=lambda place: place.status != "outdated")
     for place in outdated_first:
@@ -59,9 +57,7 @@ def describe_places(places: tuple[ReviewItem, ...], *, counts_outdated: bool = T
 
     for (locale, status), members in groups.items():
         noun, advice = _HEADINGS[status]
-        omits_count = status == "outdated" and not counts_outdated
-        subject = f"{noun}s" if omits_count else format_count(len(members), noun)
-        yield f"{locale}: {subject} {advice}:"
+        yield f"{locale}: {format_count(len(members), noun)} {advice}:"
         if len(members) <= _PLACES_SHOWN:
             yield from map(_describe_place, members)
             continue
@@ -110,8 +106,8 @@ def _describe_skipped(skipped: tuple[SkippedDraft, ...]) -> Iterator[str]:
 
 
 def _summarize_locale(report: LocaleReport) -> str:
+    """Return a line about the messages that the update affected, or "" if there are none."""
     outcomes = (
-        (report.kept, "kept"),
         (report.carried, "kept after a cosmetic change"),
         (report.fuzzy, "fuzzy because the source text changed"),
         (report.moved, "moved"),
@@ -123,4 +119,4 @@ def _summarize_locale(report: LocaleReport) -> str:
         (report.accepted, "accepted"),
     )
     summary = format_outcomes("message", ((len(messages), label) for messages, label in outcomes))
-    return f"{report.locale}: {summary or 'no translations affected'}"
+    return f"{report.locale}: {summary}" if summary else ""

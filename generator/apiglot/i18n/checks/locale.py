@@ -133,12 +133,18 @@ def _check_glossary(
     entries: list[CatalogEntry], pairs: list[tuple[str, Pair]], context: CheckContext
 ) -> Iterator[Finding]:
     """Report the inflected forms and the terms that the messages need, but the glossary lacks."""
-    glossary_file = context.glossary.where or f"{context.locale}/glossary.csv"
+    hits: list[Hit] = []
     if any(_uses_modifier(pair, context.language) for _, pair in pairs):
-        yield from locate_hits(check_glossary_grammar(context), glossary_file, None, context)
+        hits += check_glossary_grammar(context)
     if context.is_enabled("term-unlisted"):
         msgids = (entry.msgid for _, entry in entries if context.source.has_english(entry.msgid))
-        yield from locate_hits(check_unlisted_terms(msgids, context), glossary_file, None, context)
+        hits += check_unlisted_terms(msgids, context)
+    place = context.glossary.where
+    if hits and not place:
+        # A project needs no glossary of its own.
+        place = entries[0].catalog.where.rpartition("/LC_MESSAGES/")[0]
+        hits = [problem._replace(advice=f"{problem.advice} (create glossary.csv in this folder)") for problem in hits]
+    yield from locate_hits(hits, place, None, context)
 
 
 def _check_header(catalog: Catalog) -> Iterator[Hit]:

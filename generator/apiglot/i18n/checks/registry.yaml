@@ -577,7 +577,8 @@ Terminology:
   term-missing:
     needs_english: true
     severity: warning
-    message: the glossary translates “{term}” as {recommended}; use that, or put your own stems in glossary.csv
+    message: 'the glossary translates “{term}” as {recommended}; use that, or add your word to the glossary. If the
+      English word has another sense here, add `# apiglot-ignore: term-missing`'
     trigger: The English has a glossary term, but the translation has none of its stems.
     fix: Use the recommended translation, or add or edit the row in your glossary.
   term-forbidden:
@@ -599,7 +600,7 @@ Terminology:
     needs_english: true
     severity: notice
     house_style: true
-    message: the glossary of {others} has rows for {terms}; consider adding them to this one
+    message: the glossary of {others} has rows for {terms}; consider adding them to this language's glossary
     trigger: A term occurs in several messages and is in another locale's glossary, but not in this one.
     fix: Add a row for the term.
   translation-inconsistent:

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.i18n.checks.finding import Finding, finding_sort_key
 from apiglot.i18n.checks.registry import CATEGORIES, SEVERITIES, Severity
-from apiglot.output import MAX_ANNOTATIONS, format_annotation, format_count
+from apiglot.output import MAX_ANNOTATIONS, format_annotation, format_count, format_file_counts
 
 SCHEMA_VERSION = 1
 _MAX_PER_CHECK = 10
@@ -49,8 +49,8 @@ def format_text(findings: Iterable[Finding], *, verbose: bool = False) -> str:
                 lines += map(_format_advice, terms)
                 is_shortened |= len(terms) < len(of_check)
             elif of_check[0].severity == "notice":
-                lines += _format_file_counts(of_check)
-                is_shortened = True
+                lines += _summarize_notices(of_check)
+                is_shortened |= len(of_check) > 1
             else:
                 lines += _format_findings(of_check, limit)
                 is_shortened |= len(of_check) > limit
@@ -92,16 +92,17 @@ def _group_by_term(findings: list[Finding]) -> list[Finding]:
     return kept
 
 
-def _format_file_counts(findings: list[Finding]) -> Iterator[str]:
-    """Yield the number of findings per catalog, largest first."""
+def _summarize_notices(findings: list[Finding]) -> Iterator[str]:
+    """Yield the translators' work by PO file, or else the first notice and the number of the others."""
     yield _format_heading(findings)
-    file_names = (finding.file.rpartition("/")[2] for finding in findings)
-    counts = Counter(name.rpartition(".")[0] or name for name in file_names)
-    ranked = sorted(counts, key=lambda name: (-counts[name], name))
-    parts = [f"{name} {counts[name]}" for name in ranked[:_MAX_FILES]]
-    if len(ranked) > _MAX_FILES:
-        parts.append(f"and {len(ranked) - _MAX_FILES} more")
-    yield _one_line("    " + ", ".join(parts))
+    first, *others = findings
+    if others and first.check == "message-untranslated":
+        files = format_file_counts(Counter(finding.file for finding in findings), _MAX_FILES)
+        yield _one_line(f"    {len(findings)} messages to translate or review in {files}")
+        return
+    yield _format_advice(first)
+    if others:
+        yield f"    and {len(others)} more"
 
 
 def _format_findings(findings: list[Finding], limit: int) -> Iterator[str]:

@@ -15,6 +15,7 @@ from apiglot.model.suggestions import find_similar_name
 
 _COMMENT = re.compile(r"^[ \t]*apiglot-ignore:?[ \t]*([\w-]+(?:[ \t]*,[ \t]*[\w-]+)*)", re.MULTILINE | re.IGNORECASE)
 """Captures the two ids in `apiglot-ignore: tag-left, number-different (a reason)`."""
+_ABOUT_GLOSSARY = frozenset({"reading-missing", "term-unlisted"})
 
 
 def remove_dismissed(hits: Iterable[Hit], entry: PoEntry) -> Iterator[Hit]:
@@ -89,5 +90,8 @@ def _matches(ignore: Ignore, finding: Finding, paths: tuple[str, ...]) -> bool:
     if merged and merged.cause and merged.cause != finding.cause:
         return False
     current = (finding.file, finding.path, *paths)
+    if finding.check in _ABOUT_GLOSSARY:
+        # Without a glossary, the finding names the language's folder. Earlier releases named the absent file.
+        current += (f"{finding.file}/glossary.csv",)
     released = (MOVED_PATHS[path] for path in current if path in MOVED_PATHS)
     return any(fnmatchcase(path, ignore.path) for path in (*current, *released) if path)

@@ -80,7 +80,7 @@ class Glossary(Record, frozen=True, kw_only=True, dict=True):
         terms = (replace(term, built_in=True) for term in built_in.terms if term.en not in self.by_name)
         phrases = (replace(row, built_in=True) for row in built_in.phrases if row not in self.phrases)
         return Glossary(
-            where=self.where or built_in.where,
+            where=self.where,
             terms=(*self.terms, *terms),
             phrases=(*self.phrases, *phrases),
             everyday_words=tuple(dict.fromkeys((*self.everyday_words, *built_in.everyday_words))),

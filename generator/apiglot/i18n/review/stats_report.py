@@ -12,7 +12,7 @@ from msgspec.structs import asdict
 
 from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
 from apiglot.i18n.review.priorities import STEP_TITLES, UNCOUNTED_STEPS, Pending, PriorityGroup
-from apiglot.output import format_count
+from apiglot.output import format_count, format_list
 
 SCHEMA_VERSION = 1
 _ROWS = 8
@@ -27,25 +27,29 @@ Steps = Mapping[str, Sequence[PriorityGroup]]
 Job = Literal["Translate", "Review"]
 
 
-def format_stats(
+def format_stats(  # noqa: PLR0913 - all but the first are optional
     stats: Iterable[LocaleStats],
     steps: Steps | None = None,
     review_steps: Steps | None = None,
     *,
+    untranslated_pages: Mapping[str, Sequence[str]] | None = None,
     verbose: bool = False,
     has_pages: bool = True,
 ) -> Iterator[str]:
     """Yield a table for each locale, with the most remaining work first, followed by the order of that work."""
     steps = steps or {}
     review_steps = review_steps or {}
+    untranslated_pages = untranslated_pages or {}
     for locale in stats:
         code = locale.locale
         yield from _format_table(locale, verbose=verbose)
-        yield from _format_origins(locale, "On the site" if has_pages else "In the documents")
+        yield from _format_origins(locale.total)
         if locale.built_in_labels:
             yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
         if locale.built_in_descriptions:
             yield f"Built-in standard descriptions (model-written, not counted above): {locale.built_in_descriptions}"
+        if pages := untranslated_pages.get(code):
+            yield f"Your own pages to translate (not counted above): {format_list(pages, len(pages) if verbose else 1)}"
         untranslated = steps.get(code, ())
         verb, remaining = choose_work(untranslated, review_steps.get(code, ()))
         if remaining:
@@ -75,6 +79,9 @@ def choose_work(
 
 def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
     sections = {"domain": _rank(locale.domains), "kind": _rank(locale.kinds)}
+    repeats_total = not verbose and _repeats_total(locale)
+    if repeats_total:
+        sections = {"domain": [], "kind": []}
     shown = {noun: parts if verbose else _keep_most_urgent(parts) for noun, parts in sections.items()}
     rows = [("", "translated", "reviewed", "drafted", "words", "fuzzy"), _format_row(locale.locale, locale.total)]
     for part in (*shown["domain"], *shown["kind"]):
@@ -86,6 +93,8 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
     # All rows are aligned together, and then handed out section by section.
     lines = _align(rows)
     yield from islice(lines, 2)  # The headings and the total.
+    if repeats_total:
+        yield "  The same for every domain and kind; --verbose lists them"
     for noun, parts in sections.items():
         yield from islice(lines, len(shown[noun]))
         if parts and not shown[noun]:
@@ -96,24 +105,31 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
             yield f"  ... and {format_count(hidden, f'more {noun}')}{remark}; --verbose shows all"
 
 
+def _repeats_total(locale: LocaleStats) -> bool:
+    """Return whether every row has the shares of an unfinished total, as before translation or review has begun."""
+    shares = {_get_shares(part.coverage) for part in (*locale.domains, *locale.kinds)}
+    return shares == {_get_shares(locale.total)} and not locale.total.is_finished
+
+
+def _get_shares(coverage: Coverage) -> tuple[int, int, int]:
+    return coverage.percent, coverage.reviewed_percent, coverage.draft_percent
+
+
 def _keep_most_urgent(parts: Sequence[CoveragePart]) -> list[CoveragePart]:
     return [part for part in parts if not part.coverage.is_finished][:_ROWS]
 
 
-def _format_origins(locale: LocaleStats, scope: str) -> Iterator[str]:
-    total = locale.total
-    yield f"{scope}: {_format_size(total.messages, total.words)}"
-    if total.translated:
-        own = total.translated - total.built_in - total.shared
-        own_words = total.translated_words - total.built_in_words - total.shared_words
-        origin = "Written or translated" if locale.is_source else "Translated"
-        yield f"{origin} in this project: {_format_size(own, own_words)}"
+def _format_origins(total: Coverage) -> Iterator[str]:
+    """Yield the parts of the translated share that the project's own translators did not write."""
     if total.shared:
         yield f"From shared catalogs: {_format_size(total.shared, total.shared_words)}"
     if total.built_in:
-        yield f"Built-in translations (model-written): {_format_size(total.built_in, total.built_in_words)}"
-    if total.drafts:
-        yield f"Drafts that need review: {_format_size(total.drafts, total.draft_words)}"
+        # A model-written entry in the project's own PO file counts as both built-in and fuzzy.
+        is_in_catalogs = total.built_in + total.fuzzy > total.unreviewed
+        origin = (
+            "Model-written translations, not reviewed" if is_in_catalogs else "Built-in translations (model-written)"
+        )
+        yield f"{origin}: {_format_size(total.built_in, total.built_in_words)}"
 
 
 def _format_size(messages: int, words: int) -> str:
@@ -130,8 +146,7 @@ def _rank(parts: Iterable[CoveragePart]) -> list[CoveragePart]:
 
 
 def _format_row(name: str, coverage: Coverage) -> tuple[str, ...]:
-    shares = (coverage.percent, coverage.reviewed_percent, coverage.draft_percent)
-    percentages = [f"{share:3} %" for share in shares]
+    percentages = [f"{share:3} %" for share in _get_shares(coverage)]
     return name, *percentages, f"{coverage.words}", f"{coverage.fuzzy}"
 
 

@@ -509,8 +509,9 @@ def test_overlays_and_message_contexts_apply_at_their_place(adopted: Run) -> Non
 
 
 def test_stats_count_the_texts_of_the_document_and_no_labels(adopted: Run) -> None:
-    assert "In the documents: 13 messages" in adopted("stats", "--locale", "uk").output
-    assert "In the documents: 13 messages" in adopted("stats", "--locale", "pl").output
+    report = json.loads(adopted("stats", "--locale", "uk", "--locale", "pl", "--format", "json").stdout)
+
+    assert [locale["total"]["messages"] for locale in report["locales"]] == [13, 13]
 
 
 def commit() -> None:
