@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import gc
+import multiprocessing.spawn
 import os
 import signal
+import sys
 from collections.abc import Generator, Iterator
 from functools import partial
 from pathlib import Path
@@ -24,6 +26,7 @@ from tests.support.paths import ROOT
 from tests.support.repetitions import mark_repetitions
 from tests.support.sample_project import write_sample_project
 from tests.support.shared_folders import Once, common_folder, once_in
+from tests.support.warm import find_warm_programs
 
 NEVER_SKIPPED_IN_CI = (
     "browser",
@@ -136,6 +139,22 @@ def isolated_git() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as monkeypatch:
         isolate_git(monkeypatch)
         yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def warm_workers() -> None:
+    """Start the workers of `build` and `serve` as forks of a warm process."""
+    if sys.platform == "linux":
+        multiprocessing.set_executable(find_warm_programs() / "python")
+
+
+@pytest.fixture
+def real_workers() -> Iterator[None]:
+    """Start workers as Apiglot does for a user, in a test of their start, signals or limits."""
+    launcher = multiprocessing.spawn.get_executable()
+    multiprocessing.set_executable(sys.executable)
+    yield
+    multiprocessing.set_executable(launcher)
 
 
 @pytest.fixture(scope="session")

@@ -10,6 +10,7 @@ import pytest
 from apiglot.processes import Processes, result
 
 
+@pytest.mark.usefixtures("real_workers")
 def test_a_worker_that_is_still_starting_takes_no_interrupt():
     others = set(multiprocessing.active_children())
     with Processes(1, "os") as processes:

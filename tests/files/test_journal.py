@@ -309,6 +309,7 @@ def fork_plans(folder: Path, step: int, ending: str) -> bool:
 
 
 @pytest.mark.parametrize("ending", ["succeed", "fail"])
+@pytest.mark.usefixtures("real_workers")
 def test_a_kill_at_any_point_hides_no_text_and_leaves_all_or_nothing(tmp_path, ending):
     old = {"files/a.po": "one", "files/b.po": "two", "files/old/c.po": "three"}
     new = {"files/a.po": "three", "files/b.po": "two one", "files/old/c.po": ""}

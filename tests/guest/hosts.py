@@ -3,7 +3,6 @@
 import json
 import os
 import subprocess
-import sys
 from contextlib import chdir
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -16,6 +15,7 @@ import yaml
 from apiglot import Project
 
 from tests.security.hostile import done
+from tests.support.warm import build_search_path, find_warm_programs
 
 ROOT = Path(__file__).parents[2]
 CRDS = Path(__file__).with_name("lights.yaml")
@@ -100,8 +100,7 @@ def write_files(root, files):
 
 def run(root, *command, check=True):
     identity = {f"GIT_{role}_{part}": "test" for role in ("AUTHOR", "COMMITTER") for part in ("NAME", "EMAIL")}
-    path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
-    environment = os.environ | identity | {"PATH": path, "SOURCE_DATE_EPOCH": "1700000000"}
+    environment = os.environ | identity | {"PATH": build_search_path(), "SOURCE_DATE_EPOCH": "1700000000"}
     result = subprocess.run(command, cwd=root, env=environment, capture_output=True, text=True, check=False)
     assert not (check and result.returncode), result.stdout + result.stderr
     return result
@@ -125,7 +124,9 @@ def find_with_materialx(program):
 
 def find_with_plugins(program):
     """Return a program of the environment that `make plugins` installed, or skip the test."""
-    return _find_installed(ROOT / "build/plugins/bin" / program, "plugins")
+    installed = _find_installed(ROOT / "build/plugins/bin" / program, "plugins")
+    # The plugins are not preloaded, so each run imports those that its site lists.
+    return find_warm_programs(installed.parent) / program
 
 
 def _find_installed(program, target):

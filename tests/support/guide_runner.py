@@ -26,6 +26,8 @@ from typing import NamedTuple
 from apiglot.cli import main
 from click.testing import CliRunner
 
+from tests.support.warm import build_search_path
+
 ROOT = Path(__file__).parents[2]
 _BLOCK = re.compile(
     r"^(?P<indent> *)(?P<fence>`{3,})(?P<language>\w+)(?: title=\"(?P<title>[^\"]*)\")?\n"
@@ -99,12 +101,12 @@ class Reader:
     """A shell session with Apiglot on its PATH."""
 
     def __init__(self, folder: Path, *, in_process: bool = False) -> None:
-        """With `in_process`, plain Apiglot commands run without a shell, in half the time."""
+        """With `in_process`, plain Apiglot commands run without a shell, and the others in warm processes."""
         self.folder = folder
         self._in_process = in_process and not os.environ.get("APIGLOT_BIN")
         # The release workflow names the environment of the wheel that it is about to publish.
         installed = os.environ.get("APIGLOT_BIN") or str(Path(sys.executable).parent)
-        path = os.pathsep.join((installed, os.environ["PATH"]))
+        path = build_search_path() if self._in_process else os.pathsep.join((installed, os.environ["PATH"]))
         self._environment = os.environ | {"PATH": path}
         self._environment["PYTHONUNBUFFERED"] = "1"  # keeps stdout and stderr in a terminal's order
         self.output = ""

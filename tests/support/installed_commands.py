@@ -7,7 +7,6 @@ import os
 import signal
 import socket
 import subprocess
-import sys
 import time
 from pathlib import Path
 from urllib.request import ProxyHandler, build_opener
@@ -17,10 +16,10 @@ from apiglot import NewProject, Project
 from apiglot.commands.starting.planning import create_project
 
 from tests.support.git_commands import git
+from tests.support.warm import build_search_path
 
 ROOT = Path(__file__).parents[2]
 LANTERNS = ROOT / "tests/specs/one-kind.json"
-_ENVIRONMENT = os.environ | {"PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"}
 
 
 def create_lanterns(folder):
@@ -50,7 +49,7 @@ def translate(project, prefix):
 
 
 def run(*command, cwd, status=0):
-    done = subprocess.run(command, cwd=cwd, env=_ENVIRONMENT, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, cwd=cwd, env=_build_environment(), capture_output=True, text=True, check=False)
     assert status == done.returncode, done.stdout + done.stderr
     return done.stdout + done.stderr
 
@@ -60,7 +59,7 @@ def serving(*command, cwd):
     """Run a server, with `{port}` in its arguments replaced by a free port, and yield its URL."""
     with socket.create_server(("127.0.0.1", 0)) as probe:
         port = probe.getsockname()[1]
-    with subprocess.Popen([word.format(port=port) for word in command], cwd=cwd, env=_ENVIRONMENT) as server:
+    with subprocess.Popen([word.format(port=port) for word in command], cwd=cwd, env=_build_environment()) as server:
         try:
             while not _is_listening(port):
                 assert server.poll() is None
@@ -68,6 +67,10 @@ def serving(*command, cwd):
             yield f"http://127.0.0.1:{port}/"
         finally:
             server.send_signal(signal.SIGINT)
+
+
+def _build_environment():
+    return os.environ | {"PATH": build_search_path()}
 
 
 def _is_listening(port):

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from tests.site.projects import contents, new_project, write_files
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("real_workers")]
 
 HOOK = """
 import os

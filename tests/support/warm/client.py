@@ -1,0 +1,43 @@
+"""`client.py SOCKET ARGUMENT...` does what `python ARGUMENT...` does, in a fork of the server.
+
+It runs for every command, so it imports only built-in modules: `socket`, `signal` and `json` would triple its time.
+"""
+
+import _signal
+import _socket
+import marshal
+import os
+import sys
+
+
+def main():
+    address, *arguments = sys.argv[1:]
+    files = list_open_files()
+    umask = os.umask(0)
+    os.umask(umask)
+    request = marshal.dumps((arguments, os.getcwd(), dict(os.environ), umask, files))  # noqa: PTH109
+    rights = b"".join(number.to_bytes(4, sys.byteorder) for number in files)
+
+    connection = _socket.socket(_socket.AF_UNIX)
+    connection.connect(address)
+    connection.sendmsg([b"\0"], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, rights)])
+    connection.sendall(request)
+    with open(connection.fileno(), "rb", closefd=False) as replies:
+        pid = int(replies.readline())
+        if not pid:
+            os.execv(sys.executable, [sys.executable, *arguments])  # noqa: S606 - the server declined
+        for number in (_signal.SIGINT, _signal.SIGTERM):
+            _signal.signal(number, lambda number, _: os.kill(pid, number))
+        exit_code = int(replies.readline())
+    # A shell reports death by a signal in the same way.
+    os._exit(exit_code if exit_code >= 0 else 128 - exit_code)
+
+
+def list_open_files():
+    """Return the inherited descriptors. Beside the three streams, a worker has the pipes to its parent."""
+    # The listing includes its own descriptor, which is closed afterwards.
+    return [int(name) for name in os.listdir("/proc/self/fd") if os.path.lexists(f"/proc/self/fd/{name}")]  # noqa: PTH208
+
+
+if __name__ == "__main__":
+    main()
