@@ -374,6 +374,15 @@ def test_a_complete_reply_can_have_an_empty_error_and_an_unknown_finish_reason(l
     assert read_entries(lamps, "uk")[DELAY].msgstr == "Вузол чекає 30 секунд."
 
 
+def test_a_missing_client_gets_a_command_for_each_kind_of_installation(lamps, server, monkeypatch):
+    monkeypatch.setitem(sys.modules, "openai", None)
+
+    output = " ".join(translate(lamps, server, code=3).split())
+
+    for command in ("pipx inject apiglot openai", "--with openai", "pip install openai"):
+        assert command in output
+
+
 def test_the_key_of_another_service_is_not_sent(lamps, server, monkeypatch):
     monkeypatch.delenv("APIGLOT_API_KEY", raising=False)
     monkeypatch.setenv("OPENAI_API_KEY", "other")
