@@ -12,7 +12,7 @@ from tests.browser.chromium import serving
 from tests.browser.field_tree import arrived, click_name, row
 from tests.browser.screens import PHONE
 from tests.indexes.crds import crd
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import use_full_layout
 
 PAGE = "reference/farm/goose-v1/"
@@ -58,7 +58,7 @@ spec:
 def farm(tmp_path_factory, root):
     """A site whose Ukrainian locale overrides the theme with the templates of 0.1."""
     folder = tmp_path_factory.mktemp("farm") / "project"
-    done("init", folder, "--locales", "en,ar,ko,uk")
+    run_apiglot("init", folder, "--locales", "en,ar,ko,uk")
     use_full_layout(folder)
     document = crd("farm", "Goose", "geese", "v1")
     document["spec"]["versions"][0] |= {
@@ -78,8 +78,8 @@ def farm(tmp_path_factory, root):
     (folder / "mkdocs.ko.yml").write_text(
         "INHERIT: mkdocs.yml\nsite_name: Farm\ndocs_dir: docs/ko\nsite_dir: site/ko\ntheme: {custom_dir: script}\n"
     )
-    done("--project", folder, "import", folder / "crd.json")
-    done("--project", folder, "build", "--strict")
+    run_apiglot("--project", folder, "import", folder / "crd.json")
+    run_apiglot("--project", folder, "build", "--strict")
     with serving(folder / "site") as address:
         yield address
 

@@ -6,7 +6,8 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.commands.publishing.shop import describe_shop, query
-from tests.guest.hosts import CRDS, OLD_ANCHOR, OLD_PAGE, built_site_with_old_page, run, run_apiglot, write_files
+from tests.guest.hosts import CRDS, OLD_ANCHOR, OLD_PAGE, built_site_with_old_page, run, write_files
+from tests.support.command_line import run_apiglot
 from tests.support.pottery import CRDOC, KILN_CRD
 
 LAMP = "reference/lights/lamp-v1/"
@@ -54,9 +55,9 @@ def test_a_type_without_a_counterpart_stays_on_the_list(tab):
 def test_an_export_forwards_without_apiglots_scripts(tabs, tmp_path):
     config = "site_name: Kilns\ntheme: {name: mkdocs, highlightjs: false}\nvalidation: {anchors: warn}\n"
     write_files(tmp_path, {"kiln.json": KILN_CRD, "docs/api.md": CRDOC, "mkdocs.yml": config})
-    run_apiglot(tmp_path, "adopt", "docs/api.md", "kiln.json")
+    run_apiglot("adopt", "docs/api.md", "kiln.json", cwd=tmp_path)
     (tmp_path / "docs/api.md").unlink()
-    run_apiglot(tmp_path, "generate", "kiln.json", "--format", "markdown", "--output", "docs/reference")
+    run_apiglot("generate", "kiln.json", "--format", "markdown", "--output", "docs/reference", cwd=tmp_path)
     run(tmp_path, "mkdocs", "build", "--strict")
 
     with serving(tmp_path / "site") as address, tabs.lent(address) as tab:

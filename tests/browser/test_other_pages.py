@@ -6,13 +6,12 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from apiglot.cli import main
-from click.testing import CliRunner
 from playwright.sync_api import expect
 
 from tests.browser.accessibility import SCHEMES, barriers
 from tests.browser.chromium import Opener, serving
 from tests.browser.screens import UNFOLD, WIDER
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import use_full_layout
 
 NEWEST = "reference/fruit/tree-v1/"
@@ -37,18 +36,13 @@ def orchard(root: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     former.write_text("".join(line for line in text.splitlines(keepends=True) if " age: " not in line), "utf-8")
     project = folder / "project"
     documents = [str(specs / name) for name in ("orchard.yaml", "crd-versions.yaml")]
-    run("init", str(project), "--locales", "en,uk", "--title", "Orchard")
+    run_apiglot("init", str(project), "--locales", "en,uk", "--title", "Orchard")
     use_full_layout(project)
-    run("--project", str(project), "import", *documents)
-    run("--project", str(project), "diff", str(former), "--record", "2.0", "--fail-on", "none")
-    run("--project", str(project), "update")
-    run("--project", str(project), "build")
+    run_apiglot("--project", str(project), "import", *documents)
+    run_apiglot("--project", str(project), "diff", str(former), "--record", "2.0", "--fail-on", "none")
+    run_apiglot("--project", str(project), "update")
+    run_apiglot("--project", str(project), "build")
     return project
-
-
-def run(*words: str) -> None:
-    result = CliRunner().invoke(main, list(words))
-    assert 0 == result.exit_code, result.output
 
 
 @pytest.fixture(scope="module")

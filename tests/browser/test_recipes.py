@@ -8,8 +8,9 @@ from playwright.sync_api import expect
 
 from tests.browser.accessibility import SCHEMES, barriers
 from tests.browser.chromium import serving
-from tests.guest.hosts import find_with_materialx, read_page, run, run_apiglot, write_files
+from tests.guest.hosts import find_with_materialx, read_page, run, write_files
 from tests.support import installed_commands
+from tests.support.command_line import run_apiglot
 from tests.support.pottery import describe_object, describe_text, write_crd
 from tests.support.small_sources import rest_document
 
@@ -75,7 +76,7 @@ def paste_recipes(project, address):
 def project(request, tmp_path_factory):
     root = tmp_path_factory.mktemp("recipes") / request.param
     write_files(root, SOURCES)
-    run_apiglot(root, "init", ".", *SOURCES, "--locales", "en,uk")
+    run_apiglot("init", ".", *SOURCES, "--locales", "en,uk", cwd=root)
     return root
 
 
@@ -87,7 +88,7 @@ def address(project):
         if project.name == "materialx":
             run(project, find_with_materialx("apiglot"), "build", "--strict")
         else:
-            run_apiglot(project, "build", "--strict")
+            run_apiglot("build", "--strict", cwd=project)
         yield served
 
 

@@ -7,7 +7,7 @@ from tests.browser.chromium import serving
 from tests.browser.field_tree import arrived, click_name, row
 from tests.browser.search_worker import ask_worker
 from tests.kubernetes.stages.documents import kubernetes, save
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 
 POD = "en/reference/core/pod-v1/"
 
@@ -15,7 +15,7 @@ POD = "en/reference/core/pod-v1/"
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
     folder = tmp_path_factory.mktemp("releases")
-    done("build", save(folder, kubernetes(36)), "--site", folder / "site")
+    run_apiglot("build", save(folder, kubernetes(36)), "--site", folder / "site")
     with serving(folder / "site") as address:
         yield address
 

@@ -12,9 +12,10 @@ from tests.browser.chromium import serving
 from tests.browser.rest_controls import PHONE, choose, read
 from tests.browser.rest_sites import serving_document
 from tests.compat.archives import read_file
-from tests.guest.hosts import HOSTS, run, run_apiglot, write_files
+from tests.guest.hosts import HOSTS, run, write_files
 from tests.i18n.projects import edit_entry
 from tests.rest.ferry import FORM, describe_ferry
+from tests.support.command_line import run_apiglot
 
 PAGE = "en/reference/operations/ferry/"
 EVERYTHING = ("Too many attempts.", "What went wrong.", "From the email.", "method=one_time", "DE89", "Try later")
@@ -234,10 +235,10 @@ def test_the_choices_work_in_a_host_site(tabs, tmp_path, host):
 def test_an_override_that_lists_the_statuses_hides_no_response(tabs, tmp_path):
     write_files(tmp_path, {"api.json": json.dumps(describe_ferry())})
     for command in (["init", "shop"], ["--project", "shop", "import", "api.json"]):
-        run_apiglot(tmp_path, *command)
+        run_apiglot(*command, cwd=tmp_path)
     (tmp_path / "shop/templates/parts").mkdir(parents=True)
     (tmp_path / "shop/templates/parts/responses.md.j2").write_text(read_file("0.2.0/templates/parts/responses.md.j2"))
-    run_apiglot(tmp_path / "shop", "build")
+    run_apiglot("build", cwd=tmp_path / "shop")
 
     with serving(tmp_path / "shop/site") as served, tabs.lent(served) as tab:
         text = read(tab.open(PAGE).locator(".response").first)

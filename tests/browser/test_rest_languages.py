@@ -15,9 +15,10 @@ from tests.browser.rest_controls import PHONE, choose, read
 from tests.browser.rest_sites import serving_document
 from tests.browser.tickets import describe_tickets
 from tests.compat.archives import read_file
-from tests.guest.hosts import run_apiglot, write_files
+from tests.guest.hosts import write_files
 from tests.rest.large import CEILING
 from tests.rest.pages import OK, describe_api, json_body
+from tests.support.command_line import run_apiglot
 
 PAGES = "en/reference/operations/"
 SEEDS = {
@@ -34,7 +35,7 @@ TOOLS = SEEDS | {"info": {"title": "Tools", "version": "1"}, "paths": {"/rakes":
 def address(tmp_path_factory):
     folder = tmp_path_factory.mktemp("seeds")
     write_files(folder, {"seeds.json": json.dumps(SEEDS), "tools.json": json.dumps(TOOLS)})
-    run_apiglot(folder, "build", "seeds.json", "tools.json", "--site", "site", "--locale", "en", "--locale", "uk")
+    run_apiglot("build", "seeds.json", "tools.json", "--site", "site", "--locale", "en", "--locale", "uk", cwd=folder)
     shutil.copytree(folder / "site/en", folder / "site/neighbour/en")
     with serving(folder / "site") as served:
         yield served
@@ -60,11 +61,11 @@ def type_server(page, text):
 def build_with_scripts(folder, document, scripts):
     """Build a project that overrides some scripts. They are given by their paths below assets/operations/."""
     write_files(folder, {"api.json": json.dumps(document)})
-    run_apiglot(folder, "init", ".", "api.json")
+    run_apiglot("init", ".", "api.json", cwd=folder)
     settings = (folder / "mkdocs.yml").read_text().replace("\ntheme:\n", "\ntheme:\n  custom_dir: own\n")
     write_files(folder, {"mkdocs.yml": settings})
     write_files(folder / "own/assets/operations", scripts)
-    run_apiglot(folder, "build", "--locale", "en")
+    run_apiglot("build", "--locale", "en", cwd=folder)
 
 
 @pytest.mark.parametrize("language", SAMPLE_LANGUAGES)
@@ -170,10 +171,10 @@ def test_a_page_that_continues_an_operation_has_every_language(tabs, tmp_path):
 
 def test_the_template_of_the_previous_release_gets_languages_and_the_field(tabs, tmp_path):
     released = read_file("0.6.0/templates/parts/exchange.md.j2")
-    run_apiglot(tmp_path, "init", ".")
+    run_apiglot("init", ".", cwd=tmp_path)
     write_files(tmp_path, {"api.json": json.dumps(SEEDS), "templates/parts/exchange.md.j2": released})
-    run_apiglot(tmp_path, "import", "api.json")
-    run_apiglot(tmp_path, "build", "--locale", "en")
+    run_apiglot("import", "api.json", cwd=tmp_path)
+    run_apiglot("build", "--locale", "en", cwd=tmp_path)
 
     with serving(tmp_path / "site") as served, tabs.lent(served) as tab:
         page = tab.open(f"{PAGES}packets/")

@@ -7,7 +7,8 @@ import pytest
 from tests.browser.chromium import serving
 from tests.site.projects import write_files
 from tests.support.git_commands import git
-from tests.support.installed_commands import create_lanterns, run
+from tests.support.installed_commands import create_lanterns
+from tests.support.programs import run_program
 
 PAGE = "reference/light/lantern-v1/"
 
@@ -20,10 +21,10 @@ def published(tmp_path_factory):
         encoding="utf-8"
     ) + "strict: true\nsite_url: https://example.org/api/\n"
     write_files(project, {"mkdocs.yml": settings})
-    run("mike", "deploy", "1.0", cwd=project)
+    run_program("mike", "deploy", "1.0", cwd=project)
     settings = settings.replace("extra:\n", "extra:\n  version: {provider: mike, alias: true}\n")
     write_files(project, {"mkdocs.yml": settings, "docs/uk/new.md": "# New\n"})
-    run("mike", "deploy", "1.1", "latest", cwd=project)
+    run_program("mike", "deploy", "1.1", "latest", cwd=project)
     git(folder, "clone", "--branch", "gh-pages", "project", "www")
     (folder / "www/404.html").touch()
     return folder / "www"

@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 
 from tests.browser.console import SCALAR, expect_form, follow_link, visit
 from tests.commands.library import REST
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
 
 
@@ -47,7 +47,7 @@ def test_a_reader_stores_a_book(browser, library, tmp_path):
     parameters = REST["model/parameters.yaml"].replace("name: isbn,", "name: isbn, example: '978',")
     settings = f"locales: [en]\nconsole: {SCALAR}\nservers: [{library.url}]\n"
     write(tmp_path, REST | {"model/parameters.yaml": parameters, "apiglot.yml": settings})
-    done("build", "--project", tmp_path, "--strict")
+    run_apiglot("build", "--project", tmp_path, "--strict")
 
     with visit(browser, tmp_path / "site", library) as page:
         console = follow_link(page, tmp_path / "site", "Add or replace a book")

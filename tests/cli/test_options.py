@@ -15,6 +15,7 @@ import pytest
 from apiglot.cli import main
 from click.testing import CliRunner
 
+from tests.support.command_line import run_line
 from tools.reference_pages import SHARED_OPTIONS
 
 COMMANDS = sorted(main.commands)
@@ -47,7 +48,7 @@ ARGUMENTS = {
 
 
 def invoke(command):
-    return CliRunner().invoke(main, shlex.split(command), catch_exceptions=False)
+    return run_line(command, exit_code=None)
 
 
 def list_options(name):

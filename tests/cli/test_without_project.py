@@ -12,9 +12,9 @@ import jsonschema
 import lxml.html
 import pytest
 import yaml
-from apiglot.cli import main
-from click.testing import CliRunner, Result
+from click.testing import Result
 
+from tests.support.command_line import run_line
 from tests.support.operator_sources import Schema, crd, obj, text, write_sources
 from tests.support.small_sources import snapshot, write
 
@@ -23,7 +23,7 @@ EXPORT = "generate crds --format markdown --output"
 
 
 def invoke(command: str) -> Result:
-    return CliRunner().invoke(main, shlex.split(command), catch_exceptions=False)
+    return run_line(command, exit_code=None)
 
 
 @pytest.fixture(autouse=True)

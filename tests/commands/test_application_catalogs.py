@@ -1,11 +1,11 @@
 """Apiglot lives beside the gettext catalogs and the sources of an application."""
 
 import re
-import shlex
 import subprocess
 
 import pytest
 
+from tests.support.command_line import run_line
 from tests.support.git_commands import git
 from tests.support.small_sources import LAMP, rest_document, snapshot, write
 
@@ -33,15 +33,9 @@ APPLICATION = {
 
 
 @pytest.fixture
-def run(apiglot, tmp_path, monkeypatch):
+def run(tmp_path, monkeypatch):
     monkeypatch.chdir(write(tmp_path, {"lamp.yaml": LAMP}))
-
-    def run(command, exit_code=0):
-        result = apiglot(*shlex.split(command))
-        assert result.exit_code == exit_code, result.output
-        return result
-
-    return run
+    return run_line
 
 
 def find_command(result):

@@ -2,10 +2,11 @@
 
 import random
 import shutil
-from contextlib import chdir
+from functools import partial
 
 import pytest
 
+from tests.support.command_line import run_line
 from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 PAGE = "---\ntitle: A copy\ngenerated_by: apiglot\n---\n\nMy notes.\n"
@@ -25,16 +26,9 @@ HOST = "site_name: Host\nmarkdown_extensions: [{apiglot.guest: {sources: [../crd
 
 
 @pytest.fixture
-def run(apiglot, tmp_path):
+def run(tmp_path):
     write(tmp_path, {"crds/lamp.yaml": LAMP, "crds/fan.yaml": FAN})
-
-    def run(command, exit_code=0, cwd=tmp_path):
-        with chdir(cwd):
-            result = apiglot(*command.split())
-        assert exit_code in {None, result.exit_code}, result.output
-        return result
-
-    return run
+    return partial(run_line, cwd=tmp_path)
 
 
 def assert_intact(root, files):

@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from tests.changes.verdict_cases import worst_effect
 from tests.sources.build import SPECS, api, document, left_out, text
+from tests.support.command_line import run_apiglot
 
 KILNS = (SPECS / "rest/openapi-3.2.yaml").read_text(encoding="utf-8")
 WORDS = {
@@ -139,20 +140,14 @@ def test_an_item_schema_that_an_earlier_release_skipped_is_no_change():
 
 
 @pytest.fixture
-def run(apiglot, tmp_path, monkeypatch):
+def run(tmp_path, monkeypatch):
     """Runs a command in a project that has imported the document."""
     monkeypatch.chdir(tmp_path)
-
-    def run_command(*words):
-        result = apiglot(*words)
-        assert result.exit_code == 0, result.output
-        return result
-
     Path("en.yaml").write_text(KILNS, encoding="utf-8")
     settings = 'locales: [en, uk]\nsite: false\noutputs: [{format: source, folder: "out/{locale}.yaml"}]\n'
     Path("apiglot.yml").write_text(settings, encoding="utf-8")
-    run_command("import", "en.yaml", "--update")
-    return run_command
+    run_apiglot("import", "en.yaml", "--update")
+    return run_apiglot
 
 
 @pytest.mark.slow

@@ -1,8 +1,6 @@
 """After an upgrade from 0.4.0 or later, reviewed text is still reviewed, and waiting text still waits."""
 
 import shutil
-import subprocess
-import sys
 
 import polib
 import pytest
@@ -11,6 +9,7 @@ from apiglot.document.fields.legend import build_legend
 from tests.compat.archives import RELEASES, has_file, read_interface, unpack
 from tests.compat.freeze import ALTERNATIVE, FIRST_TRANSLATIONS, HERE, MACHINE_DRAFT
 from tests.compat.upgrading import STEPS, assert_urls_are_kept, list_reviewed, read_entries, read_text, run
+from tests.support.programs import run_program
 
 pytestmark = pytest.mark.slow
 
@@ -106,7 +105,7 @@ def test_the_rest_site_keeps_its_urls(release, upgraded):
 def test_a_site_with_only_the_plugin_keeps_its_urls(release, frozen, tmp_path):
     site = shutil.copytree(frozen / "plugin", tmp_path / "plugin")
 
-    subprocess.run([sys.executable, "-m", "mkdocs", "build", "--strict"], cwd=site, check=True)
+    run_program("mkdocs", "build", "--strict", cwd=site)
 
     assert_urls_are_kept(read_interface(release)["other_urls"]["plugin"], site / "site")
     assert "The power." in (site / "site/index.html").read_text(encoding="utf-8")

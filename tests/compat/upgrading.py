@@ -3,15 +3,13 @@
 import json
 import re
 import subprocess
-from contextlib import chdir
 
 import polib
 import yaml
-from apiglot.cli import main
-from click.testing import CliRunner
 
 from tests.compat.archives import RELEASES, has_file
 from tests.compat.freeze import list_anchors, read_page
+from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
 
 STEPS = ("update", "import", "update", "generate", "check")
@@ -22,10 +20,7 @@ DOCUMENT = "translated/uk/api.yaml"
 
 
 def run(project, command, exit_code=0):
-    with chdir(project):
-        result = CliRunner().invoke(main, command.split(), catch_exceptions=False)
-    assert result.exit_code == exit_code, result.output
-    return result.stdout
+    return run_apiglot(*command.split(), exit_code=exit_code, cwd=project).stdout
 
 
 def follow_redirect(path):

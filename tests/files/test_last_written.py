@@ -4,15 +4,15 @@ import shutil
 
 import pytest
 
-from tests.security.hostile import done, run
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import snapshot
 from tests.support.unprivileged import run_python_unprivileged
 
 
 @pytest.fixture
 def project(tmp_path, root):
-    done("init", tmp_path, root / "tests/specs/lamp.yaml", "--locales", "en")
-    done("--project", tmp_path, "generate")
+    run_apiglot("init", tmp_path, root / "tests/specs/lamp.yaml", "--locales", "en")
+    run_apiglot("--project", tmp_path, "generate")
     return tmp_path
 
 
@@ -32,7 +32,7 @@ def test_an_edited_page_stays_if_its_copy_cannot_be_written(project, obstacle):
     edit_page(project)
     before = snapshot(project / "docs")
 
-    result = run("--project", project, "generate")
+    result = run_apiglot("--project", project, "generate", exit_code=None)
 
     assert result.exit_code == 3
     (line,) = result.stderr.splitlines()
@@ -42,12 +42,12 @@ def test_an_edited_page_stays_if_its_copy_cannot_be_written(project, obstacle):
 
 def test_a_copy_that_was_cut_short_is_written_again(project):
     edited = edit_page(project)
-    done("--project", project, "generate")
+    run_apiglot("--project", project, "generate")
     (copy,) = project.glob(".apiglot/replaced/**/lamp-v1.md.*")
     copy.write_bytes(edited[:10])
     edit_page(project)
 
-    done("--project", project, "generate")
+    run_apiglot("--project", project, "generate")
 
     assert copy.read_bytes() == edited
 
@@ -57,7 +57,7 @@ def test_an_unwritable_cache_stops_nothing(project):
     (project / ".apiglot/cache").touch()
     edited = edit_page(project)
 
-    done("--project", project, "generate")
+    run_apiglot("--project", project, "generate")
 
     assert edited in snapshot(project / ".apiglot/replaced").values()
     assert edited not in snapshot(project / "docs").values()
@@ -65,7 +65,7 @@ def test_an_unwritable_cache_stops_nothing(project):
 
 def test_a_read_only_project_updates_its_schemas_in_another_folder(project, tmp_path_factory):
     schemas = tmp_path_factory.mktemp("schemas")
-    done("--project", project, "schemas", schemas)
+    run_apiglot("--project", project, "schemas", schemas)
     model = project / "model/light/lamp-v1.yaml"
     model.write_bytes(model.read_bytes().replace(b"name: spec\n", b"name: wishes\n"))
     shutil.rmtree(project / ".apiglot")

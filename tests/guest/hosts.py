@@ -1,9 +1,6 @@
 """Small host sites, built by the real site generators."""
 
 import json
-import os
-import subprocess
-from contextlib import chdir
 from dataclasses import dataclass, field
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
@@ -14,8 +11,9 @@ import pytest
 import yaml
 from apiglot import Project
 
-from tests.security.hostile import done
-from tests.support.warm import build_search_path, find_warm_programs
+from tests.support.command_line import run_apiglot
+from tests.support.programs import run_program
+from tests.support.warm import find_warm_programs
 
 ROOT = Path(__file__).parents[2]
 CRDS = Path(__file__).with_name("lights.yaml")
@@ -99,17 +97,9 @@ def write_files(root, files):
 
 
 def run(root, *command, check=True):
+    """Run a program with a git identity and a fixed build date."""
     identity = {f"GIT_{role}_{part}": "test" for role in ("AUTHOR", "COMMITTER") for part in ("NAME", "EMAIL")}
-    environment = os.environ | identity | {"PATH": build_search_path(), "SOURCE_DATE_EPOCH": "1700000000"}
-    result = subprocess.run(command, cwd=root, env=environment, capture_output=True, text=True, check=False)
-    assert not (check and result.returncode), result.stdout + result.stderr
-    return result
-
-
-def run_apiglot(root, *arguments):
-    """Run a command in this process, which saves the start of another, and return its output."""
-    with chdir(root):
-        return done(*arguments).stdout
+    return run_program(*command, cwd=root, exit_code=0 if check else None, SOURCE_DATE_EPOCH="1700000000", **identity)
 
 
 def find_lowest(environment, program):
@@ -173,7 +163,7 @@ def write_host(host, root, *, guest=True):
 def build_host(host, root, *, guest=True):
     write_host(host, root, guest=guest)
     if guest and host.program == "zensical":
-        run_apiglot(root, "stubs")
+        run_apiglot("stubs", cwd=root)
     if host.program == "mike":
         run(root, "git", "init", "--quiet")
         run(root, "git", "commit", "--quiet", "--allow-empty", "--message", "Start")
@@ -197,7 +187,7 @@ def adopt_old_page(host, root):
     write_files(root / host.docs, files)
     if (navigation := root / "docs/.nav.yml").exists():
         navigation.write_text(navigation.read_text().replace("client.md", "client.md, api/spec.md"))
-    run_apiglot(root, "adopt", f"{host.docs}/api/spec.md")
+    run_apiglot("adopt", f"{host.docs}/api/spec.md", cwd=root)
     return root / host.docs / "api/spec.md"
 
 
@@ -207,7 +197,7 @@ def built_site_with_old_page(once, name):
         page = adopt_old_page(host, root)
         if host.program == "zensical":
             page.unlink()
-            run_apiglot(root, "stubs")
+            run_apiglot("stubs", cwd=root)
         run(root, host.program, "build", "--strict", "-f", "mkdocs.yml")
 
     return once(f"adopted-{name}", build)[0] / "site"

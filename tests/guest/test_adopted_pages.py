@@ -9,10 +9,10 @@ from tests.guest.hosts import (
     built_site_with_old_page,
     read_page,
     run,
-    run_apiglot,
     write_files,
     write_host,
 )
+from tests.support.command_line import run_apiglot
 
 pytestmark = pytest.mark.slow
 
@@ -66,13 +66,13 @@ def test_a_link_into_a_hand_written_page_passes_a_strict_build(name, tmp_path):
     write_host(host, tmp_path, guest=name != "export")
     old = {"docs/old.md": "# Lamp\n\n## Wiring\n\n## Cleaning\n", "docs/all.md": "# All\n\n## Terms\n"}
     write_files(tmp_path, old | {"docs/index.md": "[Wiring](old.md#wiring), [terms](all.md#terms)\n"})
-    run_apiglot(tmp_path, "adopt", *old, "crds")
+    run_apiglot("adopt", *old, "crds", cwd=tmp_path)
     for page in old:
         (tmp_path / page).unlink()
     if name == "zensical":
-        run_apiglot(tmp_path, "stubs")
+        run_apiglot("stubs", cwd=tmp_path)
     elif name == "export":
-        run_apiglot(tmp_path, "generate", "crds", "--format", "markdown", "--output", "docs/reference")
+        run_apiglot("generate", "crds", "--format", "markdown", "--output", "docs/reference", cwd=tmp_path)
 
     run(tmp_path, host.program, "build", "--strict", "-f", "mkdocs.yml")
 

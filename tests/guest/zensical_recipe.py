@@ -4,7 +4,8 @@ import re
 import shutil
 from urllib.parse import urlsplit
 
-from tests.guest.hosts import CRDS, UKRAINIAN, run_apiglot, translate, write_files
+from tests.guest.hosts import CRDS, UKRAINIAN, translate, write_files
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import use_full_layout
 
 LAMP = "reference/lights/lamp-v1"
@@ -18,9 +19,9 @@ def follow_recipe(root, tmp_path, site_url="https://example.org/"):
     ukrainian = ukrainian.replace("https://example.org/", site_url)
     ukrainian = ukrainian.replace('link="/', f'link="{urlsplit(site_url).path}')
     english = re.sub(r'^((?:\w+_dir|site_url|theme\.language) = .*)uk(/?")', r"\1en\2", ukrainian, flags=re.MULTILINE)
-    run_apiglot(tmp_path, "init", ".", CRDS, "--locales", "en,uk")
+    run_apiglot("init", ".", CRDS, "--locales", "en,uk", cwd=tmp_path)
     use_full_layout(tmp_path)
-    run_apiglot(tmp_path, "generate")
+    run_apiglot("generate", cwd=tmp_path)
     write_files(tmp_path, {"docs/en/notes.md": OWN_PAGE})
     translate(tmp_path, UKRAINIAN)
 

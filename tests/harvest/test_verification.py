@@ -14,6 +14,7 @@ from apiglot.i18n.checks.pair import Names
 from click.testing import CliRunner
 
 from tests.harvest.lanterns import Harvested
+from tests.support.command_line import run_apiglot
 
 OVEN = Path(__file__).with_name("oven")
 TRAYS = "The trays that wait for their turn in the oven."
@@ -29,18 +30,12 @@ ENGLISH = """## Oven
 """
 
 
-def run(project, *arguments, code=0):
-    result = CliRunner().invoke(main, ["--project", str(project), *map(str, arguments)])
-    assert code == result.exit_code, result.output
-    return result
-
-
 def read_po(project, locale="uk"):
     return polib.pofile(str(project / f"locales/{locale}/LC_MESSAGES/kitchen.po"))
 
 
 def accept_all(project, locale="uk", *options):
-    run(project, "update", "--accept", "kitchen", *options)
+    run_apiglot("--project", project, "update", "--accept", "kitchen", *options)
     return {entry.msgid: entry.msgstr for entry in read_po(project, locale).translated_entries()}
 
 
@@ -48,7 +43,7 @@ def accept_all(project, locale="uk", *options):
 def imported(tmp_path_factory):
     folder = tmp_path_factory.mktemp("oven") / "project"
     assert 0 == CliRunner().invoke(main, ["init", str(folder), "--locales", "en,uk,zh-cn"]).exit_code
-    run(folder, "import", OVEN / "oven.json")
+    run_apiglot("--project", folder, "import", OVEN / "oven.json")
     return folder
 
 
@@ -58,7 +53,7 @@ def oven(imported, tmp_path):
 
 
 def test_comments_verify_each_paragraph_and_hints_are_dropped(oven):
-    run(oven, "harvest", "--locale", "zh-cn", OVEN / "oven-zh-cn.md")
+    run_apiglot("--project", oven, "harvest", "--locale", "zh-cn", OVEN / "oven-zh-cn.md")
 
     assert {"The label on the tray.": "烤盘上的标签。", TRAYS: "等待进入烤箱的烤盘。"} == accept_all(oven, "zh-cn")
     outdated = read_po(oven, "zh-cn").find("It holds 64 bytes at the most.")
@@ -66,18 +61,20 @@ def test_comments_verify_each_paragraph_and_hints_are_dropped(oven):
 
 
 def test_unknown_english_is_accepted_only_after_source_pages_confirm_it(oven, tmp_path):
-    assert "--source-pages" in run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md").stderr
+    assert "--source-pages" in run_apiglot("--project", oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md").stderr
     assert {} == accept_all(oven)
 
     (tmp_path / "en.md").write_text(ENGLISH)
-    run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md", "--source-pages", tmp_path / "en.md")
+    run_apiglot(
+        "--project", oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md", "--source-pages", tmp_path / "en.md"
+    )
 
     assert {"The timer of the oven.": "Таймер печі."} == accept_all(oven)
     assert "The moment at which baking begins." not in accept_all(oven, "uk", "--unverified")
 
 
 def test_a_missing_paragraph_stays_empty_and_fields_after_bullets_are_read(oven):
-    report = run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md").stdout
+    report = run_apiglot("--project", oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md").stdout
     accepted = accept_all(oven, "uk", "--unverified")
 
     assert "" == read_po(oven).find("Without a value, the Free policy applies.").msgstr
@@ -88,8 +85,18 @@ def test_a_missing_paragraph_stays_empty_and_fields_after_bullets_are_read(oven)
 
 
 def test_the_share_counts_fields_that_a_print_view_lacks(oven):
-    result = run(
-        oven, "harvest", "--locale", "uk", "--format", "json", "--fail-under", 61, OVEN / "oven-print-uk.txt", code=1
+    result = run_apiglot(
+        "--project",
+        oven,
+        "harvest",
+        "--locale",
+        "uk",
+        "--format",
+        "json",
+        "--fail-under",
+        61,
+        OVEN / "oven-print-uk.txt",
+        exit_code=1,
     )
 
     assert {"taken": 3, "missing": 2, "percent": 60}.items() <= json.loads(result.stdout)["summary"].items()
@@ -98,7 +105,18 @@ def test_the_share_counts_fields_that_a_print_view_lacks(oven):
 
 def test_each_source_is_credited_once(oven):
     for credit in ("Bakers", "Bakers", "Cooks"):
-        run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md", "--credit", credit, "--license", "CC BY 4.0")
+        run_apiglot(
+            "--project",
+            oven,
+            "harvest",
+            "--locale",
+            "uk",
+            OVEN / "oven-uk.md",
+            "--credit",
+            credit,
+            "--license",
+            "CC BY 4.0",
+        )
     bakers, cooks = read_attributions(oven, "locales", "uk")
 
     assert ("Bakers", "https://creativecommons.org/licenses/by/4.0/") == (bakers.credit, cooks.license_url)
@@ -113,7 +131,12 @@ def test_each_source_is_credited_once(oven):
     ],
 )
 def test_bad_options_write_nothing(oven, options, code, message):
-    assert message in run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md", *options, code=code).stderr
+    assert (
+        message
+        in run_apiglot(
+            "--project", oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md", *options, exit_code=code
+        ).stderr
+    )
     assert not list(oven.rglob("kitchen.po"))
 
 

@@ -4,12 +4,11 @@ import json
 from concurrent.futures import ThreadPoolExecutor
 
 import yaml
-from apiglot.cli import main
 from apiglot.i18n.po.files import format_po, read_po
 from apiglot.i18n.po.stored_entries import interpret_entry
-from click.testing import CliRunner
 from msgspec.structs import replace
 
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import use_full_layout
 
 DESCRIPTIONS = {
@@ -20,9 +19,7 @@ DESCRIPTIONS = {
 
 
 def invoke(*words, code=0):
-    result = CliRunner().invoke(main, list(map(str, words)), catch_exceptions=False)
-    assert result.exit_code == code, result.output
-    return result.output
+    return run_apiglot(*words, exit_code=code).output
 
 
 def run(project, *words, code=0):

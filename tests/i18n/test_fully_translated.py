@@ -16,7 +16,7 @@ import yaml
 from apiglot.writers.pages.plain_markdown import strip_front_matter
 
 from tests.rest.pages import EXTENSIONS
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.outputs import OUTPUTS
 from tests.support.small_sources import HENHOUSE, LAMP, write
 
@@ -92,15 +92,15 @@ def iter_texts(file: Path) -> Iterator[str]:
 @pytest.mark.parametrize("source", [LINKED_LAMP, HENHOUSE], ids=["kind", "rest"])
 def test_no_output_has_prose_in_the_source_language(tmp_path, source):
     write(tmp_path, {"api.yaml": source})
-    done("init", tmp_path, tmp_path / "api.yaml", "--locales", "en,uk")
+    run_apiglot("init", tmp_path, tmp_path / "api.yaml", "--locales", "en,uk")
     translate_everything(tmp_path)
-    assert "uk: 100% translated" in done("sync", "--project", tmp_path).output
+    assert "uk: 100% translated" in run_apiglot("sync", "--project", tmp_path).output
     # The site comes first. Its download is translated without the further messages of a `source` output.
     left = {}
     for output in OUTPUTS:
         if output.format == "source":
             output.configure(tmp_path)
-            done("update", "--project", tmp_path)
+            run_apiglot("update", "--project", tmp_path)
             translate_everything(tmp_path)
         output.produce(tmp_path)
         for file in output.list_files(tmp_path, "uk"):

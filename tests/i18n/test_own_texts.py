@@ -11,13 +11,12 @@ from typing import Any
 import polib
 import pytest
 from apiglot import Project
-from apiglot.cli import main
 from apiglot.commands.publishing.coverage import measure_coverage
 from apiglot.commands.translating.draft_tasks import select_tasks
 from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
-from click.testing import CliRunner
 
 from tests.sources.build import crd_data
+from tests.support.command_line import run_apiglot
 
 Run = Callable[..., str]
 SETTINGS = 'locales: [en, de, uk]\noutputs: [{format: source, folder: "{locale}.json"}]\n'
@@ -70,13 +69,7 @@ def describe_bikes(version: str = "3.1.0") -> dict[str, Any]:
 def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
     monkeypatch.chdir(tmp_path)
     Path("apiglot.yml").write_text(SETTINGS, encoding="utf-8")
-
-    def run_command(*words: str) -> str:
-        result = CliRunner().invoke(main, words, catch_exceptions=False)
-        assert result.exit_code == 0, result.output
-        return result.output
-
-    return run_command
+    return lambda *words: run_apiglot(*words).output
 
 
 def write(name: str, document: dict[str, Any], **translations: str) -> None:

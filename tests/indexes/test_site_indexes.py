@@ -37,16 +37,13 @@ from msgspec.structs import replace
 from tests.fragments.conversion import inside
 from tests.indexes.crds import crd
 from tests.site.projects import write_files
+from tests.support.command_line import run_apiglot
+from tests.support.programs import run_program
 from tests.support.small_sources import use_full_layout
 
 URL = "reference/zeta/goose-v1"
 PAGE = f"{URL}.md"
 FIELDS_AS_PARAGRAPHS = "{%% macro entry(md, entry) %%}\n{{ md.code(entry.name) }}%s\n{%% endmacro %%}"
-
-
-def run(*words):
-    result = CliRunner().invoke(main, list(map(str, words)))
-    assert 0 == result.exit_code, result.output
 
 
 def configure(project, **settings):
@@ -84,12 +81,12 @@ def original(tmp_path_factory):
         crd("zeta", "Duck", "ducks", "v1"),
         crd("alpha", "Hen", "hens", "v1"),
     ]
-    run("init", folder, "--locales", "en,de")
+    run_apiglot("init", folder, "--locales", "en,de")
     use_full_layout(folder)
     (folder / "crds.yaml").write_text(yaml.safe_dump_all(json.loads(json.dumps(crds))))
     configure(folder, groups=[{"name": "zeta.example.com", "order": 1}, {"name": "alpha.example.com", "order": 2}])
-    run("--project", folder, "import", folder / "crds.yaml")
-    run("--project", folder, "update")
+    run_apiglot("--project", folder, "import", folder / "crds.yaml")
+    run_apiglot("--project", folder, "update")
     return folder
 
 
@@ -290,7 +287,7 @@ def test_plain_mkdocs_build_gives_the_same_indexes_as_a_script_without_a_main_gu
     script.write_text("import apiglot\nprint(apiglot.Project.load('project').build(locales=['en']).published)")
 
     assert b"True" == subprocess.check_output([sys.executable, script], cwd=project.parent).strip()
-    subprocess.run([sys.executable, "-m", "mkdocs", "build", "-s", "-d", "out"], cwd=project, check=True)
+    run_program("mkdocs", "build", "-s", "-d", "out", cwd=project)
 
     for name in ("search/index.json", f"{URL}/fields.json", f"{URL}/index.md", f"{URL}/index.html"):
         assert (project / "site/en" / name).read_bytes() == (project / "out/en" / name).read_bytes()

@@ -14,7 +14,8 @@ from tests.rest.console import DOCUMENT, SCRIPT, configure
 from tests.rest.downloads import create_project
 from tests.site.projects import write_files
 from tests.support.guide_runner import blocks
-from tests.support.installed_commands import run, serving
+from tests.support.installed_commands import serving
+from tests.support.programs import run_program
 from tests.support.unprivileged import run_python_unprivileged
 
 pytestmark = pytest.mark.slow
@@ -40,7 +41,7 @@ def site(tmp_path_factory):
     write_files(root, OWN_THEME)
     [command] = yaml.safe_load(find_block("hosts", "READTHEDOCS"))["build"]["jobs"]["build"]["html"]
     variables = (f"READTHEDOCS_OUTPUT={root}/out", f"READTHEDOCS_CANONICAL_URL=https://example.org{SUBPATH}/")
-    run("env", *variables, "sh", "-ec", command, cwd=root)
+    run_program("env", *variables, "sh", "-ec", command, cwd=root)
     return (root / "out/html").rename(root / "site")
 
 
@@ -55,7 +56,7 @@ def nginx(root):
 def serve_with_nginx(nginx, site, folder, subpath):
     """Put the manual's blocks together as it says, and return a context in which nginx runs them."""
     (folder / "snippets").mkdir()
-    run("sh", "-ec", find_block("security", "/etc/nginx").replace("/etc/nginx", str(folder)), cwd=site.parent)
+    run_program("sh", "-ec", find_block("security", "/etc/nginx").replace("/etc/nginx", str(folder)), cwd=site.parent)
     security = find_block("security", "include snippets") + find_block("security", "/console/")
     block = find_block("publishing", "alias" if subpath else "server_name").removesuffix("}\n") + security + "}\n"
     server = f"server {{\n{block}}}" if subpath else block
@@ -121,10 +122,10 @@ def test_the_policy_does_not_allow_the_themes_analytics(site):
 
 def test_a_read_only_checkout_is_refused_and_its_copy_builds(site, tmp_path):
     checkout = shutil.copytree(site.parent, tmp_path / "checkout", ignore=shutil.ignore_patterns(".apiglot*", "site"))
-    run("chmod", "-R", "a-w", ".", cwd=checkout)
+    run_program("chmod", "-R", "a-w", ".", cwd=checkout)
     try:
         refused = run_python_unprivileged("-m", "apiglot", "build", "--project", checkout, "--site", tmp_path / "out")
-        run(
+        run_program(
             "env",
             f"TMPDIR={tmp_path}",
             f"OUTPUT={tmp_path}/out",
@@ -134,7 +135,7 @@ def test_a_read_only_checkout_is_refused_and_its_copy_builds(site, tmp_path):
             cwd=checkout,
         )
     finally:
-        run("chmod", "-R", "u+w", ".", cwd=checkout)
+        run_program("chmod", "-R", "u+w", ".", cwd=checkout)
 
     assert refused.returncode == 3
     assert ".apiglot.lock: cannot be written" in refused.stderr

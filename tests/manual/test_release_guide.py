@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.git_commands import git
 from tests.support.guide_runner import ROOT, Reader, blocks
-from tests.support.installed_commands import run
+from tests.support.programs import run_program
 
 pytestmark = pytest.mark.slow
 
@@ -93,6 +93,6 @@ def test_the_site_and_the_tags_are_there(project: Path):
 
 
 def test_history_from_the_tags_equals_the_recorded_one(project: Path):
-    run("apiglot", "history", cwd=project)
+    run_program("apiglot", "history", cwd=project)
 
     assert "" == git(project, "diff")

@@ -12,7 +12,8 @@ from apiglot.site.locale.runner import load_locale_config
 from tests.compat.archives import unpack
 from tests.site.projects import contents, new_project, with_address, write_files
 from tests.support.git_commands import git
-from tests.support.installed_commands import ROOT, create_lanterns, run, serving, translate, wait_for_text
+from tests.support.installed_commands import ROOT, create_lanterns, serving, translate, wait_for_text
+from tests.support.programs import capture_output, run_program
 
 PAGE = "reference/light/lantern-v1/index.html"
 
@@ -64,7 +65,7 @@ def test_gh_deploy_publishes_the_same_site_as_apiglot_build(project, tmp_path):
     write_files(project, {"docs/CNAME": "api.example.org\n"})
     translate(project, "Свіже")
 
-    run("mkdocs", "gh-deploy", "--strict", "--config-file", project / "mkdocs.yml", cwd=project / "docs")
+    run_program("mkdocs", "gh-deploy", "--strict", "--config-file", project / "mkdocs.yml", cwd=project / "docs")
 
     Project.load(project).build(site_dir=tmp_path / "expected")
     expected = contents(tmp_path / "expected")
@@ -78,7 +79,7 @@ def test_gh_deploy_publishes_the_same_site_as_apiglot_build(project, tmp_path):
 def test_strict_build_fails_on_a_warning_of_any_locale_and_keeps_the_site(project):
     write_files(project, {"docs/uk/extra.md": "[x](gone.md)", "docs/index.md": "", "site/index.html": "previous"})
 
-    output = run("mkdocs", "build", "--strict", cwd=project, status=1)
+    output = capture_output("mkdocs", "build", "--strict", cwd=project, exit_code=1)
 
     assert "gone.md" in output
     assert "such as index.md, are not published" in output
@@ -92,7 +93,7 @@ def test_mkdocs_build_names_a_replaced_edit_without_failing_in_strict_mode(proje
     with (project / page).open("a", encoding="utf-8") as file:
         file.write("\nTrim the wick.\n")
 
-    output = run("mkdocs", "build", "--strict", cwd=project)
+    output = capture_output("mkdocs", "build", "--strict", cwd=project)
 
     [backup] = re.findall(rf"INFO .* replaced changes .* in {page}; your version is (\S+);", output)
     assert "Trim the wick." in (project / backup).read_text(encoding="utf-8")
@@ -115,11 +116,11 @@ def test_mkdocs_serve_follows_the_catalogs(project, capfd):
 
 @pytest.mark.slow
 def test_mkdocs_build_reuses_unchanged_pages_but_not_those_edited_in_the_site(project):
-    run("mkdocs", "build", "--strict", cwd=project)
+    run_program("mkdocs", "build", "--strict", cwd=project)
     first, written = contents(project / "site"), (project / "site/en" / PAGE).stat().st_mtime_ns
     (project / "site/uk" / PAGE).write_text("minified in place")
 
-    output = run("mkdocs", "build", "--strict", cwd=project)
+    output = capture_output("mkdocs", "build", "--strict", cwd=project)
 
     assert "replaced" not in output
     assert first == contents(project / "site")
@@ -130,7 +131,7 @@ def test_mkdocs_build_reuses_unchanged_pages_but_not_those_edited_in_the_site(pr
 def test_locale_file_of_an_earlier_release_publishes_current_translations(earlier):
     translate(earlier, "Frisch")
 
-    run("mkdocs", "build", "--strict", "-f", "mkdocs.de.yml", cwd=earlier)
+    run_program("mkdocs", "build", "--strict", "-f", "mkdocs.de.yml", cwd=earlier)
 
     assert "Frisch" in (earlier / "site/de/reference/light/lamp-v1/index.html").read_text(encoding="utf-8")
 
@@ -149,7 +150,7 @@ def test_project_of_an_earlier_release_keeps_its_layout_for_a_new_locale(earlier
 def test_a_verbose_build_names_the_pages_that_take_the_slow_conversion(project):
     write_files(project, {"templates/resource.md.j2": (ROOT / "templates/resource.md.j2").read_text() + "\n<hr>\n"})
 
-    verbose, quiet = (run("mkdocs", "build", *flags, cwd=project) for flags in (("--verbose",), ()))
+    verbose, quiet = (capture_output("mkdocs", "build", *flags, cwd=project) for flags in (("--verbose",), ()))
 
     assert "reference/light/lantern-v1.md is converted by Python-Markdown because of '<hr>'" in verbose
     assert "Python-Markdown" not in quiet
@@ -158,7 +159,7 @@ def test_a_verbose_build_names_the_pages_that_take_the_slow_conversion(project):
 @pytest.mark.slow
 def test_outputs_share_no_file_with_each_other_or_with_the_cache(project, tmp_path):
     for name in ("production", "preview"):
-        run("mkdocs", "build", "-d", tmp_path / name, cwd=project)
+        run_program("mkdocs", "build", "-d", tmp_path / name, cwd=project)
     production = contents(tmp_path / "production")
 
     with (tmp_path / "preview/en" / PAGE).open("a") as page:
@@ -174,7 +175,7 @@ def test_outputs_share_no_file_with_each_other_or_with_the_cache(project, tmp_pa
 def test_a_file_that_was_put_into_the_state_folder_is_not_published(project):
     write_files(project, {".apiglot/mkdocs-build/planted.html": "<p>From a pull request</p>"})
 
-    run("mkdocs", "build", cwd=project)
+    run_program("mkdocs", "build", cwd=project)
 
     assert (project / "site/en" / PAGE).is_file()
     assert not (project / "site/planted.html").exists()

@@ -6,7 +6,8 @@ import tomllib
 import pytest
 from packaging.requirements import Requirement
 
-from tests.guest.hosts import CRDS, ROOT, find_lowest, run, run_apiglot, write_files
+from tests.guest.hosts import CRDS, ROOT, find_lowest, run, write_files
+from tests.support.command_line import run_apiglot
 
 RULES = """\
 patch:
@@ -28,7 +29,7 @@ def create_project(root, apiglot=None):
         if apiglot:
             run(root, apiglot, *command)
         else:
-            run_apiglot(root, *command)
+            run_apiglot(*command, cwd=root)
 
 
 def read_files(root, *folders):

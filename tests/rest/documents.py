@@ -2,7 +2,7 @@
 
 from apiglot.project import Project
 
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 
 SMALL_DOCUMENTS = ("rest/museum.yaml", "rest/petstore.yaml", "rest/starter/openapi.yaml")
 CI_DOCUMENTS = (*SMALL_DOCUMENTS, "rest-large/docker.yaml", "rest-large/qdrant.json")
@@ -28,7 +28,7 @@ def build_real_site(once, data, name):
     """Return the site of a document, which is built once for a run. Do not change it."""
 
     def build(folder):
-        done("build", data / name, "--site", folder / "site", "--strict")
+        run_apiglot("build", data / name, "--site", folder / "site", "--strict")
 
     return once(f"site-{name.replace('/', '-')}", build)[0] / "site"
 

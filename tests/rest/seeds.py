@@ -5,7 +5,7 @@ from apiglot.commands.checking.model.handwritten import check_handwritten_files
 from apiglot.project import Project
 from apiglot.workspace.written_prose import WrittenProse
 
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
 
 SHARED = "all: {tag: Seeds, consumes: [application/json], produces: [application/json]}"
@@ -25,7 +25,7 @@ class Seeds:
             "model/definitions/seed.yaml": "definitions:\n" + "".join(f"- {entry}\n" for entry in types),
         }
         write(root, {"apiglot.yml": f"locales: [en, uk]\n{settings}\n"} | model | (files or {}))
-        self.output = done("sync", "--project", root).output
+        self.output = run_apiglot("sync", "--project", root).output
 
     def read(self, stem, locale="en"):
         return (self.root / f"docs/{locale}/reference/{stem}.md").read_text(encoding="utf-8")

@@ -7,7 +7,7 @@ from apiglot import Project
 from apiglot.commands.comparing.pages.passages import split_passages
 
 from tests.rest.pages import OK, create_writer, describe_api
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
 
 PAGE = "reference/operations/kilns.md"
@@ -69,7 +69,7 @@ def test_the_markdown_export_keeps_paragraphs_apart_and_marks_headers(tmp_path):
     description = "- One\n\n  Two\n\n| Cone |\n|---|\n| Six |\n\n<table><tr><td>Bare</td></tr></table>"
     write(tmp_path, {"api.json": json.dumps(describe_kilns(description))})
 
-    done("generate", tmp_path / "api.json", "--format", "markdown", "--output", tmp_path / "out")
+    run_apiglot("generate", tmp_path / "api.json", "--format", "markdown", "--output", tmp_path / "out")
 
     pages = read_pages(tmp_path / "out")
     assert "<li>One<br/><br/>Two</li>" in pages

@@ -24,7 +24,7 @@ from tests.changes.schemas.families import (
 )
 from tests.model.short_forms.lamp import PAGE
 from tests.rest.seeds import Seeds, post
-from tests.security.hostile import done, run
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
 
 ONE_OF = "required_sets: [{rule: exactly-one, members: [[pot], [bed]]}]"
@@ -145,14 +145,14 @@ def test_an_imported_refinement_shows_the_inherited_type_but_does_not_store_it(t
         "Tulip": {"allOf": [ref("Seed"), {"properties": own}]},
     }
     write(tmp_path, {"apiglot.yml": "strict: true\nsources: {t: t.json}", "t.json": write_document(schemas, "Tulip")})
-    done("sync", "--project", tmp_path)
+    run_apiglot("sync", "--project", tmp_path)
     page = (tmp_path / "docs/en/reference/definitions/tulip.md").read_text(encoding="utf-8")
 
     assert "(date)" in page
     assert page.count("soil.md") == 1
     assert "string(date)" not in (tmp_path / "model/definitions/tulip.yaml").read_text(encoding="utf-8")
     assert [finding.severity for finding in check_examples(Project(tmp_path))] == ["notice"]
-    done("generate", "--check", "--project", tmp_path)
+    run_apiglot("generate", "--check", "--project", tmp_path)
 
 
 @pytest.mark.slow
@@ -168,12 +168,12 @@ def test_an_example_that_only_an_inherited_type_refuses_passes_a_strict_check(tm
     seeds = Seeds(tmp_path, post("sow", "Tulip"), types, settings="strict: true", files=files)
 
     assert "made: today" in seeds.published
-    done("generate", "--check", "--project", tmp_path)
+    run_apiglot("generate", "--check", "--project", tmp_path)
     assert [finding.severity for finding in check_examples(Project(tmp_path))] == ["notice"] * 4
 
     types[-1] = types[-1].replace("tomorrow", "5")
     Seeds(tmp_path, post("sow", "Tulip"), types, settings="strict: true", files=files)
-    assert run("generate", "--check", "--project", tmp_path).exit_code == 1
+    assert run_apiglot("generate", "--check", "--project", tmp_path, exit_code=None).exit_code == 1
 
 
 @pytest.mark.slow

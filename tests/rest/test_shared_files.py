@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.rest.seeds import Seeds, post
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import rest_document, write
 
 pytestmark = pytest.mark.slow
@@ -133,11 +133,11 @@ def test_an_import_withholds_an_internal_tag_but_exports_its_hidden_parts(tmp_pa
     tags = [{"name": "Rentals", "description": "For staff.", "x-internal": True}]
     write(tmp_path, {"shop.json": rest_document("/tools", "/audits", tags=tags)})
     root = tmp_path / "project"
-    done("init", root, tmp_path / "shop.json", "--locales", "en")
+    run_apiglot("init", root, tmp_path / "shop.json", "--locales", "en")
     with (root / "apiglot.yml").open("a", encoding="utf-8") as settings:
         settings.write("hide: [GET /audits]\n")
-    done("sync", "--project", root)
-    done("generate", "--project", root, "--format", "source", "--output", tmp_path / "out.json")
+    run_apiglot("sync", "--project", root)
+    run_apiglot("generate", "--project", root, "--format", "source", "--output", tmp_path / "out.json")
 
     pages = "".join(path.read_text(encoding="utf-8") for path in root.glob("docs/en/**/*.md"))
     exported = json.loads((tmp_path / "out.json").read_text(encoding="utf-8"))

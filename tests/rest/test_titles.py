@@ -9,7 +9,7 @@ from apiglot.workspace.state import ProjectState
 
 from tests.rest.downloads import create_project, read_copy, translate, write_sources
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import HENHOUSE
 
 DETAILS = "If you give a time of day, it is ignored, because every loan ends when the shed closes on that date."
@@ -187,7 +187,7 @@ def test_a_title_from_an_id_leaves_the_other_entries_as_they_are(tmp_path, opera
     before = {path: path.read_text(encoding="utf-8").split("\n\n") for path in tmp_path.glob("locales/uk/*/*.po")}
 
     write_sources(tmp_path, {"api.yaml": describe_loans(operationId=operation_id)})
-    done("sync", "--project", tmp_path)
+    run_apiglot("sync", "--project", tmp_path)
 
     title = f'msgctxt "operation title"\nmsgid "{operation_id.title()}"'
     after = {path: path.read_text(encoding="utf-8").split("\n\n") for path in before}
@@ -214,7 +214,7 @@ def test_a_title_that_repeats_a_name_is_shown_only_as_a_translation(tmp_path, ti
     with (tmp_path / "locales/uk/LC_MESSAGES/common.po").open("a", encoding="utf-8") as catalog:
         catalog.write(f'\nmsgid "{title}"\nmsgstr "Переклад"\n')
 
-    done("sync", "--project", tmp_path)
+    run_apiglot("sync", "--project", tmp_path)
 
     en, uk = (
         "".join(page.read_text("utf-8") for page in tmp_path.glob(f"docs/{code}/**/*.md")) for code in ("en", "uk")

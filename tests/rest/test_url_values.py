@@ -12,7 +12,7 @@ from tests.rest.printed_samples import check_that_samples_stop, print_command, p
 from tests.rest.programs import ENVIRONMENT, needs_programs, send_samples
 from tests.rest.receiver import receive
 from tests.rest.shed import ENCODE, ENCODE_QUERY
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 
 MATCH = require("query", "match", schema=STRING)
 LIST = {"type": "array", "items": STRING}
@@ -82,7 +82,7 @@ def test_a_translated_export_has_the_reminder_and_the_example(tmp_path):
     parameters = [MATCH, require("path", "id", example="n_42")]
     operation = {"tags": ["Shop"], "parameters": parameters, "requestBody": BODY, "responses": OK}
     write_sources(tmp_path, {"api.json": describe_api({"/notes/{id}": {"post": operation}})})
-    done("generate", tmp_path / "api.json", "--locale", "uk", "--single-file", "--output", tmp_path / "api.md")
+    run_apiglot("generate", tmp_path / "api.json", "--locale", "uk", "--single-file", "--output", tmp_path / "api.md")
 
     text = (tmp_path / "api.md").read_text(encoding="utf-8")
     assert "у рядку запиту: <code>MATCH</code>" in text

@@ -9,7 +9,7 @@ import pytest
 import yaml
 from openapi_spec_validator import validate
 
-from tests.security.hostile import done, run
+from tests.support.command_line import run_apiglot
 from tests.support.outputs import WRITTEN_OPENAPI
 from tests.support.small_sources import rest_document, snapshot, write
 
@@ -88,14 +88,14 @@ def read(path):
 def project(once, tmp_path):
     def start(folder):
         root = folder / "project"
-        done("init", root, "--locales", "en,uk")
+        run_apiglot("init", root, "--locales", "en,uk")
         configure(write(root, MODEL), SETTINGS)
-        done("sync", "--project", root)
+        run_apiglot("sync", "--project", root)
         catalog = polib.pofile(root / "locales/uk/LC_MESSAGES/common.po", wrapwidth=0)
         for entry in catalog:
             entry.msgstr = "Додана книжка." if entry.msgctxt == "added" else UKRAINIAN.get(entry.msgid, "")
         catalog.save()
-        done("sync", "--project", root)
+        run_apiglot("sync", "--project", root)
 
     root = shutil.copytree(once("written-openapi", start)[0] / "project", tmp_path / "project")
     with chdir(root):
@@ -125,14 +125,14 @@ def test_the_document_is_valid_translated_and_says_what_the_pages_say(project, o
 
 
 def test_the_overview_links_to_the_download_and_a_change_reaches_it(project):
-    done("build")
+    run_apiglot("build")
     assert (
         'href="../../../openapi.json"'
         in (project / "site/uk/reference/operations/about-library/index.html").read_text()
     )
 
     write(project, {"model/discovery.yaml": MODEL["model/discovery.yaml"].replace("GET\n  path", "QUERY\n  path")})
-    result = done("build")
+    result = run_apiglot("build")
 
     assert result.output.count("the OpenAPI document omits an operation whose method OpenAPI 3.1 lacks: QUERY") == 1
     assert ["post"] == list(read(project / "site/uk/openapi.json")["paths"]["/books"])
@@ -144,43 +144,43 @@ def test_an_output_reuses_the_message_of_the_title_and_is_checked_and_stable(pro
 
     msgids = list_msgids()
     configure(project, OUTPUT)
-    assert "warning" not in done("sync").output
+    assert "warning" not in run_apiglot("sync").output
     assert msgids | {"Library"} == list_msgids() == msgids
 
     catalog = project / "locales/uk/LC_MESSAGES/common.po"
     text = catalog.read_text(encoding="utf-8").replace('"Library"\nmsgstr ""', '"Library"\nmsgstr "Бібліотека"')
     catalog.write_text(text, encoding="utf-8")
-    done("sync")
+    run_apiglot("sync")
     before = snapshot(project / "api")
-    done("check")
-    done("sync")
+    run_apiglot("check")
+    run_apiglot("sync")
 
     assert (before, "Бібліотека") == (snapshot(project / "api"), read(project / "api/uk.yaml")["info"]["title"])
     write(project, {"model/parameters.yaml": MODEL["model/parameters.yaml"].replace("integer", "number")})
-    assert "api/uk.yaml" in run("check").output
+    assert "api/uk.yaml" in run_apiglot("check", exit_code=None).output
 
 
 def test_an_edit_of_the_document_is_kept_and_can_be_harvested(project):
     configure(project, OUTPUT)
-    done("sync")
+    run_apiglot("sync")
     file = project / "api/uk.yaml"
     edited = file.read_text(encoding="utf-8").replace("Перелік книжок", "Список книжок")
     file.write_text(edited, encoding="utf-8")
 
-    assert "apiglot harvest --locale uk api/uk.yaml --accept" in run("generate").output
+    assert "apiglot harvest --locale uk api/uk.yaml --accept" in run_apiglot("generate", exit_code=None).output
     assert edited == file.read_text(encoding="utf-8")
 
-    done("harvest", "--locale", "uk", "api/uk.yaml", "--accept")
-    done("sync")
+    run_apiglot("harvest", "--locale", "uk", "api/uk.yaml", "--accept")
+    run_apiglot("sync")
     assert 'msgstr "Список книжок"' in (project / "locales/uk/LC_MESSAGES/common.po").read_text(encoding="utf-8")
-    done("check")
+    run_apiglot("check")
 
 
 def test_a_file_of_the_user_is_not_replaced(project):
     write(project, {"api/en.yaml": "mine: true\n"})
     configure(project, OUTPUT)
 
-    assert run("generate").exit_code == 3
+    assert run_apiglot("generate", exit_code=None).exit_code == 3
     assert read(project / "api/en.yaml") == {"mine": True}
 
 
@@ -190,9 +190,9 @@ def test_a_source_keeps_its_download_and_its_output_beside_a_hand_written_api(pr
     outputs = OUTPUT.replace("}]", "}, {format: source, folder: 'all/{locale}'}]")
     write(project, {"apiglot.yml": f"{text}sources: {{shop: openapi.yaml}}\n{outputs}"})
 
-    assert "api/{locale}.yaml has only the imported document" in done("sync").output
-    done("check")
-    done("build")
+    assert "api/{locale}.yaml has only the imported document" in run_apiglot("sync").output
+    run_apiglot("check")
+    run_apiglot("build")
 
     def list_paths(name):
         return list(read(project / name)["paths"])
@@ -203,18 +203,18 @@ def test_a_source_keeps_its_download_and_its_output_beside_a_hand_written_api(pr
 
     # A source that has changed loses its download, and its URL does not go to the other document.
     write(project, {"openapi.yaml": rest_document("/pets", "/hidden", "/new")})
-    done("build")
+    run_apiglot("build")
     assert ["openapi-library.json"] == [path.name for path in (project / "site/uk").glob("openapi*")]
 
 
 def test_the_home_page_does_not_offer_a_few_added_operations_as_the_whole_api(tmp_path):
-    done("init", tmp_path, "--locales", "en")
+    run_apiglot("init", tmp_path, "--locales", "en")
     write(tmp_path, {"pets.yaml": rest_document("/pets")})
     write(tmp_path, {"model/discovery.yaml": "operations: [{tag: Status, method: GET, path: /status}]\n"})
     configure(tmp_path, "sources: {shop: pets.yaml}\n")
 
-    done("sync", "--project", tmp_path)
-    done("build", "--project", tmp_path)
+    run_apiglot("sync", "--project", tmp_path)
+    run_apiglot("build", "--project", tmp_path)
 
     (added,) = (tmp_path / "site/en").glob("openapi-*.json")
     assert ["/status"] == list(read(added)["paths"])

@@ -11,7 +11,7 @@ from jsonschema import Draft202012Validator
 
 from tests.model.short_forms.lamp import PAGE
 from tests.rest.seeds import Seeds, post
-from tests.security.hostile import done, run
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
@@ -64,7 +64,7 @@ def test_inherited_fields_follow_the_translation_of_the_parent_and_add_no_messag
     (entry,) = (entry for entry in catalog if entry.msgid == "The Latin name.")
     entry.msgstr = "Латинська назва."
     catalog.save()
-    done("sync", "--project", tmp_path)
+    run_apiglot("sync", "--project", tmp_path)
 
     assert 3 == seeds.read("definitions/seed", "uk").count("Латинська назва.")
     assert "Латинська назва." in seeds.read("operations/seeds", "uk")
@@ -91,7 +91,7 @@ def test_a_subtype_that_narrows_the_only_field_of_its_parent(tmp_path):
     catalog.find("The Latin name.").msgstr = "Латинська назва."
     catalog.find("It has a cup.").msgstr = "Має чашечку."
     catalog.save()
-    done("sync", "--project", tmp_path)
+    run_apiglot("sync", "--project", tmp_path)
 
     parent, own = seeds.document["components"]["schemas"]["Tulip"]["allOf"]
     assert (parent, own["required"]) == ({"$ref": "#/components/schemas/Seed"}, ["species"])
@@ -199,7 +199,9 @@ def test_a_field_that_a_subtype_withholds_does_not_return_from_its_parent(tmp_pa
     assert accepts(seeds, "Tulip", {"species": "a", "width": 1})
     assert not accepts(seeds, "Tulip", {"width": 1})
     assert not accepts(seeds, "Seed", {"species": "a"})
-    assert "Bulb.price" not in run("check", "--project", tmp_path, "--verbose").output  # The rule matches a field.
+    assert (
+        "Bulb.price" not in run_apiglot("check", "--project", tmp_path, "--verbose", exit_code=None).output
+    )  # The rule matches a field.
 
 
 def test_a_subtype_that_a_discriminator_selects_has_a_sample_without_its_withheld_field(tmp_path):
@@ -237,9 +239,9 @@ def test_an_imported_child_withholds_its_copy_in_operations_and_releases(tmp_pat
 
     write(tmp_path, {"old.json": import_document(), "new.json": import_document(**{"x-internal": True})})
     for name in ("old", "new"):
-        done("init", tmp_path / name, tmp_path / f"{name}.json", "--locales", "en")
-    done("diff", tmp_path / "old", "--project", tmp_path / "new", "--api-only", "--record", "2")
-    done("sync", "--project", tmp_path / "new")
+        run_apiglot("init", tmp_path / name, tmp_path / f"{name}.json", "--locales", "en")
+    run_apiglot("diff", tmp_path / "old", "--project", tmp_path / "new", "--api-only", "--record", "2")
+    run_apiglot("sync", "--project", tmp_path / "new")
 
     page = (tmp_path / "new/docs/en/reference/operations/seeds.md").read_text(encoding="utf-8")
     assert ("width" in page, "price" in page) == (True, False)
@@ -255,7 +257,7 @@ def test_the_schemas_and_examples_of_a_kind_have_its_inherited_fields(tmp_path):
    {name: fuse, type: integer, default: 1337}]}]}
 """
     seeds = Seeds(tmp_path, SOW, [SEED, BULB, TULIP], settings="hide: ['*.Device.fuse']", files={f"model/{PAGE}": kind})
-    done("schemas", tmp_path / "schemas", "--project", tmp_path)
+    run_apiglot("schemas", tmp_path / "schemas", "--project", tmp_path)
 
     text = (tmp_path / "schemas/en/light.example.com/lamp_v1.json").read_text(encoding="utf-8")
     fields = json.loads(text)["definitions"]["com.example.light.v1.LampSpec"]["properties"]
@@ -326,9 +328,9 @@ def test_an_imported_subtype_does_not_get_back_a_field_that_an_overlay_removes(t
     }
     write(tmp_path, {"api.json": json.dumps({"openapi": "3.0.3", "paths": {}, "components": {"schemas": schemas}})})
     root = tmp_path / "project"
-    done("init", root, tmp_path / "api.json", "--locales", "en")
+    run_apiglot("init", root, tmp_path / "api.json", "--locales", "en")
     write(root, {"model/overlay/definitions/bulb.yaml": "patch: {definitions: {Bulb: {fields: {price: null}}}}"})
-    done("sync", "--project", root)
+    run_apiglot("sync", "--project", root)
 
     page = (root / "docs/en/reference/definitions/bulb.md").read_text(encoding="utf-8")
     assert ["width"] == list_fields(page, "Bulb")

@@ -8,11 +8,10 @@ from pathlib import Path
 import polib
 import yaml
 from apiglot.bundled import bundled_path
-from apiglot.cli import main
-from click.testing import CliRunner, Result
 
 from tests.security.documents import GROUP, crd, openapi
 from tests.security.payloads import TEXTS
+from tests.support.command_line import run_apiglot
 from tests.support.shared_folders import Once
 from tests.support.small_sources import use_full_layout
 
@@ -21,41 +20,27 @@ WORD = "слово <script>pwned(100)</script> | [x](javascript:pwned(101)) {{{{
 COMMENT = "TRANSLATORS <script>pwned(110)</script>"
 
 
-def run(*words: object) -> Result:
-    """One run of the command; a traceback fails the test."""
-    result = CliRunner().invoke(main, [str(word) for word in words])
-    assert result.exception is None or isinstance(result.exception, SystemExit), result.exc_info
-    return result
-
-
-def done(*words: object) -> Result:
-    """A run that succeeds."""
-    result = run(*words)
-    assert 0 == result.exit_code, result.stderr[-2000:]
-    return result
-
-
 def diff_in_formats(folder: Path, printed: str, written: tuple[str, ...], *words: object) -> dict[str, str]:
     """Return the reports of one `diff` by format: the printed one, and those that it wrote into a folder."""
     outputs = [f"--output={form}={folder / form}" for form in written]
-    reports = {printed: done("diff", *words, "--format", printed, *outputs).stdout}
+    reports = {printed: run_apiglot("diff", *words, "--format", printed, *outputs).stdout}
     return reports | {form: (folder / form).read_bytes().decode() for form in written}
 
 
 def hostile_project(folder: Path) -> Path:
     """A generated project in English and Ukrainian; every translation is a payload."""
-    done("init", folder, "--locales", f"en,{LOCALE}", "--title", 'T </title><script>pwned(120)</script> "\\')
+    run_apiglot("init", folder, "--locales", f"en,{LOCALE}", "--title", 'T </title><script>pwned(120)</script> "\\')
     use_full_layout(folder)
     (folder / "api.json").write_text(json.dumps(openapi()), encoding="utf-8")
     (folder / "crd.json").write_text(json.dumps(crd()), encoding="utf-8")
     _settings(folder)
-    done("--project", folder, "import", folder / "api.json", folder / "crd.json")
+    run_apiglot("--project", folder, "import", folder / "api.json", folder / "crd.json")
     _overlay(folder)
-    done("--project", folder, "update")
+    run_apiglot("--project", folder, "update")
     _translate(folder)
-    done("--project", folder, "update")
+    run_apiglot("--project", folder, "update")
     _words(folder)
-    done("--project", folder, "generate")
+    run_apiglot("--project", folder, "generate")
     return folder
 
 
@@ -63,7 +48,7 @@ def built_hostile_project(once: Once) -> Path:
     """The same with its site, the one of this run of the tests."""
 
     def build(folder: Path) -> None:
-        done("--project", hostile_project(folder / "project"), "build")
+        run_apiglot("--project", hostile_project(folder / "project"), "build")
 
     return once("hostile", build)[0] / "project"
 

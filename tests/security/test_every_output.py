@@ -9,7 +9,7 @@ import polib
 import pytest
 import yaml
 
-from tests.security.hostile import LOCALE, done, run
+from tests.security.hostile import LOCALE
 from tests.security.payloads import HONEST, TEXTS
 from tests.security.reading import PageReader, squeezed
 from tests.security.rendering import COMMONMARK, list_values, render
@@ -22,6 +22,7 @@ from tests.security.translated_api import (
     translate,
 )
 from tests.sources.build import crd_data
+from tests.support.command_line import run_apiglot
 from tests.support.outputs import OUTPUTS, WRITTEN_OPENAPI
 from tests.support.small_sources import write
 from tests.writers.openapi.takeover import take_over
@@ -71,9 +72,9 @@ def test_no_translation_acts_and_each_reads_as_written(request, output):
 
 def test_no_translation_acts_in_the_document_of_a_hand_written_api(project, tmp_path):
     written = tmp_path / "written"
-    done("init", written, "--locales", f"en,{LOCALE}")
+    run_apiglot("init", written, "--locales", f"en,{LOCALE}")
     take_over(project / "api.json", written)
-    done("--project", written, "sync")
+    run_apiglot("--project", written, "sync")
     translate(written, TRANSLATIONS)
 
     for output in WRITTEN_OPENAPI:
@@ -100,7 +101,7 @@ def test_an_exported_document_is_harvested_as_the_same_translations(project, tmp
     copy = shutil.copy(*TRANSLATED.list_files(project, LOCALE), tmp_path / "uk.json")
     other = start_project(tmp_path / "other", describe_fields(list(TRANSLATIONS)))
 
-    done("--project", other, "harvest", "--locale", LOCALE, copy, "--source-pages", other / "api.json")
+    run_apiglot("--project", other, "harvest", "--locale", LOCALE, copy, "--source-pages", other / "api.json")
 
     entries = [entry for path in other.glob("locales/uk/*/*.po") for entry in polib.pofile(str(path))]
     harvested = {entry.msgid: squeezed(entry.msgstr) for entry in entries if entry.msgid in TRANSLATIONS}
@@ -110,8 +111,8 @@ def test_an_exported_document_is_harvested_as_the_same_translations(project, tmp
 def test_a_withheld_translation_is_reported_at_its_entry(project):
     translate(project, {"Link title": "<img src=x onerror=pwned(1)> посилання"})
 
-    generated = done("--project", project, "generate")
-    report = json.loads(run("--project", project, "check", "--format", "json").stdout)
+    generated = run_apiglot("--project", project, "generate")
+    report = json.loads(run_apiglot("--project", project, "check", "--format", "json", exit_code=None).stdout)
 
     (finding,) = [each for each in report["findings"] if each["check"] == "markup-withheld"]
     lines = (project / finding["file"]).read_text(encoding="utf-8").split("\n")
@@ -139,7 +140,7 @@ def test_a_whole_description_acts_at_no_place_of_any_output(tmp_path):
         twin = twin.replace(f'"{place}"', json.dumps(f"- один\n- два {ACTING[0]}\n\n[три](javascript:pwned(1))"))
     write(tmp_path, {"uk.json": twin})
     pages = (tmp_path / "uk.json", "--source-pages", project / "api.json")
-    done("--project", project, "harvest", "--locale", LOCALE, *pages, "--accept")
+    run_apiglot("--project", project, "harvest", "--locale", LOCALE, *pages, "--accept")
 
     for output in (output for output in OUTPUTS if output.writer != "schemas" and output.has_descriptions):
         copy = shutil.copytree(project, tmp_path / "outputs" / output.name)

@@ -22,7 +22,7 @@ from apiglot.errors import ApiglotError
 from apiglot.files.locking import lock_project
 from apiglot.workspace.state import ProjectState
 
-from tests.security.hostile import done, run
+from tests.support.command_line import run_apiglot
 from tests.support.unprivileged import run_python_unprivileged
 
 pytestmark = pytest.mark.slow
@@ -59,7 +59,7 @@ def _document(kinds: int, version: str) -> dict[str, Any]:
 def original(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A project that holds the first version of a document, its catalogs and pages, and the second version beside it."""
     folder = tmp_path_factory.mktemp("original") / "project"
-    done("init", folder, "--locales", "en,uk")
+    run_apiglot("init", folder, "--locales", "en,uk")
     for name in ("one", "two"):
         (folder / f"{name}.json").write_text(json.dumps(_document(12, name)), encoding="utf-8")
     _step(folder, "import", "one")
@@ -80,7 +80,7 @@ def _words(folder: Path, step: str, name: str = "two") -> list[object]:
 
 
 def _step(folder: Path, step: str, name: str = "two") -> None:
-    done(*_words(folder, step, name))
+    run_apiglot(*_words(folder, step, name))
 
 
 def contents(folder: Path) -> dict[str, bytes]:
@@ -151,7 +151,7 @@ def test_killed_run_leaves_every_file_whole(
 
 
 def test_killed_build_leaves_the_former_site_whole(project: Path):
-    done("--project", project, "build", "--locale", "en")
+    run_apiglot("--project", project, "build", "--locale", "en")
     former = {
         path.relative_to(project).as_posix(): path.read_bytes()
         for path in (project / "site").rglob("*")
@@ -169,7 +169,7 @@ def test_killed_build_leaves_the_former_site_whole(project: Path):
         process.wait()
         found = {path.relative_to(project).as_posix() for path in (project / "site").rglob("*") if path.is_file()}
         assert set(former) == found
-    done("--project", project, "build", "--locale", "en")
+    run_apiglot("--project", project, "build", "--locale", "en")
     built = {
         path.relative_to(project).as_posix(): path.read_bytes()
         for path in (project / "site").rglob("*")
@@ -205,7 +205,7 @@ def test_full_disk_is_an_error_and_loses_nothing(
 
 
 def test_full_disk_in_a_build_is_an_error_and_leaves_the_former_site(project: Path):
-    done("--project", project, "build", "--locale", "en")
+    run_apiglot("--project", project, "build", "--locale", "en")
     former = sorted(path.relative_to(project) for path in (project / "site").rglob("*"))
     _step(project, "import")
     words = [
@@ -250,7 +250,7 @@ def test_read_only_file_is_an_error_before_anything_is_written(project: Path, st
         _step(project, earlier)
     before = contents(project)
     next(iter(sorted(project.glob(pattern)))).chmod(0o444)
-    result = run(*_words(project, step))
+    result = run_apiglot(*_words(project, step), exit_code=None)
 
     assert 3 == result.exit_code
     assert "read-only" in result.stderr
@@ -262,7 +262,7 @@ def test_second_run_is_told_that_another_one_writes(project: Path, step: str, mo
     monkeypatch.setattr("apiglot.project.commands.LOCK_TIMEOUT", 0.1)
     before = contents(project)
     with lock_project(project):
-        result = run(*_words(project, step))
+        result = run_apiglot(*_words(project, step), exit_code=None)
 
     assert 3 == result.exit_code
     assert "another Apiglot process" in result.stderr
@@ -287,12 +287,14 @@ def test_two_runs_at_once_leave_what_one_would(project: Path, versions: tuple[di
 
 def test_file_that_cannot_be_read_is_an_error(project: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setenv("GITHUB_STEP_SUMMARY", str(project / "nowhere" / "summary.md"))
-    result = run("diff", project / "one.json", project / "two.json", "--format", "github", "--fail-on", "none")
+    result = run_apiglot(
+        "diff", project / "one.json", project / "two.json", "--format", "github", "--fail-on", "none", exit_code=None
+    )
     assert 3 == result.exit_code
 
     (project / "docs/uk/index.md").unlink()
     (project / "mkdocs.yml").write_bytes(b"\xff\xfe")
-    assert 3 == run("--project", project, "update").exit_code
+    run_apiglot("--project", project, "update", exit_code=3)
 
 
 def test_link_in_the_place_of_a_folder_leads_nobody_out(project: Path, tmp_path: Path):
@@ -300,7 +302,7 @@ def test_link_in_the_place_of_a_folder_leads_nobody_out(project: Path, tmp_path:
     outside.mkdir()
     (project / "model" / "fault").rename(tmp_path / "moved")
     (project / "model" / "fault").symlink_to(outside)
-    result = run(*_words(project, "import"))
+    result = run_apiglot(*_words(project, "import"), exit_code=None)
 
     assert 3 == result.exit_code
     assert "outside the project" in result.stderr

@@ -21,8 +21,8 @@ from apiglot.writers.markdown import blocks, cell, heading
 from tests.document.rendered_text import Reader, squeezed
 from tests.i18n.checks.examples import context, entry_findings
 from tests.security.fuzzing import bounded
-from tests.security.hostile import done, run
 from tests.security.payloads import REPEATED
+from tests.support.command_line import run_apiglot
 
 MEMORY = 1024**3
 BOMBS = {
@@ -86,7 +86,7 @@ def test_bomb_is_refused_in_bounded_memory(tmp_path: Path, bomb: str):
         "from apiglot.cli import main\n"
         "main(sys.argv[1:])\n"
     )
-    done("init", tmp_path / "p", "--locales", "en")
+    run_apiglot("init", tmp_path / "p", "--locales", "en")
     words = [sys.executable, "-c", program, "--project", str(tmp_path / "p"), "import", str(tmp_path / "bomb.yaml")]
     result = subprocess.run(words, capture_output=True, text=True, timeout=120, check=False)
 
@@ -126,13 +126,13 @@ def test_each_limit_is_kept_and_can_be_set(name: str, within: int, beyond: int, 
 
 def test_limit_of_the_settings_reaches_the_import(tmp_path: Path):
     project = tmp_path / "p"
-    done("init", project, "--locales", "en")
+    run_apiglot("init", project, "--locales", "en")
     path = project / "apiglot.yml"
     path.write_text(path.read_text(encoding="utf-8") + "limits: {size: 50}\n", encoding="utf-8")
     (project / "x.json").write_text(
         json.dumps({"swagger": "2.0", "definitions": {"a.v1.A": _nested(5)}}), encoding="utf-8"
     )
-    result = run("--project", project, "import", project / "x.json")
+    result = run_apiglot("--project", project, "import", project / "x.json", exit_code=None)
 
     assert 50 == load_config(project).limits.size
     assert 3 == result.exit_code

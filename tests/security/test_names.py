@@ -16,8 +16,8 @@ from apiglot.model.api import Operation
 from apiglot.model.types import Scalar, parse_type
 from apiglot.writers.markdown import heading
 
-from tests.security.hostile import done, run
 from tests.security.payloads import GROUPS, KINDS, TEXTS
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import use_full_layout
 
 SPECS = Path(__file__).parent.parent / "specs"
@@ -88,11 +88,11 @@ def test_parameters_whose_names_are_alike_keep_their_own_texts(
     tmp_path: Path, first: str, second: str, uses: int, folder: str
 ):
     project = tmp_path / "p"
-    done("init", project, "--locales", "en")
+    run_apiglot("init", project, "--locales", "en")
     use_full_layout(project)
     (project / "x.json").write_text(json.dumps(_two_parameters(first, second, uses)), encoding="utf-8")
-    done("--project", project, "import", project / "x.json")
-    done("--project", project, "generate")
+    run_apiglot("--project", project, "import", project / "x.json")
+    run_apiglot("--project", project, "generate")
     written = [path.relative_to(project).as_posix() for path in (project / "docs").rglob("*.md")]
 
     assert len(written) == len({path.casefold() for path in written})
@@ -144,15 +144,15 @@ def test_example_of_a_kind_shows_a_format_as_one_value(hostile: Path):
 @pytest.mark.parametrize("inner", ["operations", "responses", "parameters"])
 def test_model_in_which_something_stands_twice_is_refused(tmp_path: Path, inner: str):
     project = tmp_path / "p"
-    done("init", project, "--locales", "en")
+    run_apiglot("init", project, "--locales", "en")
     use_full_layout(project)
-    done("--project", project, "import", SPECS / "one-kind.json")
+    run_apiglot("--project", project, "import", SPECS / "one-kind.json")
     path = next((project / "model").rglob("lantern-v1.yaml"))
     model = yaml.safe_load(path.read_text(encoding="utf-8"))
     holder = model if inner == "operations" else model["operations"][0]
     holder[inner] += copy.deepcopy(holder[inner])
     path.write_text(yaml.safe_dump(model), encoding="utf-8")
-    result = run("--project", project, "generate")
+    result = run_apiglot("--project", project, "generate", exit_code=None)
 
     assert 3 == result.exit_code
     assert "appears twice" in result.stderr

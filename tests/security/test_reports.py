@@ -13,8 +13,9 @@ from markdown_it import MarkdownIt
 
 from tests.security.control_characters import COMMAND, acting
 from tests.security.documents import GROUP, openapi
-from tests.security.hostile import diff_in_formats, done, run
+from tests.security.hostile import diff_in_formats
 from tests.security.reading import PageReader
+from tests.support.command_line import run_apiglot
 
 
 @pytest.fixture(scope="module")
@@ -41,9 +42,9 @@ def reports(hostile: Path, other: Path) -> dict[str, str]:
     diffs |= diff_in_formats(other.parent, "github", ("text",), *words)
     found = {f"diff {form}": report for form, report in diffs.items()}
     for form in ("text", "github", "json"):
-        found[f"check {form}"] = run("--project", hostile, "check", "--format", form).stdout
+        found[f"check {form}"] = run_apiglot("--project", hostile, "check", "--format", form, exit_code=None).stdout
     for form in ("text", "json"):
-        found[f"stats {form}"] = done("--project", hostile, "stats", "--format", form).stdout
+        found[f"stats {form}"] = run_apiglot("--project", hostile, "stats", "--format", form).stdout
     return found
 
 
@@ -120,7 +121,7 @@ def test_harmless_json_says_the_same(text: str):
 @pytest.mark.parametrize("name", ["x\n::error::forged.json", "\x1b[31mred.json", "a ##[error]b.json", "..\u202e.json"])
 def test_message_of_an_error_commands_nobody(hostile: Path, tmp_path: Path, name: str):
     (tmp_path / name).write_text("{", encoding="utf-8")
-    result = run("--project", hostile, "import", tmp_path / name)
+    result = run_apiglot("--project", hostile, "import", tmp_path / name, exit_code=None)
 
     assert 3 == result.exit_code
     assert [] == acting(result.stderr)
@@ -132,7 +133,9 @@ def test_summary_of_an_import_is_a_line_an_entry(hostile: Path, tmp_path: Path):
     document = openapi()
     document["definitions"]["org.example.hostile.v1.Texts"]["x-odd\n::error::forged \x1b[31m"] = 1
     (tmp_path / "odd.json").write_text(json.dumps(document), encoding="utf-8")
-    result = run("--project", hostile, "import", tmp_path / "odd.json", "--check", "--only", GROUP)
+    result = run_apiglot(
+        "--project", hostile, "import", tmp_path / "odd.json", "--check", "--only", GROUP, exit_code=None
+    )
 
     assert "x-odd" in result.stderr
     assert None is COMMAND.search(result.stderr)

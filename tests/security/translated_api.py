@@ -9,7 +9,8 @@ from typing import Any
 
 import polib
 
-from tests.security.hostile import LOCALE, done
+from tests.security.hostile import LOCALE
+from tests.support.command_line import run_apiglot
 from tests.support.outputs import EXPORTS
 from tests.support.small_sources import write
 
@@ -63,9 +64,9 @@ MARKDOWN_PLACES = (
 def start_project(folder: Path, document: Mapping[str, Any]) -> Path:
     """Create a project with a site and a translated source."""
     write(folder, {"api.json": json.dumps(document)})
-    done("init", folder, folder / "api.json", "--locales", f"en,{LOCALE}")
+    run_apiglot("init", folder, folder / "api.json", "--locales", f"en,{LOCALE}")
     TRANSLATED.configure(folder)
-    done("--project", folder, "update")
+    run_apiglot("--project", folder, "update")
     return folder
 
 

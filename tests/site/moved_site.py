@@ -6,7 +6,7 @@ from apiglot.site.records import MkDocsOptions
 
 from tests.site.projects import write_files
 from tests.support.guide_runner import blocks
-from tests.support.installed_commands import run
+from tests.support.programs import run_program
 from tests.support.small_sources import LAMP
 
 URL = "https://example.org/docs/api/en/latest/"
@@ -36,13 +36,13 @@ def move_site(root):
     crd = yaml.safe_load(LAMP)
     crd["spec"]["versions"].append(yaml.safe_load(LAMP)["spec"]["versions"][0] | {"name": "v1beta1", "storage": False})
     write_files(root, _OLD_SITE | {"crds/lamp.yaml": yaml.safe_dump(crd)})
-    run("sh", "-ec", "git init --quiet; git add docs", cwd=root)
+    run_program("sh", "-ec", "git init --quiet; git add docs", cwd=root)
     for block in blocks("moving-a-site"):
         if block.title:
             with (root / block.title).open("a", encoding="utf-8") as file:
                 file.write(block.text)
         elif block.language == "sh":
-            run("sh", "-ec", block.text, cwd=root)
+            run_program("sh", "-ec", block.text, cwd=root)
 
     write_files(root / "docs/en", _AWKWARD_PAGES)
     project = Project.load(root)

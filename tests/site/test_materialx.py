@@ -8,7 +8,8 @@ import pytest
 import yaml
 from apiglot.site.themes import find_theme_folder
 
-from tests.guest.hosts import CRDS, find_with_materialx, read_page, run, run_apiglot, write_files
+from tests.guest.hosts import CRDS, find_with_materialx, read_page, run, write_files
+from tests.support.command_line import run_apiglot
 
 pytestmark = pytest.mark.materialx
 LAMP = "uk/reference/lights/lamp-v1"
@@ -16,7 +17,9 @@ LAMP = "uk/reference/lights/lamp-v1"
 
 @pytest.fixture
 def project(once, tmp_path):
-    folder, _ = once("lights-project", lambda root: run_apiglot(root, "init", ".", CRDS, "--locales", "en,uk"))
+    folder, _ = once(
+        "lights-project", lambda root: run_apiglot("init", ".", CRDS, "--locales", "en,uk", cwd=root).stdout
+    )
     return shutil.copytree(folder, tmp_path / "project")
 
 

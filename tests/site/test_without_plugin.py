@@ -13,7 +13,7 @@ import polib
 import pytest
 import yaml
 
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 
 pytestmark = pytest.mark.slow
 
@@ -40,7 +40,7 @@ def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     Two of its parameters have much to say, under several operations each.
     """
     folder = tmp_path_factory.mktemp("plain") / "project"
-    done("init", folder, "--locales", ",".join(LOCALES))
+    run_apiglot("init", folder, "--locales", ",".join(LOCALES))
     settings = folder / "apiglot.yml"
     with settings.open("a", encoding="utf-8") as file:
         file.write(f"edit_uri: '{ADDRESS}/{{path}}'\n")
@@ -49,13 +49,13 @@ def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
         document["parameters"][name]["description"] += f"\n\n{LONG}"
     source = folder / "orchard.json"
     source.write_text(json.dumps(document), encoding="utf-8")
-    done("--project", folder, "import", source)
-    done("--project", folder, "update")
+    run_apiglot("--project", folder, "import", source)
+    run_apiglot("--project", folder, "update")
     catalog = next(path for path in sorted((folder / "locales/uk/LC_MESSAGES").glob("*.po")) if path.stem != "ui")
     po = polib.pofile(str(catalog), wrapwidth=0)
     next(entry for entry in po if "`" not in entry.msgid).msgstr = "Перекладено."
     po.save()
-    done("--project", folder, "build")
+    run_apiglot("--project", folder, "build")
     for locale in LOCALES:
         _build_plainly(folder, locale)
     return folder

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import os
-import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+
+from tests.support.programs import run_program
 
 DOCSY = Path(__file__).parents[2] / "build/docsy/node_modules"
 _HUGO_SETTINGS = """\
@@ -26,7 +27,7 @@ def build_sphinx(source: Path) -> Path:
     (source / "conf.py").write_text('extensions = ["myst_parser"]\n', encoding="utf-8")
     (source / "index.rst").write_text("Home\n====\n\n.. toctree::\n   :glob:\n\n   api/**\n", encoding="utf-8")
     site = source.with_name(f"{source.name}-html")
-    _run((sys.executable, "-m", "sphinx", "-q", "-W", str(source), str(site)), source)
+    run_program(sys.executable, "-m", "sphinx", "-q", "-W", str(source), str(site), cwd=source)
     return site
 
 
@@ -37,10 +38,5 @@ def build_docsy(folder: Path) -> Path:
     (folder / "node_modules").symlink_to(DOCSY)
     (folder / "hugo.yaml").write_text(_HUGO_SETTINGS, encoding="utf-8")
     (folder / "content/docs/_index.md").write_text("---\ntitle: Documentation\n---\n", encoding="utf-8")
-    _run((sys.executable, "-m", "hugo"), folder, PATH=f"{DOCSY / '.bin'}{os.pathsep}{os.environ['PATH']}")
+    run_program(sys.executable, "-m", "hugo", cwd=folder, PATH=f"{DOCSY / '.bin'}{os.pathsep}{os.environ['PATH']}")
     return folder / "public"
-
-
-def _run(command: tuple[str, ...], folder: Path, **variables: str) -> None:
-    done = subprocess.run(command, cwd=folder, env=os.environ | variables, capture_output=True, text=True, check=False)
-    assert 0 == done.returncode, done.stdout + done.stderr

@@ -48,12 +48,6 @@ def translate(project, prefix):
         catalog.save()
 
 
-def run(*command, cwd, status=0):
-    done = subprocess.run(command, cwd=cwd, env=_build_environment(), capture_output=True, text=True, check=False)
-    assert status == done.returncode, done.stdout + done.stderr
-    return done.stdout + done.stderr
-
-
 @contextlib.contextmanager
 def serving(*command, cwd):
     """Run a server, with `{port}` in its arguments replaced by a free port, and yield its URL."""

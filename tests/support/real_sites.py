@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from tests.security.fuzzing import ROUNDS
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.shared_folders import Once
 from tests.support.small_sources import use_full_layout
 
@@ -33,13 +33,13 @@ def built(once: Once, data: Path, name: str) -> Path:
     selectors = WORKLOADS if name == "workloads" else ()
 
     def build(folder: Path) -> None:
-        done("init", folder / "project", "--locales", ",".join(LOCALES))
+        run_apiglot("init", folder / "project", "--locales", ",".join(LOCALES))
         use_full_layout(folder / "project")
         settings = folder / "project" / "apiglot.yml"
         # Nobody asks these sites for a schema.
         settings.write_text(settings.read_text(encoding="utf-8").replace("schemas: true", "schemas: false"))
-        done("--project", folder / "project", "import", *documents(data, name), *selectors)
-        done("--project", folder / "project", "update")
-        assert "warning" not in done("--project", folder / "project", "build", "--strict").stdout
+        run_apiglot("--project", folder / "project", "import", *documents(data, name), *selectors)
+        run_apiglot("--project", folder / "project", "update")
+        assert "warning" not in run_apiglot("--project", folder / "project", "build", "--strict").stdout
 
     return once(name, build)[0] / "project"

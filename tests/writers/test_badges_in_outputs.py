@@ -3,11 +3,10 @@
 import json
 
 import pytest
-from apiglot.cli import main
 from apiglot.commands.publishing.building import index_project
-from click.testing import CliRunner
 
 from tests.sources.build import KIND, v2
+from tests.support.command_line import run_line
 
 pytestmark = pytest.mark.slow
 
@@ -30,32 +29,26 @@ DEFINITIONS = {
 LIST = {"operationId": "list", "x-kubernetes-action": "list", "x-kubernetes-group-version-kind": KIND, "responses": {}}
 
 
-def run(command):
-    result = CliRunner().invoke(main, command.split(), catch_exceptions=False)
-    assert result.exit_code == 0, result.output
-    return result.stdout
-
-
 @pytest.fixture
 def project(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    run("init . --locales en")
+    run_line("init . --locales en")
     (tmp_path / "api.json").write_bytes(v2(DEFINITIONS, {"/apis/example.org/v1/widgets": {"get": LIST}}).data)
-    run("import api.json")
+    run_line("import api.json")
     return tmp_path
 
 
 def read_page(project, name):
-    run("generate")
+    run_line("generate")
     return (project / f"docs/en/reference/example/{name}.md").read_text(encoding="utf-8")
 
 
 def explain(path):
-    return json.loads(run(f"explain widget.{path} --output json"))["marks"]
+    return json.loads(run_line(f"explain widget.{path} --output json").stdout)["marks"]
 
 
 def read_schema(project, path):
-    run("schemas out")
+    run_line("schemas out")
     root = node = json.loads(next(project.glob("out/**/widget_v1.json")).read_bytes())
     for name in path.split("."):
         while name not in node.get("properties", ()):
@@ -90,7 +83,7 @@ def test_every_output_warns_where_a_shared_description_does_not_apply(project):
 
     for path, warns in (("spec.zone", False), ("template.spec.zone", True)):
         hover = read_schema(project, path)["markdownDescription"]
-        for shown in (run(f"explain widget.{path}"), tree.path_notes.get(path, ""), hover):
+        for shown in (run_line(f"explain widget.{path}").stdout, tree.path_notes.get(path, ""), hover):
             assert ("is not about templates" in " ".join(shown.split())) == warns
 
 

@@ -7,7 +7,7 @@ import pytest
 from apiglot.config import By, FormatName
 from apiglot.files.ownership import Writer, record_name
 
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.outputs import EXPORTS, OUTPUTS
 from tests.support.small_sources import LAMP, write
 
@@ -25,7 +25,7 @@ def test_every_export_format_and_layout_is_listed():
 def project(once, tmp_path):
     def start(folder):
         write(folder, {"project/lamp.yaml": LAMP})
-        done("init", folder / "project", folder / "project/lamp.yaml", "--locales", "en,uk")
+        run_apiglot("init", folder / "project", folder / "project/lamp.yaml", "--locales", "en,uk")
 
     return shutil.copytree(once("outputs", start)[0] / "project", tmp_path / "project")
 
@@ -46,6 +46,6 @@ def test_the_settings_give_the_same_exports(project):
     for output in EXPORTS:
         output.configure(project)
 
-    done("generate", "--project", project)
+    run_apiglot("generate", "--project", project)
 
     assert [output.name for output in EXPORTS if not output.list_files(project, "uk")] == []

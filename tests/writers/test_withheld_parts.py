@@ -11,7 +11,7 @@ from functools import cache
 import pytest
 import yaml
 
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.outputs import OUTPUTS, WRITTEN_OPENAPI
 from tests.support.small_sources import write
 
@@ -77,7 +77,7 @@ def write_model(root, files, part, way):
             for name, (tag, body) in OPERATIONS.items()
         ],
     }
-    done("init", root, "--locales", "en,uk")
+    run_apiglot("init", root, "--locales", "en,uk")
     write(root / "model", {f"{stem}.yaml": yaml.safe_dump(data) for stem, data in model.items()})
     if way == "hide":
         package = KIND_PACKAGE if part.partition(".")[0] in KIND_TYPES else ""

@@ -5,7 +5,6 @@ from __future__ import annotations
 import difflib
 import re
 import shutil
-import subprocess
 from pathlib import Path
 
 import pytest
@@ -14,6 +13,7 @@ from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.po.updating import update_po
 
 from tests.i18n.builders import LAYOUT, format_catalogs, message, started, texts, translated
+from tests.support.programs import run_program
 
 pytestmark = [
     pytest.mark.gettext,
@@ -45,11 +45,6 @@ def project(tmp_path: Path) -> Path:
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text, encoding="utf-8", newline="\n")
     return tmp_path
-
-
-def run(project: Path, *command: str) -> None:
-    done = subprocess.run(command, cwd=project, capture_output=True, text=True, check=False)
-    assert 0 == done.returncode, done.stderr
 
 
 def normalised(project: Path) -> dict[str, str]:
@@ -84,19 +79,19 @@ def committed(project: Path) -> dict[str, str]:
 def test_gettext_changes_nothing_that_lasts(project: Path, command: tuple[str, ...]):
     before = committed(project)
 
-    run(project, *command)
+    run_program(*command, cwd=project)
 
     assert before == normalised(project)
 
 
 def test_msgfmt_accepts_every_file(project: Path):
-    run(project, "msgfmt", "--check-format", "--check-domain", "-o", "/dev/null", PO)
+    run_program("msgfmt", "--check-format", "--check-domain", "-o", "/dev/null", PO, cwd=project)
 
 
 def test_a_save_by_poedit_keeps_its_header_and_wrapping(project: Path):
     """Poedit rewrites the header, wraps lines, and puts its own name in."""
     before = committed(project)
-    run(project, "msgcat", "--width=79", "-o", PO, PO)
+    run_program("msgcat", "--width=79", "-o", PO, PO, cwd=project)
     text = (project / PO).read_text(encoding="utf-8")
     text = text.replace(
         '"MIME-Version: 1.0\\n"',
@@ -115,7 +110,7 @@ def test_a_save_by_poedit_keeps_its_header_and_wrapping(project: Path):
 
 def test_a_save_by_weblate_keeps_its_header_and_flags(project: Path):
     """Weblate adds headers, wraps at 77, sorts flags its own way, and keeps the translator's names above the header."""
-    run(project, "msgcat", "--width=77", "-o", PO, PO)
+    run_program("msgcat", "--width=77", "-o", PO, PO, cwd=project)
     text = (project / PO).read_text(encoding="utf-8")
     text = re.sub(r'("Language: uk\\n"\n)', r'\1"X-Generator: Weblate 5.9\\n"\n"Report-Msgid-Bugs-To: \\n"\n', text)
     (project / PO).write_text(text.replace("#, fuzzy", "#, no-wrap, fuzzy"), encoding="utf-8")

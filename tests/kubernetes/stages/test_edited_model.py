@@ -9,7 +9,7 @@ from click.testing import CliRunner
 
 from tests.kubernetes.stages.documents import CORE, STORAGE_CLASS, inlined, kubernetes, save, widget
 from tests.site.projects import write_files
-from tests.support.installed_commands import run
+from tests.support.programs import capture_output
 
 UNKNOWN = "the Kubernetes release is unknown"
 OWNER = {"name": "owner", "type": "string", "description": "The owning team."}
@@ -98,7 +98,7 @@ def test_an_edit_that_disguises_the_release_is_reported_until_the_setting_names_
     assert 1 == count_warnings(project, "generate")
     assert 1 == count_warnings(project, "sync")
     assert 1 == count_warnings(project, "build", "--strict")
-    output = run("mkdocs", "build", "--strict", cwd=project)
+    output = capture_output("mkdocs", "build", "--strict", cwd=project)
     assert 1 == output.count(UNKNOWN)
     assert "set `release: Kubernetes 1.36`" in output
     edit(project / "apiglot.yml", lambda settings: settings.update(release="Kubernetes 1.36"))

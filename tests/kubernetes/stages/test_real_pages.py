@@ -8,8 +8,8 @@ import pytest
 from apiglot import Project
 from apiglot.kubernetes.stages.tables import FOLDER
 
-from tests.security.hostile import done
 from tests.sources.real import require_release
+from tests.support.command_line import run_apiglot
 
 pytestmark = pytest.mark.slow
 STAGES = ("alpha", "beta", "stable")
@@ -52,7 +52,7 @@ def test_pages_have_no_false_stage_and_no_unmarked_field(tmp_path, release):
     copy.write_bytes(require_release(f"1.{release}").read_bytes())
     (tmp_path / "apiglot.yml").write_text("{locales: [en], operations: false}")
     assert f"release: Kubernetes 1.{release}" in Project.load(tmp_path).import_sources(str(copy)).notices
-    done("--project", tmp_path, "generate")
+    run_apiglot("--project", tmp_path, "generate")
     expected = list_expected(release)
     wrong, fields, gated, off = [], 0, 0, 0
 

@@ -24,8 +24,8 @@ from tests.kubernetes.stages.documents import (
     shown,
     widget,
 )
-from tests.security.hostile import done, run
 from tests.site.projects import write_files
+from tests.support.command_line import run_apiglot
 
 OFF_IN = "Feature gate: ContainerStopSignals (off by default in Kubernetes {})"
 
@@ -167,7 +167,7 @@ def test_home_page_names_the_release_of_a_newer_file(tmp_path, only, source):
     for release, naming in ((35, ()), (36, source)):
         document = kubernetes(release, kinds=(POD, STORAGE_CLASS))
         path = save(tmp_path, document, f"kubernetes-1.{release}-swagger.json")
-        done("--project", tmp_path, "import", path, "--update", *only, *naming)
+        run_apiglot("--project", tmp_path, "import", path, "--update", *only, *naming)
 
         assert f"Kubernetes 1.{release}" == home_label(Project.load(tmp_path))
 
@@ -222,7 +222,7 @@ def test_model_without_a_stored_release_gets_true_stages_and_passes_the_check(tm
     forget_release(tmp_path)
 
     assert [OFF_IN.format("1.36")] == stop_signal(Project.load(tmp_path))
-    assert "source-changed" not in run("--project", tmp_path, "check").stdout
+    assert "source-changed" not in run_apiglot("--project", tmp_path, "check", exit_code=None).stdout
 
 
 @pytest.mark.slow

@@ -17,8 +17,8 @@ from tests.kubernetes.stages.documents import (
     shown,
     widget,
 )
-from tests.security.hostile import done
 from tests.site.projects import write_files
+from tests.support.command_line import run_apiglot
 
 ALPHA = "This is an alpha field and requires enabling the {} feature gate."
 STALE = {
@@ -269,7 +269,7 @@ def test_small_types_in_real_crds_are_recognized_by_their_text(data):
 def test_explain_gives_the_same_facts(tmp_path, locale):
     write_files(tmp_path, {"apiglot.yml": "locales: [en, uk, ko]"})
     Project.load(tmp_path).import_sources(str(save(tmp_path, kubernetes(36))))
-    result = done("--project", tmp_path, "explain", "pod.spec.schedulingGroup.podGroupName", "--locale", locale)
+    result = run_apiglot("--project", tmp_path, "explain", "pod.spec.schedulingGroup.podGroupName", "--locale", locale)
 
     assert {"en": "off by default", "uk": "стандартно вимкнено", "ko": "기본 비활성화"}[locale] in result.stdout
     assert "GenericWorkload" in result.stdout

@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from tests.guest.hosts import find_with_plugins
 from tests.site.moved_site import URL, move_site
 from tests.site.projects import contents, new_project, write_files
-from tests.support.installed_commands import run
+from tests.support.programs import run_program
 
 pytestmark = pytest.mark.slow
 
@@ -93,7 +93,7 @@ def test_the_old_urls_of_the_redirects_plugin_are_kept(copy):
     maps = "{ціни.md: 'faq.md#fees', shop.md: 'https://shop.example/'}"
     write_files(copy, {"mkdocs.en.yml": f"plugins: [search, apiglot, redirects: {{redirect_maps: {maps}}}]\n"})
 
-    run(find_with_plugins("apiglot"), "build", "--strict", "--locale", "en", cwd=copy)
+    run_program(find_with_plugins("apiglot"), "build", "--strict", "--locale", "en", cwd=copy)
 
     assert find_target(copy / "site", "ціни/index.html") == "en/faq/#fees"
     assert find_target(copy / "site", "shop/index.html") == "en/shop/"

@@ -10,7 +10,7 @@ from apiglot.site.records import BuiltLocale
 from tests.commands.checking.site_inputs import BASE, check
 from tests.site.projects import contents, new_project, write_files
 from tests.support.guide_runner import blocks
-from tests.support.installed_commands import run
+from tests.support.programs import capture_output, run_program
 
 SECURITY = ".well-known/security.txt"
 HOST_FILES = {
@@ -105,7 +105,7 @@ def test_mkdocs_build_replaces_only_its_own_hidden_files(site):
     add(site, SECURITY)
     write_files(site.site_dir, {SECURITY: "mine"})
 
-    output = run("mkdocs", "build", "--strict", cwd=site.project)
+    output = capture_output("mkdocs", "build", "--strict", cwd=site.project)
 
     assert f"{SECURITY} was not copied" in output
     assert contents(site.site_dir / ".well-known") == {"kept": b"copied", "security.txt": b"mine"}
@@ -120,7 +120,7 @@ def test_the_recipe_for_the_policy_keeps_the_owners_headers(site, rules):
 
     for _ in range(2):
         assert publish_root(site) == ()
-        run("sh", "-ec", recipe, cwd=site.project)
+        run_program("sh", "-ec", recipe, cwd=site.project)
 
     header = f"  Content-Security-Policy: {(site.site_dir / 'content-security-policy.txt').read_text()}"
     text = (site.site_dir / "_headers").read_text()

@@ -12,9 +12,9 @@ import pytest
 
 from tests.compat.archives import read_file
 from tests.kubernetes.stages.documents import save
-from tests.security.hostile import done
 from tests.site.projects import write_files
 from tests.sources.build import crd_data
+from tests.support.command_line import run_apiglot
 from tests.support.outputs import OUTPUTS
 from tests.support.small_sources import use_full_layout
 
@@ -31,22 +31,24 @@ def nested(**properties: object) -> dict[str, object]:
 @pytest.fixture(scope="module")
 def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("kind") / "project"
-    done("init", folder, "--locales", "en,uk", "--title", "Harbour reference")
+    run_apiglot("init", folder, "--locales", "en,uk", "--title", "Harbour reference")
     use_full_layout(folder)
     with (folder / "apiglot.yml").open("a", encoding="utf-8") as settings:
         settings.write(f"release: {RELEASE}\n")
     schema = nested(spec=nested(deck=nested()), status=nested(pier=nested(number={"type": "integer"})))
-    done("--project", folder, "import", save(folder, crd_data(schema | {"description": DESCRIPTION}), "crd.json"))
+    run_apiglot(
+        "--project", folder, "import", save(folder, crd_data(schema | {"description": DESCRIPTION}), "crd.json")
+    )
     (model,) = (folder / "model").glob("*/*-v1.yaml")
     links = (
         f"links:\n- {{text: {GUIDE}, url: 'https://example.org/a'}}\n- {{text: Tides, url: 'https://example.org/b'}}\n"
     )
     write_files(folder / "model/overlay", {model.relative_to(folder / "model").as_posix(): links})
-    done("--project", folder, "sync")
+    run_apiglot("--project", folder, "sync")
     catalog = polib.pofile(str(folder / f"locales/uk/LC_MESSAGES/{model.parent.name}.po"))
     catalog.find(GUIDE).msgstr = TRANSLATED_GUIDE
     catalog.save()
-    done("--project", folder, "build", "--strict")
+    run_apiglot("--project", folder, "build", "--strict")
     return folder
 
 
@@ -74,7 +76,7 @@ def test_whole_description_precedes_the_fields(project: Path):
 def test_released_override_prints_the_description_once(project: Path, tmp_path: Path, template: str):
     copy = shutil.copytree(project, tmp_path / "project", ignore=shutil.ignore_patterns("site"))
     write_files(copy / "templates", {template: read_file(f"0.3.0/templates/{template}")})
-    done("--project", copy, "generate")
+    run_apiglot("--project", copy, "generate")
 
     assert 1 == sum(page.read_text(encoding="utf-8").count(LAST) for page in (copy / "docs/en").rglob("*.md"))
 

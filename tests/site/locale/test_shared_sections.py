@@ -4,8 +4,9 @@ import lxml.html
 import pytest
 import yaml
 
-from tests.guest.hosts import run, run_apiglot, write_files
+from tests.guest.hosts import run, write_files
 from tests.model.short_forms.lamp import LAMP
+from tests.support.command_line import run_apiglot
 
 pytestmark = pytest.mark.slow
 TITLES = {"heat": "Home", "light": "Home", "garden": "Outside"}
@@ -28,14 +29,14 @@ def read_sections(page):
 
 def test_the_sidebar_follows_the_titles(tmp_path):
     page = tmp_path / "site/en/reference/light/lamp-v1/index.html"
-    run_apiglot(tmp_path, "init", ".", "--locales", "en")
+    run_apiglot("init", ".", "--locales", "en", cwd=tmp_path)
     write_project(tmp_path, TITLES)
 
-    run_apiglot(tmp_path, "build", "--strict")
+    run_apiglot("build", "--strict", cwd=tmp_path)
     assert ["Home", "Home > heat.example.com", "Home > light.example.com", "Outside"] == read_sections(page)
 
     write_project(tmp_path, TITLES | {"heat": "Cellar"})
-    run_apiglot(tmp_path, "build", "--strict")
+    run_apiglot("build", "--strict", cwd=tmp_path)
     assert ["Cellar", "Outside", "Home"] == read_sections(page)
 
 

@@ -3,7 +3,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.guest.hosts import run_apiglot
+from tests.support.command_line import run_apiglot
 
 
 @pytest.fixture(scope="session")
@@ -12,9 +12,9 @@ def ferry(once):
 
     def create(root):
         shutil.copy(Path(__file__).with_name("ferry.yaml"), root)
-        run_apiglot(root, "init", ".", "ferry.yaml", "--locales", "en,uk")
+        run_apiglot("init", ".", "ferry.yaml", "--locales", "en,uk", cwd=root)
         with (root / "mkdocs.yml").open("a", encoding="utf-8") as settings:
             settings.write("site_url: https://example.org/\nsite_description: Crossings\n")
-        run_apiglot(root, "build", "--strict")
+        run_apiglot("build", "--strict", cwd=root)
 
     return once("ferry", create)[0]

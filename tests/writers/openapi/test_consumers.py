@@ -1,16 +1,15 @@
 """A client generator and a linter accept the OpenAPI document of a hand-written search server."""
 
 import json
-import os
 import shutil
-import subprocess
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
 
 import pytest
 
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
+from tests.support.programs import run_program
 from tests.support.small_sources import write
 
 pytestmark = [pytest.mark.slow, pytest.mark.consumers]
@@ -67,15 +66,12 @@ def document(tmp_path):
         tmp_path,
         {"apiglot.yml": "locales: [en]\nhide: [Alias.primaryKey]\n", "model/definitions/alias.yaml": RARE_FORMS},
     )
-    done("generate", "--project", tmp_path, "--format", "source", "--output", tmp_path / "openapi.yaml")
+    run_apiglot("generate", "--project", tmp_path, "--format", "source", "--output", tmp_path / "openapi.yaml")
     return tmp_path / "openapi.yaml"
 
 
 def run(folder, *arguments):
-    environment = os.environ | {"REDOCLY_TELEMETRY": "off", "REDOCLY_SUPPRESS_UPDATE_NOTICE": "true"}
-    result = subprocess.run(arguments, cwd=folder, env=environment, capture_output=True, text=True, check=False)
-    assert 0 == result.returncode, result.stdout + result.stderr
-    return result.stdout
+    return run_program(*arguments, cwd=folder, REDOCLY_TELEMETRY="off", REDOCLY_SUPPRESS_UPDATE_NOTICE="true").stdout
 
 
 def test_a_generated_client_reads_the_own_and_inherited_fields_of_subtypes(tmp_path, document, url):

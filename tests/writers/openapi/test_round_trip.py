@@ -5,7 +5,7 @@ import json
 import pytest
 from openapi_spec_validator import OpenAPIV31SpecValidator
 
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.data_folder import require_data
 from tests.writers.openapi.takeover import take_over
 
@@ -57,11 +57,11 @@ def list_differences(original, folder):
     """Return the rules of the diff between a document and its round trip, which must be valid and pass."""
     take_over(original, folder)
     written = folder / "openapi.json"
-    done("generate", "--project", folder, "--format", "source", "--output", written)
+    run_apiglot("generate", "--project", folder, "--format", "source", "--output", written)
 
     validator = OpenAPIV31SpecValidator(json.loads(written.read_text(encoding="utf-8")))
     assert [error.message for error in validator.iter_errors()] == []
-    changes = json.loads(done("diff", original, written, "--api-only", "--format", "json").stdout)["changes"]
+    changes = json.loads(run_apiglot("diff", original, written, "--api-only", "--format", "json").stdout)["changes"]
     assert [change for change in changes if change["level"] == "error"] == []
     return {change["rule"] for change in changes}
 

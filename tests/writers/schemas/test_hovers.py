@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.rest.downloads import translate
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import LAMP, write
 
 URL = "https://kubernetes.io/docs/concepts/colors/warm-and-cold-light/#warm-light"
@@ -15,11 +15,13 @@ URL = "https://kubernetes.io/docs/concepts/colors/warm-and-cold-light/#warm-ligh
 def test_a_link_with_an_untranslated_title_has_no_language_mark(tmp_path):
     english = f"The color. More info: {URL}"
     write(tmp_path, {"lamp.yaml": LAMP.replace("The color of the light.", json.dumps(english))})
-    done("init", tmp_path, tmp_path / "lamp.yaml", "--locales", "en,uk")
+    run_apiglot("init", tmp_path, tmp_path / "lamp.yaml", "--locales", "en,uk")
     translate(tmp_path, {english: f"Колір. Докладніше: {URL}"})
 
-    done("schemas", tmp_path / "out", "--project", tmp_path)
-    explained = done("explain", "Lamp.spec", "--locale", "uk", "--format", "markdown", "--project", tmp_path).stdout
+    run_apiglot("schemas", tmp_path / "out", "--project", tmp_path)
+    explained = run_apiglot(
+        "explain", "Lamp.spec", "--locale", "uk", "--format", "markdown", "--project", tmp_path
+    ).stdout
 
     schema = (tmp_path / "out/uk/light.example.com/lamp_v1.json").read_text(encoding="utf-8")
     assert f"]({URL})" in schema

@@ -7,7 +7,7 @@ from apiglot.commands.checking.model.handwritten import check_handwritten_files
 from apiglot.model.storage.files import FORMAT
 from apiglot.project import Project
 
-from tests.security.hostile import done
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
 
 MODEL = {
@@ -295,8 +295,8 @@ def test_sync_and_check_warn_and_pass(check, tmp_path):
         edit("discovery", WAGES, WAGES.replace("Staff", "staff")) | edit("parameters", "dryRun", "pretend")
     )
 
-    synced = done("sync", "--project", tmp_path).output
-    checked = done("check", "--only", "model", "--project", tmp_path).output
+    synced = run_apiglot("sync", "--project", tmp_path).output
+    checked = run_apiglot("check", "--only", "model", "--project", tmp_path).output
 
     assert [True, True] == [f"warning: {warning}" in synced for warning in warnings]
     assert "did you mean Staff?" in checked

@@ -10,9 +10,9 @@ from typing import Any
 import polib
 from apiglot import Project
 from apiglot.bundled import bundled_path
-from apiglot.cli import main
-from click.testing import CliRunner, Result
+from click.testing import Result
 
+from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
 
 LAMP, OLD_LAMP, TIMER = (f"reference/lights/{name}.md" for name in ("lamp-v1", "lamp-v1beta1", "sunset-timer-v1"))
@@ -35,15 +35,13 @@ TRANSLATIONS = {
 
 
 def run(project: Path, *words: object) -> Result:
-    result = CliRunner().invoke(main, ["--project", str(project), *map(str, words)])
-    assert result.exception is None or isinstance(result.exception, SystemExit), result.exc_info
-    return result
+    return run_apiglot("--project", project, *words, exit_code=None)
 
 
 def create_repository(folder: Path, source: Path) -> Path:
     """Create a repository with the project in its folder `api`, and return the project."""
     project = folder / "api"
-    assert 0 == CliRunner().invoke(main, ["init", str(project), "--locales", "en,uk,ko"]).exit_code
+    run_apiglot("init", project, "--locales", "en,uk,ko")
     shutil.copy(source, project)
     write(project, "apiglot.yml", "title: Lights\nlocales: [en, uk, ko]\nsources: {lights: lights.yaml}\n")
     regenerate(project, is_imported=True)

@@ -6,8 +6,6 @@ import json
 import os
 import random
 import shutil
-import subprocess
-import sys
 from pathlib import Path
 
 import lxml.html
@@ -25,8 +23,9 @@ from tests.commands.comparing.pages.lamps import (
     write,
     write_catalog,
 )
-from tests.guest.hosts import run_apiglot
+from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
+from tests.support.programs import run_program
 
 pytestmark = [pytest.mark.slow, pytest.mark.fuzz]
 ROUNDS = int(os.environ.get("APIGLOT_PAGE_DIFF_ROUNDS", "7"))
@@ -185,9 +184,9 @@ def build_without_project(top: Path, way: str) -> dict[str, str]:
     """Return the text of each page, without the redirects, print views and coverage pages."""
     site = top.parent / "site"
     if way == "plugin":
-        subprocess.run([sys.executable, "-m", "mkdocs", "build", "-q", "-d", site], cwd=top, check=True)
+        run_program("mkdocs", "build", "-q", "-d", site, cwd=top)
     else:
-        run_apiglot(top, "build", "crds", "--site", site)
+        run_apiglot("build", "crds", "--site", site, cwd=top)
     files = {file.relative_to(site).as_posix().removesuffix("index.html"): file for file in site.rglob("index.html")}
     pages = {url: file for url, file in files.items() if b"<article" in file.read_bytes() and "print/" not in url}
     return {url: read_text(file) for url, file in pages.items()}

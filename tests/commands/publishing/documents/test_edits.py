@@ -2,7 +2,6 @@
 
 import json
 import re
-import shlex
 import shutil
 import zlib
 from pathlib import Path
@@ -11,6 +10,7 @@ import polib
 import pytest
 import yaml
 
+from tests.support.command_line import run_line
 from tests.support.git_commands import git
 from tests.support.small_sources import LAMP, snapshot, write
 
@@ -45,15 +45,9 @@ HOOK = "import --if-present --update"
 
 
 @pytest.fixture
-def run(apiglot, tmp_path, monkeypatch):
+def run(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-
-    def run(command, exit_code=0):
-        result = apiglot(*shlex.split(command))
-        assert result.exit_code == exit_code, result.output
-        return result
-
-    return run
+    return run_line
 
 
 def start(run, files, output, locales="en, de, fr"):

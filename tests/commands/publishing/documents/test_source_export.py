@@ -16,7 +16,7 @@ from click.testing import Result
 from openapi_spec_validator.shortcuts import get_validator_cls
 
 from tests.sources.build import crd_data
-from tests.support.command_line import Apiglot
+from tests.support.command_line import run_apiglot
 from tests.support.guide_runner import Block, Reader, blocks
 
 ENGLISH = """\
@@ -112,16 +112,10 @@ def read_catalogs() -> dict[str, polib.POEntry]:
 
 
 @pytest.fixture
-def run(apiglot: Apiglot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
+def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
     """Runs a command in an empty folder, and checks its exit code."""
     monkeypatch.chdir(tmp_path)
-
-    def run_command(*words: object, exit_code: int = 0) -> Result:
-        result = apiglot(*words)
-        assert result.exit_code == exit_code, result.output
-        return result
-
-    return run_command
+    return run_apiglot
 
 
 @pytest.fixture

@@ -10,6 +10,7 @@ from pathlib import Path
 import lxml.html
 import pytest
 
+from tests.support.command_line import run_line
 from tests.support.operator_sources import POD_TEMPLATE, embed
 from tests.support.pottery import CRDOC, GROUP, KILN_CRD, describe_object, describe_text, write_crd
 from tests.support.small_sources import write
@@ -24,14 +25,9 @@ SOURCES = {
 
 
 @pytest.fixture
-def run(apiglot, tmp_path, monkeypatch):
+def run(tmp_path, monkeypatch):
     monkeypatch.chdir(write(tmp_path, SOURCES))
-
-    def run_command(command):
-        result = apiglot(*command.split())
-        assert result.exit_code == 0, result.output
-
-    return run_command
+    return run_line
 
 
 @pytest.mark.parametrize(
