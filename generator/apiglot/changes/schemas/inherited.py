@@ -2,6 +2,9 @@
 
 If `Parcel.weight` gets a maximum, so does `Letter.weight`. Only `Parcel` was edited, so only it has the finding.
 An imported subtype stores its inherited fields, and keeps its own findings.
+
+In the examples below, `Letter` has `type: Parcel` and `bases: [Insured]`. `Parcel` is its first parent, and `Insured`
+is a further ancestor.
 """
 
 from __future__ import annotations
@@ -37,7 +40,11 @@ class Inheritance:
         return _resolve(self._base, self._old, self._new), _resolve(self._revision, self._new, self._old)
 
     def drop_copies(self, changes: Iterable[Change]) -> Iterator[Change]:
-        """Omit the changes to definitions that a subtype has only from its first parent, the one under `type`."""
+        """Yield the changes, except those that a subtype only inherits from its first parent.
+
+        A new maximum of `Parcel.weight` also changes `Letter.weight`, and that second change is dropped. A change that
+        `Letter` inherits from `Insured` stays, because requests and responses may use the two types differently.
+        """
         changes = list(changes)
         changed = {(change.type, change.field) for change in changes}
         for change in changes:
@@ -50,9 +57,10 @@ class Inheritance:
                 yield change  # `hide_repeats` decides, once the verdicts are final.
 
     def hide_repeats(self, changes: list[Change]) -> list[Change]:
-        """Hide each remaining change of a subtype that an ancestor reports at least as severely.
+        """Return the changes, with a subtype's change hidden if an ancestor has it with at least the same severity.
 
-        The search for counterexamples does not follow `bases`, so the ancestor's finding takes over the subtype's.
+        If `Insured.value` and `Letter.value` both have a breaking change, only that of `Insured` is reported. It gets
+        the counterexample of `Letter` if it has none, because the search for counterexamples does not follow `bases`.
         """
         positions = defaultdict(list)
         for position, change in enumerate(changes):
@@ -74,11 +82,17 @@ class Inheritance:
         return result
 
     def _follows_from(self, change: Change, cause: Change) -> bool:
-        """Return whether only the ancestor was edited, or both types with the same result."""
+        """Return whether an ancestor's change, `cause`, explains a subtype's `change`.
+
+        It does if only the ancestor was edited, or if both were edited with the same result, such as `maximum: 20`.
+        """
         return self._is_inherited(change) or _describe_result(change) == _describe_result(cause)
 
     def _is_inherited(self, change: Change) -> bool:
-        """Return whether no edit of the subtype itself can be the reason for a change."""
+        """Return whether a subtype's change comes only from its ancestors.
+
+        That is true if `Parcel.weight` was edited. It is false if `Letter` edited its own `weight`, or its parents.
+        """
         old, new = self._old[change.type], self._new[change.type]
         if self._old.keys() & list_parents(old) != self._new.keys() & list_parents(new):
             return False
@@ -89,14 +103,24 @@ class Inheritance:
         return is_declared_alike and change.field in inherited
 
     def _becomes_refinement(self, change: Change) -> bool:
-        """Return whether a parent gains a field that the subtype had. Its limits are new only for the subtype."""
+        """Return whether a changed field was the subtype's own in the base, and no ancestor had it.
+
+        If `Parcel` gains a `stamp` with a maximum, and `Letter` had a `stamp` already, `Parcel` only gets a new field.
+        The tighter limit is a change of `Letter` alone, so it must not be dropped.
+        """
         old = self._old[change.type]
         return change.field in {field.name for field in old.fields} - _collect_inherited_names(old, self._old)
 
 
 def _resolve(api: Api, written: _Definitions, other: _Definitions) -> Api:
+    """Return one side with its subtypes' inherited fields. `written` has its types, and `other` the other side's."""
+
     def keep_own_rules(resolved: Definition) -> Definition:
-        """A parent reports its object rules itself. They count as the subtype's only if they come or go with a base."""
+        """Return a subtype with its resolved fields, and the object rules of the bases that only this side has.
+
+        An edited rule of `Insured` is reported for `Insured` alone. If `Letter` gains or loses that base, it gains or
+        loses the rule, which is reported for `Letter`.
+        """
         child = replace(written[resolved.name], fields=resolved.fields)
         counterpart = other.get(child.name, child)
         if child.bases == counterpart.bases:
@@ -116,7 +140,7 @@ def _find_written_subtypes(api: Api) -> set[str]:
 
 
 def _list_further_ancestors(child: Definition, definitions: _Definitions) -> list[Definition]:
-    """Return the ancestors that a type has only through its own `bases`."""
+    """Return the ancestors that a type has only through its own `bases`: `Insured` and its parents, for `Letter`."""
     first = {ancestor.name for ancestor in list_ancestors(replace(child, bases=()), definitions)}
     return [ancestor for ancestor in list_ancestors(child, definitions) if ancestor.name not in first]
 
@@ -126,24 +150,37 @@ def _collect_inherited_names(child: Definition, definitions: _Definitions) -> se
 
 
 def _get_declaration(child: Definition, name: str) -> tuple[object, ...]:
-    """Return the parts of a subtype that decide one field. The order of parents does, and a raw rule can require it."""
+    """Return everything in a subtype's own definition that affects one field.
+
+    Besides the field's entry, these are the parents, whose order decides which one supplies the field, and the raw
+    rules, which can require it.
+    """
     return list_parents(child), child.other_rules, [field for field in child.fields if field.name == name]
 
 
 def _describe_result(change: Change) -> tuple[str, str, str]:
-    """The old value is left out if there is a new one, since the subtype may have had a limit of its own."""
+    """Return a key that is equal for two changes with the same result, whichever types they belong to.
+
+    A maximum that goes from 30 to 20 in `Parcel`, and from 25 to 20 in `Letter`, has one key. So the old value counts
+    only if there is no new one.
+    """
     return change.path.removeprefix(change.type), change.rule, change.revision or change.base
 
 
 def _take_stage(cause: Change, change: Change) -> Change:
-    """An alpha parent is judged as stable if a stable subtype inherits its change."""
+    """Return an ancestor's change, classified with the subtype's stage if that is more stable.
+
+    A break in an alpha `Insured` has a low level. If a stable `Letter` inherits it, it gets the level of a stable API,
+    and can then be reported in place of the change of `Letter`.
+    """
     if cause.level == "hidden" or change.stage >= cause.stage or _is_as_severe(cause, change):
         return cause
     return classify(replace(cause, stage=change.stage), cause.adjustment)
 
 
 def _is_as_severe(cause: Change, change: Change) -> bool:
-    """A subtype that nothing uses has no direction, so the verdict on a used parent is the better one."""
+    """Return whether an ancestor's change, `cause`, has at least the effect and the level of a subtype's `change`."""
+    # An unused subtype is judged without knowing whether clients send or receive it, so a used ancestor's verdict wins.
     if _is_used(cause) and not _is_used(change):
         return True
     has_effect = EFFECTS.index(cause.effect) <= EFFECTS.index(change.effect)

@@ -195,7 +195,10 @@ def _plan_file(project: ProjectState, new: Adoption) -> Plan:
 
 
 def _add_comment(entry: AdoptedType, new: AdoptedType | None) -> AdoptedType:
-    """Give an existing entry the comment on its type, unless it has one. Format 1 had none."""
+    """Return an entry of the adoption file with the Go comment from a newly adopted page, unless it has a comment.
+
+    Format 1 of that file stored no comments, so adopting the same page again adds them.
+    """
     if new is None or new.description is None or entry.description is not None:
         return entry
     return msgspec.structs.replace(entry, description=new.description, part_paths=entry.part_paths or new.part_paths)

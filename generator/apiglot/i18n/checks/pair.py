@@ -172,7 +172,10 @@ def _lower_keeping_length(letter: str) -> str:
 
 
 def _end_as_linked(literal: LiteralText, urls: Iterable[str]) -> LiteralText:
-    """Shorten a URL to the link that pages make of it, which may leave out a word that touches it."""
+    """Cut a URL where pages end its link, before a word that follows without a space.
+
+    Korean attaches a particle, as in `https://example.com/docs를`. `urls` has the targets of the text's links.
+    """
     if literal.kind != "url" or literal.text.isascii():
         return literal
     links = [url for url in urls if literal.text.startswith(url)]

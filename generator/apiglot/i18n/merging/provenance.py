@@ -155,7 +155,11 @@ def mark_outdated(entry: PoEntry) -> PoEntry:
 
 
 def carry_record(entry: PoEntry, carried: PoEntry) -> PoEntry:
-    """Copy the provenance of `entry` to `carried`, the same entry after a cosmetic change of its msgid or text."""
+    """Return `carried` with an updated provenance, which records who wrote the translation, and for which msgid.
+
+    `carried` is `entry` after a cosmetic change of its msgid or msgstr. If the translation was written for the msgid of
+    `entry`, it now counts as written for that of `carried`, by the same author.
+    """
     provenance = read_provenance(entry)
     if provenance is None or not provenance.msgid:
         return carried

@@ -211,7 +211,10 @@ def _clear_original_marks(html: str) -> str:
 
 
 def _print_articles(view_url: str, articles: _Chapters) -> Iterator[_PrintedArticle]:
-    """Print the articles of one view on demand, so that a view which exceeds the limit is not printed whole."""
+    """Return the heading and the HTML of each page in a print view.
+
+    The result is lazy, so that the caller can stop as soon as the view exceeds its size limit.
+    """
     prefixes = {article.url: _anchor_prefix(article.url) for article in articles.values()}
     printed = (_print_article(number, article, view_url, prefixes) for number, article in articles.items())
     return _shorten_repeats(printed)

@@ -97,7 +97,10 @@ def _insert_escaped(source: SourceMarkup, texts: tuple[str | None, ...]) -> str 
 
 
 def _insert_as_typed(source: SourceMarkup, texts: tuple[str | None, ...]) -> str | None:
-    """Return the description without escapes, or None if a tag, an image or a link would need one."""
+    """Return the description with its texts replaced by the translations, exactly as the translator typed them.
+
+    Return None if that is unsafe, because a translation has an HTML tag, an image or a link that must be escaped.
+    """
     typed = replace_texts(source.text, texts)
     escaped = _insert_escaped(source, texts)
     is_harmless = escaped is not None and _TAG_OR_LINK.findall(escaped) == _TAG_OR_LINK.findall(typed)

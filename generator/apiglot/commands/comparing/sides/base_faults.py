@@ -88,7 +88,7 @@ def _has_newer_format(files: Mapping[str, bytes]) -> bool:
 
 
 def find_missing_pages(baseline: bytes | None, base: Api, revision: Api) -> Iterator[str]:
-    """Yield the model files that the revision has, and that the base imported but lacks."""
+    """Yield the files that the base's import record, `baseline`, lists, but that only the revision contains."""
     known = {definition.name for definition in base.definitions()}
     added = [(stem, page) for stem, page in Stems(revision).pages(revision) if page.definitions[0].name not in known]
     if not added:

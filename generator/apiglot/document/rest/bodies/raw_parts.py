@@ -38,7 +38,10 @@ def read_positions(layers: Iterable[Keywords]) -> tuple[RawPart, ...]:
 
 
 def read_rule(layers: Iterable[Keywords], keyword: str) -> RawPart | None:
-    """Return the type that a keyword such as `propertyNames` states, if a value has that keyword."""
+    """Return the type and limits of the schema under a raw JSON Schema keyword, or None if no layer has one.
+
+    For `propertyNames: {type: string, maxLength: 8}`, that is a string of at most eight characters.
+    """
     for rule in _iter_raw_rules(layers):
         if isinstance(rule, dict) and isinstance(rule.get(keyword), dict):
             return _read_schema(rule[keyword])

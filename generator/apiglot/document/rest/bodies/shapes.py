@@ -104,7 +104,7 @@ class Shape:
 
     @cached_property
     def selectors(self) -> dict[str, tuple[str, ...]]:
-        """The field of each discriminator, and the values by which it selects this shape."""
+        """The values that select this type, by discriminator field: `{"petType": ("cat",)}` for a `Cat`."""
         selectors: dict[str, tuple[str, ...]] = {}
         for index, layer in enumerate(self.layers):
             if layer.discriminator is None:
