@@ -109,7 +109,7 @@ Model:
     severity: error
     trigger: The API server would reject an example from an overlay or from the `examples` setting, or its file
       cannot be parsed. Pages do not show an invalid manifest. For an example in a hand-written model file, this is a warning.
-      So it is if a hand-written kind without `storage` refuses the example only as a custom resource.
+      It is also a warning if a hand-written kind has no `storage`, and only the rules for custom resources refuse the example.
     fix: Correct the reported field.
   example-unchecked:
     severity: notice
