@@ -9,7 +9,8 @@ import pytest
 import yaml
 from apiglot.errors import ModelError
 from apiglot.model.api import Definition, Field, Keywords
-from apiglot.model.storage.yaml_reader import index_lines, parse_yaml
+from apiglot.model.storage.yaml_lines import YamlLines
+from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_records import parse_record
 from apiglot.model.storage.yaml_writer import dump_record
 from apiglot.model.types import GroupVersionKind, Json, parse_type
@@ -144,7 +145,36 @@ def test_keys_are_text_whatever_they_look_like():
 
 
 def test_every_value_has_the_line_on_which_it_begins():
-    assert {"/a": 1, "/a/0": 2, "/a/1": 3, "/a/1/b~1c": 3} == index_lines("a:\n- 1\n- b/c: 2\n")
+    lines = YamlLines("a:\n- 1\n- b/c: 2\n")
+
+    assert [1, 2, 3, 3, 0] == [lines.find(pointer) for pointer in ("/a", "/a/0", "/a/1", "/a/1/b~1c", "/a/0/b")]
+
+
+@pytest.mark.parametrize(
+    ("place", "line"),
+    [("/b/0/x", 5), ("/b/0/y/z", 4), (("b", "lamp", "y"), 4), (("b", "0"), 3), ("/c", 1), (("c",), 2)],
+)
+def test_a_missing_key_has_the_line_of_its_nearest_parent(place, line):
+    assert line == YamlLines("# A comment.\na: 1\nb:\n- name: lamp\n  x: 1\n").find_nearest(place)
+
+
+def test_a_stream_counts_only_documents_with_content():
+    assert 6 == YamlLines("---\n---\na: 1\n---\nb: 1\na: 2\n", is_stream=True).find("/1/a")
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        ("nav:\n# fees.md returns in May\n- fees.md\n", 3),
+        ("nav:\n- fees.md: index.md\n- Old fees.md: [a.md]\n- Fees:\n  - 'fees.md'\n- fees.md\n", 5),
+        ("logo: fees.md\nname: !ENV NAME\nnav: &all\n- *all\n- fees.md\n", 5),
+        ("nav: [index.md]\nlogo: fees.md\n", 0),
+        ("nav: [fees.md\n", 0),
+    ],
+    ids=["comment", "title", "tag and alias", "other key", "invalid"],
+)
+def test_a_value_is_found_only_as_a_value_below_its_key(text, line):
+    assert line == YamlLines(text).find_value("nav", "fees.md")
 
 
 @pytest.mark.parametrize(

@@ -29,8 +29,8 @@ from apiglot.model.api import Api, CommonDefinition, Operation, Page, Parameter,
 from apiglot.model.handwritten import match_types, rename_types
 from apiglot.model.merging import MergedModel
 from apiglot.model.paths import Stems
-from apiglot.model.storage.comments import index_entries
 from apiglot.model.storage.files import OPERATION_SETS, index_files
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.model.views.servers import is_loopback, resolve_servers
 from apiglot.output import format_count, format_list, sanitize_line
 from apiglot.sources import Selector
@@ -273,7 +273,7 @@ class _HandwrittenFiles:
     def __init__(self, project: ProjectState, handwritten: Api) -> None:
         self._folder = project.config.paths.model
         self._paths = index_files(project.model_texts)
-        self._index_lines = cache(lambda stem: index_entries(project.model_texts[self._paths[stem]]))
+        self._lines = cache(lambda stem: YamlLines(project.model_texts[self._paths[stem]]))
         self._parameters = {parameter.key: parameter for parameter in handwritten.parameters}
         self._operations = {operation.request: operation for operation in handwritten.operations()}
         self._stems_of_types: dict[str, str] = {}
@@ -297,8 +297,8 @@ class _HandwrittenFiles:
         entries += [("operations", request) for request in change.operations]
         stems = ["parameters"] if parameter else self._find_stems(change)
         for stem in stems:
-            lines = self._index_lines(stem)
-            line = next((lines[entry] + 1 for entry in entries if entry in lines), 0)
+            lines = self._lines(stem)
+            line = next((lines.find(entry) for entry in entries if entry in lines), 0)
             yield f"{self._folder}/{self._paths[stem]}", line
 
     def _find_parameter(self, change: Change) -> Parameter | None:

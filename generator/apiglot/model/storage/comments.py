@@ -11,10 +11,11 @@ import re
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Container
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import yaml
 
+from apiglot.model.storage.yaml_lines import NamedPath, YamlLines
 from apiglot.model.storage.yaml_reader import Loader
 
 _LINE_BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
@@ -24,9 +25,6 @@ _HASH = re.compile(
     r"(?!overlay))"  # unless the schema is that of an overlay.
 )
 """Where a comment can start. The schema line that Apiglot writes is not a user's comment."""
-_NAME_KEYS = ("key", "name", "method", "path", "code", "stem")
-
-_Path = tuple[str, ...]
 
 
 class Comment(NamedTuple):
@@ -73,11 +71,11 @@ def copy_comments(old: str, new: str, *, skip: Container[str] = ()) -> str:
     if not comments:
         return new
     # On the line `- name: b`, both an item and its key start. A comment belongs to the item.
-    old_paths: dict[int, _Path] = {}
-    for entry_path, line in index_entries(old).items():
-        old_paths.setdefault(line, entry_path)
+    old_paths: dict[int, NamedPath] = {}
+    for entry_path, line in YamlLines(old).entries.items():
+        old_paths.setdefault(line - 1, entry_path)
     old_starts = sorted(old_paths)
-    new_starts = index_entries(new)
+    new_lines = YamlLines(new)
     lines = new.split("\n")
     comments_above: defaultdict[int, list[str]] = defaultdict(list)
     for comment in comments:
@@ -87,42 +85,12 @@ def copy_comments(old: str, new: str, *, skip: Container[str] = ()) -> str:
             comments_above[len(lines) - 1].append(comment.text)
             continue
         path = old_paths[old_starts[following]]
-        if comment.inline and path in new_starts:
-            lines[new_starts[path]] += f"  {comment.text}"
-            continue
-        while path not in new_starts:
-            path = path[:-1]
-        comments_above[new_starts[path]].append(comment.text)
+        number = new_lines.find_nearest(path) - 1
+        if comment.inline and path in new_lines:
+            lines[number] += f"  {comment.text}"
+        else:
+            comments_above[number].append(comment.text)
     for number, texts in comments_above.items():
         indent = " " * (len(lines[number]) - len(lines[number].lstrip(" ")))
         lines[number] = "".join(f"{indent}{text}\n" for text in texts) + lines[number]
     return "\n".join(lines)
-
-
-def index_entries(text: str) -> dict[_Path, int]:
-    """Map the path of each entry to its first line, counted from 0, parents before children.
-
-    A path names list items: `("operations", "GET /books", "method")`.
-    """
-    lines: dict[_Path, int] = {}
-
-    def visit(node: Any, path: _Path, line: int) -> None:
-        lines[path] = line
-        if isinstance(node, yaml.MappingNode):
-            for key, value in node.value:
-                visit(value, (*path, key.value), key.start_mark.line)
-        elif isinstance(node, yaml.SequenceNode):
-            for index, item in enumerate(node.value):
-                visit(item, (*path, _name_item(item) or str(index)), item.start_mark.line)
-
-    if root := yaml.compose(text, Loader=Loader):
-        visit(root, (), root.start_mark.line)
-    return lines
-
-
-def _name_item(node: Any) -> str:
-    """Return the name of a list item, such as `watts` or `GET /books`, or "" if it has none."""
-    if not isinstance(node, yaml.MappingNode):
-        return node.value if isinstance(node, yaml.ScalarNode) else ""
-    values = {key.value: value.value for key, value in node.value if isinstance(value, yaml.ScalarNode)}
-    return " ".join(values[key] for key in _NAME_KEYS if key in values)

@@ -13,7 +13,7 @@ from msgspec import inspect as info
 
 from apiglot.errors import ModelError
 from apiglot.model.storage.entries import WrittenEntry
-from apiglot.model.storage.yaml_reader import index_lines
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.model.storage.yaml_records import explain_unknown_key
 from apiglot.record import Record
 
@@ -51,17 +51,8 @@ def find_unknown_keys(file: WrittenEntry, record: type[Record]) -> list[ModelErr
         for key in entry.value:
             if key not in allowed:
                 unknown.append((entry.get(key).pointer, explain_unknown_key(str(key), sorted(allowed))))
-    if not unknown:
-        return []
 
-    lines = index_lines(file.text)
-
-    def find_line(pointer: str) -> int:
-        # A key that a YAML alias brought in has no line of its own.
-        while pointer and pointer not in lines:
-            pointer = pointer.rpartition("/")[0]
-        return lines.get(pointer, 1)
-
+    find_line = YamlLines(file.text).find_nearest
     unknown.sort(key=lambda fault: find_line(fault[0]))
     return [
         ModelError(message, where=f"{file.where}:{find_line(pointer)}", pointer=pointer) for pointer, message in unknown

@@ -14,7 +14,7 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache
 from typing import Any, NamedTuple
 
@@ -197,22 +197,9 @@ def _suggest_fix(text: str, line: int) -> str:
     return "correct this line or one above it"
 
 
-def index_lines(text: str) -> dict[str, int]:
-    """Map each JSON Pointer of a valid YAML text to the line of its key or item, counted from 1."""
-    lines: dict[str, int] = {}
-    waiting = [("", yaml.compose(text, Loader=Loader))]
-    while waiting:
-        pointer, node = waiting.pop()
-        steps: list[tuple[object, Any, Any]] = []  # The key or index, the node that starts the entry, and its value.
-        if isinstance(node, yaml.MappingNode):
-            steps = [(key.value, key, value) for key, value in node.value]
-        elif isinstance(node, yaml.SequenceNode):
-            steps = [(index, item, item) for index, item in enumerate(node.value)]
-        for step, start, value in steps:
-            below = f"{pointer}/{escape_pointer(step)}"
-            lines[below] = start.start_mark.line + 1
-            waiting.append((below, value))
-    return lines
+def join_pointer(path: Iterable[object]) -> str:
+    """Return the JSON Pointer of some keys and indexes: `/paths/~1books/0` for `("paths", "/books", 0)`."""
+    return "".join(f"/{escape_pointer(step)}" for step in path)
 
 
 def escape_pointer(key: object) -> str:

@@ -18,7 +18,8 @@ from typing import Any, TypeVar
 import msgspec
 
 from apiglot.errors import ApiglotError, ModelError
-from apiglot.model.storage.yaml_reader import escape_pointer, index_lines, parse_yaml
+from apiglot.model.storage.yaml_lines import YamlLines
+from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
 from apiglot.model.suggestions import suggest_spelling
 from apiglot.model.types import Json, Type, parse_short_type, parse_type
 from apiglot.record import Record
@@ -121,11 +122,7 @@ def convert_if_valid(data: Any, type_: type[_Record]) -> _Record | None:
 
 def locate_error(message: str, text: str, pointer: str, *, where: str, error: type[_Error]) -> _Error:
     """Return an error at the line of a JSON Pointer, or of its closest existing ancestor."""
-    lines = index_lines(text)
-    known = pointer
-    while known and known not in lines:
-        known = known.rpartition("/")[0]
-    return error(message, where=f"{where}:{lines.get(known, 1)}", pointer=pointer)
+    return error(message, where=f"{where}:{YamlLines(text).find_nearest(pointer)}", pointer=pointer)
 
 
 def _decode_custom_type(type_: type, value: Any, resolve: Callable[[str], str] | None = None) -> Any:

@@ -15,7 +15,7 @@ from apiglot.i18n.checks.finding import Finding
 from apiglot.model.api import Keywords, Resource
 from apiglot.model.overlays.overlay import Content, EntryPath, Overlay
 from apiglot.model.overlays.overrides import find_overrides, list_overridden_keys
-from apiglot.model.storage.yaml_reader import index_lines
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.model.views.boilerplate import trim_operation_description
 from apiglot.text.blocks import EnumTable, ListBlock, Paragraph
 from apiglot.text.description import parse_description
@@ -41,7 +41,7 @@ def check_overlay_conflicts(file: WrittenFile, overlay: Overlay) -> Iterator[Fin
         return
     for path, pointer in find_overrides(overlay, file.content):
         if file.states(path) or _is_description_in_set(file, path):
-            winner = f"{overlay.where}:{index_lines(overlay.text).get(pointer, 1)}"
+            winner = f"{overlay.where}:{YamlLines(overlay.text).find(pointer) or 1}"
             message = f"{winner} overrides this `{path[-1]}`; state it only here, and remove it from the overlay"
             yield file.report("overlay-conflict", path, message)
 

@@ -30,7 +30,8 @@ from apiglot.model.api import Api, Definition, Field, Page, Parameter, Resource
 from apiglot.model.overlays.overlay import EntryPath, Overlay, index_types
 from apiglot.model.paths import locate_types
 from apiglot.model.rest import find_rest_pages
-from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
+from apiglot.model.storage.yaml_lines import YamlLines
+from apiglot.model.storage.yaml_reader import join_pointer
 from apiglot.model.types import Ref
 from apiglot.model.views.handwritten import complete_subtypes
 from apiglot.model.views.idioms import resolve_idioms
@@ -231,18 +232,18 @@ def _check_written_values(
 
 
 def _check_overlay(overlay: Overlay, page: Page, validator: _ExampleValidator) -> Iterator[Finding]:
-    lines = index_lines(overlay.text)
+    lines = YamlLines(overlay.text)
     if overlay.file.example and isinstance(page, Resource):
         for problem in validator.find_problems(overlay.file.example, page):
             # A block scalar starts on the line below its key.
-            line = lines["/example"] + _line_of(problem, overlay.file.example)
+            line = lines.find("/example") + _line_of(problem, overlay.file.example)
             yield _report_problem(problem, "example", overlay.where, line)
     targets = index_types(page.definitions)
     definitions = {definition.name: definition for definition in page.definitions}
     for address, example in overlay.file.examples.items():
         for name, field_name in targets.get(address, ()):
             for problem in validator.find_value_problems(definitions[name], field_name, example.value):
-                yield _report_problem(problem, address, overlay.where, lines[f"/examples/{escape_pointer(address)}"])
+                yield _report_problem(problem, address, overlay.where, lines.find(("examples", address)))
 
 
 def _check_sample_files(project: ProjectState, validator: _ExampleValidator) -> Iterator[Finding]:
@@ -300,13 +301,7 @@ def _check_imported(resource: Resource, file: str, validator: _ExampleValidator)
 
 def _line_of(problem: Problem, text: str) -> int:
     """Return the line of a problem's field, or of its nearest parent that the manifest contains."""
-    lines = index_lines(text) if problem.path else {}
-    pointer = ""
-    line = 1
-    for step in problem.path:
-        pointer += f"/{escape_pointer(step)}"
-        line = lines.get(pointer, line)
-    return line
+    return YamlLines(text).find_nearest(join_pointer(problem.path))
 
 
 def _report_problem(problem: Problem, subject: str, file: str, line: int, check: str = "example-invalid") -> Finding:

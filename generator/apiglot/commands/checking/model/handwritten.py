@@ -24,8 +24,8 @@ from apiglot.model.api import Api, Definition, Keywords, Parameter, Resource
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.short_forms.implied import OBJECT_FIELDS, read_built_in_parameters
 from apiglot.model.short_forms.placeholders import compute_built_in_values
-from apiglot.model.storage.comments import index_entries
 from apiglot.model.storage.files import OPERATION_SETS, ParametersFile, index_files
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.model.types import Ref, Scalar
 from apiglot.model.views.idioms import move_enum_to_items
 from apiglot.workspace.state import ProjectState
@@ -164,15 +164,15 @@ def _find_jinja_variables(text: str, built_in_names: Iterable[str]) -> Iterator[
         return
     placeholders = set(built_in_names)
     section_starts = {}
-    for path, index in index_entries(text).items():
+    for path, number in YamlLines(text).entries.items():
         match path:
             case (top_level_key,):
-                section_starts[index] = top_level_key
+                section_starts[number] = top_level_key
             case (*_, "values", name):
                 placeholders.add(name)
 
     section = ""
-    for index, line in enumerate(text.split("\n")):
-        section = section_starts.get(index, section)
+    for number, line in enumerate(text.split("\n"), 1):
+        section = section_starts.get(number, section)
         if section in ("operations", "sets"):
-            yield from ((index + 1, name) for name in _JINJA_VARIABLE.findall(line) if name in placeholders)
+            yield from ((number, name) for name in _JINJA_VARIABLE.findall(line) if name in placeholders)

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.model.api import Api, Operation, Resource, Source
 from apiglot.model.operation_faults import find_operation_faults, find_undefined_schemes
 from apiglot.model.overlays import baseline
 from apiglot.model.short_forms.rest_api import is_handwritten_rest
-from apiglot.model.storage.comments import index_entries
 from apiglot.model.storage.files import index_files, split_into_files
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.model.suggestions import suggest_name
 from apiglot.workspace.state import ProjectState
 
@@ -34,7 +34,9 @@ def check_operations(project: ProjectState) -> Iterator[Finding]:
             if operation.is_rest and operation.security:
                 messages = find_undefined_schemes(operation, _list_schemes(api, operation.source))
                 faults += ((operation, "security", message) for message in messages)
-        lines = index_entries(project.model_texts[paths[stem]]) if faults else {}
+        if not faults:
+            continue
+        lines = YamlLines(project.model_texts[paths[stem]])
         # Every operation inherits a mistake under `all`, which is reported once.
         located = dict.fromkeys((_find_line(lines, operation, key), message) for operation, key, message in faults)
         for line, message in located:
@@ -48,9 +50,9 @@ def check_tags(project: ProjectState) -> Iterator[Finding]:
         return
     faults = list(_find_unused_tags(source, project.imported.standalone_operations))
     path = index_files(project.model_texts)["discovery"]
-    lines = index_entries(project.model_texts[path]) if faults else {}
+    lines = YamlLines(project.model_texts[path])
     for place, message in faults:
-        line = lines.get(place, lines.get(place[:1], 0)) + 1
+        line = lines.find(place) or lines.find(place[:1]) or 1
         yield create_finding("tag-unused", f"{project.config.paths.model}/{path}", message, line=line)
 
 
@@ -82,11 +84,11 @@ def _list_schemes(api: Api, source_name: str) -> list[str]:
     return [scheme.name for scheme in source.security_schemes] if source else []
 
 
-def _find_line(lines: Mapping[tuple[str, ...], int], operation: Operation, key: str) -> int:
+def _find_line(lines: YamlLines, operation: Operation, key: str) -> int:
     """Return the line of an operation's key, or of the shared key that it inherits, or else of the operation."""
     entry = ("operations", operation.request)
     places: list[tuple[str, ...]] = [(*entry, key)]
     if key == "parameters":
         places.append((*entry, "parameter_groups"))
     places += [("all", key), entry, ("operations",)]
-    return next(lines[place] for place in places if place in lines) + 1
+    return next(lines.find(place) for place in places if place in lines)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.model.overlays.effects import find_unused_keys
 from apiglot.model.overlays.overlay import split_model
-from apiglot.model.storage.yaml_reader import index_lines
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.workspace.state import ProjectState
 
 
@@ -18,5 +18,5 @@ def check_overlay_effects(project: ProjectState) -> Iterator[Finding]:
         for pointer, reason in find_unused_keys(overlay, contents[overlay.page]):
             # The last step of a JSON Pointer, without its escapes.
             key = pointer.rpartition("/")[2].replace("~1", "/").replace("~0", "~")
-            line = index_lines(overlay.text).get(pointer, 0)
+            line = YamlLines(overlay.text).find(pointer)
             yield create_finding("overlay-unused", overlay.where, f"{key} has no effect: {reason}", line=line)

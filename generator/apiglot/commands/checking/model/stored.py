@@ -22,7 +22,7 @@ from apiglot.model.overlays.baseline import FILE as BASELINE_FILE
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.model.overlays.overlay import Content, index_targets, split_model
 from apiglot.model.storage.files import index_files, split_into_files
-from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.model.suggestions import suggest_name, suggest_spelling
 from apiglot.model.types import iter_references, strip_version
 from apiglot.workspace.model_writing import has_editor_schemas, plan_model
@@ -167,7 +167,7 @@ def _check_overlays(project: ProjectState) -> Iterator[Finding]:
         if not overlay.file.based_on:
             continue
         targets = index_targets(contents[overlay.page])
-        lines = index_lines(overlay.text)
+        lines = YamlLines(overlay.text)
         for key, previous in overlay.file.based_on.items():
             for target in targets.get(key, {}).values():
                 if key in overlay.file.texts and target.description.split() != previous.split():
@@ -175,6 +175,6 @@ def _check_overlays(project: ProjectState) -> Iterator[Finding]:
                         "overlay-outdated",
                         overlay.where,
                         f"the source description of {key} changed; review your text, then delete its `based_on` entry",
-                        line=lines[f"/texts/{escape_pointer(key)}"],
+                        line=lines.find(("texts", key)),
                         detail=(f"- {' '.join(previous.split())}", f"+ {' '.join(target.description.split())}"),
                     )

@@ -15,7 +15,7 @@ from apiglot.model.api import Body, Definition, Field, Keywords, MediaType, Oper
 from apiglot.model.short_forms.expansion import names_operation_set
 from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.files import OPERATION_SETS, index_files
-from apiglot.model.storage.yaml_reader import index_lines
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.model.types import Array, Map, Object, Scalar
 from apiglot.model.unused_keys import BADGES_NEVER_SHOWN, ONLY_FOR_REST, REST_ONLY, explain_unused
 from apiglot.model.views.handwritten import list_missing_fields
@@ -53,18 +53,11 @@ def check_unused_keys(project: ProjectState, files: list[WrittenFile]) -> Iterat
         for operation_set in written.get("sets").as_mapping().values():
             unused += _check_set(operation_set)
 
-    lines = {text: index_lines(text) for text in {entry.text for entry, _ in unused}}
+    lines = {entry.text: YamlLines(entry.text) for entry, _ in unused}
     for entry, problem in unused:
         key = entry.pointer.rpartition("/")[2]
-        yield create_finding("key-unused", entry.where, f"{key} {problem}", line=_find_line(entry, lines[entry.text]))
-
-
-def _find_line(entry: WrittenEntry, lines: Mapping[str, int]) -> int:
-    """A key that comes from a YAML alias has no line of its own."""
-    pointer = entry.pointer
-    while pointer and pointer not in lines:
-        pointer = pointer.rpartition("/")[0]
-    return lines.get(pointer, 1)
+        line = lines[entry.text].find_nearest(entry.pointer)
+        yield create_finding("key-unused", entry.where, f"{key} {problem}", line=line)
 
 
 def _check_record(

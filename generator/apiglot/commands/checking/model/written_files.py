@@ -15,9 +15,9 @@ from apiglot.model.overlays.edits import EditFinder
 from apiglot.model.overlays.overlay import Content, EntryPath
 from apiglot.model.paths import Stems
 from apiglot.model.short_forms.operation_sets import OperationsFile
-from apiglot.model.storage.comments import index_entries
 from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.files import ApiFile, DiscoveryFile, ParametersFile, index_files
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.workspace.state import ProjectState
 
 SchemaPart = Definition | Field | Parameter
@@ -31,6 +31,7 @@ class WrittenFile:
         self.where = where
         self.text = text
         self.content = content
+        self._lines = YamlLines(text)
 
     def iter_parts(self) -> Iterator[tuple[EntryPath, SchemaPart]]:
         """Yield the types, fields and parameters."""
@@ -47,10 +48,7 @@ class WrittenFile:
 
     def find_line(self, path: EntryPath) -> int:
         """Return the line of an entry or key, or of the nearest one around it."""
-        path = self._spell(path)
-        while path not in self._lines:
-            path = path[:-1]
-        return self._lines[path] + 1
+        return self._lines.find_nearest(self._spell(path))
 
     def report(self, check: str, path: EntryPath, message: str) -> Finding:
         """Return a finding at the line of an entry or key."""
@@ -61,12 +59,8 @@ class WrittenFile:
         """The data as it is written, with its short forms."""
         return WrittenEntry.parse(self.text, self.where)
 
-    @cached_property
-    def _lines(self) -> dict[EntryPath, int]:
-        return index_entries(self.text)
-
     def _spell(self, path: EntryPath) -> EntryPath:
-        """Return a path as `index_entries` has it: a type may have its short name, and a parameter is `KEY NAME`."""
+        """Return a path as `YamlLines` has it: a type may have its short name, and a parameter is `KEY NAME`."""
         match path:
             case "definitions", name, *rest if path[:2] not in self._lines:
                 return ("definitions", name.rpartition(".")[2], *rest)

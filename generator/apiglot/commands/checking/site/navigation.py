@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path, PurePosixPath
 
 from apiglot.commands.checking.site.files import EXCLUDED, LocaleFiles, report_missing
@@ -12,6 +13,7 @@ from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.indexes.urls import REFERENCE
 from apiglot.listing.settings import UNKNOWN
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.workspace.state import ProjectState
 
 _EXTERNAL = re.compile(r"[A-Za-z][A-Za-z0-9+.-]*:|//")
@@ -42,7 +44,8 @@ def _check_reference(project: ProjectState, files: LocaleFiles, entries: list[st
     problem = "`nav` lists no page of the reference, so the sidebar and llms.txt lack it"
     advice = f"{problem}; add {index if index in pages else min(pages)}, or remove `nav`"
     file = files.settings.files["nav"]
-    yield create_finding("nav-without-reference", relative_path(file, project.root), advice, line=_find_line(file, ""))
+    line = _read_lines(file).find("/nav")
+    yield create_finding("nav-without-reference", relative_path(file, project.root), advice, line=line)
 
 
 def _may_list_reference(entry: str, files: LocaleFiles) -> bool:
@@ -64,6 +67,7 @@ def _check_entries(project: ProjectState, files: LocaleFiles, entries: list[str]
     if settings.find_level("nav", "not_found", default="warn") != "warn":
         return
     looks_up_absolute = settings.find_level("nav", "absolute_links", default="info") == "relative_to_docs"
+    read_lines = cache(_read_lines)
     for entry in entries:
         if _EXTERNAL.match(entry) or (entry.startswith("/") and not looks_up_absolute):
             continue
@@ -71,7 +75,7 @@ def _check_entries(project: ProjectState, files: LocaleFiles, entries: list[str]
         if files.has_file(path) or files.will_be_generated(path):
             continue
         file = settings.files["nav"]
-        where, line = relative_path(file, project.root), _find_line(file, entry)
+        where, line = relative_path(file, project.root), read_lines(file).find_value("nav", entry)
         if not files.is_excluded(path):
             problem = f"`nav` lists {entry}, but {files.locate(path)} is missing"
             fix = files.suggest_fallback(path) or "add the page, or correct the entry"
@@ -93,8 +97,5 @@ def _iter_entries(nav: object, seen: set[int]) -> Iterator[object]:
             yield from _iter_entries(child, seen)
 
 
-def _find_line(file: Path, entry: str) -> int:
-    """Return the first line of `nav` that has an entry, or 0. An empty entry finds the key itself."""
-    text = file.read_text(encoding="utf-8-sig", errors="replace")
-    found = re.search(rf"(?ms)^nav:.*?(?<![\w./-]){re.escape(entry)}(?![\w./-])", text)
-    return text.count("\n", 0, found.end()) + 1 if found else 0
+def _read_lines(file: Path) -> YamlLines:
+    return YamlLines(file.read_text(encoding="utf-8-sig", errors="replace"))

@@ -22,7 +22,7 @@ from apiglot.errors import SourceError
 from apiglot.model.api import Api, Operation, Page, Resource
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
-from apiglot.model.storage.comments import index_entries
+from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.sources import InputFile, Limits
 from apiglot.sources.importing import trace_documents
 from apiglot.sources.positions import Positions
@@ -185,7 +185,7 @@ class ModelLines:
         pages = Stems(side.api).pages(side.api)
         self._pages = {page.definitions[0].name: (f"{stem}.yaml", page) for stem, page in pages}
         self._operations = {operation.request: operation for operation in side.api.operations()}
-        self._lines = cache(lambda path: index_entries(side.texts[path]))
+        self._lines = cache(lambda path: YamlLines(side.texts[path]))
 
     def locate(self, change: Change, *, is_base: bool = False) -> tuple[str, int] | None:
         """Return the file and line of a change, or None if this model does not contain it."""
@@ -193,8 +193,7 @@ class ModelLines:
             return None  # The same path on another server is another operation.
         for path, entry in self._iter_entries(change):
             if path in self._side.texts and entry in self._lines(path):
-                line_index = self._lines(path)[entry] if entry else 0
-                return path, line_index + 1
+                return path, self._lines(path).find(entry) if entry else 1
         return None
 
     def _iter_entries(self, change: Change) -> Iterator[tuple[str, _EntryPath]]:
