@@ -3,7 +3,7 @@
     starting/     `init` and `templates`
     merging/      the first step of `sync` and `import`, which finishes a git merge
     importing/    `import` and `adopt`
-    intake.py     `import --update`
+    intake.py     `sync` and `import --update`
     translating/  `update`, `harvest`, `translate` and `stats`
     checking/     `check`
     comparing/    `diff` and `history`

@@ -18,10 +18,10 @@ from typing import TYPE_CHECKING, Any, Literal, get_args
 from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, By, FormatName, Output, load_config, require_choice
-from apiglot.errors import ApiglotError, ConfigError, ModelError
+from apiglot.errors import ConfigError, ModelError
 from apiglot.files.locking import lock_project, write_project
 from apiglot.files.ownership.last_written import ReplacedEdit, describe_replaced_edits
-from apiglot.files.plan import Plan, merge_plans, retry_if_changed, summarize_steps
+from apiglot.files.plan import Plan, merge_plans, retry_if_changed
 from apiglot.files.writing import apply_plan
 from apiglot.workspace.state import ProjectState
 
@@ -244,72 +244,23 @@ class ProjectCommands(ProjectState):
         Returns:
             The results in `imported`, `update` and `generated`, and each language's remaining work in `backlogs`.
         """
-        from apiglot.commands.importing.tracking import can_import
-        from apiglot.commands.intake import Intake, needs_update_first
+        from apiglot.commands.intake import Writers, run_intake
         from apiglot.commands.merging.leftovers import describe_dropped_sides, describe_open_conflicts
-        from apiglot.commands.translating.backlog import collect_backlogs
 
+        writers = Writers(
+            import_sources=lambda: self.import_sources(*sources, **options, dry_run=False),
+            write_catalogs=self._write_catalogs,
+            generate=self.generate,
+            forget_model=self._forget_model,
+        )
+        is_import_required = bool(sources or options.get("cluster") or not if_present)
         with self._writing_after_merge(joins_duplicates=True) as resolved:
             dropped_sides = list(describe_dropped_sides(self, resolved))
-            early_update = self._update_before_import() if needs_update_first(self) else None
-            imported = None
-            is_import_required = sources or options.get("cluster") or not if_present
-            if is_import_required or can_import(self):
-                imported = self.import_sources(*sources, **options, dry_run=False)
-            is_model_written = imported is not None and imported.writes_model
-            try:
-                update = self._update_after_import(migrates_model=not is_model_written)
-                generated = self._generate_after_update()
-            except ApiglotError as error:
-                # The command that the error recommends may need the model that is about to be undone.
-                if imported and imported.plan and "`apiglot " in error.message:
-                    error.message = (
-                        f"{error.message.rstrip('.')}. "
-                        "The import was undone, so first run `apiglot import` without --update"
-                    )
-                raise
-            if update and early_update:
-                update = replace(update, plan=summarize_steps(early_update.plan, update.plan))
-            backlogs = collect_backlogs(self)
+            intake = run_intake(self, writers, is_import_required=is_import_required)
         if self._warn:
             for line in (*dropped_sides, *describe_open_conflicts(self.root)):
                 self._warn(line)
-        return Intake(imported=imported, update=update, generated=generated, backlogs=backlogs)
-
-    def _update_before_import(self) -> Update:
-        """Update the catalogs alone. The import needs the model's old format, which decides what "discard" means."""
-        from apiglot.commands.translating.updating import UpdateOptions
-
-        update = self._write_catalogs(UpdateOptions(offer=True, draft=True, mark_labels=True), migrates_model=False)
-        self._forget_model()
-        return update
-
-    def _update_after_import(self, *, migrates_model: bool) -> Update | None:
-        """Update the catalogs, if there are any. `migrates_model` also rewrites the model in the current format."""
-        if not self.languages.uses_catalogs:
-            if migrates_model:
-                from apiglot.workspace.model_writing import plan_model
-
-                apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
-            return None
-        from apiglot.commands.publishing.cache.generated import GeneratedFiles
-        from apiglot.commands.translating.updating import UpdateOptions
-
-        GeneratedFiles(self).load_page_labels()
-        options = UpdateOptions(draft=True, only_new_drafts=True, mark_labels=True, start_archives=True)
-        update = self._write_catalogs(options, migrates_model=migrates_model)
-        self.languages.reload_catalogs()
-        return update
-
-    def _generate_after_update(self) -> dict[str, Plan]:
-        """Generate the pages, and keep the labels that the update has found, which `generate` would forget."""
-        from apiglot.commands.publishing.labels import get_found_labels
-
-        page_labels = get_found_labels(self).on_pages
-        plans = self.generate()
-        if page_labels is not None:
-            get_found_labels(self).on_pages = page_labels
-        return plans
+        return intake
 
     def adopt(self, page: str | Path, *, path: str = "") -> Adopted:
         """Take the anchors, Go type names, comments and enum descriptions of an old API page, like `apiglot adopt`.
@@ -840,12 +791,11 @@ class ProjectCommands(ProjectState):
         return warnings
 
     def _write_site_inputs(self, generated: GeneratedSite, locales: tuple[str, ...]) -> Plan:
+        from apiglot.commands.publishing.site_inputs import write_site_inputs
+
         with self.writing():
-            pages = generated.plan_pages(locales)
-            statistics = generated.plan_statistics()
-            self._scaffold_locales()
-            self._report_edits(apply_plan(pages, self.root, self.config.paths.docs))
-            apply_plan(statistics, self.root)
+            pages, edits = write_site_inputs(self, generated, locales, self._scaffold_locales)
+        self._report_edits(edits)
         return pages
 
     def _create_preview(self, locales: tuple[str, ...]) -> tuple[Site, Regeneration]:

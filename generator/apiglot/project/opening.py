@@ -159,7 +159,7 @@ class Project(ProjectCommands):
         The caller holds the lock.
         """
         from apiglot.commands.checking.source_status import record_current_sources
-        from apiglot.commands.intake import Intake
+        from apiglot.commands.intake import Intake, update_after_import
         from apiglot.commands.publishing.cache.models import store_imported_model
         from apiglot.commands.translating.backlog import collect_backlogs
 
@@ -169,7 +169,7 @@ class Project(ProjectCommands):
             store_imported_model(self.root, imported.files, imported.api)
             self._forget_model()
             record_current_sources(self)
-            update = self._update_after_import(migrates_model=False)
+            update = update_after_import(self, self._write_catalogs, migrates_model=False)
             generated = self.generate() if self.config.commit_pages else {}
         finally:
             self._writing_thread = None
