@@ -730,6 +730,9 @@ class SplitPage(Page, frozen=True, kw_only=True):
     back: Phrase
     sections: tuple[Section, ...] = ()
     moved: tuple[MovedTypes, ...] = ()
+    source_title: str = ""
+    """As in `DefinitionPage`."""
+    former_anchor: str = ""
 
 
 class DefinitionPage(Page, frozen=True, kw_only=True):
@@ -738,7 +741,9 @@ class DefinitionPage(Page, frozen=True, kw_only=True):
     group: str | None = None
     package: str = ""
     former_anchor: str = ""
-    """The anchor that the title had before it showed a version, or the title of its tag."""
+    """The anchor that the title had before it showed a version, a whole name or the title of its tag."""
+    source_title: str = ""
+    """If the title is a whole name such as `Chat.jsonld`, the short title from which `former_anchor` comes."""
     tag_name: str = ""
     """On a page of inline types, the tag whose operations have them."""
     tag_title: str = ""

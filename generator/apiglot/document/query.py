@@ -294,7 +294,9 @@ def _find_type(reference: Reference, names: list[str]) -> _Start:
 
     name = names[0]
     full_names = [
-        full_name for full_name, type_ in reference.types.items() if type_.itself.name.lower() == name.lower()
+        full_name
+        for full_name, type_ in reference.types.items()
+        if name.lower() in {type_.itself.name.lower(), type_.alias.lower()}
     ]
     if len(full_names) > 1:
         raise QueryError(f"The name is ambiguous. Use one of: {', '.join(sorted(full_names))}", where=name)

@@ -7,8 +7,9 @@ from collections import defaultdict
 from msgspec.structs import replace
 
 from apiglot.document import phrases
+from apiglot.document.anchors import escape_id
 from apiglot.document.localize import Document
-from apiglot.document.nodes import ReferencePage, TagPage
+from apiglot.document.nodes import DefinitionPage, ReferencePage, SplitPage, TagPage
 from apiglot.document.structure.sitemap import find_parent, folder_uri
 from apiglot.indexes.coverage import LinkFinder, measure_page
 from apiglot.indexes.field_tree import TreeBuilder
@@ -64,7 +65,7 @@ class Indexer:
                 deprecated[operation.anchor] = phrase(phrases.DEPRECATED_OPERATION)
 
         source_heading = None
-        if isinstance(page, TagPage) and page.source_title:
+        if isinstance(page, TagPage | DefinitionPage | SplitPage) and _has_adaptable_anchor(page):
             source_heading = (page.source_title, page.former_anchor)
 
         return PageIndex(
@@ -118,3 +119,13 @@ class Indexer:
 
     def _measure_page(self, src_uri: str) -> PageCoverage | None:
         return measure_page(self._document.page(src_uri), self._document, self._find_link)
+
+
+def _has_adaptable_anchor(page: TagPage | DefinitionPage | SplitPage) -> bool:
+    """Return whether the build should give a title the id that the site's `slugify` makes of its `source_title`."""
+    if not page.source_title or isinstance(page, TagPage):
+        return bool(page.source_title)
+    # A title with badges has the same id on every site. The build would take `password_` for a section's `password~5f`.
+    has_badges = isinstance(page, DefinitionPage) and bool(page.badges)
+    is_plain = bool(page.former_anchor) and escape_id(page.former_anchor) == page.former_anchor
+    return is_plain and not has_badges

@@ -240,6 +240,11 @@ class Definition(Keywords, frozen=True, kw_only=True):
         """The name that readers see: `Payment (card)` for the alternative `Payment.option2`."""
         return self.label or self.short_name
 
+    @property
+    def shows_whole_name(self) -> bool:
+        """Whether readers see the text before the last dot too, because it is no package: `Chat.jsonld`."""
+        return self.label == self.name
+
 
 class Parameter(Keywords, frozen=True, kw_only=True):
     """One parameter of the path, the query or the header, stored once however often it is used."""

@@ -40,7 +40,8 @@ class PageFinder:
         for page in self._project.outline.pages:
             if isinstance(page, DefinitionPage):
                 # The package follows a name that several types have.
-                names.setdefault(page.title.partition(" ")[0], set()).add(page.src_uri)
+                for title in filter(None, (page.title, page.source_title)):
+                    names.setdefault(title.partition(" ")[0], set()).add(page.src_uri)
             elif isinstance(page, ParametersPage):
                 names.update({name: {page.src_uri} for name in _PARAMETERS})
         return names

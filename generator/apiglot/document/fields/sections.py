@@ -220,7 +220,7 @@ class TypeSections:
         # An alias of an object counts too, because an operation shows the fields behind it.
         if ancestors and any(owner.fields for owner in (definition, *ancestors)):
             shown = inherit_object_rules(shown, ancestors, self._iter_hidden_fields(definition, *ancestors))
-        details = build_details(shown, badges)
+        details = build_details(shown, badges, whole_names=self._sitemap.whole_names)
 
         constraints = []
         for base in definition.bases:
@@ -262,7 +262,8 @@ class TypeSections:
             field = replace(field, since="")
         trimmed = replace(field, description=trim_field_description(field, owner))
         # A short default that an author states looks the same in the kind's file as in an overlay.
-        details = build_details(trimmed, badges, default_as_badge=owner.name in self._handwritten_types)
+        is_handwritten = owner.name in self._handwritten_types
+        details = build_details(trimmed, badges, default_as_badge=is_handwritten, whole_names=self._sitemap.whole_names)
         details = self._label_examples(details, field, owner)
 
         if not field.description and isinstance(field.type, Ref) and field.type.name in self._rest_types:

@@ -21,6 +21,7 @@ from apiglot.model.api import Definition, Discriminator, Keywords, Parameter
 from apiglot.model.inheritance import get_withheld_fields
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
+from apiglot.model.views.whole_names import cut_whole_name
 from apiglot.record import Record
 from apiglot.schema.conversion import Side
 
@@ -228,8 +229,9 @@ class BodyFieldFinder:
         summary = Details(blocks=details.blocks)
         if str(self._definitions[type_name].title) not in shown_names:
             summary = replace(summary, title=details.title, optional_title=details.optional_title)
+        short_label = cut_whole_name(label, self._definitions[type_name])
         return Entry(
-            anchor=claim_anchor(used_anchors, f"{anchor}-{anchor_id(label)}"),
+            anchor=claim_anchor(used_anchors, f"{anchor}-{anchor_id(short_label)}"),
             name=alternative.name,
             title=alternative.title,
             type=abbreviate(self._sitemap.speller.type_text(Ref(type_name), is_rest=True)),

@@ -52,7 +52,7 @@ from apiglot.document.structure.header import add_header
 from apiglot.document.structure.home import choose_featured, name_release
 from apiglot.document.structure.manifests import build_example, discourage_hidden_fields
 from apiglot.document.structure.operations import OperationSections
-from apiglot.document.structure.redirects import build_redirects, find_former_title_anchor
+from apiglot.document.structure.redirects import build_redirects, find_former_title_anchor, keep_anchor_of
 from apiglot.document.structure.releases import CHANGES, Releases
 from apiglot.document.structure.section_order import sort_sections
 from apiglot.document.structure.shared_parameters import PARAMETERS, build_parameters_page
@@ -112,7 +112,8 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
     """
     settings = settings or ConfigFile()
     contexts = contexts or Contexts(settings.splits)
-    shown = copy_allowed_named_values(resolve_subtypes(attach_contexts(apply_required_badges(api), contexts)))
+    api = apply_required_badges(api)
+    shown = copy_allowed_named_values(resolve_subtypes(attach_contexts(api, contexts)))
     builder = _OutlineBuilder(
         shown, settings, max_page_size, whole or shown, subsets or {}, hidden=hidden, contexts=contexts
     )
@@ -270,7 +271,7 @@ class _OutlineBuilder:
             if isinstance(page, ResourcePage):
                 sections = sort_sections(sections, self._definitions)
             inner_parts = [other for other in parts if other.is_below(part)]
-            yield SplitPage(
+            subpage = SplitPage(
                 src_uri=_locate_part(page, part),
                 template="split.md.j2",
                 title=f"{page.title} {part.title}",
@@ -280,6 +281,9 @@ class _OutlineBuilder:
                 sections=sections,
                 moved=tuple(self._link_moved_types(page, inner) for inner in inner_parts),
             )
+            if isinstance(page, DefinitionPage) and page.source_title:
+                subpage = keep_anchor_of(f"{page.source_title} {part.title}", subpage)
+            yield subpage
 
     def _link_moved_types(self, page: Page, part: Subpage) -> MovedTypes:
         """Return the links to a subpage and to its types."""
@@ -300,6 +304,11 @@ class _OutlineBuilder:
 
     def _common_title(self, common: CommonDefinition) -> str:
         """Return the name of a shared type, with its package if another type has the same name."""
+        first = common.definitions[0]
+        return first.name if first.shows_whole_name else self._short_title(common)
+
+    def _short_title(self, common: CommonDefinition) -> str:
+        """Return the title of a shared type if its name starts with a package. Its anchor always comes from this."""
         name = common.definitions[0].short_name
         is_ambiguous = self._short_name_counts[name] > 1
         if is_ambiguous and common.package:
@@ -339,11 +348,12 @@ class _OutlineBuilder:
             if page := self._sitemap.shared_pages.get(common.definitions[0].name):
                 shared[page] += nest_sections(sections)
                 continue
-            yield DefinitionPage(
+            shows_whole_name = common.definitions[0].shows_whole_name
+            own_page = DefinitionPage(
                 src_uri=self._sitemap.page(common),
                 template="definition.md.j2",
                 title=self._common_title(common),
-                package=common.package,
+                package="" if shows_whole_name else common.package,
                 former_anchor=find_former_title_anchor(self._api, common),
                 badges=self._common_badges(common),
                 blocks=sections[0].details.blocks,
@@ -354,6 +364,7 @@ class _OutlineBuilder:
                 further=common.links,
                 sections=sections,
             )
+            yield keep_anchor_of(self._short_title(common), own_page) if shows_whole_name else own_page
 
         for page, types in shared.items():
             label = phrases.INLINE_TYPES.filled(tag=page.tag_title)

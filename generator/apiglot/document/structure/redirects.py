@@ -6,15 +6,23 @@ yields pairs of a URL and its target. If several have the same URL, the first wi
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from typing import TypeVar
 
-from apiglot.document.nodes import Redirect
+from msgspec.structs import replace
+
+from apiglot.document.nodes import DefinitionPage, Redirect, SplitPage
 from apiglot.document.structure.sitemap import INDEX, ROOT, SiteMap, folder_uri
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.paths import RESERVED, former_operation_stem, operation_stem, safe_segment, to_kebab_case
 from apiglot.model.types import strip_version
 
+_TypePage = TypeVar("_TypePage", DefinitionPage, SplitPage)
+
+_EMPHASIS = re.compile(r"(?:^|-)_.*_")
+"""`_36_user_`. Markdown would read it as emphasis in a heading's attributes, so the first section gets such an id."""
 _META = "io.k8s.apimachinery.pkg.apis.meta."
 
 
@@ -43,6 +51,20 @@ def find_former_title_anchor(api: Api, page: Page) -> str:
     # The automatic id of a title is in lower case, while the anchor of a type keeps its capitals.
     had_other_anchor = name.isalnum() and not name.islower()
     return name.lower() if was_published and had_other_anchor else ""
+
+
+def keep_anchor_of(title: str, page: _TypePage) -> _TypePage:
+    """Return a page whose heading has the automatic id of another title: `Chat.jsonld` has that of `jsonld`."""
+    from markdown.extensions.toc import slugify, unique  # noqa: PLC0415 - most commands do not convert Markdown
+
+    # MkDocs numbers an id that is empty, or that a section has.
+    taken = {section.anchor for section in page.sections}
+    anchor = unique(slugify(f"{title} {getattr(page, 'version', '')}", "-"), taken)
+    if not _EMPHASIS.search(anchor):
+        return replace(page, source_title=title, former_anchor=anchor)
+    first, *others = page.sections
+    first = replace(first, former_anchors=(*first.former_anchors, anchor))
+    return replace(page, source_title=title, sections=(first, *others))
 
 
 def _from_unversioned_urls(_: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:

@@ -74,7 +74,7 @@ class TypeSpeller:
         for name, definition in rest_types.items():
             if base := find_base_type(name, rest_types):
                 self._base_types[name] = base
-                if definition.label:
+                if definition.label and definition.heading:
                     self._scalar_alternatives[name] = definition
 
     def type_text(self, type_: Type, *, is_rest: bool = False) -> TypeText:

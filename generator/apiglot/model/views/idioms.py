@@ -32,6 +32,7 @@ from apiglot.model.order import used_types
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.model.views.labels import label_alternatives
+from apiglot.model.views.whole_names import find_whole_names, label_whole_names
 from apiglot.text.origins import copy_origins
 
 _Keywords = TypeVar("_Keywords", bound=Keywords)
@@ -47,7 +48,7 @@ _SCALAR_NAMES = {str: "string", bool: "boolean", int: "integer", float: "number"
 
 
 def resolve_idioms(api: Api, *, moves_enums: bool = True) -> Api:
-    """Return the model with its idioms resolved and its inline alternatives labelled. This is idempotent.
+    """Return the model with its idioms resolved and its alternatives and dotted names labelled. This is idempotent.
 
     Without `moves_enums`, the enum of a list stays where it was written. The diff needs that, because the place of a
     change is part of its fingerprint.
@@ -63,7 +64,10 @@ def resolve_idioms(api: Api, *, moves_enums: bool = True) -> Api:
             inline_types[definition.name] = definition
 
     create_resolver = partial(_Resolver, inline_types, moves_enums=moves_enums)
-    resolved_pages = {id(page): _resolve_page(page, create_resolver) for page in rest_pages}
+    whole_names = find_whole_names(rest_pages)
+    resolved_pages = {}
+    for page in rest_pages:
+        resolved_pages[id(page)] = label_whole_names(_resolve_page(page, create_resolver), whole_names)
     common = tuple(resolved_pages.get(id(page), page) for page in api.common)
 
     # Only a page drops the types that were merged into it, so this resolver's `merged_types` are not needed.

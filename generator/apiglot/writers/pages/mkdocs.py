@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from jinja2 import Environment
 
 from apiglot.document.localize import Document
-from apiglot.document.nodes import TagPage
+from apiglot.document.nodes import DefinitionPage, SplitPage, TagPage
 from apiglot.writers.markdown import heading
 from apiglot.writers.pages.snippets import FIRST, PARTIALS
 from apiglot.writers.pages.template_context import PageMarkdown, RenderCache
@@ -26,7 +26,12 @@ class MkDocsWriter:
         """Return the Markdown of one page, without translating any other."""
         page = self.document.page(src_uri)
         text = self._render(page.template, src_uri, page=page)
-        if isinstance(page, TagPage) and page.former_anchor:
+        if isinstance(page, DefinitionPage | SplitPage) and page.source_title and page.former_anchor:
+            # This is not in the templates, so that a whole name keeps its anchor in their overrides too.
+            # `attr` would escape the last character of `password_`.
+            bare = heading(page.title, 1)
+            text = text.replace(f"\n{bare}\n", f"\n{bare} {{#{page.former_anchor}}}\n", 1)
+        elif isinstance(page, TagPage) and page.former_anchor:
             # An override of overview.md.j2 from before 0.13.0 prints the translated title without its anchor.
             bare, anchored = heading(page.title, 1), heading(page.title, 1, page.former_anchor)
             text = text.replace(f"\n{bare}\n", f"\n{anchored}\n", 1)

@@ -842,7 +842,9 @@ class PageMarkdown(ReleasedLayouts):
             return ""
         # MkDocs derives a heading's id from its text. Keep the id that the title has without badges.
         version = page.gvk.version if isinstance(page, ResourcePage) else page.version
-        title = f"{page.title} {version}".lower()
+        # Beside a version, the template prints the anchor of a corrected title itself.
+        source_title = page.source_title if isinstance(page, DefinitionPage) and not version else ""
+        title = f"{source_title or page.title} {version}".lower()
         words = re.sub(r"[^a-z0-9_\s-]", "", title).strip()
         slug = re.sub(r"[-\s]+", "-", words)
         # MkDocs numbers an id that is empty or taken.
