@@ -73,7 +73,7 @@ def rewrite_raw_schema(schema: Any, refer: _Refer, exempt: frozenset[str], side:
                 named = _require(content, dict)
                 result[keyword] = {name: rewrite_inner(keyword, inner) for name, inner in named.items()}
             elif keyword == "$ref":
-                result[keyword] = refer(_name_reference(_require(content, str)), exempt)
+                result[keyword] = refer(name_reference(_require(content, str)), exempt)
             else:
                 result |= _rewrite_plain_keyword(keyword, content, exempt)
         except _MalformedError:
@@ -134,7 +134,7 @@ def _list_absent_fields(schema: JsonSchema, side: str | None) -> set[str]:
     return {name for name, field in fields.items() if isinstance(field, dict) and field.get(flag) is True}
 
 
-def _name_reference(reference: str) -> str:
+def name_reference(reference: str) -> str:
     """Return `Lamp` for `#/definitions/Lamp`, and "" for a pointer into a type: `#/definitions/Lamp/properties/id`."""
     steps = reference.partition("#")[2].split("/")[1:]
     if steps[:-1] not in (["components", "schemas"], ["definitions"]):

@@ -32,6 +32,8 @@ _REQUIRED_SET_PHRASES = {
 _COMBINATION_HEADINGS = {"allOf": (), "oneOf": (phrases.ONE_ALTERNATIVE,), "anyOf": (phrases.ANY_ALTERNATIVE,)}
 _KEYWORDS_WITHOUT_PHRASE = frozenset({"description", "title", "readOnly", "deprecated", "x-kubernetes-validations"})
 """`Keywords` can hold these, but `list_constraints` does not show them."""
+_OPEN = (Json({"additionalProperties": True}), Json({"additionalProperties": {}}))
+"""These restrict nothing. The model keeps them, because they admit further fields in examples."""
 _ANY_IP_ADDRESS = {"anyOf": [{"format": "ipv4"}, {"format": "ipv6"}]}
 
 
@@ -64,7 +66,7 @@ def list_rules(keywords: Keywords, *, marked: bool) -> tuple[Rule, ...]:
             continue
         rules.append(_build_rule(validation))
     for fragment in keywords.other_rules:
-        if _describe_fragment(fragment):
+        if _describe_fragment(fragment) or fragment in _OPEN:
             continue
         kept = fragment.value
         if isinstance(kept, dict):

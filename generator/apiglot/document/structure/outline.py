@@ -46,6 +46,7 @@ from apiglot.document.nodes import (
 from apiglot.document.rest.inline_types import SharedPage, nest_sections
 from apiglot.document.rest.large_tags import TagSplitter
 from apiglot.document.rest.links import find_link_targets
+from apiglot.document.rest.maps import read_maps
 from apiglot.document.rest.overview import build_overviews, describe_tags
 from apiglot.document.rest.tags import Tags, link_operations, list_tagged_operations
 from apiglot.document.structure.header import add_header
@@ -112,7 +113,7 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
     """
     settings = settings or ConfigFile()
     contexts = contexts or Contexts(settings.splits)
-    api = apply_required_badges(api)
+    api = read_maps(apply_required_badges(api))
     shown = copy_allowed_named_values(resolve_subtypes(attach_contexts(api, contexts)))
     builder = _OutlineBuilder(
         shown, settings, max_page_size, whole or shown, subsets or {}, hidden=hidden, contexts=contexts
