@@ -62,9 +62,9 @@ def keep_anchor_of(title: str, page: _TypePage) -> _TypePage:
     anchor = unique(slugify(f"{title} {getattr(page, 'version', '')}", "-"), taken)
     if not _EMPHASIS.search(anchor):
         return replace(page, source_title=title, former_anchor=anchor)
-    first, *others = page.sections
-    first = replace(first, former_anchors=(*first.former_anchors, anchor))
-    return replace(page, source_title=title, sections=(first, *others))
+    first = page.sections[0]
+    anchored = replace(first, former_anchors=(*first.former_anchors, anchor))
+    return replace(page, source_title=title, sections=(anchored, *page.sections[1:]))
 
 
 def _from_unversioned_urls(_: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:

@@ -70,7 +70,7 @@ def pair_rewordings(
 
 
 def _list_uses(texts: Iterable[PoEntry | Message]) -> list[_Use]:
-    uses = []
+    uses: list[_Use] = []
     for text in texts:
         if is_site_text(text.key):
             wording = normalize_wording(text.msgid)

@@ -31,7 +31,7 @@ def find_whole_names(pages: Iterable[CommonDefinition]) -> set[str]:
                 short_names[definition.short_name] += 1
     plain_names = {definition.name for definition in by_prefix.pop("", ())}
 
-    names = set()
+    names: set[str] = set()
     for prefix, members in by_prefix.items():
         # `Book.JsonPatch` beside `Book` is a variant of that type.
         is_package = prefix not in plain_names and _is_package(prefix, members, short_names)
