@@ -13,6 +13,7 @@ from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.naming import Namer
 from apiglot.changes.replacements import split_replacement
 from apiglot.changes.resources import compare_resources
+from apiglot.changes.rest.extended_requests import excuse_kept_guarantees
 from apiglot.changes.rest.operations import compare_operations
 from apiglot.changes.rest.unread_parts import blank_unread_defaults, may_lack_sunset
 from apiglot.changes.schemas.alternatives import align_alternatives
@@ -44,7 +45,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     differences = [
         *compare_resources(models),
         *compare_conversions(models),
-        *inheritance.drop_copies(_compare_all_definitions(models)),
+        *inheritance.drop_copies(excuse_kept_guarantees(list(_compare_all_definitions(models)), models)),
         *compare_unreferenced_subtypes(models),
         *compare_operations(models),
         *_compare_introductions(models),

@@ -192,8 +192,12 @@ class Index:
     @cached_property
     def received_types(self) -> UsedTypes:
         """The definitions that the clients of a REST API receive."""
+        return self._find_reachable(self._iter_rest_parts(is_sent=False), skip=_is_write_only)
+
+    def find_received_values(self) -> set[str]:
+        """Return the names in `received_types`, without those that responses have only through a type's parents."""
         parts = self._iter_rest_parts(is_sent=False)
-        return self._find_reachable(parts, skip=lambda field: WRITE_ONLY in field.other_rules)
+        return self._find_reachable(parts, skip=_is_write_only, with_parents=False).names
 
     def _iter_rest_parts(self, *, is_sent: bool) -> Iterator[Part]:
         for operation, location in self.operations.values():
@@ -217,11 +221,13 @@ class Index:
         for key in operation.parameters:
             yield self.parameters[key]
 
-    def _find_reachable(self, parts: Iterable[Part], skip: Callable[[Field], bool]) -> UsedTypes:
+    def _find_reachable(
+        self, parts: Iterable[Part], skip: Callable[[Field], bool], *, with_parents: bool = True
+    ) -> UsedTypes:
         """Return the definitions that the parts lead to, except through fields that `skip` selects."""
         used = UsedTypes(set(), set(), {})
         # A discriminator can select a subtype that nothing refers to. Repeat until the subtypes lead to no new type.
-        while stated := self._follow_references(parts, skip, used.names) - used.stated:
+        while stated := self._follow_references(parts, skip, used.names, with_parents=with_parents) - used.stated:
             used.stated.update(stated)
             parts = []
             for parent in sorted(stated & self.definitions.keys()):
@@ -231,7 +237,9 @@ class Index:
                         parts.append(Body(type=Ref(name)))
         return used
 
-    def _follow_references(self, parts: Iterable[Part], skip: Callable[[Field], bool], reached: set[str]) -> set[str]:
+    def _follow_references(
+        self, parts: Iterable[Part], skip: Callable[[Field], bool], reached: set[str], *, with_parents: bool
+    ) -> set[str]:
         """Add the definitions that the parts refer to, at any depth, to `reached`. Return the types of values."""
         stated: set[str] = set()
         pending: list[str] = []
@@ -252,13 +260,13 @@ class Index:
                 continue
             visited.add((definition.name, is_base))
             reached.add(definition.name)
-            bases += definition.bases
+            bases += definition.bases if with_parents else ()
             if is_base:
                 # The mapping of a second parent leads to its other subtypes, which this value cannot be.
                 definition = replace(definition, discriminator=None)
             if isinstance(definition.type, Ref) and definition.fields:
                 # It extends that type. A request for a Cat is no request for any Pet.
-                queue += iter_used_names(definition.type, definition)
+                queue += iter_used_names(definition.type if with_parents else None, definition)
             else:
                 add_value(definition.type, definition)
             for field in definition.documented_fields:
@@ -311,6 +319,10 @@ def iter_used_names(type_: Type | None, keywords: Keywords | None) -> Iterator[s
             for _, name in keywords.discriminator.mapping:
                 yield name
         keywords = keywords.items
+
+
+def _is_write_only(field: Field) -> bool:
+    return WRITE_ONLY in field.other_rules
 
 
 def _has_enum(keywords: Keywords) -> bool:

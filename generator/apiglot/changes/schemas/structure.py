@@ -14,7 +14,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.changes.change import Change, Wording, severity_order
+from apiglot.changes.change import Change, Direction, Wording, severity_order
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
 from apiglot.changes.replacements import split_replacement
@@ -46,9 +46,13 @@ _MALFORMED_STRING = "% %"
 """No format that the API server knows accepts this string."""
 
 
-def compare_definitions(base: Definition, revision: Definition, models: ModelPair) -> Iterator[Change]:
-    """Yield the changes to a definition that both models contain."""
+def compare_definitions(
+    base: Definition, revision: Definition, models: ModelPair, direction: Direction = ""
+) -> Iterator[Change]:
+    """Yield the changes to a definition that both models contain, by default in the directions of its uses."""
     location = models.locate_definition(base.name)
+    if direction:
+        location = replace(location, direction=direction)
     is_used = location.is_rest or location.used_by
     is_placeholder = base.name.startswith("operations.") and not base.fields and not is_used
     if is_placeholder:

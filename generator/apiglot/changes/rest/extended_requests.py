@@ -1,0 +1,79 @@
+"""Judge a request's field as a request's alone, if the responses that inherit it do not change.
+
+The response `Ticket` extends the request `TicketRequest`, which is therefore judged in both directions. If `deck`
+becomes optional in `TicketRequest`, but `Ticket` now requires it itself, every response still has it.
+
+A subtype lists its inherited fields, so its own comparison shows whether responses lose anything. It does not list a
+parent's rules for the whole object, such as `minProperties`, so those keep both directions.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+
+from apiglot.changes.change import Change
+from apiglot.changes.models import Index, ModelPair
+from apiglot.changes.schemas.structure import compare_definitions
+from apiglot.model.api import Field
+from apiglot.model.types import iter_references
+
+_NO_TYPE = ""
+
+
+def excuse_kept_guarantees(changes: list[Change], models: ModelPair) -> Iterator[Change]:
+    """Yield the changes to definitions, with a request's verdict for each field that responses still guarantee."""
+    base, revision = models.base, models.revision
+    risky = {(change.type, change.field) for change in changes if change.effect != "compatible"}
+    shared = {(change.type, change.field) for change in changes if change.direction == "both"} & risky
+    stand_ins = _find_stand_ins(base) if shared else {}
+
+    def is_kept(name: str, field: str) -> bool:
+        is_listed = field in _index_fields(name, base) and field in _index_fields(name, revision)
+        return is_listed and (name, field) not in risky
+
+    excused = set()
+    for name, field in shared:
+        if name in stand_ins and all(is_kept(stand_in, field) for stand_in in stand_ins[name]):
+            excused.add((name, field))
+
+    yield from (change for change in changes if (change.type, change.field) not in excused)
+    for name in sorted({name for name, _ in excused}):
+        as_request = compare_definitions(base.definitions[name], revision.definitions[name], models, "request")
+        yield from (change for change in as_request if (name, change.field) in excused)
+
+
+def _find_stand_ins(index: Index) -> dict[str, set[str]]:
+    """Map each type to those that responses have in its place, including itself if they have it directly.
+
+    `Ticket` stands in for `TicketRequest`. If both declare the object `seat`, `Ticket.seat` does for
+    `TicketRequest.seat`.
+    """
+    inherited = index.sent_types.names - index.find_received_values()
+    pending = [(name, name) for name in index.received_types.names - inherited]
+    seen = set(pending)
+    stand_ins = defaultdict(set)
+    while pending:
+        name, stand_in = pending.pop()
+        if name not in index.definitions:
+            continue
+        restated = _index_fields(stand_in, index)
+        for owner in index.subtypes.list_lineage(name):
+            stand_ins[owner.name].add(stand_in)
+            for field in owner.fields:
+                pairs = set(_pair_types(field, restated.get(field.name))) - seen
+                seen |= pairs
+                pending += pairs
+    return stand_ins
+
+
+def _pair_types(field: Field, restated: Field | None) -> Iterator[tuple[str, str]]:
+    """Yield each type of an inherited field that the subtype replaces, with its replacement."""
+    replacements = set(iter_references(restated.type)) if restated else set()
+    for name in set(iter_references(field.type)) - replacements:
+        yield from ((name, replacement) for replacement in replacements or [_NO_TYPE])
+
+
+def _index_fields(name: str, index: Index) -> dict[str, Field]:
+    fields = index.definitions[name].fields if name in index.definitions else ()
+    return {field.name: field for field in fields}
