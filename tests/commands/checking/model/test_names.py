@@ -257,6 +257,30 @@ def test_a_tag_in_another_case_is_not_said_to_get_a_page(check):
     assert warning.endswith("the tag 'labels' is not listed under `tags`; did you mean Labels?")
 
 
+def add_roofs(mapping):
+    """Return a kind's file with a union, one member of which is in the file of another kind."""
+    shape = "fields: [{name: shape, type: string, enum: [%s]}]"
+    roof = f"{{name: Roof, type: 'oneOf(Flat, Gabled)', discriminator: {{field: shape, mapping: [{mapping}]}}}}"
+    shed = "{group: light.example.com, version: v1, kind: Shed, plural: sheds, scope: Cluster, operations: none, "
+    shed += f"definitions: [{{name: Shed}}, {{name: Gabled, {shape % 'gabled, hipped'}}}]}}"
+    types = f"- {roof}\n- {{name: Flat, {shape % 'flat, level'}}}\n- {{name: Bulb,"
+    return edit("light/lamp-v1", "- {name: Bulb,", types) | {"light/shed-v1": shed}
+
+
+@pytest.mark.parametrize(
+    ("mapping", "endings"),
+    [
+        ("[flat, Flat], [gabled, Gabled]", []),
+        ("[flat, Flat], [gabled, com.example.light.v1.Gabled]", []),
+        ("[flat, Flat], [gabled, Gabbled]", ["did you mean com.example.light.v1.Gabled?"]),
+        ("[flatt, Flat], [gabled, Gabled]", ["did you mean flat?"]),
+        ("[flat, Flat]", ["add one to `mapping`"]),
+    ],
+)
+def test_a_mapping_can_have_short_names(check, mapping, endings):
+    assert endings == [warning.rpartition("; ")[2] for warning in check(add_roofs(mapping))]
+
+
 def test_one_mistake_hides_no_other(check):
     parcel = MODEL["definitions/parcel"].replace("«Audited»", "Stamped").replace("name: locker", "name: lockerId")
     parcel = parcel.replace("«kind»", "sort").replace("«Letter»", "Leter")

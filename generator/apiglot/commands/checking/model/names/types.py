@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from contextlib import suppress
 
 from apiglot.commands.checking.model.names.context import Context, Fault, Schema, advise
 from apiglot.kubernetes.stages.tables import load_tables
-from apiglot.model.api import Api, Definition, Discriminator, FormerPage, Keywords, Resource
+from apiglot.model.api import Api, Definition, FormerPage, Keywords, Resource
 from apiglot.model.inheritance import list_ancestors
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.paths import to_kebab_case
 from apiglot.model.resolution import ResolvedType
+from apiglot.model.short_forms.type_names import TypeNames
 from apiglot.model.storage.files import ApiFile
 from apiglot.model.suggestions import find_near_match, find_similar_name
 from apiglot.model.types import OneOf, iter_references, strip_version
@@ -28,7 +30,8 @@ def check_mapping(schema: Schema, context: Context) -> Iterator[Fault]:
     if not (discriminator and discriminator.mapping):
         return
     faults: list[Fault] = []
-    for index, (value, name) in enumerate(discriminator.mapping):
+    mapping = [(value, _resolve(name, context)) for value, name in discriminator.mapping]
+    for index, (value, name) in enumerate(mapping):
         place = ("mapping", str(index))
         faults += _check_type(name, (*place, name), context)
         allowed = _list_values(name, discriminator.field, context)
@@ -36,20 +39,33 @@ def check_mapping(schema: Schema, context: Context) -> Iterator[Fault]:
             problem = f"the `enum` of {_shorten(name)}.{discriminator.field} has no value {value!r}"
             faults.append((place, problem + advise(value, allowed, "add it, or correct the mapping")))
     # A misspelled type also leaves a member unmapped, and is reported only once.
-    yield from faults or _check_unmapped_members(schema, discriminator, context)
+    yield from faults or _check_unmapped_members(schema, discriminator.field, {name for _, name in mapping}, context)
 
 
-def _check_unmapped_members(schema: Schema, discriminator: Discriminator, context: Context) -> Iterator[Fault]:
+def _resolve(name: str, context: Context) -> str:
+    """Return the full name for a short one that `type` would accept. The model keeps a mapping as it is written."""
+    api = context.project.api
+    handwritten = (definition.name for page in api.pages() if not page.source for definition in page.definitions)
+    own = [definition.name for definition in getattr(context.file.content, "definitions", ())]
+    if name not in context.fields.definitions:
+        with suppress(ValueError):
+            names = TypeNames(context.fields.definitions, handwritten)
+            return names.resolve(name, own=own, in_kubernetes=bool(api.resources))
+    return name
+
+
+def _check_unmapped_members(
+    schema: Schema, field_name: str, mapped: Collection[str], context: Context
+) -> Iterator[Fault]:
     """A member of a union that the mapping lacks is selected by its name, so that name must be a valid value."""
     union = ResolvedType(schema.type, Keywords(), context.fields.definitions).type
     if not isinstance(union, OneOf):
         return
-    mapped = {name for _, name in discriminator.mapping}
     for name in iter_references(union):
-        allowed = _list_values(name, discriminator.field, context)
+        allowed = _list_values(name, field_name, context)
         # A constant selects its type without a mapping.
         if name not in mapped and len(allowed) > 1 and _shorten(name) not in allowed:
-            yield ("mapping",), f"no value of {discriminator.field} selects {_shorten(name)}; add one to `mapping`"
+            yield ("mapping",), f"no value of {field_name} selects {_shorten(name)}; add one to `mapping`"
 
 
 def _list_values(type_name: str, field_name: str, context: Context) -> list[str]:
