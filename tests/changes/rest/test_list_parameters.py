@@ -63,3 +63,21 @@ def test_a_header_that_becomes_a_list_is_not_excused():
     old, new = (build(keywords, **{"in": "header"}) for keywords in ("COAT", "type: array, items: {COAT}"))
 
     assert "breaking" == worst_effect(find_changes(old, new))
+
+
+EXPLODED = """
+oneOf: [INT, {type: array, items: INT}] | query | breaking
+type: [string, array], items: STR | query | breaking
+anyOf: [{NAMED}, {oneOf: [INT, {type: array, items: {NAMED}}]}] | query | breaking
+oneOf: [STR, {properties: {a: STR}}] | header | breaking
+oneOf: [STR, {type: array, items: STR}] | header | compatible
+oneOf: [INT, {NAMED}] | query | compatible
+description: Anything. | query | compatible
+"""
+
+
+@pytest.mark.parametrize(("keywords", "place", "effect"), parse_table(EXPLODED))
+def test_explode_matters_if_one_alternative_is_written_differently(keywords, place, effect):
+    joined, exploded = (build(keywords, explode=explode, **{"in": place}) for explode in (False, True))
+
+    assert effect == worst_effect(find_changes(joined, exploded)) == worst_effect(find_changes(exploded, joined))

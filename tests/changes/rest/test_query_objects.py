@@ -3,6 +3,8 @@
 import pytest
 import yaml
 from apiglot.changes.diff import find_changes
+from apiglot.changes.reports.content import Report
+from apiglot.changes.reports.markdown import render_markdown
 from apiglot.model.storage.files import load_model
 
 from tests.changes.verdict_cases import worst_effect
@@ -82,6 +84,23 @@ def test_the_grouping_is_a_note():
     changes = [change for change in compare(SEPARATE, paging()) if change.operations]
 
     assert [("serialization-changed", "note")] == [(change.rule, change.level) for change in changes]
+
+
+def test_a_list_with_commas_cannot_be_grouped_even_as_one_alternative():
+    either = {"oneOf": [INTEGER, LIST]}
+
+    assert "breaking" == worst_effect(compare([query("page"), query("size", either, explode=False)], with_size(either)))
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "words"),
+    [(SEPARATE, paging(), "`separate parameters` to `one object`"), (paging(), SEPARATE, "to `separate parameters`")],
+)
+def test_the_comment_mentions_the_note(old, new, words):
+    comment = render_markdown(Report(base="old", revision="new", changes=tuple(compare(old, new))))
+
+    assert words in comment
+    assert "Not listed" not in comment
 
 
 def write_model(*parameters, rule=""):

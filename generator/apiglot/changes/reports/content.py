@@ -267,6 +267,9 @@ def has_no_effect(change: Change) -> bool:
     """Return whether a change is a note that alters neither behavior nor a text."""
     if change.embedded or change.lowered_from or change.effect == "breaking":
         return False
+    # Query parameters that were grouped into an object are sent as before, but pages and generated clients change.
+    if (change.rule, change.adjustment) == ("serialization-changed", "respelled"):
+        return False
     return change.level == "note" and change.rule not in {*TEXT_RULES, "validation-message-changed"}
 
 

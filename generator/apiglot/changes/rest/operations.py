@@ -37,7 +37,7 @@ from apiglot.changes.schemas.structure import FIELD, SchemaComparer
 from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
 from apiglot.model.api import Body, Field, Keywords, Operation, Parameter, Response
-from apiglot.model.types import Array, Map, Object, unquote_scalar
+from apiglot.model.types import Array, Map, Object, OneOf, Type, unquote_scalar
 
 _Input = Parameter | Body | Field
 
@@ -297,8 +297,7 @@ def _compare_serialization(base: Parameter, revision: Parameter, location: Locat
     old_style, _ = base.serialization
     new_style, _ = revision.serialization
     is_identical = base.serialization == revision.serialization
-    is_collection = isinstance(location.context.old.type, Array | Map | Object)
-    is_equivalent = is_identical or (old_style == new_style and not is_collection)
+    is_equivalent = is_identical or (old_style == new_style and not _can_explode(location.context.old, old_style))
     change = location.create_change(
         "serialization-changed",
         _format_serialization(base),
@@ -307,6 +306,20 @@ def _compare_serialization(base: Parameter, revision: Parameter, location: Locat
     )
     # Stating a default changes nothing, but a row that yields nothing would be reported as `unclassified`.
     yield replace(change, level="hidden") if is_identical else change
+
+
+def _can_explode(schema: SchemaNode, style: str) -> bool:
+    """Return whether a parameter is a collection, or a union of which `explode` affects an alternative."""
+    if not isinstance(schema.type, OneOf):
+        return isinstance(schema.type, Array | Map | Object)
+    # In the `simple` style of paths and headers, a list is `1,2` either way.
+    affected = (Map, Object) if style == "simple" else (Array, Map, Object)
+    types: list[Type] = [schema.type]
+    for type_ in types:  # The list grows during the loop.
+        if isinstance(type_, OneOf):
+            options = {SchemaNode(option, None, schema.definitions).type for option in type_.options}
+            types += options.difference(types)
+    return any(isinstance(type_, affected) for type_ in types)
 
 
 def _format_serialization(parameter: Parameter) -> str:
