@@ -264,6 +264,8 @@ class PageDiff(Record, frozen=True, kw_only=True):
     not_compared: tuple[SkippedInput, ...] = ()
     site_url: str = ""
     """The public URL of the site, if it has one."""
+    flat_locales: tuple[str, ...] = ()
+    """The locales that are built without directory URLs."""
     project_path: str = ""
     """The project's folder in its repository, such as `website/api/`. Annotations need it before a file."""
 

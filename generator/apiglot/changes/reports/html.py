@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from urllib.parse import quote
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
@@ -90,18 +90,23 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         find_pages=lambda locale, src_uris: [pages[locale, uri] for uri in src_uris if (locale, uri) in pages],
         describe_entry=describe_entry,
         format_count=format_count,
-        link=lambda page, anchor="": _link_page(diff.site_url, page, anchor),
+        link=lambda page, anchor="": _link_page(diff, page, anchor),
         mark_words=_mark_words,
         isolate=_isolate,
         find_direction=_find_direction,
     )
 
 
-def _link_page(site_url: str, page: PageChange, anchor: str) -> str:
+def _link_page(diff: PageDiff, page: PageChange, anchor: str) -> str:
     """Return the public URL of a page. It is empty without one, and for a page that only one side has."""
-    if not site_url or page.state in ("added", "removed"):
+    if not diff.site_url or page.state in ("added", "removed"):
         return ""
-    path = site_url + quote(page.url)
+    url = page.url
+    # In Apiglot's own site, `url` always names a folder. The file is then `pond.html`, or `garden/index.html`.
+    if page.locale in diff.flat_locales and url.endswith("/"):
+        is_index = PurePosixPath(page.src_uri).stem in {"index", "README"}
+        url = f"{url}index.html" if is_index else f"{url.removesuffix('/')}.html"
+    path = diff.site_url + quote(url)
     return f"{path}#{quote(anchor)}" if anchor else path
 
 

@@ -1,12 +1,13 @@
-"""The diff knows the URLs that each language publishes, with `page_fallback` and with its own exclusions."""
+"""The diff knows the URLs that each language publishes, with `page_fallback` and with its own settings."""
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
 
-from tests.commands.comparing.pages.lamps import commit, configure, read_diff, substitute, write
+from tests.commands.comparing.pages.lamps import commit, configure, read_diff, run, substitute, write
 
 pytestmark = pytest.mark.slow
 
@@ -48,3 +49,53 @@ def test_turning_the_setting_off_removes_urls(project: Path):
     substitute(project, "apiglot.yml", "page_fallback: true", "page_fallback: false")
 
     assert list_removed(project) == [("paging/", ["ko"])]
+
+
+REDIRECTS = "plugins: [search, apiglot, redirects: {redirect_maps: {%s: paging.md}}]\n"
+
+
+def test_a_redirect_of_one_language_keeps_only_its_url(project: Path):
+    for locale in ("en", "uk"):
+        (project / f"docs/{locale}/paging.md").rename(project / f"docs/{locale}/pages.md")
+    write(project, "mkdocs.uk.yml", "plugins:\n  redirects: {redirect_maps: {paging.md: pages.md}}\n")
+
+    assert list_removed(project) == [("paging/", ["en", "ko"])]
+
+
+@pytest.mark.parametrize(
+    ("settings", "removed"),
+    [
+        ("plugins: [search, apiglot]", [("old/", ["uk"])]),
+        ("docs_dir: docs/uk", [("old/", ["uk"])]),
+        ("INHERIT: base.yml", [("old/", ["uk"])]),
+        ("INHERIT: mkdocs.yml", []),
+    ],
+)
+def test_a_language_can_lose_the_shared_redirects(project: Path, settings: str, removed: list):
+    write(project, "base.yml", "site_name: Lights\n")
+    write(project, "mkdocs.yml", REDIRECTS % "old.md")
+    commit(project)
+    write(project, "mkdocs.uk.yml", settings)
+
+    assert list_removed(project) == removed
+
+
+def test_a_redirect_counts_in_a_file_that_one_language_inherits(project: Path):
+    write(project, "base.yml", REDIRECTS % "old.md")
+    write(project, "mkdocs.uk.yml", "INHERIT: base.yml\n")
+    commit(project)
+    write(project, "base.yml", REDIRECTS % "older.md")
+
+    assert list_removed(project) == [("old/", ["uk"])]
+
+
+def test_the_html_report_links_to_the_files_of_a_language_without_directory_urls(project: Path):
+    write(project, "mkdocs.yml", "site_url: https://example.org/\nuse_directory_urls: false\n")
+    write(project, "mkdocs.uk.yml", "use_directory_urls: true\n")
+    substitute(project, "model/lights/lamp-v1.yaml", "A Lamp lights one room.", "A Lamp lights a hall.")
+
+    report = run(project, "diff", "HEAD", "--format", "html").stdout
+
+    links = set(re.findall(r'href="https://example.org/([^"#]*)', report))
+    assert {"en/reference/lights/lamp-v1.html", "en/index.html", "uk/reference/lights/lamp-v1/"} <= links
+    assert all(link.endswith("/" if link.startswith("uk/") else ".html") for link in links)

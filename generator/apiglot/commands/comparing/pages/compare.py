@@ -131,6 +131,7 @@ class _Comparison:
             problems=self._find_lost_urls(),
             not_compared=tuple(list_skipped(self._base, self._revision, (old, new))),
             site_url=new.url,
+            flat_locales=tuple(code for code in new.locales if new.settings[code].get("use_directory_urls") is False),
             published_operations=self._list_withheld(self._base_step.edition, self._revision_step.edition),
             hidden_operations=self._list_withheld(self._revision_step.edition, self._base_step.edition),
         )
@@ -157,7 +158,7 @@ class _Comparison:
     def _find_lost_urls(self) -> tuple[PageProblem, ...]:
         old, new = self._old_site, self._new_site
         has_same_inputs = len(self._steps) == 1
-        if has_same_inputs and old.files == new.files and old.config_files == new.config_files:
+        if has_same_inputs and old.files == new.files and old.settings == new.settings:
             return ()
         old_urls = old.list_urls(self._base_step.edition)
         new_urls = new.list_urls(self._revision_step.edition)

@@ -57,6 +57,7 @@ class HostSite:
         for language in self._url_prefixes:
             self._language_by_locale.setdefault(self._choose_locale(host.guest.locale or language), language)
         self.locales = tuple(self._language_by_locale)
+        self.settings = dict.fromkeys(self.locales, host.values)
         self.url = read_site_url(host.values)
         self.config_files = {host.file.name: host.tree.read(host.file) or b""}
         self.files = {self._describe(path): content for path, content in self._handwritten_pages.items()}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
+from functools import cached_property
 from typing import Any, NamedTuple, Protocol
 
 from mkdocs.exceptions import PluginError
@@ -11,13 +12,13 @@ from mkdocs.exceptions import PluginError
 from apiglot.commands.comparing.pages.editions import Edition
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes
 from apiglot.commands.comparing.pages.snapshots import Snapshot
-from apiglot.commands.comparing.sides.site_config import list_redirected_pages, read_site_config, read_site_url
+from apiglot.commands.comparing.sides.site_config import list_redirected_pages, read_locale_config, read_site_url
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.errors import ConfigError
 from apiglot.listing.files import Folder, find_lender, list_locale_files, split_page
 from apiglot.listing.former_urls import resolve_former_urls
-from apiglot.listing.settings import SiteSettings, merge_settings
+from apiglot.listing.settings import SiteSettings
 from apiglot.site.records import config_path
 from apiglot.writers.pages.snippets import PARTIALS
 
@@ -74,6 +75,10 @@ class ComparedSite(Protocol):
     def config_files(self) -> Mapping[str, bytes]:
         """Its configuration, by file name."""
 
+    @property
+    def settings(self) -> Mapping[str, Mapping[str, Any]]:
+        """The MkDocs settings of each locale, including the inherited ones."""
+
     def locate(self, locale: str, src_uri: str) -> PageLocation:
         """Return the place of a page of the reference."""
 
@@ -114,6 +119,11 @@ class OwnSite:
         self.config_files = side.mkdocs_files
         self.url = read_site_url(self._settings)
 
+    @cached_property
+    def settings(self) -> Mapping[str, Mapping[str, Any]]:
+        """The MkDocs settings of each locale."""
+        return {locale: self._read_settings(locale) for locale in self.locales}
+
     def locate(self, locale: str, src_uri: str) -> PageLocation:
         """Return the place of a page."""
         return PageLocation(src_uri, f"{locale}/{folder_uri(src_uri)}")
@@ -123,7 +133,6 @@ class OwnSite:
         outline = edition.outline
         src_uris = [page.src_uri for page in outline.pages]
         src_uris += edition.adoption.pages
-        src_uris += list_redirected_pages(self._settings)
         common = {folder_uri(src_uri) for src_uri in src_uris}
         common |= {redirect.uri for redirect in outline.redirects}
         return {locale: common.union(self._iter_handwritten_urls(locale)) for locale in self.locales}
@@ -186,14 +195,14 @@ class OwnSite:
         return self._folders[locale]
 
     def _read_settings(self, locale: str) -> Mapping[str, Any]:
-        try:
-            overrides = read_site_config(self._side.inputs.tree, config_path(self._side.root, locale))
-        except ConfigError:
-            return self._settings  # The build reports it.
-        return merge_settings(dict(self._settings), overrides)
+        if self._side.config.site:
+            with suppress(ConfigError):  # The build reports it.
+                return read_locale_config(self._side.inputs.tree, config_path(self._side.root, locale), self._settings)
+        return self._settings
 
     def _iter_handwritten_urls(self, locale: str) -> Iterator[str]:
-        """Yield the URL of each hand-written page, and those that its front matter redirects to it."""
+        """Yield the URL of each hand-written page, and those that `redirect_from` or mkdocs-redirects keeps."""
+        yield from map(folder_uri, list_redirected_pages(self.settings[locale]))
         for path, content in self._list_shown_pages(locale).items():
             yield folder_uri(path) if path.endswith(".md") else path.removesuffix("index.html")
             # The build reports an invalid entry.

@@ -48,6 +48,17 @@ def read_site_config(tree: Tree, file: Path, depth: int = 0) -> dict[str, Any]:
     return merge_settings(read_site_config(tree, inherited, depth + 1), settings)
 
 
+def read_locale_config(tree: Tree, file: Path, shared: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the settings of the locale that `file` is for, as the build combines them with those of mkdocs.yml.
+
+    Raises:
+        ConfigError: As for `read_site_config`.
+    """
+    own = _parse_settings(tree.read(file) or b"", file, tree.describe(file))
+    is_complete = isinstance(own.get("INHERIT"), str) or "docs_dir" in own
+    return read_site_config(tree, file) if is_complete else merge_settings(dict(shared), own)
+
+
 def find_options(entries: object, name: str) -> dict[str, Any] | None:
     """Return the options of a plugin or an extension. MkDocs takes a list of them, or a mapping."""
     mappings = entries if isinstance(entries, list) else [entries]
