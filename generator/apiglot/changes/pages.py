@@ -251,6 +251,8 @@ class PageDiff(Record, frozen=True, kw_only=True):
     """Those that only the revision has."""
     pages: tuple[PageChange, ...] = ()
     passages: tuple[PassageChange, ...] = ()
+    coverage_notices: frozenset[str] = frozenset()
+    """The paragraphs in `passages` that only say how much of their page is translated or reviewed."""
     added: tuple[AddedPage, ...] = ()
     """The text of the added pages. A new language has none."""
     unexplained: Unexplained = Unexplained()

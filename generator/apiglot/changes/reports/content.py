@@ -136,6 +136,8 @@ class Report(Record, frozen=True, kw_only=True):
     """What limits the verdict, such as an empty base. Every format starts with them."""
     is_api_only: bool = False
     """Whether the user left out pages and translations."""
+    is_working_tree: bool = False
+    """Whether the user named no revision, so that `revision` is only the folder of the project's model."""
     spent: tuple[Ack, ...] = ()
     """The entries that the base has too. If unused, they accepted an earlier change, so only JSON lists them."""
     ack_file: str = ""

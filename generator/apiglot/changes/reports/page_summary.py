@@ -209,7 +209,8 @@ def _name_origin(wording: Wording | None) -> str:
         return ""
     if wording.is_draft:
         return "a draft"
-    return "the project's own" if wording.origin == "project" else wording.origin
+    # A built-in translation can be in the project's PO file too, so its name says who wrote it and not where it is.
+    return {"project": "the project's own", "built-in": "supplied by Apiglot"}.get(wording.origin, wording.origin)
 
 
 def to_runs(text: str | Wording | None) -> Runs:

@@ -26,11 +26,11 @@ from apiglot.changes.pages import (
     Runs,
     TranslationChange,
     join_runs,
+    sort_causes,
 )
 from apiglot.changes.reports.excerpts import excerpt_changes
 from apiglot.changes.reports.fold_titles import format_names
 from apiglot.changes.reports.lines import Line, Styled
-from apiglot.changes.reports.new_pages import list_new_pages
 from apiglot.changes.reports.page_summary import (
     PROBLEM_TITLES,
     Passages,
@@ -47,6 +47,14 @@ from apiglot.changes.reports.page_summary import (
     sort_translations,
     to_runs,
 )
+from apiglot.changes.reports.repeats import (
+    Edits,
+    ListedPassages,
+    collect_edits,
+    is_shown,
+    select_pages,
+    select_passages,
+)
 from apiglot.changes.reports.words import compare_words
 from apiglot.output import (
     code_span,
@@ -62,9 +70,6 @@ _LISTED = 10
 """The entries of each list in a summary."""
 _LISTED_ERRORS = 50
 _LISTED_EDITS = 3
-_ADDED_PAGES = 3
-_ADDED_LINES = 40
-"""How much of each added page a terminal shows."""
 _OPEN_UP_TO = 5
 _NAMED_PAGES = 6
 _NAMED_PLACES = 5
@@ -74,17 +79,28 @@ _WORD_MARKS = {"": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 _WORD_TAGS = {"": "{}", "removed": "<del>{}</del>", "added": "<ins>{}</ins>"}
 
 
-def list_page_sections(diff: PageDiff) -> dict[str, Iterator[Line]]:
-    """Return the lines of each section about pages in the text report, by heading."""
-    return {
+class PageSections(NamedTuple):
+    """The part of the text report that is about pages."""
+
+    lines: dict[str, Iterator[Line]]
+    """The lines of each section, by heading."""
+    edits: Edits
+    """The changes that the listed passages show, and that a finding need not repeat."""
+
+
+def list_page_sections(diff: PageDiff) -> PageSections:
+    """Return the sections about pages in the text report."""
+    passages = select_passages(diff)
+    edits = collect_edits(group.first for group in passages.quoted[:_LISTED])
+    lines = {
         "Page problems": _list_problems_text(diff),
         "Published and hidden operations": _list_visibility_text(diff),
         "Pages": _list_pages_text(diff),
-        "Added pages": _list_added_text(diff),
-        "Changed passages": _list_passages_text(diff),
-        "Translations": _list_translations_text(diff.translations),
+        "Changed passages": _list_passages_text(passages, diff),
+        "Translations": _list_translations_text(diff, edits),
         "Outside the page diff": _list_skipped_text(diff),
     }
+    return PageSections(lines, edits)
 
 
 def _list_visibility_text(diff: PageDiff) -> Iterator[Line]:
@@ -94,52 +110,67 @@ def _list_visibility_text(diff: PageDiff) -> Iterator[Line]:
 
 
 def _list_pages_text(diff: PageDiff) -> Iterator[Line]:
+    locales: dict[str, list[str]] = {}
     for counts in count_by_locale(diff):
-        pages = [page for page in diff.pages if page.locale == counts.locale]
-        if pages:
-            yield (Styled(f"  {counts.locale}: {format_page_counts(counts.pages)}"),)
-        for page in sort_pages(pages)[:_LISTED]:
-            redirect = f"; redirects to {sanitize_value(page.redirect)}" if page.redirect else ""
-            yield (
-                Styled(f"    {page.state:<9}"),
-                Styled(sanitize_value(page.url or "/"), "code"),
-                Styled(f"  ({name_causes(page.causes)}{redirect})", "faint"),
-            )
-        yield from _count_rest_text(pages, indent=4)
+        if counts.pages:
+            locales.setdefault(format_page_counts(counts.pages), []).append(counts.locale)
+    for total, codes in locales.items():
+        yield (Styled(f"  {', '.join(codes)}: {total}{' in each' if len(codes) > 1 else ''}"),)
+
+    for versions in select_pages(diff):
+        page = versions[0]
+        languages = ", ".join(version.locale for version in versions) if len(diff.locales) > 1 else ""
+        causes = name_causes(sort_causes(cause for version in versions for cause in version.causes))
+        redirect = f"redirects to {sanitize_value(page.redirect)}" if page.redirect else ""
+        notes = "; ".join(filter(None, (languages, causes or "cause unknown", redirect)))
+        yield (
+            Styled(f"  {page.state:<9}"),
+            Styled(sanitize_value(page.title), "code"),
+            Styled(f"  {sanitize_value(page.url or '/')}  ({notes})", "faint"),
+        )
 
 
-def _list_added_text(diff: PageDiff) -> Iterator[Line]:
-    new_pages = list_new_pages(diff)
-    for page, lines in new_pages[:_ADDED_PAGES]:
-        yield Styled(f"  {page.locale} "), Styled(sanitize_value(page.title), "code")
-        for line in lines[:_ADDED_LINES]:
-            yield (Styled(f"    {sanitize_value(line)}", "added"),)
-        yield from _count_rest_text(lines, _ADDED_LINES, indent=4)
-    yield from _count_rest_text(new_pages, _ADDED_PAGES)
-
-
-def _list_passages_text(diff: PageDiff) -> Iterator[Line]:
-    groups = group_passages(diff.passages)
+def _list_passages_text(passages: ListedPassages, diff: PageDiff) -> Iterator[Line]:
     pages = index_pages(diff)
-    for group in groups[:_LISTED]:
+    groups = [*passages.quoted, *passages.translated]
+    for number, group in enumerate(groups[:_LISTED]):
         name, extent = _locate_passages(group, pages)
-        yield Styled(f"  {group.first.locale} "), Styled(sanitize_value(name), "code"), Styled(f"  ({extent})", "faint")
-        yield Styled("    "), *_mark_words(group.first.before, group.first.after)
+        place = Styled(f"  {group.first.locale} "), Styled(sanitize_value(name), "code")
+        if number < len(passages.quoted):
+            yield *place, Styled(f"  ({extent})", "faint")
+            yield Styled("    "), *_mark_words(group.first.before, group.first.after)
+        else:
+            yield *place, Styled(f"  ({extent})  see Translations", "faint")
     yield from _count_rest_text(groups)
 
 
-def _list_translations_text(changes: Sequence[TranslationChange]) -> Iterator[Line]:
-    changes = sort_translations(changes)
+def _list_translations_text(diff: PageDiff, shown: Edits) -> Iterator[Line]:
+    """List the translations of a message together, with its source text under the first one that needs it."""
+    changes = sort_translations(diff.translations)
+    by_message: dict[tuple[str, str], list[TranslationChange]] = {}
     for change in changes[:_LISTED]:
-        notes = ", ".join(filter(None, (describe_origins(change), _format_position(change.file, change.line))))
-        yield (
-            Styled(f"  {change.outcome:<8} ", "warning" if change.state == "lost" else ""),
-            Styled(f"{change.locale} {sanitize_value(change.reference)}", "code"),
-            Styled(f"  ({sanitize_value(notes)})" if notes else "", "faint"),
-        )
-        for language, before, after in _pair_texts(change):
-            yield Styled(f"           {language}: ", "faint"), *_mark_words(before, after)
+        by_message.setdefault((change.context, change.english), []).append(change)
+    for versions in by_message.values():
+        has_source = False
+        for change in versions:
+            yield _name_translation(change)
+            source, translation = _pair_texts(change)
+            # A new translation is read against its source. An outdated one only follows from the edit above.
+            only_follows = change.state == "outdated" and is_shown(change.previous_english, change.english, shown)
+            texts = (translation,) if has_source or only_follows else (source, translation)
+            has_source = has_source or not only_follows
+            for language, before, after in texts:
+                yield Styled(f"           {language}: ", "faint"), *_mark_words(before, after)
     yield from _count_rest_text(changes)
+
+
+def _name_translation(change: TranslationChange) -> Line:
+    notes = ", ".join(filter(None, (describe_origins(change), _format_position(change.file, change.line))))
+    return (
+        Styled(f"  {change.outcome:<8} ", "warning" if change.state == "lost" else ""),
+        Styled(f"{change.locale} {sanitize_value(change.reference)}", "code"),
+        Styled(f"  ({sanitize_value(notes)})" if notes else "", "faint"),
+    )
 
 
 def _list_problems_text(diff: PageDiff) -> Iterator[Line]:
@@ -163,9 +194,9 @@ def _list_skipped_text(diff: PageDiff) -> Iterator[Line]:
         yield Styled(f"  {sanitize_value(skipped.what)}", "code"), Styled(f": {sanitize_value(skipped.explanation)}")
 
 
-def _count_rest_text(entries: Sequence[object], shown: int = _LISTED, indent: int = 2) -> Iterator[Line]:
+def _count_rest_text(entries: Sequence[object], shown: int = _LISTED) -> Iterator[Line]:
     for line in _count_rest(entries, shown):
-        yield (Styled(" " * indent + line, "faint"),)
+        yield (Styled(f"  {line}", "faint"),)
 
 
 def _mark_words(before: Runs, after: Runs) -> Iterator[Styled]:
@@ -415,8 +446,13 @@ def _locate_passages(group: Passages, pages: dict[tuple[str, str], PageChange]) 
 
     name = _name_place(group.first, pages)
     place_count = sum(len(passage.places) for passage in passages)
-    extent = f"; the same edit in {place_count} places on {page_count}" if place_count > 1 else ""
-    return name, causes + extent
+    if place_count == 1:
+        return name, causes
+    if group.first.causes == ("template",) and place_count == len(group.src_uris):
+        # A text that every page gets once, such as a footer, does not belong to the section that it happens to follow.
+        name = pages[group.first.locale, group.src_uris[0]].title
+    places = "" if place_count == len(group.src_uris) else f" in {place_count} places"
+    return name, f"{causes}; the same edit{places} on {page_count}"
 
 
 def _name_place(passage: PassageChange, pages: dict[tuple[str, str], PageChange]) -> str:

@@ -99,7 +99,10 @@ def run_comparison(
     if request.api_only:
         notices = keep_api_notices(notices)
         report = replace(report, unused=tuple(ack for ack in report.unused if not _may_accept_page(ack, policy)))
-    report = replace(report, fail_on=request.fail_on, notices=notices, is_api_only=request.api_only)
+    is_working_tree = project is not None and after.project is project and request.revision is None
+    report = replace(
+        report, fail_on=request.fail_on, notices=notices, is_api_only=request.api_only, is_working_tree=is_working_tree
+    )
     return Comparison(report, before, after, project)
 
 

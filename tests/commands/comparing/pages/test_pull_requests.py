@@ -39,7 +39,7 @@ OVERLAY = "model/overlay/lights/lamp-v1.yaml"
 def test_reports_nothing_if_nothing_changed(lamps):
     result = run(lamps, "diff", "HEAD")
 
-    assert "Passed: no errors\n\nHEAD to model: no changes\n" == result.stdout
+    assert "Passed: no errors\n\nHEAD to the working tree: no changes\n" == result.stdout
 
 
 @pytest.mark.parametrize("is_regenerated", [True, False])

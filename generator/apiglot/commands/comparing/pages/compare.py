@@ -182,6 +182,7 @@ class _Comparison:
                 diff,
                 pages=(*diff.pages, *part.pages),
                 passages=(*diff.passages, *part.passages),
+                coverage_notices=diff.coverage_notices | part.coverage_notices,
                 added=(*diff.added, *part.added),
                 unexplained=part.unexplained if locale == first_locale else diff.unexplained,
                 translations=(*diff.translations, *part.translations),
@@ -197,7 +198,12 @@ class _Comparison:
         if self._new_site.has_reference:
             comparison = LocaleComparison(self._steps, readers)
             pages, passages = comparison.compare(self._list_including_pages(locale))
-            part = PageDiff(pages=tuple(pages), passages=tuple(passages), added=tuple(comparison.read_added_pages()))
+            part = PageDiff(
+                pages=tuple(pages),
+                passages=tuple(passages),
+                added=tuple(comparison.read_added_pages()),
+                coverage_notices=frozenset(comparison.coverage_notices),
+            )
             if explains:
                 changed = LocaleChanges(*documents, self._map_definitions(), comparison.model_hunks, passages)
                 part = replace(part, unexplained=find_unexplained(changed, self._changes))

@@ -27,6 +27,7 @@ from apiglot.changes.pages import (
     PassagePosition,
     Runs,
     is_from_model,
+    join_runs,
     sort_causes,
 )
 from apiglot.commands.comparing.pages.editions import EditionStep, blame_steps
@@ -65,6 +66,8 @@ class LocaleComparison:
         self.readers = readers
         self.model_hunks: defaultdict[str, list[Hunk]] = defaultdict(list)
         """The differences that the model caused in each page, outside its partials. `compare` fills it."""
+        self.coverage_notices: set[str] = set()
+        """The old and new translation notices of the pages on which they changed. `compare` fills it."""
         self._base = readers[0]
         self._revision = readers[-1]
         self._steps = steps
@@ -140,7 +143,11 @@ class LocaleComparison:
         partials = {path: revision.partials[path] for path in partial_paths}
         old_expanded = base.expand(old_markdown, partials)
         new_expanded = revision.expand(new_markdown, partials)
-        if old_expanded != new_expanded or base.render_notices(src_uri) != revision.render_notices(src_uri):
+        notices = {base.render_notices(src_uri), revision.render_notices(src_uri)}
+        has_new_notices = len(notices) > 1
+        if has_new_notices:
+            self.coverage_notices.update(join_runs(notice.runs) for notice in split_passages("".join(notices)))
+        if old_expanded != new_expanded or has_new_notices:
             old_html = base.convert_page(src_uri, old_expanded)
             new_html = revision.convert_page(src_uri, new_expanded)
             html_by_step = [old_html, *self._render_intermediate_steps(src_uri, partials, new_html), new_html]

@@ -245,7 +245,8 @@ class _Reader:
             self._runs = []
 
     def _add_passage(self, runs: Runs, role: Role) -> None:
-        label = _LABEL_SEPARATOR.join(filter(None, (self._heading, self._term)))
+        term = self._term if self._row else ""  # The text after a list of fields is not about the last one.
+        label = _LABEL_SEPARATOR.join(filter(None, (self._heading, term)))
         passage = Passage(runs, self._anchor, label, role, self._classes, self._section, self._heading, self._row)
         self.passages.append(passage)
 

@@ -114,8 +114,8 @@ class PageReader:
         theme.filters["url"] = str
         template = theme.get_template("partials/home.html")
         html = template.render(reference=build_home(root, self.document), page_urls={}, page={})
-        # The theme's styles set each kind apart, so each is a passage.
-        return _KIND_ON_HOME_PAGE.sub(r"<div></div>\g<0>", html)
+        # The theme's styles set each kind apart, so each is a passage. They also part its API version from its summary.
+        return _KIND_ON_HOME_PAGE.sub(r"<div></div>\g<0>", html).replace("</code><span", "</code> <span")
 
     def render_notices(self, src_uri: str) -> str:
         """Return the translation notices that the build adds to a page."""

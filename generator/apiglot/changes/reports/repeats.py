@@ -1,0 +1,164 @@
+"""Choose what the text report lists, so that it says each change once.
+
+One reworded parameter is a finding, a passage in each language, a translation in each language, and many pages. The
+report shows the English edit as a passage, and the others under their translations. The rest would only repeat those.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from collections.abc import Set as AbstractSet
+from functools import lru_cache
+from itertools import groupby
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.changes.pages import PageChange, PageDiff, PassageChange, Runs, TextRun, TranslationChange, join_runs
+from apiglot.changes.reports.page_summary import Passages, group_passages, sort_pages, sort_translations, to_runs
+from apiglot.changes.reports.words import compare_words, merge_runs
+
+Edits = AbstractSet[tuple[str, str]]
+"""The removed and the added words of each change in a text."""
+
+_MARKUP = re.compile(r"[`*\\]")
+"""The backticks of code, the stars of emphasis, and escapes. A catalog has them, but a page does not."""
+_WORD = re.compile(r"\w+|[^\s\[\]()<>]")
+"""A word or a punctuation mark, but no bracket. The link `[a](https://b)` is the passage `a <https://b>`."""
+
+
+def find_edits(before: str, after: str) -> Edits:
+    """Return the changes between two texts, regardless of their markup and line breaks."""
+    segments = compare_words(to_runs(_join_words(before)), to_runs(_join_words(after)))
+    changed = (segment for segment in segments if segment.is_changed)
+    return frozenset((join_runs(segment.before).strip(), join_runs(segment.after).strip()) for segment in changed)
+
+
+def collect_edits(passages: Iterable[PassageChange]) -> Edits:
+    """Return the changes in some passages."""
+    return frozenset().union(*(find_edits(join_runs(passage.before), join_runs(passage.after)) for passage in passages))
+
+
+def is_shown(before: str, after: str, shown: Edits) -> bool:
+    """Return whether the words of a text changed, and only as in other texts that the report has."""
+    edits = find_edits(before, after)
+    return bool(edits) and edits <= shown
+
+
+@lru_cache(maxsize=8192)
+def _join_words(text: str) -> str:
+    return " ".join(_WORD.findall(_MARKUP.sub("", text)))
+
+
+class ListedPassages(NamedTuple):
+    """The changed passages, without notices and without those that repeat another language."""
+
+    quoted: list[Passages]
+    translated: list[Passages]
+    """Those whose words the list of translations has. Only their places are news."""
+
+
+def select_passages(diff: PageDiff) -> ListedPassages:
+    """Return the passages that the text report lists."""
+    translations = sort_translations(diff.translations)
+    by_place: dict[tuple[str, str], list[PassageChange]] = {}
+    quoted, translated = [], []
+    for locale, passages in groupby(_strip_notices(diff), lambda passage: passage.locale):
+        own = _Translated([change for change in translations if change.locale == locale])
+        originals = []
+        for passage in passages:
+            if not own.has_edits(passage):
+                if not _repeats_other_language(passage, by_place, own):
+                    originals.append(passage)
+            elif not by_place.keys() >= _list_places(passage):
+                translated.append(passage)
+        for passage in originals:
+            for place in _list_places(passage):
+                by_place.setdefault(place, []).append(passage)
+        quoted += originals
+    return ListedPassages(group_passages(quoted), group_passages(translated))
+
+
+class _Translated:
+    """What readers of one locale see change through the listed translations."""
+
+    def __init__(self, changes: list[TranslationChange]) -> None:
+        self._edits: set[tuple[str, str]] = set()
+        self._texts: defaultdict[str, list[str]] = defaultdict(list)
+        """The new texts by page. Those of labels, which any page may have, are under the empty name."""
+        for change in changes:
+            before = change.before.text if change.before else change.previous_english or change.english
+            after = change.after.text if change.after else change.english
+            self._edits |= find_edits(before, after)
+            for src_uri in change.src_uris or [""]:
+                self._texts[src_uri].append(after)
+
+    def has_edits(self, passage: PassageChange) -> bool:
+        """Return whether the translations show everything that changed in a passage."""
+        return bool(self._edits) and is_shown(join_runs(passage.before), join_runs(passage.after), self._edits)
+
+    def occurs_in(self, passage: PassageChange) -> bool:
+        """Return whether a passage contains one of the translations, as that of a new field has its description."""
+        words = _join_words(join_runs(passage.after))
+        return any(_join_words(text) in words for text in (*self._texts[passage.places[0].src_uri], *self._texts[""]))
+
+
+def _repeats_other_language(
+    passage: PassageChange, by_place: dict[tuple[str, str], list[PassageChange]], translated: _Translated
+) -> bool:
+    """Return whether an earlier language has the same change in each place of a passage."""
+    causes = set(passage.causes)
+    if "translation" in causes and translated.occurs_in(passage):
+        causes.remove("translation")
+
+    def is_original(other: PassageChange) -> bool:
+        if not causes.issubset(other.causes):
+            return False
+        # A template or a setting can treat each language differently, so there the new words must be the same.
+        return causes <= {"api", "overlay", "example"} or _list_new_words(passage) == _list_new_words(other)
+
+    return all(any(map(is_original, by_place.get(place, ()))) for place in _list_places(passage))
+
+
+def _list_places(passage: PassageChange) -> set[tuple[str, str]]:
+    """Return the places of a passage, by names that all languages share."""
+    return {("", passage.partial)} if passage.partial else {(place.src_uri, place.anchor) for place in passage.places}
+
+
+def _list_new_words(passage: PassageChange) -> set[str]:
+    return {added for _, added in collect_edits([passage]) if added}
+
+
+def _strip_notices(diff: PageDiff) -> Iterator[PassageChange]:
+    """Yield the passages without the notices in them. A notice can be next to another changed paragraph."""
+    for passage in diff.passages:
+        before, after = (_drop_paragraphs(runs, diff.coverage_notices) for runs in (passage.before, passage.after))
+        if before != after:
+            yield replace(passage, before=before, after=after)
+
+
+def _drop_paragraphs(runs: Runs, unwanted: frozenset[str]) -> Runs:
+    if unwanted.isdisjoint(join_runs(runs).split("\n")):
+        return runs
+    paragraphs: list[list[TextRun]] = [[]]
+    for run in runs:
+        first, *others = run.text.split("\n")
+        paragraphs[-1].append(run._replace(text=first))
+        paragraphs += ([run._replace(text=text)] for text in others)
+    kept: list[TextRun] = []
+    for paragraph in paragraphs:
+        if join_runs(tuple(paragraph)) not in unwanted:
+            kept += (TextRun("\n"), *paragraph)
+    return merge_runs(tuple(kept[1:]))
+
+
+def select_pages(diff: PageDiff) -> list[list[PageChange]]:
+    """Return the language versions of each page, except for a changed page that has a passage with a known cause."""
+    explained = {(passage.locale, place.src_uri) for passage in diff.passages for place in passage.places}
+    versions: dict[tuple[str, str], list[PageChange]] = {}
+    for page in sort_pages(diff.pages):
+        if not (page.state == "changed" and page.causes and (page.locale, page.src_uri) in explained):
+            versions.setdefault((page.state, page.src_uri), []).append(page)
+    return list(versions.values())

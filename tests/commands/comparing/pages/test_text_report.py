@@ -1,0 +1,212 @@
+"""The text report says each change once. Its whole output is pinned, so that a new line is a decision."""
+
+from __future__ import annotations
+
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+from apiglot.changes.pages import PageChange, PageDiff, PassageChange, PassagePosition
+from apiglot.changes.reports.content import Report
+from apiglot.changes.reports.page_summary import to_runs
+from apiglot.changes.reports.text import render_text, strip_styles
+
+from tests.commands.comparing.pages.lamps import commit, git, override, regenerate, run, substitute, translate, write
+
+KIND = """\
+group: {group}.example.com
+version: v1
+kind: {kind}
+plural: {plural}
+scope: Cluster
+operations:
+- {{id: list{kind}, method: GET, path: /apis/{group}.example.com/v1/{plural}, action: list, parameters: [district]}}
+definitions:
+- name: {group}.v1.{kind}
+  description: One of the town's {plural}.
+  fields:
+  - {{name: name, type: string, description: The name on the sign.}}
+"""
+DISTRICT = "Returns the objects of one `district`."
+
+
+def add_kind(project: Path, group: str, kind: str) -> None:
+    text = KIND.format(group=group, kind=kind, plural=f"{kind.lower()}s")
+    write(project, f"model/{group}/{kind.lower()}-v1.yaml", text)
+
+
+@pytest.fixture(scope="module")
+def committed_town(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    project = tmp_path_factory.mktemp("town")
+    run(project, "init", project, "--locales", "en,uk,ko")
+    parameter = f"{{key: district, name: district, in: query, type: string, description: '{DISTRICT}'}}"
+    write(project, "model/parameters.yaml", f"parameters: [{parameter}]\n")
+    add_kind(project, "roads", "Street")
+    add_kind(project, "roads", "Bridge")
+    regenerate(project)
+    translate(project, "uk", DISTRICT, "Повертає обʼєкти одного `district`.")
+    translate(project, "uk", "The name on the sign.", "Назва на табличці.")
+    translate(project, "ko", DISTRICT, "한 `district`의 오브젝트를 반환한다.")
+    regenerate(project)
+    git(project, "init", "-q", "-b", "main")
+    commit(project)
+    return project
+
+
+@pytest.fixture
+def town(committed_town: Path, tmp_path: Path) -> Path:
+    return Path(shutil.copytree(committed_town, tmp_path / "town"))
+
+
+def diff(project: Path) -> str:
+    """Return the output, with N for each line number in a PO file."""
+    return re.sub(r"\.po:\d+", ".po:N", run(project, "diff", "HEAD").output)
+
+
+def reword_parameter(project: Path) -> None:
+    substitute(project, "model/parameters.yaml", "Returns the objects", "Lists the objects")
+    regenerate(project)
+
+
+@pytest.mark.slow
+def test_an_idle_run(town: Path):
+    assert diff(town) == "Passed: no errors\n\nHEAD to the working tree: no changes\n"
+
+
+@pytest.mark.slow
+def test_a_reworded_parameter(town: Path):
+    reword_parameter(town)
+
+    assert (
+        diff(town)
+        == """\
+Passed: no errors
+
+Operations
+  note    The description of query district changed; in GET /apis/roads.example.com/v1/bridges, \
+GET /apis/roads.example.com/v1/streets  [description-changed 2c9e2651650a] model/parameters.yaml:1
+
+Pages
+  en, uk, ko: 1 page changed in each
+
+Changed passages
+  en district  (API; a partial on 1 page)
+    [-Returns-]{+Lists+} the objects of one district.
+
+Translations
+  uk: 1 outdated, 1 (6 words) to translate
+  ko: 1 outdated, 1 (6 words) to translate
+  outdated uk query parameter district (string)  (locales/uk/LC_MESSAGES/common.po:N)
+           uk: [-Повертає обʼєкти одного `district`.-]
+  outdated ko query parameter district (string)  (locales/ko/LC_MESSAGES/common.po:N)
+           ko: [-한 `district`의 오브젝트를 반환한다.-]
+
+HEAD to the working tree: 1 note; 3 pages changed; 2 translations outdated
+"""
+    )
+
+
+@pytest.mark.slow
+def test_a_new_group(town: Path):
+    add_kind(town, "parks", "Fountain")
+    regenerate(town)
+
+    assert (
+        diff(town)
+        == """\
+Passed: no errors
+
+group parks.example.com
+  info    The group parks.example.com is new  [group-added e28da87151a0]
+
+Pages
+  en, uk, ko: 2 pages changed, 2 added in each
+  added    Fountain v1  en/reference/parks/fountain-v1/  (en, uk, ko; API)
+  added    Parks  en/reference/parks/  (en, uk, ko; API)
+
+Changed passages
+  en API groups: Parks  (API)
+    {+Parks parks.example.com ¶ Fountain+}
+  en API reference: Kinds  (API)
+    {+Fountain parks.example.com/v1 One of the town's fountains.+}
+
+Translations
+  uk: 1 (5 words) to translate
+  ko: 1 (5 words) to translate
+
+HEAD to the working tree: 1 info; 6 pages changed, 6 added
+"""
+    )
+
+
+@pytest.mark.slow
+def test_a_translation_has_its_english_whether_or_not_that_changed(town: Path):
+    reword_parameter(town)
+    translate(town, "ko", "Lists the objects", "한 `district`의 오브젝트를 나열한다.")
+    translate(town, "uk", "The name on the sign.", "Напис на табличці.")
+    regenerate(town)
+
+    report = diff(town)
+
+    assert " en: [-Returns-]{+Lists+} the objects of one `district`.\n           ko: " in report
+    assert " en: The name on the sign.\n           uk: [-Назва-]{+Напис+} на табличці.\n" in report
+    assert "  uk Bridge v1: Поля > name  (translation; the same edit on 2 pages)  see Translations\n" in report
+    assert (1, 1) == (report.count("나열한다"), report.count("Напис"))
+
+
+@pytest.mark.slow
+def test_a_footer_is_shown_again_only_where_its_words_differ(town: Path):
+    footer = "{{ 'Call us.' if _('Fields') == '필드' else 'Ask us.' }}\n\n{% block footer %}"
+    override(town, "resource.md.j2", "{% block footer %}", footer)
+
+    assert (
+        diff(town).partition("Changed passages\n")[2].partition("\n\n")[0]
+        == """\
+  en Bridge v1  (template; the same edit on 2 pages)
+    {+Ask us.+}
+  ko Bridge v1  (template; the same edit on 2 pages)
+    {+Call us.+}"""
+    )
+
+
+def page(name: str, state: str, causes: tuple = ("api",), **more: str) -> PageChange:
+    return PageChange(
+        locale="en", src_uri=name, url=f"en/{name}/", title=name.title(), state=state, causes=causes, **more
+    )
+
+
+def passage(name: str, before: str, after: str, causes: tuple = ("api",)) -> PassageChange:
+    places = (PassagePosition(src_uri=name),)
+    return PassageChange(locale="en", before=to_runs(before), after=to_runs(after), causes=causes, places=places)
+
+
+def render(**attributes: object) -> list[str]:
+    report = Report(base="old", revision="new", pages=PageDiff(locales=("en",), **attributes))
+    return [strip_styles(line) for line in render_text(report)]
+
+
+def test_only_a_page_whose_passage_has_a_cause_goes_unnamed():
+    added = [page(f"new{number}", "added") for number in range(12)]
+    pages = (page("edited", "changed"), page("odd", "changed", ()), page("silent", "changed"), *added)
+    pages += (page("bold", "restyled", ("template",)), page("old", "removed", redirect="en/new0/"))
+
+    lines = render(pages=pages, passages=(passage("edited", "a", "b"), passage("odd", "c", "d", ())))
+
+    assert lines[lines.index("Pages") + 2 : lines.index("Changed passages") - 1] == [
+        "  removed  Old  en/old/  (API; redirects to en/new0/)",
+        *(f"  added    New{number}  en/new{number}/  (API)" for number in range(12)),
+        "  changed  Odd  en/odd/  (cause unknown)",
+        "  changed  Silent  en/silent/  (API)",
+        "  restyled Bold  en/bold/  (template)",
+    ]
+
+
+def test_a_notice_is_left_out_of_the_passage_that_it_adjoins():
+    passages = (passage("lamp", "A lamp.\n90% done.", "A light.\n80% done."), passage("lamp", "", "80% done."))
+
+    lines = render(
+        pages=(page("lamp", "changed"),), passages=passages, coverage_notices=frozenset({"90% done.", "80% done."})
+    )
+
+    assert lines[lines.index("Changed passages") + 1 : -2] == ["  en Lamp  (API)", "    A [-lamp-]{+light+}."]
