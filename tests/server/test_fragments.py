@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 import pytest
 from apiglot import Project
+from apiglot.bundled import bundled_path
 from apiglot.kubernetes.examples.manifest_yaml import parse_manifest
 from apiglot.kubernetes.examples.requirements import has_known_requirements
 
@@ -23,6 +24,7 @@ from tests.kubernetes.cases import read_documents
 
 SEED = 44
 SAMPLE_SIZE = 300
+FAULTS = {"missing field", "invalid enum value"}
 VALUES = {
     "integer": "1",
     "number": "1",
@@ -89,10 +91,14 @@ def apply(cluster, page, fragment):
     return cluster.create(manifest, dry_run=True)
 
 
-def choose_fields(paths):
-    """Draw a kind and then one of its fields, so that large kinds do not crowd out the others."""
+def list_fields(trees, kinds):
     # The server drops the status of a new object, so it would accept anything there.
-    pools = {kind: [path for path in found if not path.startswith("status")] for kind, found in paths.items()}
+    paths = trees.list_paths(kinds)
+    return {kind: [path for path in found if not path.startswith("status")] for kind, found in paths.items()}
+
+
+def choose_fields(pools):
+    """Draw a kind and then one of its fields, so that large kinds do not crowd out the others."""
     if os.environ.get("APIGLOT_FRAGMENTS") == "all":
         return pools
     generator, chosen = random.Random(SEED), {}
@@ -108,16 +114,7 @@ def report(results):
     sys.stdout.writelines(f"{line}\n" for line in lines)
 
 
-@pytest.fixture(scope="module")
-def results(cluster, data):
-    # Two files have one kind in two stages, of which a project can hold one.
-    files = [path for path in sorted(data.glob("crds/*.yaml")) if "experimental" not in path.stem]
-    cluster.install_crds(*(crd for path in files for crd in read_documents(path)))
-    cluster.create_namespace("example")
-    trees = Trees(Project.from_sources(data / "openapi/kubernetes-1.36-swagger.json", *files))
-    preferred = {name: page.sections[0].definition for name, page in trees.pages.items() if not page.canonical}
-    kinds = sorted(name for name, definition in preferred.items() if has_known_requirements(definition))
-    paths = choose_fields(trees.list_paths(kinds))
+def try_fragments(cluster, trees, paths):
     found = []
     for kind, fragments in trees.build_fragments(paths).items():
         for path, fragment in zip(paths[kind], fragments, strict=True):
@@ -127,12 +124,45 @@ def results(cluster, data):
     return found
 
 
-def test_a_fragment_that_lacks_a_field_or_a_valid_value_is_labelled(results):
-    faults = {"missing field", "invalid enum value"}
+@pytest.fixture(scope="module")
+def built_in():
+    """The storage and flow control kinds of Apiglot's own model."""
+    return Trees(Project.load(bundled_path()))
 
+
+@pytest.fixture(scope="module")
+def trees(cluster, data):
+    # Two files have one kind in two stages, of which a project can hold one.
+    files = [path for path in sorted(data.glob("crds/*.yaml")) if "experimental" not in path.stem]
+    cluster.install_crds(*(crd for path in files for crd in read_documents(path)))
+    cluster.create_namespace("example")
+    return Trees(Project.from_sources(data / "openapi/kubernetes-1.36-swagger.json", *files))
+
+
+@pytest.fixture(scope="module")
+def results(cluster, trees):
+    preferred = {name: page.sections[0].definition for name, page in trees.pages.items() if not page.canonical}
+    kinds = sorted(name for name, definition in preferred.items() if has_known_requirements(definition))
+    return try_fragments(cluster, trees, choose_fields(list_fields(trees, kinds)))
+
+
+def test_a_fragment_that_lacks_a_field_or_a_valid_value_is_labelled(results):
     assert len(results) >= SAMPLE_SIZE
-    assert [] == [each for each in results if each.outcome in faults and not each.is_labelled]
+    assert [] == [each for each in results if each.outcome in FAULTS and not each.is_labelled]
 
 
 def test_at_most_a_fifth_of_the_fragments_are_labelled(results):
     assert sum(each.is_labelled for each in results) <= len(results) / 5
+
+
+@pytest.mark.parametrize("model", ["built_in", "trees"], ids=["built-in", "imported"])
+def test_a_storage_or_flow_control_fragment_is_labelled_only_if_the_server_needs_more(
+    request, cluster, built_in, model
+):
+    trees = request.getfixturevalue(model)
+
+    found = try_fragments(cluster, trees, list_fields(trees, built_in.pages))
+
+    assert len({each.kind for each in found}) == 8
+    assert [] == [each for each in found if each.outcome in FAULTS and not each.is_labelled]
+    assert [] == [each for each in found if each.outcome == "accepted" and each.is_labelled]

@@ -219,3 +219,38 @@ rbac.v1.AggregationRule: {required: [clusterRoleSelectors]}
 rbac.v1.Subject:
   values: {kind: [ServiceAccount, User, Group], apiGroup: [rbac.authorization.k8s.io]}
   when: {apiGroup: [kind=User|kind=Group], kind=ServiceAccount: [namespace], namespace: [kind=ServiceAccount]}
+
+# Storage and flow control
+flowcontrol.v1.FlowSchema: {always: [spec]}
+flowcontrol.v1.PriorityLevelConfiguration: {always: [spec]}
+storage.v1.CSIDriver: {}
+storage.v1.CSINode: {}
+storage.v1.CSIStorageCapacity: {}
+storage.v1.StorageClass:
+  values: {reclaimPolicy: [Delete, Retain], volumeBindingMode: [Immediate, WaitForFirstConsumer]}
+storage.v1.VolumeAttachment: {}
+storage.v1.VolumeAttributesClass: {always: [parameters]}
+storage.v1.VolumeAttachmentSource:
+  one_of: [persistentVolumeName, inlineVolumeSpec]
+  # An inline volume has rules of its own, unlike those of a PersistentVolume.
+  when: {inlineVolumeSpec: ['?']}
+storage.v1.CSIDriverSpec:
+  values: {fsGroupPolicy: [File, None, ReadWriteOnceWithFSType], volumeLifecycleModes: [Persistent, Ephemeral]}
+  when: {serviceAccountTokenInSecrets: [tokenRequests]}
+core.v1.TopologySelectorTerm: {always: [matchLabelExpressions]}
+flowcontrol.v1.FlowDistinguisherMethod: {values: {type: [ByUser, ByNamespace]}}
+flowcontrol.v1.PolicyRulesWithSubjects: {always: [resourceRules|nonResourceRules]}
+flowcontrol.v1.ResourcePolicyRule: {always: [namespaces|clusterScope=true]}
+flowcontrol.v1.Subject:
+  values: {kind: [ServiceAccount, User, Group]}
+  union: {kind: {ServiceAccount: serviceAccount, User: user, Group: group}}
+flowcontrol.v1.PriorityLevelConfigurationSpec:
+  values: {type: [Limited, Exempt]}
+  union: {type: {Limited: limited}}
+  # Only the level named `exempt` can have that type.
+  when: {exempt: [type=Exempt, '?']}
+flowcontrol.v1.LimitedPriorityLevelConfiguration: {always: [limitResponse]}
+flowcontrol.v1.LimitResponse:
+  values: {type: [Queue, Reject]}
+  union: {type: {Queue: queuing}}
+flowcontrol.v1.NonResourcePolicyRule: {values: {verbs: [get], nonResourceURLs: [/healthz]}}
