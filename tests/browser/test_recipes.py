@@ -214,6 +214,15 @@ def test_the_language_switcher_follows_instant_navigation(tab, address):
     assert page.evaluate("window.isFirstDocument")
 
 
+def test_a_search_result_opens_the_tree_of_the_current_page_with_instant_navigation(tab):
+    page = tab.open(f"en/{KILN}", "networkidle")
+
+    page.locator(".md-search__input").fill("cone19")
+    page.locator(".md-search-result__link[href$='#path=spec.cone19']").click()
+
+    expect(page.locator("[data-path='spec.cone19'][aria-selected]")).to_be_in_viewport()
+
+
 def test_the_language_switcher_carries_the_colour_scheme_and_nothing_else(tab):
     page = tab.open("en/firing/", "networkidle")
     page.click(".md-banner__button")

@@ -18,7 +18,7 @@ from tests.browser.search_box import Results, ready, results
 from tests.site.projects import new_project, with_address
 
 DRIVER = "reference/storage/csi-driver-v1/"
-FIELD = f"{DRIVER}#CSIDriverSpec-attachRequired"
+FIELD = f"{DRIVER}#path=spec.attachRequired"
 UK_FORMS = {
     "pod": "Цей под готовий.",
     "pods": "Тут працюють поди.",

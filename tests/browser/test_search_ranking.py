@@ -167,7 +167,7 @@ def test_subresource_wins_over_a_field_that_starts_with_its_name(search):
 
 
 def test_word_is_found_inside_a_name_but_not_inside_a_word_of_prose(search):
-    assert search("yard").url == f"{FLEET}#Fleet-dockyard"
+    assert search("yard").url == f"{FLEET}#path=dockyard"
     assert search("orator").rows == []
 
 
@@ -226,7 +226,7 @@ def test_exact_phrase_comes_first_and_is_quoted_with_the_next_sentence(search, q
 
 
 def test_name_wins_over_a_phrase(search):
-    assert search("mooring error").url == f"{PIER}#Pier-mooringError"
+    assert search("mooring error").url == f"{PIER}#path=mooringError"
 
 
 @pytest.mark.parametrize(("query", "text"), [("pier bollards", "It has bollards."), ("made from wood", "of wood.")])

@@ -189,6 +189,11 @@ def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Enviro
     return f"{html[:article]}{header}{element}{end_tag}\n{markup}{batch_sections(rest, env)}"
 
 
+def has_field_tree(html: str) -> bool:
+    """Return whether a page has a tree. An override of a template can leave it out."""
+    return " data-schema='" in html
+
+
 def insert_body_trees(html: str, page: Page, env: jinja2.Environment) -> str:
     """Return a page of REST operations with the script, and the empty tree, for the fields of their bodies."""
     tree = render_field_tree(FieldTree(anchor="", schema=TreeSchema(fields=())), "", env)

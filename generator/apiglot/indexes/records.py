@@ -89,6 +89,8 @@ class SearchPage(Record, frozen=True, kw_only=True):
     """The group, API version and Go package."""
     older: bool = False
     """Whether another version of the kind is preferred."""
+    lacks_tree: bool = False
+    """Whether a kind's page was built without its field tree. The site fills it in, because overrides decide it."""
     entries: tuple[SearchEntry, ...] = ()
     tag: str = ""
     """The `src_uri` of the tag under which the entries of an operation's own page are listed."""

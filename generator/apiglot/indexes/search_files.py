@@ -115,6 +115,7 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
     - `says`: per entry, 0 for the next unused text, the 1-based number of an earlier text, or -1 for none.
     - `hasRestOperations` in index.json, and `operations` in texts.json, only for a site with a REST API.
     - `subpages`: the URL of each section that is not on the page that lists it, by entry number; only if there are any.
+    - `withoutTree`: the positions in `pages` of the kinds that were built without a tree; only if there are any.
     - `stamp`, in both files: the browser joins them only if it is the same.
     """
     pages = tuple(pages)
@@ -144,6 +145,9 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
     subpages = {number: entry.url for number, entry in sections.items() if entry.url}
     if subpages:
         index["subpages"] = subpages
+    without_tree = [position for position, page in enumerate(pages) if page.lacks_tree]
+    if without_tree:
+        index["withoutTree"] = without_tree
     index["stamp"] = texts["stamp"] = _stamp_entries(entry for _, entry in entries)
     return index, texts
 

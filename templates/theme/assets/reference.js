@@ -100,12 +100,9 @@
       return "";
     }
   };
-  const showQuote = () => {
-    const quote = takeQuote();
-    const article = document.querySelector(".md-content");
-    // `#path=` names no element: the tree opens that field's description itself.
-    const anchor = location.hash ? named(document, location.hash) : article;
-    const block = quote && anchor && findQuote(quote, article, anchor);
+  const showQuote = (anchor) => {
+    const quote = anchor && takeQuote();
+    const block = quote && findQuote(quote, document.querySelector(".md-content"), anchor);
     if (!block) return;
     for (let around = block; around; around = around.parentElement) {
       if (around.matches("details")) around.open = true;
@@ -123,12 +120,26 @@
     }
   };
   for (const type of LINK_EVENTS) addEventListener(type, saveQuote, true);
+  const findAnchor = () => (location.hash ? named(document, location.hash) : document.querySelector(".md-content"));
   // Other listeners scroll to the anchor first.
-  for (const type of ["load", "hashchange"]) addEventListener(type, () => setTimeout(showQuote));
+  for (const type of ["load", "hashchange"]) addEventListener(type, () => setTimeout(() => showQuote(findAnchor())));
+  // `#path=` names no element. The tree selects that row once it has the description, and then scrolls to it.
+  document.addEventListener("apiglot:select", ({ detail }) => setTimeout(() => showQuote(detail.item)));
+
+  // The tree waits for `hashchange`. A search result causes none if it has the current URL, or with instant navigation.
+  const openResultInTree = (event) => {
+    const link = event.target.closest?.(".md-search-result__link");
+    if (!link?.hash.startsWith("#path=") || link.pathname !== location.pathname) return;
+    const isCurrent = link.href === location.href;
+    setTimeout(() => {
+      if (isCurrent || event.defaultPrevented) dispatchEvent(new HashChangeEvent("hashchange"));
+    });
+  };
+  addEventListener("click", openResultInTree, true);
 
   // A long name breaks between its words, not within one: PriorityLevel|Configuration, k8s.|io/|v1.
   const LONG_NAME = 20;
-  for (const place of document.querySelectorAll("article :is(h1, h2, th code, td:not([data-method]) code, dt.param > a:first-child > code, dt:not([id]) + dd > code, .kind-cards b, .fields-next), .md-ellipsis")) {
+  for (const place of document.querySelectorAll("article :is(h1, h2, th code, td:not([data-method]) code, dt.param > a:first-child > code, dt[id]:not(.param) code, dt:not([id]) + dd > code, .kind-cards b, .fields-next), .md-ellipsis")) {
     const [text] = place.childNodes;
     if (text?.nodeType !== Node.TEXT_NODE || text.length < LONG_NAME) continue;
     const parts = text.data.split(/(?<=[a-z0-9])(?=[A-Z])|(?<=[/._])(?=.)/);

@@ -50,6 +50,7 @@ class _RenderedPage(Record, frozen=True, kw_only=True):
     """MkDocs' `links_to_anchors`, by the `src_uri` of the target."""
     added_sections: tuple[SearchEntry, ...]
     files: tuple[str, ...]
+    lacks_tree: bool = False
     title: str | None = None
     """Only for a hand-written page, whose title can come from its conversion."""
     search: SearchPage | None = None
@@ -301,6 +302,7 @@ class PageReuse:
                     anchors=frozenset(page.present_anchor_ids or ()),
                     links=self._links[src_uri],
                     added_sections=search.added_sections.get(src_uri, ()),
+                    lacks_tree=src_uri in search.without_tree,
                     title=title,
                     search=search.pages.get(page.url) if is_hand_written else None,
                     files=(page.file.dest_uri, *copies, *data_files.get(src_uri, ())),

@@ -38,6 +38,7 @@ from apiglot.fragments.release import add_release
 from apiglot.fragments.theme import configure_environment, escaping
 from apiglot.fragments.theme_strings import describe_origin, load_attributions, load_glossary, load_ui_translations
 from apiglot.fragments.tree import (
+    has_field_tree,
     insert_body_trees,
     insert_field_tree,
     insert_operations_script,
@@ -425,6 +426,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         kept = reuse.kept[page.file.src_uri]
         if index:  # A generated page.
             self.search.add_page(page, index, kept.added_sections)
+            if kept.lacks_tree:
+                self.search.without_tree.add(page.file.src_uri)
             if reuse.is_printed(page):
                 self._add_notices(page, index)
                 self.extras.add_article(page, index)
@@ -478,6 +481,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         # The data of the trees needs a folder for each page.
         if config.use_directory_urls:
             output = self._add_trees(output, page, index, config)
+        if index.tree and not has_field_tree(output):
+            self.search.without_tree.add(page.file.src_uri)
         return output
 
     def _add_trees(self, output: str, page: Page, index: PageIndex, config: MkDocsConfig) -> str:

@@ -26,7 +26,7 @@ const LEGEND = "Badges-";
 const matches = ({ answers }, { names }) => names.some((name) => answers[name] > 0.4);
 
 class SearchIndex {
-  constructor({ pages, marks, drafts = {}, texts, says, glossary, hasRestOperations, subpages = {} }) {
+  constructor({ pages, marks, drafts = {}, texts, says, glossary, hasRestOperations, subpages = {}, withoutTree = [] }) {
     this.hasRestOperations = hasRestOperations;
     this.language = new Language(glossary);
     this.tokens = new Map();
@@ -54,6 +54,7 @@ class SearchIndex {
     }
     // The operations of a large tag are listed under it, but have their own pages.
     for (const [number, url] of Object.entries(subpages)) this.entries[number].url = url;
+    for (const number of withoutTree) this.pages[number].lacksTree = true;
     this.#connect();
     this.commonParameters = this.pages.find(({ url }) => url.startsWith(PARAMETERS_PAGE))?.sections ?? [];
     // A kind's copy of a common parameter is a result only if the query names that kind.

@@ -86,8 +86,9 @@ class Results {
       // The type that a page is named after is the page.
       const isPage = entry.kind === PAGE || (entry.kind === TYPE && entry.page === page && entry.name === page.entry.name);
       const fields = way?.fields ?? paths?.get(entry) ?? this.index.wayTo(page, entry, terms, Boolean(missing));
-      // A type with several uses has one section for all of them, so only the tree can show the path that was found.
-      const inTree = scoped || (entry.kind === FIELD && fields.some(({ section }) => section.leading?.length > 1) && terms.some((term) => matches(term, entry)));
+      // Only the tree shows the path of a field. A match in a description opens in the list of fields.
+      const isFoundByName = entry === head || terms.some(({ answers }) => entry.names.some((name) => answers[name] > 0));
+      const inTree = scoped || (entry.kind === FIELD && isFoundByName);
       const shown = isPage ? this.#head(page, entry) : this.#place(entry, fields, inTree && page);
       if (inputs?.get(entry)) Object.assign(shown, this.#input(entry, inputs.get(entry)));
       if (items.some(({ location }) => location === shown.location)) continue;
@@ -127,12 +128,12 @@ class Results {
   #address({ head, ways }, most, top) {
     const kinds = ways.filter(({ page }, at) => ways.findIndex((way) => way.page.family === page.family) === at).slice(0, most).map(({ page, fields }, at) => ({
       ...this.#head(page),
-      location: this.#treeUrl(page, fields),
+      location: this.#locate(head, fields, page),
       text: `${this.#versions(page)} · ${this.#path(fields, head)}`,
       score: at < MOST_UNFOLDED ? 1 : 0,
     }));
     if (!kinds.length) kinds.push({ ...this.#head(head.page), location: `${head.page.url}#${head.page.sections[0]?.anchor ?? ""}`, score: 1 });
-    return [...kinds, { ...this.#place(head, ways.find(({ page }) => page === head.page)?.fields ?? []), score: top }];
+    return [...kinds, { ...this.#place(head, ways.find(({ page }) => page === head.page)?.fields ?? [], head.page), score: top }];
   }
 
   #head(page, entry = page.entry) {
@@ -142,7 +143,7 @@ class Results {
 
   // A result below a page. It opens the field tree of `kindPage`, if one is given and `fields` is a path in it.
   #place(entry, fields, kindPage) {
-    const { kind, section, anchor } = entry;
+    const { kind, section } = entry;
     const owner = section && kind === FIELD ? `${broken(this.index.textOf(section))}.<wbr>` : "";
     const inTree = kindPage && fields.length > 0;
     // The types of custom resources are named by their paths.
@@ -150,12 +151,13 @@ class Results {
     const showPath = hasWarning({ fields }) || ((inTree || kind === FIELD) && fields.length > 0 && !(inTitle && fields.length > 1));
     const where = showPath ? this.#path(fields, entry) : kind === PARAMETER ? escaped(this.index.textOf(section)) : "";
     const text = [where, this.#text(entry)].filter(Boolean).join(" · ");
-    const location = inTree ? this.#treeUrl(kindPage, fields) : `${(section ?? entry).url ?? entry.page.url}#${anchor}`;
-    return this.#item(location, owner + this.#marked(this.index.textOf(entry)) + badgesOf(entry), text);
+    return this.#item(this.#locate(entry, fields, inTree && kindPage), owner + this.#marked(this.index.textOf(entry)) + badgesOf(entry), text);
   }
 
-  #treeUrl(page, fields) {
-    return `${page.url}#path=${pathOf(this.index, fields).replace(/[&+%#]/g, encodeURIComponent)}`;
+  // The URL of a path in the tree of `kindPage`, or that of the entry itself if there is no such tree.
+  #locate(entry, fields, kindPage) {
+    if (!kindPage || kindPage.lacksTree) return `${(entry.section ?? entry).url ?? entry.page.url}#${entry.anchor}`;
+    return `${kindPage.url}#path=${pathOf(this.index, fields).replace(/[&+%#]/g, encodeURIComponent)}`;
   }
 
   // A path as HTML, with the warnings of the fields above the entry. Each warning appears once in a result.

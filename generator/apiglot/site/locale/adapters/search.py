@@ -39,6 +39,8 @@ class SiteSearch:
         self._warned = False
         self.added_sections: dict[str, tuple[SearchEntry, ...]] = {}
         """The entries that came from the HTML of each generated page, and not from its index."""
+        self.without_tree: set[str] = set()
+        """The `src_uri` of each kind whose page lacks its field tree, so that results must open at an anchor."""
 
     def drop_theme_files(self, files: Files, config: MkDocsConfig) -> None:
         """Leave out the theme's search worker and its language modules, over 1 MB, if our worker replaces them.
@@ -87,7 +89,8 @@ class SiteSearch:
 
     def write(self, site_dir: Path, glossary: Glossary) -> None:
         """Write the index of the pages added so far."""
-        for name, data in build_search_files(self.pages.values(), glossary).items():
+        pages = (replace(page, lacks_tree=page.src_uri in self.without_tree) for page in self.pages.values())
+        for name, data in build_search_files(pages, glossary).items():
             write_file(site_dir / name, data)
 
 
