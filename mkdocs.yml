@@ -31,6 +31,7 @@ theme:
     - toc.follow
 extra_css:
   - assets/reference.css
+  - assets/columns.css
 extra_javascript:
   - assets/reference.js
 extra:

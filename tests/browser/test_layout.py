@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from tests.browser.chromium import Opener
 from tests.browser.page_types import MISSING, PAGE_TYPES, RESOURCE
 from tests.browser.sample_site import LOCALES, UNTRANSLATED
 from tests.browser.screens import UNFOLD, WIDER
+from tests.support.own_site import read_steps
 
 PHONE = {"width": 360, "height": 760}
 LONG_NAME = "reference/flowcontrol/priority-level-configuration-v1/"
@@ -154,6 +157,37 @@ def test_home_names_the_release_leads_with_the_featured_kinds_and_links_to_the_l
     assert shown.locator("#groups, #flowcontrol, #storage, #definitions, #changes").count() == 5
     shown.locator(".home-links a[href$=Badges]").click()
     shown.locator("#Badges:target + dl #Badges-immutable").wait_for()
+
+
+def test_the_cards_of_the_home_page_fill_their_row_but_a_lone_one_does_not(opened: Opener):
+    shown = opened(viewport={"width": 1440, "height": 900}).open("en/")
+    spare_width = "cards => cards.getBoundingClientRect().right - cards.lastElementChild.getBoundingClientRect().right"
+    cards = shown.locator(".kind-cards")
+    assert cards.evaluate(spare_width) < 1
+
+    cards.evaluate("cards => cards.replaceChildren(cards.firstElementChild)")
+    assert cards.evaluate(spare_width) > cards.bounding_box()["width"] / 3
+
+
+def test_the_switch_for_originals_has_a_plus_where_it_has_no_words(opened: Opener):
+    code = opened(viewport=PHONE).open(f"uk/{RESOURCE}").locator(".apiglot-switch button b")
+
+    assert code.evaluate("code => getComputedStyle(code, '::before').content") == '"+"'
+
+
+def test_the_guides_two_columns_break_names_and_types_only_between_words(opened: Opener):
+    shown = opened().open(f"en/{LONG_NAME}")
+    shown.add_style_tag(content=read_steps("columns")[0].text)
+    # A list that is off screen has no lines yet.
+    shown.add_style_tag(content="article * { content-visibility: visible !important }")
+    name, description = (shown.locator(f"#LimitResponse-type{part}").bounding_box() for part in ("", " + dd"))
+    wrapped = [
+        lines for code in shown.locator("dt[id]:not(.param) code").all() if len(lines := code.evaluate(LINES)) > 1
+    ]
+
+    assert name["y"] == description["y"]
+    assert ["LimitedPriorityLevel", "Configuration"] in wrapped
+    assert [] == [lines for lines in wrapped if not re.match("[A-Z]|array", lines[1])]
 
 
 @pytest.mark.parametrize("width", [1440, 360])

@@ -76,7 +76,7 @@ def read_entries(project, locale, domain="light"):
 def edit_entry(project, locale, msgid, domain="light", **changes):
     file = po_file(project, locale, domain)
     catalog = read_po(file.read_bytes(), "", domain)
-    assert ("", msgid) in catalog.by_key
+    assert any(entry.msgid == msgid for entry in catalog.by_key.values())
     edited = catalog.mapped(lambda entry: replace(entry, **changes) if entry.msgid == msgid else entry)
     file.write_bytes(format_po(edited).encode())
 

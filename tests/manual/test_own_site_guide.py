@@ -68,6 +68,12 @@ def test_each_language_has_the_title_the_logo_and_the_style_sheets(project: Path
     assert ["assets/site.css", "assets/columns.css"] == home.xpath("//link[@rel='stylesheet']/@href")[-2:]
 
 
+def test_the_guide_shows_this_sites_sheet_for_two_columns():
+    sheet, _ = read_steps("columns")
+
+    assert sheet.text.strip() == (ROOT / "docs/en/assets/columns.css").read_text(encoding="utf-8").strip()
+
+
 @pytest.mark.parametrize("locale", LOCALES[1:])
 def test_each_translated_home_page_is_known_to_be_current(project: Path, locale: str):
     english, translation = ((project / "docs" / code / "index.md").read_bytes() for code in ("en", locale))

@@ -27,7 +27,7 @@ def read_steps(*anchors: str) -> list[Block]:
 def make_site_yours(project: Path) -> None:
     """Make the edits that come before "Check and publish", including those that the guide gives in prose."""
     reader = Reader(project)
-    for block in read_steps("title", "logo", "colours", "columns", "manual"):
+    for block in read_steps("title", "logo", "colours", "manual"):
         reader.follow(block)
     shutil.copy(LOGO, project / "docs/en/assets/logo.svg")
 

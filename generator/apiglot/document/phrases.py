@@ -409,6 +409,8 @@ SEE_VERSION = N_("See {version}.")
 
 # Translators: a heading above the fields of a type
 FIELDS = N_("Fields")
+# Translators: the title of the full list of fields, below the tree; without a translation, the kind's name is shown
+FIELD_DETAILS = NP_("title", "Field details")
 # Translators: a heading or column for the text about a field
 DESCRIPTION = N_("Description")
 # Translators: used by template overrides that were written for version 0.1.0

@@ -98,6 +98,7 @@ def render_field_tree(
         rows=format_first_rows(tree.schema, released=may_have_old_script),
         example=tree.example,
         title=title,
+        list_title=tree.list_title,
         attributes=attributes,
         path_badges=msgspec.json.encode(path_badges).decode() if path_badges else "",
         path_notes=msgspec.json.encode(path_notes).decode() if path_notes else "",

@@ -6,6 +6,7 @@ from collections import defaultdict
 
 from msgspec.structs import replace
 
+from apiglot.config import ENGLISH, language_of
 from apiglot.document import phrases
 from apiglot.document.anchors import escape_id
 from apiglot.document.localize import Document
@@ -50,6 +51,7 @@ class Indexer:
         """Return the indexes of one page, without translating any other."""
         page = self._document.page(src_uri)
         trees = TreeBuilder(page, self._document.locale)
+        tree = trees.build_tree(self._filters)
 
         phrase = self._document.locale.phrase
         rest_operations = [operation for operation in getattr(page, "operations", ()) if operation.is_rest]
@@ -75,7 +77,7 @@ class Indexer:
             nav_parent=find_parent(page),
             toc_parents={section.anchor: section.under for section in getattr(page, "sections", ()) if section.under},
             fields=trees.build_types(),
-            tree=trees.build_tree(self._filters),
+            tree=tree and replace(tree, list_title=self._choose_list_title()),
             search=build_search_page(page, self._document),
             coverage=self._measure_page(src_uri),
             originals=self._originals.collect(page),
@@ -106,6 +108,17 @@ class Indexer:
             coverage=self._measure_page(src_uri),
             originals=self._originals.refresh(self._document.page(src_uri), index.originals),
         )
+
+    def _choose_list_title(self) -> str:
+        """Return the title of the list below a tree, or "" if the language lacks it.
+
+        Pages read well without this label. It is looked up here and not in `TreeBuilder`, whose labels count towards
+        coverage.
+        """
+        locale = self._document.locale
+        title = locale.phrase(phrases.FIELD_DETAILS)
+        is_untranslated = title == phrases.FIELD_DETAILS.msgid and language_of(locale.translations.locale) != ENGLISH
+        return "" if is_untranslated else title
 
     def _choose_nav_title(self, src_uri: str) -> str:
         if src_uri == self._overview:

@@ -116,6 +116,8 @@ class FieldTree(Record, frozen=True, kw_only=True):
     schema: TreeSchema
     kind: str = ""
     example: TreeExample | None = None
+    list_title: str = ""
+    """The title of the list of fields below the tree; empty if the language has no translation of it."""
 
     @property
     def rows(self) -> tuple[TreeRow, ...]:
