@@ -13,7 +13,7 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.document.nodes import DefinitionPage, Redirect, SplitPage
+from apiglot.document.nodes import DefinitionPage, Redirect, Section, SplitPage
 from apiglot.document.structure.sitemap import INDEX, ROOT, SiteMap, folder_uri
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.paths import RESERVED, former_operation_stem, operation_stem, safe_segment, to_kebab_case
@@ -62,7 +62,7 @@ def keep_anchor_of(title: str, page: _TypePage) -> _TypePage:
     anchor = unique(slugify(f"{title} {getattr(page, 'version', '')}", "-"), taken)
     if not _EMPHASIS.search(anchor):
         return replace(page, source_title=title, former_anchor=anchor)
-    first = page.sections[0]
+    first: Section = page.sections[0]
     anchored = replace(first, former_anchors=(*first.former_anchors, anchor))
     return replace(page, source_title=title, sections=(anchored, *page.sections[1:]))
 
