@@ -8,8 +8,6 @@ from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Page
 
 SCHEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
-
-
 TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
 
 
@@ -19,9 +17,11 @@ def barriers(page: Page, within: str = "html", rules: tuple[str, ...] = ()) -> l
     page.add_style_tag(content="article * { content-visibility: visible !important }")
     page.evaluate(AXE_SCRIPT)
     options = {"runOnly": rules or TAGS, "resultTypes": ["violations"]}
-    found: dict[str, Any] = page.evaluate("([within, options]) => axe.run(within, options)", [within, options])
+    # The whole result also lists what passed, which is slow to transfer.
+    script = "async ([within, options]) => (await axe.run(within, options)).violations"
+    violations: list[dict[str, Any]] = page.evaluate(script, [within, options])
     return [
         f"{rule['id']}: {node['html'][:160]} {node['failureSummary'][:300]}"
-        for rule in found["violations"]
+        for rule in violations
         for node in rule["nodes"]
     ]

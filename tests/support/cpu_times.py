@@ -1,6 +1,7 @@
 """`--cpu-times` prints the CPU time of each part of CI, and of the most expensive test files.
 
-The times include child processes, also those that outlive a test, such as Chromium. They come from Linux's /proc.
+The times include child processes, also those that outlive a test, such as Chromium and the warm processes.
+They come from Linux's /proc.
 """
 
 import os
@@ -26,13 +27,13 @@ class CpuTimes:
         self._files = Counter()
 
     def pytest_collection_finish(self):
-        self._last_reading = _read_cpu_seconds()
+        self._last_reading = read_cpu_seconds()
 
     @pytest.hookimpl(wrapper=True)
     def pytest_runtest_makereport(self, item):
         report = yield
         if report.when == "teardown":
-            start, self._last_reading = self._last_reading, _read_cpu_seconds()
+            start, self._last_reading = self._last_reading, read_cpu_seconds()
             # A process that ends without being waited for takes its time out of the total.
             report.cpu_seconds = max(0, self._last_reading - start)
             report.part = next((part for marker, part in _PARTS.items() if item.get_closest_marker(marker)), "quick")
@@ -50,7 +51,8 @@ class CpuTimes:
                 terminalreporter.line(f"{seconds:7.1f} s  {name}")
 
 
-def _read_cpu_seconds():
+def read_cpu_seconds():
+    """Return the CPU time so far of this process and its descendants."""
     ticks = 0
     for pid in iter_process_tree(os.getpid()):
         with suppress(OSError):

@@ -6,6 +6,7 @@ These are the caches that the tests in pytest's own process share too, such as t
 import os
 import shutil
 import tempfile
+import threading
 from contextlib import chdir
 from pathlib import Path
 
@@ -18,6 +19,7 @@ from mkdocs.config import load_config
 
 CRD = Path(__file__).parents[2] / "specs/lamp.yaml"
 HOST = "site_name: Host\ntheme: material\nplugins: [search, {apiglot: {sources: [lamp.yaml]}}]\n"
+FINISHED = threading.Event()
 
 
 def remember_compiled_templates():
@@ -50,3 +52,4 @@ def rehearse():
     remember_compiled_templates()
     with tempfile.TemporaryDirectory() as folder, chdir(folder):
         build_sites()
+    FINISHED.set()
