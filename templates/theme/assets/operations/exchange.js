@@ -100,11 +100,12 @@
       box.tabIndex = 0;
       if (terms.length < 2) return;
 
-      this.#statuses.forEach(({ term, text }, index) => {
-        addMeaningLine(text, labels.draft ?? "").addEventListener("click", () => {
+      this.#statuses.forEach((status, index) => {
+        status.line = addMeaningLine(status.text, labels.draft ?? "");
+        status.line.addEventListener("click", () => {
           onSelect(index);
           // A long description above may have collapsed.
-          term.scrollIntoView({ block: "nearest" });
+          status.term.scrollIntoView({ block: "nearest" });
         });
       });
     }
@@ -175,10 +176,11 @@
 
     #show(isByReader) {
       this.#statusTabs?.show(this.#status - 1);
-      this.#statuses.forEach(({ term, text }, index) => {
+      this.#statuses.forEach(({ term, text, line }, index) => {
         const isChosen = index + 1 === this.#status;
         term.classList.toggle("other", !isChosen);
         setShown(text, isChosen);
+        if (line) line.hidden = isChosen;
       });
       for (const part of this.#parts) {
         const [statuses, bodies] = [readNumbers(part, "status"), readNumbers(part, "body")];
