@@ -4,6 +4,7 @@ from unittest.mock import ANY
 
 from apiglot import Project
 from apiglot.commands.publishing.coverage import plan_progress
+from apiglot.document.phrases import FIELD_DETAILS
 from apiglot.files.writing import apply_plan
 from apiglot.i18n.po.files import format_po, read_po
 from apiglot.listing.copy_labels import ON_STATUS_PAGE, ORIGINAL_CHANGED
@@ -22,13 +23,13 @@ from tests.i18n.projects import (
     write_crd,
 )
 
-ABOUT_OWN_PAGES = {"name": "unused", "messages": len((ORIGINAL_CHANGED, *ON_STATUS_PAGE)), "words": ANY}
-"""Every site lists these labels, so that its first guide does not outdate the catalogs. They are not counted."""
+UNCOUNTED = {"name": "unused", "messages": len((FIELD_DETAILS, ORIGINAL_CHANGED, *ON_STATUS_PAGE)), "words": ANY}
+"""The optional title below a tree, and the labels that every site lists so that its first guide outdates no catalog."""
 
 
 def test_a_new_language_starts_with_a_small_part_of_the_words(tmp_path):
     stats = read_stats(make_project(tmp_path, "en,pl"), "pl")
-    words = {step["name"]: step["words"] for step in stats["steps"] if step != ABOUT_OWN_PAGES}
+    words = {step["name"]: step["words"] for step in stats["steps"] if step != UNCOUNTED}
 
     assert list(words) == ["labels", "summaries", "fields", "theme", "operations"]
     assert sum(words.values()) == stats["total"]["words"]
@@ -61,7 +62,7 @@ def test_a_language_is_finished_without_the_labels_that_its_site_does_not_show(t
     apply_plan(plan_progress(Project.load(project)), project)
 
     stats = read_stats(project, "vi")
-    assert stats["steps"] == [ABOUT_OWN_PAGES]
+    assert stats["steps"] == [UNCOUNTED]
     assert stats["total"]["translated_words"] == stats["total"]["words"]
     assert find_hidden_locales(project) == frozenset()
 
