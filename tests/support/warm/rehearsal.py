@@ -11,7 +11,6 @@ from contextlib import chdir
 from pathlib import Path
 
 import apiglot.site.locale.live  # noqa: F401 - the workers of `serve`
-import jinja2
 import mkdocs.__main__  # noqa: F401
 from apiglot.cli import main
 from mkdocs.commands.build import build
@@ -20,21 +19,6 @@ from mkdocs.config import load_config
 CRD = Path(__file__).parents[2] / "specs/lamp.yaml"
 HOST = "site_name: Host\ntheme: material\nplugins: [search, {apiglot: {sources: [lamp.yaml]}}]\n"
 FINISHED = threading.Event()
-
-
-def remember_compiled_templates():
-    """Compile a template once for each configuration of Jinja. Material's take a third of a small build."""
-    compile_template, compiled = jinja2.Environment.compile, {}
-
-    def compile_once(environment, source, *arguments, **options):
-        settings = (type(environment), environment.autoescape, environment.finalize, environment.lexer)
-        names = (*environment.extensions, *environment.filters, *environment.tests)
-        key = (settings, names, source, arguments, *options.items())
-        if key not in compiled:
-            compiled[key] = compile_template(environment, source, *arguments, **options)
-        return compiled[key]
-
-    jinja2.Environment.compile = compile_once
 
 
 def build_sites():
@@ -49,7 +33,6 @@ def build_sites():
 
 
 def rehearse():
-    remember_compiled_templates()
     with tempfile.TemporaryDirectory() as folder, chdir(folder):
         build_sites()
     FINISHED.set()

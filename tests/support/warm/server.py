@@ -73,6 +73,7 @@ def wait_in_fork(listener):
 def warm_up():
     """Rehearse at the first request, because most runs of a few tests make none."""
     gc.disable()
+    import_module("compiled_themes").share_compiled_templates(Path.cwd() / "templates")
     # If Apiglot is broken, each test should fail with its own message.
     with suppress(Exception, SystemExit):
         import_module("rehearsal").rehearse()
