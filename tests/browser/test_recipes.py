@@ -158,12 +158,12 @@ def test_the_site_has_no_barrier(tab, name, scheme):
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)
-@pytest.mark.parametrize("darkened", ["", ".md-footer { background: #111 }"], ids=["default", "darkened"])
+@pytest.mark.parametrize("darkened", [False, True], ids=["default", "darkened"])
 @pytest.mark.ci_cases(scheme=["light"])
 def test_the_footer_is_legible(tab, project, scheme, darkened):
-    if darkened and project.name == "materialx":
-        pytest.skip("this theme's footer has dark text")
-    use_style_sheet(tab, darkened)
+    # MaterialX's own footer has dark text in the light scheme, so its owners can darken the background only a little.
+    background = "#eee" if (project.name, scheme) == ("materialx", "light") else "#111"
+    use_style_sheet(tab, f".md-footer {{ background: {background} }}" if darkened else "")
     tab.page.emulate_media(color_scheme=scheme)
     page = tab.open("en/firing/")
 

@@ -1,6 +1,7 @@
 """REST projects that were translated with 0.5.0, which had no CommonMark parser, publish every reviewed sentence."""
 
 import html
+import json
 import re
 import shutil
 
@@ -61,7 +62,9 @@ def test_a_teams_harvested_translations(root, data, tmp_path):
             assert len(reviewed) > 1000
             assert [word for word in reviewed if word not in pages and word in before[locale]] == []
 
-    assert {locale: list_waiting(folder, locale) - waiting[locale] for locale in words} == {"zh": set(), "ja": set()}
+    # That release had no message for the title.
+    title = json.loads((documents / "en.json").read_text(encoding="utf-8"))["info"]["title"]
+    assert [list_waiting(folder, locale) - waiting[locale] for locale in words] == [{title}, {title}]
 
 
 def test_a_document_that_is_full_of_html(root, data, tmp_path):
