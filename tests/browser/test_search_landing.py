@@ -4,7 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.guest.hosts import run_apiglot, write_files
+from tests.guest.hosts import write_files
+from tests.support.command_line import run_apiglot
 from tests.support.pottery import describe_object, describe_text, write_crd
 
 KILN = "reference/pottery/kiln-v1/"
@@ -20,13 +21,13 @@ WITHOUT_TREE = {"de": "theme: {custom_dir: overrides}", "fr": "use_directory_url
 def site(tmp_path_factory):
     root = tmp_path_factory.mktemp("landing")
     write_files(root, {"kiln.json": write_crd("Kiln", SPEC), "overrides/partials/fields.html": ""})
-    run_apiglot(root, "init", ".", "kiln.json", "--locales", "en,de,fr")
+    run_apiglot("init", ".", "kiln.json", "--locales", "en,de,fr", cwd=root)
     for locale, setting in WITHOUT_TREE.items():
         write_files(root, {f"mkdocs.{locale}.yml": f"INHERIT: mkdocs.yml\n{setting}\n"})
     # The second build keeps the kind's page, and must remember whether it has a tree.
     for text in ("First.", "Second."):
         write_files(root, {"docs/en/firing.md": f"# Firing\n\n{text}\n"})
-        run_apiglot(root, "build")
+        run_apiglot("build", cwd=root)
     with serving(root / "site") as address:
         yield address
 
