@@ -57,8 +57,17 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    _explain_assertions_of_shared_code()
     if config.getoption("--cpu-times") and Path("/proc/self/stat").exists():
         config.pluginmanager.register(CpuTimes())
+
+
+def _explain_assertions_of_shared_code() -> None:
+    """Let a failed `assert` in a plain module show its values, as one in a test does."""
+    paths = (path.relative_to(ROOT) for path in (ROOT / "tests").rglob("*.py") if not path.name.startswith("test_"))
+    modules = {".".join(path.with_suffix("").parts) for path in paths}
+    # pytest warns about a module that a conftest has imported already.
+    pytest.register_assert_rewrite(*(modules - sys.modules.keys()))
 
 
 @pytest.hookimpl(wrapper=True)
