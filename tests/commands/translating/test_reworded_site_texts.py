@@ -105,6 +105,18 @@ def test_a_file_that_returns_after_the_rewording_keeps_its_translation(project):
     assert read_entry(project, "Prices") == ("Оплата", "Fees", True)
 
 
+def test_a_returning_file_keeps_the_translations_that_its_translator_left_alone(project):
+    taken = (project / UI).read_bytes()
+    set_nav(project, NAV.replace("started", "Started").replace("Fees", "Prices"))
+    run(project, "sync")
+    merged = (project / UI).read_bytes()
+    (project / UI).write_bytes(taken)
+
+    run(project, "sync")
+
+    assert (project / UI).read_bytes() == merged
+
+
 @pytest.mark.parametrize("draft", [TITLE, "Міський прокат"])
 def test_no_page_calls_the_api_a_draft(project, draft):
     before = read_reference(project)
