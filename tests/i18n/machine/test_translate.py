@@ -337,7 +337,14 @@ def test_a_rejected_key_ends_the_run_and_is_not_printed(lamps, server, monkeypat
 
 
 @pytest.mark.parametrize(
-    ("reason", "is_certain"), [("Invalid API key.", True), ("Forbidden", False), ("Key limit exceeded.", False)]
+    ("reason", "is_certain"),
+    [
+        ("Invalid API key.", True),
+        ("Forbidden", False),
+        ("Key limit exceeded.", False),
+        ("This API key was flagged as leaked.", False),
+        ("Your account is suspended for violating our content policy.", False),
+    ],
 )
 def test_the_key_is_named_if_everything_is_forbidden(lamps, server, reason, is_certain):
     server.intercept = lambda _: (403, json.dumps({"error": {"message": reason}}))

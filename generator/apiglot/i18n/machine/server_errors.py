@@ -27,6 +27,8 @@ _BAD_KEY = re.compile(
 _NO_KEY = "Missing or invalid Authorization header"
 _BLOCKED_TEXT = re.compile(r"moderation|flagged|guardrail|content.?(?:filter|policy)|prompt.injection", re.IGNORECASE)
 """Matches `your input was flagged` and `Request blocked: prompt injection patterns detected`."""
+_CREDENTIALS = re.compile(r"\b(?:key|account)\b", re.IGNORECASE)
+"""Matches `This API key was flagged as leaked`, which is not about the text."""
 
 
 def read_message(body: str) -> str:
@@ -75,7 +77,9 @@ def is_temporary(status: int) -> bool:
 
 def is_blocked_text(status: int, body: str) -> bool:
     """Return whether the server says that it objects to the text of this request, as OpenRouter's moderation does."""
-    return status == HTTPStatus.FORBIDDEN and bool(_BLOCKED_TEXT.search(body))
+    if status != HTTPStatus.FORBIDDEN or _CREDENTIALS.search(read_message(body)):
+        return False
+    return bool(_BLOCKED_TEXT.search(body))
 
 
 def advise_on_lasting_error(status: int) -> str:
