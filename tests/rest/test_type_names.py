@@ -137,3 +137,23 @@ def test_the_diff_has_the_whole_names_and_a_new_label_is_no_change(tmp_path):
 
     assert "The type of User.read.to changed from Chat.kind to Chat.jsonld" in text
     assert not re.search(r"JsonPatch.*\[[a-z-]+ \w{12}\]", text)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("output", "file", "slugs"),
+    [
+        ("api", "api/definitions/chat-jsonld.md", {"jsonld-chat", "jsonldmeta", "jsonldpayment-card"}),
+        ("api", "api/definitions/mood.md", {"mood", "mood-1"}),
+        ("api.md", "api.md", {"jsonld-book", "jsonld", "jsonld-1", "jsonldmeta", "password_", "password_-1"}),
+    ],
+)
+def test_the_markdown_export_keeps_the_slugs_of_the_short_names(tmp_path, output, file, slugs):
+    write(tmp_path, {"api.json": json.dumps(describe_chats())})
+    options = ["--single-file"] if output == file else []
+
+    invoke("generate", tmp_path / "api.json", "--format", "markdown", "--output", tmp_path / output, *options)
+
+    ids = re.findall(r'<a id="([^"]+)"', (tmp_path / file).read_text(encoding="utf-8"))
+    assert slugs <= set(ids)
+    assert len(ids) == len(set(ids))

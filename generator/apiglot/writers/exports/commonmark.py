@@ -24,6 +24,7 @@ from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import (
     Badge,
+    DefinitionPage,
     Details,
     Entry,
     GroupRow,
@@ -32,6 +33,7 @@ from apiglot.document.nodes import (
     Page,
     Rule,
     Section,
+    SplitPage,
     Text,
     TypeText,
 )
@@ -55,7 +57,6 @@ from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.text.translated.punctuation import join_parts
 from apiglot.writers.exports.context import ExportContext, shorten_section_titles
-from apiglot.writers.exports.heading_links import derive_slug
 from apiglot.writers.exports.wrapping import WRAPPING, has_long_word, wrap_long_words
 from apiglot.writers.markdown import has_safe_scheme, safe_uri, write_image
 from apiglot.writers.pages.template_context import PageMarkdown
@@ -408,12 +409,9 @@ class CommonMarkPage(PageMarkdown):
     def page_heading(self, *, whole: bool) -> str:
         """Format the heading of the page. `whole` says whether the file has no other pages."""
         self._open_levels = [] if whole else [1]
-        heading = self._heading(1 if whole else 2, self.page_title, "" if whole else self.top)
-        # The translated title of an API keeps its slug. That follows the heading, which some hosts need at the top.
-        former_slug = derive_slug(self.html(getattr(self._page, "source_title", "")))
-        if former_slug in {"", derive_slug(self.page_title)}:
-            return heading
-        return f'{heading}\n\n<a id="{former_slug}"></a>'
+        # The translated title of an API keeps its slug, and so does the whole name of a type.
+        former_title = self.html(getattr(self._page, "source_title", ""))
+        return self._heading(1 if whole else 2, self.page_title, "" if whole else self.top, former_title)
 
     def page_link(self) -> str:
         """Format the link to the page from the contents of its file."""
@@ -453,15 +451,29 @@ class CommonMarkPage(PageMarkdown):
         """Format a heading with an anchor, one level deeper if the file has several pages."""
         if self._location.is_shared_file:
             level += 1
-        return self._heading(level, title, self.anchor(anchor))
+        return self._heading(level, title, self.anchor(anchor), title.removeprefix(self._name_prefix))
 
-    def _heading(self, level: int, title: str, anchor: str) -> str:
+    @property
+    def _name_prefix(self) -> str:
+        """The start of the titles on the page of a whole name, which their former slugs lack: `Chat.`."""
+        page = self._page
+        if not isinstance(page, DefinitionPage | SplitPage) or not page.source_title:
+            return ""
+        name = page.kind.text if isinstance(page, SplitPage) else page.title
+        return self.html(name[: name.rfind(".") + 1])
+
+    def _heading(self, level: int, title: str, anchor: str, former_title: str = "") -> str:
         # MyST warns of a skipped level, which a description's own headings may have. So 1, 2, 4 becomes 1, 2, 3.
         self._open_levels = [above for above in self._open_levels if above < level]
         self._open_levels.append(level)
         hashes = "#" * len(self._open_levels)
-        slug = self._context.links.add_heading(self._location.file, anchor, title)
-        targets = "".join(f'<a id="{name}"></a>' for name in dict.fromkeys((anchor, slug)) if name)
+        links, file = self._context.links, self._location.file
+        slug = links.add_heading(file, anchor, title, former_title or title)
+        former_slug = links.find_former_slug(file, anchor)
+        if former_slug and not anchor and level == 1:
+            # Some hosts need the title at the top of the file.
+            return f'{hashes} {title}\n\n<a id="{former_slug}"></a>'
+        targets = "".join(f'<a id="{name}"></a>' for name in dict.fromkeys((anchor, slug, former_slug)) if name)
         # Sphinx and Docusaurus copy a heading into their navigation, with any element inside it.
         return f"{targets}\n\n{hashes} {title}".lstrip()
 

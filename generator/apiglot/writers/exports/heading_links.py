@@ -3,6 +3,8 @@
 MyST, the Markdown of Sphinx, does not see `<a id>`. It accepts a link into another file only if that ends in the slug
 of a heading. So such a link leads to the heading above its target, and that heading gets its slug as a second anchor,
 for the engines that derive slugs differently.
+
+A heading whose text has changed, as from `jsonld` to `Chat.jsonld`, also keeps its former slug as an anchor.
 """
 
 from __future__ import annotations
@@ -21,16 +23,31 @@ def derive_slug(markup: str) -> str:
     return _NOT_IN_SLUG.sub("", text.lower()).replace(" ", "-")
 
 
+def _claim_slug(markup: str, taken: set[str]) -> str:
+    """Derive the next slug of a file as MyST does: `Lamp v1` gives `lamp-v1`, and `lamp-v1-1` the second time."""
+    base = derive_slug(markup)
+    slug = base
+    number = 0
+    while slug in taken:
+        number += 1
+        slug = f"{base}-{number}"
+    taken.add(slug)
+    return slug
+
+
 class HeadingLinks:
     """Collects the headings and links of an export. Files that link or are linked to must be rendered again."""
 
     def __init__(self) -> None:
         self.files: set[str] = set()
-        """The files at either end of a link."""
+        """The files at either end of a link, and those with a former slug."""
         self._is_resolved = False
         self._slugs: defaultdict[str, set[str]] = defaultdict(set)
         self._headings: dict[tuple[str, str], str] = {}
         """The slug of each heading, by its file and anchor."""
+        self._former_slugs: defaultdict[str, set[str]] = defaultdict(set)
+        self._former_headings: dict[tuple[str, str], str] = {}
+        """The former slug of each heading that has another one now."""
         self._anchors: defaultdict[str, set[str]] = defaultdict(set)
         self._links: set[tuple[str, tuple[str, ...]]] = set()
         """The target file of each link, with the anchors of the headings that would do, the best first."""
@@ -41,20 +58,22 @@ class HeadingLinks:
         """Record an id, which no slug may take."""
         self._anchors[file].add(anchor)
 
-    def add_heading(self, file: str, anchor: str, markup: str) -> str:
+    def add_heading(self, file: str, anchor: str, markup: str, former_markup: str) -> str:
         """Record a heading. Return its slug if a link uses that, or else an empty string."""
         if self._is_resolved:
             return self._targets.get((file, anchor), "")
-        # Derive the slug as MyST does: `Lamp v1` gives `lamp-v1`, and `lamp-v1-1` the second time.
-        base = derive_slug(markup)
-        slug = base
-        number = 0
-        while slug in self._slugs[file]:
-            number += 1
-            slug = f"{base}-{number}"
-        self._slugs[file].add(slug)
+        slug = _claim_slug(markup, self._slugs[file])
         self._headings.setdefault((file, anchor), slug)
+        former_slug = _claim_slug(former_markup, self._former_slugs[file])
+        if former_slug != slug:
+            self._former_headings.setdefault((file, anchor), former_slug)
+            self.files.add(file)
         return ""
+
+    def find_former_slug(self, file: str, anchor: str) -> str:
+        """Return a heading's former slug, or an empty string if it has none or another element has that id."""
+        slug = self._former_headings.get((file, anchor), "")
+        return "" if slug in self._slugs[file] or slug in self._anchors[file] else slug
 
     def has_heading(self, file: str, anchor: str) -> bool:
         """Return whether a heading was recorded. An overridden template may write its own."""
