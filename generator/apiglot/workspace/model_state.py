@@ -229,6 +229,10 @@ class ModelState:
     @cached_property
     def outline(self) -> Outline:
         """The outline of the whole reference."""
+        return self.build_outline()
+
+    def build_outline(self, *, shows_maps: bool = True) -> Outline:
+        """Return a new outline. Without `shows_maps`, the maps of document/rest/maps.py stay raw rules."""
         # Loading this takes a tenth of the time of a large import, which does not need it.
         from apiglot.document.structure.outline import build_outline  # noqa: PLC0415
 
@@ -237,7 +241,13 @@ class ModelState:
         api = add_examples(self, shown.api)
         hidden = (*shown.hidden, *self.internal.fields)
         return build_outline(
-            api, self.config, whole=self.unresolved, hidden=hidden, subsets=shown.subsets, contexts=self.contexts
+            api,
+            self.config,
+            whole=self.unresolved,
+            hidden=hidden,
+            subsets=shown.subsets,
+            contexts=self.contexts,
+            shows_maps=shows_maps,
         )
 
     def _require_server_sources(self) -> None:

@@ -11,8 +11,9 @@ from apiglot.document import console_phrases
 from apiglot.document.briefs import build_briefs
 from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.localize import localize, translate_comments
-from apiglot.document.nodes import ResourcePage
+from apiglot.document.nodes import Outline, ResourcePage
 from apiglot.document.phrases import CONSOLE, CONSOLE_FAILED, TRY_IT
+from apiglot.document.rest.maps import read_maps
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.translations import Translations
@@ -30,14 +31,32 @@ def create_recorder() -> LocaleTranslations:
 def render_with_labels(
     project: ProjectState, locale: LocaleTranslations
 ) -> tuple[dict[str, str], tuple[MessageKey, ...]]:
-    """Return the Markdown of all pages and partials by path, and the labels that they show, in reading order.
+    """Return the Markdown of all pages and partials by path, and their labels that count, in reading order.
 
     `locale` must be unused, because its earlier lookups would count too.
     """
-    pages = project.outline.pages
+    files = _render_pages(project, project.outline, locale)
+    labels = tuple(locale.translations.requested_labels)
+    if not _has_raw_maps(project):
+        return files, labels
+    # "map of {type}" and "Each value:" replace raw JSON, which no language translates. A page is no less translated
+    # for lack of them, so the labels that only such maps need are among the other labels, and lower no coverage.
+    recorder = create_recorder()
+    _render_pages(project, project.build_outline(shows_maps=False), recorder)
+    return files, tuple(label for label in labels if label in recorder.translations.requested_labels)
+
+
+def _has_raw_maps(project: ProjectState) -> bool:
+    """Return whether the pages show a map that the model stores as a raw rule."""
+    return read_maps(project.visible.api) != project.visible.api
+
+
+def _render_pages(project: ProjectState, outline: Outline, locale: LocaleTranslations) -> dict[str, str]:
+    """Return the Markdown of the pages and partials, and look up every label that they show in `locale`."""
+    pages = outline.pages
     kind_pages = [page for page in pages if isinstance(page, ResourcePage)]
     other_pages = [page for page in pages if not isinstance(page, ResourcePage)]
-    writer = create_writer(project, localize(project.outline, locale, project.find_own_pages(locale.folder)))
+    writer = create_writer(project, localize(outline, locale, project.find_own_pages(locale.folder)))
 
     # The files keep the order of the outline, but the labels on the pages of kinds come first.
     files = {page.src_uri: "" for page in pages}
@@ -56,12 +75,14 @@ def render_with_labels(
         for code in project.languages.targets:
             console_phrases.translate_labels(code, locale.translations.gettext)
     files.update(writer.render_partials())
-    return files, tuple(locale.translations.requested_labels)
+    return files
 
 
 def record_other_labels(project: ProjectState) -> set[MessageKey]:
-    """Return the labels outside the site's pages: in its menus and search, in editor hovers, and in exports."""
+    """Return the labels that do not count: in the site's menus and search, editor hovers, exports and raw maps."""
     recorder = create_recorder()
+    if _has_raw_maps(project):
+        _render_pages(project, project.outline, recorder)
     document = localize(project.outline, recorder)
     Indexer(document, lambda _text, _context: MessageLink()).index_all()
     if project.api.resources:

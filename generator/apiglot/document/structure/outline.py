@@ -99,6 +99,7 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
     hidden: Collection[str] = (),
     subsets: Mapping[str, Subset] | None = None,
     contexts: Contexts | None = None,
+    shows_maps: bool = True,
 ) -> Outline:
     """Return the outline of the whole reference.
 
@@ -110,10 +111,13 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
         hidden: The full names of the hidden types and fields.
         subsets: The types whose fields another type describes, by full name.
         contexts: The message contexts. Default: those of the settings.
+        shows_maps: Whether the raw rules that describe a map are shown as one; see rest/maps.py.
     """
     settings = settings or ConfigFile()
     contexts = contexts or Contexts(settings.splits)
-    api = read_maps(apply_required_badges(api))
+    api = apply_required_badges(api)
+    if shows_maps:
+        api = read_maps(api)
     shown = copy_allowed_named_values(resolve_subtypes(attach_contexts(api, contexts)))
     builder = _OutlineBuilder(
         shown, settings, max_page_size, whole or shown, subsets or {}, hidden=hidden, contexts=contexts
