@@ -8,6 +8,7 @@ import pytest
 from apiglot.document.structure.outline import build_outline
 from apiglot.model.views.idioms import resolve_idioms
 
+from tests.guest import hosts
 from tests.i18n.projects import invoke, run
 from tests.rest.pages import OK, create_writer, describe_api, json_body, ref, render, text_of
 from tests.sources import build
@@ -157,3 +158,15 @@ def test_the_markdown_export_keeps_the_slugs_of_the_short_names(tmp_path, output
     ids = re.findall(r'<a id="([^"]+)"', (tmp_path / file).read_text(encoding="utf-8"))
     assert slugs <= set(ids)
     assert len(ids) == len(set(ids))
+
+
+@pytest.mark.slow
+def test_an_embedded_reference_keeps_the_anchors_of_titles(tmp_path):
+    settings = "site_name: Chats\nplugins: [apiglot: {sources: [api.json]}]\n"
+    write(tmp_path, {"api.json": json.dumps(describe_chats()), "mkdocs.yml": settings, "docs/index.md": "# Home\n"})
+
+    hosts.run(tmp_path, "mkdocs", "build", "--strict")
+
+    for slug, anchor in (("chat-jsonld", "jsonld-chat"), ("password_", "password_"), ("mood", "mood~2")):
+        page = lxml.html.parse(tmp_path / f"site/reference/definitions/{slug}/index.html")
+        assert page.xpath("//h1/@id") == [anchor]

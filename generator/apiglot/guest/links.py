@@ -27,15 +27,17 @@ _LINK = re.compile(r'<a\b(?P<before>[^<>]*?) href="(?P<href>[^"<>]*)"(?P<after>[
 """`<a class="again" href="#list">List</a>`, with the other attributes in two groups."""
 
 
-def claim_ids(html: str, taken: set[str]) -> tuple[str, dict[str, str]]:
+def claim_ids(html: str, taken: set[str], former_titles: Mapping[str, str]) -> tuple[str, dict[str, str]]:
     """Give each heading an id, and number ids that the host page has. Return the HTML and each id's new value.
 
-    The new values are added to `taken`.
+    The new values are added to `taken`. A heading in `former_titles`, such as `Chat.jsonld`, keeps the id of its
+    former text, `jsonld`.
     """
     fragment_ids = set(map(unescape, _ID.findall(html)))
 
     def add_id(heading: re.Match[str]) -> str:
-        slug = slugify(unescape(strip_tags(heading["text"])), "-") or "title"
+        text = unescape(strip_tags(heading["text"]))
+        slug = slugify(former_titles.get(text) or text, "-") or "title"
         return f'{heading["start"]} id="{claim_anchor(fragment_ids, slug)}">{heading["text"]}'
 
     html = _HEADING_WITHOUT_ID.sub(add_id, html)

@@ -119,7 +119,8 @@ class Renderer:
         page = excerpt.page
         md = PageMarkdown(page.src_uri, self.document, self._cache, self._jinja)
         source = render_template(self._jinja, page.template, page.src_uri, md=md, page=page, field=excerpt.field)
-        html, ids = claim_ids(convert_page(source, self._partials, self._docs), host_state.taken_ids)
+        former_titles = {page.title: getattr(page, "source_title", "")}
+        html, ids = claim_ids(convert_page(source, self._partials, self._docs), host_state.taken_ids, former_titles)
         tree = self._build_tree(excerpt)
         if tree and tree.anchor in ids:
             html = _insert_after(html, ids[tree.anchor], self._render_tree(tree, excerpt, ids, host_state))
