@@ -163,10 +163,12 @@ def test_the_markdown_export_keeps_the_slugs_of_the_short_names(tmp_path, output
 @pytest.mark.slow
 def test_an_embedded_reference_keeps_the_anchors_of_titles(tmp_path):
     settings = "site_name: Chats\nplugins: [apiglot: {sources: [api.json]}]\n"
-    write(tmp_path, {"api.json": json.dumps(describe_chats()), "mkdocs.yml": settings, "docs/index.md": "# Home\n"})
+    home = "# Home\n\n::: apiglot Chat.jsonld.meta\n\n::: apiglot mood\n"
+    write(tmp_path, {"api.json": json.dumps(describe_chats()), "mkdocs.yml": settings, "docs/index.md": home})
 
     hosts.run(tmp_path, "mkdocs", "build", "--strict")
 
     for slug, anchor in (("chat-jsonld", "jsonld-chat"), ("password_", "password_"), ("mood", "mood~2")):
         page = lxml.html.parse(tmp_path / f"site/reference/definitions/{slug}/index.html")
         assert page.xpath("//h1/@id") == [anchor]
+    assert lxml.html.parse(tmp_path / "site/index.html").xpath("//h2[@data-apiglot]/@id") == ["jsonldmeta", "mood~2"]

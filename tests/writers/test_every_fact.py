@@ -32,6 +32,7 @@ LAYOUT = [
     "former_anchors",
     "other_anchors",
     "source_title",
+    "name_prefix",
     "has_tag_title",
     "has_configured_title",
     "DefinitionPage.tag_name",

@@ -320,6 +320,8 @@ class Section(Record, frozen=True, kw_only=True):
     title: str
     definition: str
     """The full name."""
+    name_prefix: str = ""
+    """The start of a `title` with a whole name, which ids that come from the title leave out: `Chat.`."""
     shared_title: str = ""
     """The heading of a shape that several fields have. `title` is the path of only one of them."""
     former_anchors: tuple[str, ...] = ()

@@ -97,6 +97,8 @@ class ExcerptBuilder:
         if field:
             for root in roots:
                 shown[root] = _show_at_path(shown[root], field_names, page)
+        if prefix := self._sections[self._locations[definition]].name_prefix:
+            page = replace(page, source_title=page.title.removeprefix(prefix))
         excerpt = Excerpt(page=page, field=field, path=path, linked=tuple(linked) if options.depth else None)
         return _move_to_page(excerpt, shown)
 

@@ -38,6 +38,7 @@ from apiglot.model.views.boilerplate import trim_field_description
 from apiglot.model.views.object_rules import inherit_object_rules
 from apiglot.model.views.pruning import build_type_graph, find_reachable
 from apiglot.model.views.repeats import Subset, title_shared_shape
+from apiglot.model.views.whole_names import find_shown_prefix
 from apiglot.text.description import parse_description
 
 _WRITE_ONLY = Json({"writeOnly": True})
@@ -103,6 +104,7 @@ class TypeSections:
             section = Section(
                 anchor=anchor,
                 title=definition.display_name,
+                name_prefix=find_shown_prefix(definition),
                 shared_title="" if is_rest else title_shared_shape(definition),
                 former_anchors=tuple(former_anchors),
                 definition=definition.name,

@@ -87,6 +87,12 @@ def cut_whole_name(label: str, definition: Definition) -> str:
     return label.removeprefix(_find_prefix(definition))
 
 
+def find_shown_prefix(definition: Definition) -> str:
+    """Return the text that `label_whole_names` has put in front of a type's label: `Chat.`, or else ""."""
+    prefix = _find_prefix(definition)
+    return prefix if definition.label.startswith(prefix) else ""
+
+
 def _find_prefix(definition: Definition) -> str:
     """Return the start of a name that `short_name` lacks, with its dot."""
     is_named_by_path = definition.name.endswith(definition.short_name)

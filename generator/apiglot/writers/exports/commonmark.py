@@ -24,7 +24,6 @@ from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import (
     Badge,
-    DefinitionPage,
     Details,
     Entry,
     GroupRow,
@@ -33,7 +32,6 @@ from apiglot.document.nodes import (
     Page,
     Rule,
     Section,
-    SplitPage,
     Text,
     TypeText,
 )
@@ -137,6 +135,8 @@ class CommonMarkPage(PageMarkdown):
         self._open_levels = [1, 2] if self._location.is_shared_file else [1]
         """The levels that templates gave to the headings above the current place."""
         self._section_titles = shorten_section_titles(page, is_compact=document.outline.is_compact)
+        sections: tuple[Section, ...] = getattr(page, "sections", ())
+        self._name_prefixes = {section.anchor: self.html(section.name_prefix) for section in sections}
 
     def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
         """Format the front matter. Docusaurus counts `<a id>` as an anchor only in a page that it reads as Markdown."""
@@ -451,16 +451,8 @@ class CommonMarkPage(PageMarkdown):
         """Format a heading with an anchor, one level deeper if the file has several pages."""
         if self._location.is_shared_file:
             level += 1
-        return self._heading(level, title, self.anchor(anchor), title.removeprefix(self._name_prefix))
-
-    @property
-    def _name_prefix(self) -> str:
-        """The start of the titles on the page of a whole name, which their former slugs lack: `Chat.`."""
-        page = self._page
-        if not isinstance(page, DefinitionPage | SplitPage) or not page.source_title:
-            return ""
-        name = page.kind.text if isinstance(page, SplitPage) else page.title
-        return self.html(name[: name.rfind(".") + 1])
+        former_title = title.removeprefix(self._name_prefixes.get(anchor, ""))
+        return self._heading(level, title, self.anchor(anchor), former_title)
 
     def _heading(self, level: int, title: str, anchor: str, former_title: str = "") -> str:
         # MyST warns of a skipped level, which a description's own headings may have. So 1, 2, 4 becomes 1, 2, 3.
