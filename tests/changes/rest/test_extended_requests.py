@@ -76,6 +76,20 @@ def test_a_nested_guarantee_that_the_response_does_not_restate_still_counts():
     assert ["Request.deck.deck"] == list_risks(old, new)
 
 
+@pytest.mark.parametrize(
+    ("strict", "lax"),
+    [
+        (TEXT | {"format": "uuid"}, TEXT),
+        ({"type": "array", "items": COUNT}, {"type": "array", "items": {"type": "number"}}),
+        ({"type": "object", "additionalProperties": COUNT}, {"type": "object", "additionalProperties": True}),
+    ],
+)
+def test_a_response_that_restates_only_part_of_a_type_loses_the_rest(strict, lax):
+    own = deck({"type": strict["type"], "description": "The assigned deck."})
+
+    assert "Request.deck" in list_risks(tickets(deck(strict), own), tickets(deck(lax), own))
+
+
 @pytest.mark.parametrize("tight", [deck(required=True), deck(minProperties=1), deck(additionalProperties=False)])
 def test_a_request_blocks_if_the_response_that_it_extends_is_tightened(tight):
     old, new = (tickets(parent, PRICE, body="Ticket", response="Request") for parent in (deck(), tight))

@@ -16,7 +16,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.schemas.structure import compare_definitions
 from apiglot.model.api import Field
-from apiglot.model.types import iter_references
+from apiglot.model.types import Type, iter_references
 
 _NO_TYPE = ""
 
@@ -28,13 +28,16 @@ def excuse_kept_guarantees(changes: list[Change], models: ModelPair) -> Iterator
     shared = {(change.type, change.field) for change in changes if change.direction == "both"} & risky
     stand_ins = _find_stand_ins(base) if shared else {}
 
-    def is_kept(name: str, field: str) -> bool:
-        is_listed = field in _index_fields(name, base) and field in _index_fields(name, revision)
-        return is_listed and (name, field) not in risky
+    def is_kept(name: str, stand_in: str, field: str) -> bool:
+        old, new = _get_type(stand_in, field, base), _get_type(stand_in, field, revision)
+        if old is None or new is None or (stand_in, field) in risky:
+            return False
+        # A restated `type: string` replaces the parent's `string(uuid)`, so the subtype cannot show that it is lost.
+        return _get_type(name, field, base) in {None, old, _get_type(name, field, revision)}
 
     excused = set()
     for name, field in shared:
-        if name in stand_ins and all(is_kept(stand_in, field) for stand_in in stand_ins[name]):
+        if name in stand_ins and all(is_kept(name, stand_in, field) for stand_in in stand_ins[name]):
             excused.add((name, field))
 
     yield from (change for change in changes if (change.type, change.field) not in excused)
@@ -72,6 +75,11 @@ def _pair_types(field: Field, restated: Field | None) -> Iterator[tuple[str, str
     replacements = set(iter_references(restated.type)) if restated else set()
     for name in set(iter_references(field.type)) - replacements:
         yield from ((name, replacement) for replacement in replacements or [_NO_TYPE])
+
+
+def _get_type(name: str, field_name: str, index: Index) -> Type | None:
+    field = _index_fields(name, index).get(field_name)
+    return field.type if field else None
 
 
 def _index_fields(name: str, index: Index) -> dict[str, Field]:
