@@ -48,10 +48,8 @@ from apiglot.changes.reports.page_summary import (
     to_runs,
 )
 from apiglot.changes.reports.repeats import (
-    Edits,
     ListedPassages,
-    collect_edits,
-    is_shown,
+    QuotedPassages,
     select_pages,
     select_passages,
 )
@@ -84,23 +82,23 @@ class PageSections(NamedTuple):
 
     lines: dict[str, Iterator[Line]]
     """The lines of each section, by heading."""
-    edits: Edits
-    """The changes that the listed passages show, and that a finding need not repeat."""
+    quoted: QuotedPassages
+    """The passages whose edits a finding need not repeat."""
 
 
 def list_page_sections(diff: PageDiff) -> PageSections:
     """Return the sections about pages in the text report."""
     passages = select_passages(diff)
-    edits = collect_edits(group.first for group in passages.quoted[:_LISTED])
+    quoted = QuotedPassages([group.first for group in passages.quoted[:_LISTED]])
     lines = {
         "Page problems": _list_problems_text(diff),
         "Published and hidden operations": _list_visibility_text(diff),
         "Pages": _list_pages_text(diff),
         "Changed passages": _list_passages_text(passages, diff),
-        "Translations": _list_translations_text(diff, edits),
+        "Translations": _list_translations_text(diff, quoted),
         "Outside the page diff": _list_skipped_text(diff),
     }
-    return PageSections(lines, edits)
+    return PageSections(lines, quoted)
 
 
 def _list_visibility_text(diff: PageDiff) -> Iterator[Line]:
@@ -144,7 +142,7 @@ def _list_passages_text(passages: ListedPassages, diff: PageDiff) -> Iterator[Li
     yield from _count_rest_text(groups)
 
 
-def _list_translations_text(diff: PageDiff, shown: Edits) -> Iterator[Line]:
+def _list_translations_text(diff: PageDiff, quoted: QuotedPassages) -> Iterator[Line]:
     """List the translations of a message together, with its source text under the first one that needs it."""
     changes = sort_translations(diff.translations)
     by_message: dict[tuple[str, str], list[TranslationChange]] = {}
@@ -156,7 +154,7 @@ def _list_translations_text(diff: PageDiff, shown: Edits) -> Iterator[Line]:
             yield _name_translation(change)
             source, translation = _pair_texts(change)
             # A new translation is read against its source. An outdated one only follows from the edit above.
-            only_follows = change.state == "outdated" and is_shown(change.previous_english, change.english, shown)
+            only_follows = change.state == "outdated" and quoted.show(change.previous_english, change.english)
             texts = (translation,) if has_source or only_follows else (source, translation)
             has_source = has_source or not only_follows
             for language, before, after in texts:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
 from itertools import groupby
@@ -18,6 +18,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.pages import PageChange, PageDiff, PassageChange, Runs, TextRun, TranslationChange, join_runs
 from apiglot.changes.reports.page_summary import Passages, group_passages, sort_pages, sort_translations, to_runs
+from apiglot.changes.reports.sentences import SENTENCE
 from apiglot.changes.reports.words import compare_words, merge_runs
 
 Edits = AbstractSet[tuple[str, str]]
@@ -36,15 +37,33 @@ def find_edits(before: str, after: str) -> Edits:
     return frozenset((join_runs(segment.before).strip(), join_runs(segment.after).strip()) for segment in changed)
 
 
-def collect_edits(passages: Iterable[PassageChange]) -> Edits:
-    """Return the changes in some passages."""
+def _collect_edits(passages: Iterable[PassageChange]) -> Edits:
     return frozenset().union(*(find_edits(join_runs(passage.before), join_runs(passage.after)) for passage in passages))
 
 
-def is_shown(before: str, after: str, shown: Edits) -> bool:
-    """Return whether the words of a text changed, and only as in other texts that the report has."""
-    edits = find_edits(before, after)
-    return bool(edits) and edits <= shown
+class QuotedPassages:
+    """The passages that the report shows word by word."""
+
+    def __init__(self, passages: Sequence[PassageChange]) -> None:
+        self._edits = _collect_edits(passages)
+        texts = (join_runs(runs) for passage in passages for runs in (passage.before, passage.after))
+        self._words = "\n".join(map(_keep_letters, texts))
+
+    def show(self, before: str, after: str) -> bool:
+        """Return whether they have each edit of a text, in its own sentence.
+
+        "Waits [-10-]{+20+} seconds" does not show what became of "Keeps 10 copies".
+        """
+        sentences = set(SENTENCE.split(before)) ^ set(SENTENCE.split(after))
+        if not all(_keep_letters(sentence) in self._words for sentence in sentences):
+            return False
+        edits = find_edits(before, after)
+        return bool(edits) and edits <= self._edits
+
+
+def _keep_letters(text: str) -> str:
+    """Drop the punctuation too, since a page has no list markers."""
+    return "".join(filter(str.isalnum, text))
 
 
 @lru_cache(maxsize=8192)
@@ -92,12 +111,17 @@ class _Translated:
             before = change.before.text if change.before else change.previous_english or change.english
             after = change.after.text if change.after else change.english
             self._edits |= find_edits(before, after)
+            if change.state == "added":
+                self._edits |= find_edits("", after)  # The source text may be new too.
             for src_uri in change.src_uris or [""]:
                 self._texts[src_uri].append(after)
 
     def has_edits(self, passage: PassageChange) -> bool:
         """Return whether the translations show everything that changed in a passage."""
-        return bool(self._edits) and is_shown(join_runs(passage.before), join_runs(passage.after), self._edits)
+        if not self._edits:
+            return False
+        edits = _collect_edits([passage])
+        return bool(edits) and edits <= self._edits
 
     def occurs_in(self, passage: PassageChange) -> bool:
         """Return whether a passage contains one of the translations, as that of a new field has its description."""
@@ -128,7 +152,7 @@ def _list_places(passage: PassageChange) -> set[tuple[str, str]]:
 
 
 def _list_new_words(passage: PassageChange) -> set[str]:
-    return {added for _, added in collect_edits([passage]) if added}
+    return {added for _, added in _collect_edits([passage]) if added}
 
 
 def _strip_notices(diff: PageDiff) -> Iterator[PassageChange]:

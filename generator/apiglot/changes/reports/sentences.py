@@ -24,7 +24,7 @@ from apiglot.output import format_count, format_list, truncate_middle
 
 _MAX_LISTED_VALUES = 6
 _EFFECT_LABELS = {"breaking": "Breaking: ", "may-break": "May break: ", "compatible": ""}
-_SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
+SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
 """A sentence boundary: the space in `Done. Next`, or line breaks."""
 
 
@@ -185,6 +185,6 @@ def extract_changed_sentences(change: Change) -> tuple[str, str]:
     """Return the old and new sentences that differ, or two empty strings if the change is not to a text."""
     if change.embedded or change.rule not in {"description-changed", "deprecation-warning-changed"}:
         return "", ""
-    old, new = _SENTENCE.split(change.base), _SENTENCE.split(change.revision)
+    old, new = SENTENCE.split(change.base), SENTENCE.split(change.revision)
     start, end = count_common_ends(old, new)
     return " ".join(old[start : len(old) - end]), " ".join(new[start : len(new) - end])

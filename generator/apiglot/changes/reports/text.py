@@ -28,7 +28,7 @@ from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.excerpts import excerpt_edits
 from apiglot.changes.reports.lines import Line, Styled
 from apiglot.changes.reports.pages import list_page_sections
-from apiglot.changes.reports.repeats import Edits, is_shown
+from apiglot.changes.reports.repeats import QuotedPassages
 from apiglot.changes.reports.sentences import describe_entry, extract_changed_sentences
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
@@ -45,14 +45,14 @@ def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Lin
     yield (Styled(format_verdict(report), "error" if reaches_threshold(report, report.fail_on) else "heading"),)
     yield from map(_render_notice, shorten_notices(report.notices))
     yield ()
-    page_sections, shown = list_page_sections(report.pages or PageDiff())
+    page_sections, quoted = list_page_sections(report.pages or PageDiff())
     breaking, others = split_breaking(report.changes)
-    yield from _render_changes(breaking, where, shown)
+    yield from _render_changes(breaking, where, quoted)
     for advice in list_advice(report):
         yield (Styled(advice, "warning"),)
         yield ()
     yield from _render_section("Page problems", page_sections.pop("Page problems"))
-    yield from _render_changes(others, where, shown)
+    yield from _render_changes(others, where, quoted)
     if report.not_compared:
         yield (Styled("Not compared", "heading"),)
         for items, explanation in group_not_compared(report):
@@ -82,11 +82,11 @@ def _render_notice(notice: DiffNotice) -> Line:
     )
 
 
-def _render_changes(changes: Sequence[Change], where: Locator, shown: Edits) -> Iterator[Line]:
+def _render_changes(changes: Sequence[Change], where: Locator, quoted: QuotedPassages) -> Iterator[Line]:
     for section in group_sections(changes):
         yield (Styled(sanitize_value(section.heading), "heading"),)
         for entry in section.entries:
-            yield from _render_entry(entry, where, shown)
+            yield from _render_entry(entry, where, quoted)
         yield ()
 
 
@@ -97,7 +97,7 @@ def _render_section(heading: str, section: Iterable[Line]) -> Iterator[Line]:
         yield ()
 
 
-def _render_entry(entry: ReportEntry, where: Locator, shown: Edits) -> Iterator[Line]:
+def _render_entry(entry: ReportEntry, where: Locator, quoted: QuotedPassages) -> Iterator[Line]:
     change = entry.change
     rule = f"  [{' '.join(identify_entry(entry))}]{_format_position(change, where)}"
     yield (Styled(f"  {change.level:<8}", change.level), *_render_sentence(entry), Styled(rule, "faint"))
@@ -106,7 +106,7 @@ def _render_entry(entry: ReportEntry, where: Locator, shown: Edits) -> Iterator[
             yield (Styled("          - "), *_render_sentence(member), Styled(f"  [{member.change.rule}]", "faint"))
         return
     removed, added = excerpt_edits(*extract_changed_sentences(change))
-    if (removed or added) and is_shown(change.base, change.revision, shown):
+    if (removed or added) and quoted.show(change.base, change.revision):
         return  # "Changed passages" has the edit, word by word.
     if removed:
         yield (Styled(f"          - {sanitize_value(removed)}", "removed"),)

@@ -170,6 +170,30 @@ def test_a_footer_is_shown_again_only_where_its_words_differ(town: Path):
     )
 
 
+@pytest.mark.slow
+def test_another_text_with_the_same_edit_is_quoted(town: Path):
+    substitute(town, "model/parameters.yaml", "Returns the", "Returns each")
+    substitute(town, "model/roads/street-v1.yaml", "on the sign", "on each sign")
+    substitute(town, "model/roads/bridge-v1.yaml", "of the town", "of each town")
+    regenerate(town)
+
+    report = diff(town)
+
+    assert "One of [-the-]{+each+} town's bridges." in report
+    assert "+ One of each town's bridges." not in report
+    assert "          - The name on the sign.\n          + The name on each sign.\n" in report
+
+
+@pytest.mark.slow
+def test_the_translation_of_a_new_footer_is_shown_once(town: Path):
+    override(town, "resource.md.j2", "{% block footer %}", "{{ _('Ask us.') }}\n\n{% block footer %}")
+    regenerate(town)
+    translate(town, "uk", "Ask us.", "Питайте нас.")
+    regenerate(town)
+
+    assert diff(town).count("Питайте нас.") == 1
+
+
 def page(name: str, state: str, causes: tuple = ("api",), **more: str) -> PageChange:
     return PageChange(
         locale="en", src_uri=name, url=f"en/{name}/", title=name.title(), state=state, causes=causes, **more
