@@ -98,11 +98,9 @@ def _advise_on_release(report: Report) -> Iterator[str]:
     failing = list_failing_levels(report.fail_on)
     fails = any(change.level in failing and change.effect != "compatible" for change in report.changes)
     if report.unknown_release and fails:
-        naming = (
-            f"If one release has everything that users have, {_NAME_RELEASE[report.caller]} to exempt newer fields."
-        )
+        naming = f"If one release has everything that you have shipped, {_NAME_RELEASE[report.caller]}."
         remedy = _COMPLETE_CLONE[report.caller] if report.is_clone_incomplete else naming
-        yield f"Even fields that you have not released are protected, because {report.unknown_release}. {remedy}"
+        yield f"Breaking changes to unreleased fields fail too, because {report.unknown_release}. {remedy}"
     release = report.release
     if not release:
         return
