@@ -7,6 +7,7 @@ from tests.browser.rest_sites import serving_document
 from tests.rest.pages import describe_api, json_body
 
 PAGE = "en/reference/operations/locks/"
+KEYS = "en/reference/operations/keys/"
 PHONE = {"width": 360, "height": 740}
 WIDE = {"width": 1366, "height": 900}
 LONG = "The lock cannot be opened in its present state, as [the guide](https://example.org/) explains. " * 3
@@ -22,7 +23,15 @@ def describe_locks():
     responses["200"]["content"] = describe_body(*(f"pin{number}" for number in range(60)))["content"]
     responses["409"]["content"] = describe_body("reason")["content"]
     responses["409"]["headers"] = {"X-Wait": {"schema": {"type": "integer"}}}
-    paths = {"/locks": {"get": {"tags": ["Locks"], "responses": responses}}}
+    # Django REST framework leaves most descriptions empty.
+    sparse = {"200": "", "204": "", "400": "Unknown key<br>or lock.", "404": "", "409": "In use."}
+    paths = {
+        "/locks": {"get": {"tags": ["Locks"], "responses": responses}},
+        "/keys": {
+            "get": {"tags": ["Keys"], "responses": {code: {"description": text} for code, text in sparse.items()}},
+            "put": {"tags": ["Keys"], "responses": {"200": {"description": ERRORS["400"]}}},
+        },
+    }
     return describe_api(paths, info={"description": "Opens locks."}, servers=[{"url": "https://locks.example"}])
 
 
@@ -58,6 +67,34 @@ def test_every_other_status_has_one_line_of_its_meaning(page, viewport):
     assert {line.bounding_box()["height"] for line in lines.all()} == {24}
     expect(page.locator("dt.answer").locator("visible=true")).to_have_count(len(MEANINGS))
     assert page.evaluate("document.documentElement.scrollWidth") <= viewport["width"]
+
+
+def test_a_meaning_stays_beside_its_status_below_empty_meanings_and_tall_names(opened, address):
+    page = opened(viewport=WIDE).page
+    page.goto(address + KEYS)
+    # The theme of a host site can make a term taller than a line.
+    page.add_style_tag(content="dt.answer { min-height: 40px }")
+
+    for code, meaning in (("400", "Unknown key or lock."), ("409", "In use.")):
+        term = page.locator(f"#get-keys-response-{code}")
+        line = page.locator(f"#get-keys-response-{code} + dd + .meaning-line > p")
+        assert line.bounding_box()["y"] == term.bounding_box()["y"]
+        expect(line).to_have_text(meaning)
+
+
+def test_a_narrow_column_of_a_host_site_has_each_meaning_below_its_status(page):
+    page.add_style_tag(content=".contract { max-width: 300px }")
+
+    assert find_meaning(page, "400").bounding_box()["width"] == 300
+
+
+def test_the_description_of_a_lone_status_has_the_full_width(opened, address):
+    page = opened(viewport=WIDE).page
+    page.goto(address + KEYS)
+
+    term, description = (page.locator(f"#put-keys-response-200{sibling}") for sibling in ("", " + dd"))
+
+    assert description.bounding_box()["x"] == term.bounding_box()["x"]
 
 
 def test_long_errors_leave_the_fields_near_their_tabs(page):

@@ -100,6 +100,8 @@
       box.tabIndex = 0;
       if (terms.length < 2) return;
 
+      // Not a class, because the readthedocs theme draws a box around the terms of any list that has one.
+      terms[0].parentElement.dataset.meanings = "";
       this.#statuses.forEach((status, index) => {
         status.line = addMeaningLine(status.text, labels.draft ?? "");
         status.line.addEventListener("click", () => {

@@ -9,6 +9,7 @@
     const copy = source.cloneNode(true);
     const translateLink = `a[lang="${document.documentElement.lang}"]`;
     for (const extra of copy.querySelectorAll(`.original, .correction, .notice, .proposal, ${translateLink}, ${BLOCKS}`)) extra.remove();
+    for (const lineBreak of copy.querySelectorAll("br")) lineBreak.replaceWith(" ");
     return copy.textContent.trim();
   }
 
