@@ -11,6 +11,7 @@ from tests.browser.chromium import serving
 from tests.guest.hosts import find_with_materialx, read_page, run, write_files
 from tests.support import installed_commands
 from tests.support.command_line import run_apiglot
+from tests.support.own_site import read_steps
 from tests.support.pottery import describe_object, describe_text, write_crd
 from tests.support.small_sources import rest_document
 
@@ -221,6 +222,14 @@ def test_a_search_result_opens_the_tree_of_the_current_page_with_instant_navigat
     page.locator(".md-search-result__link[href$='#path=spec.cone19']").click()
 
     expect(page.locator("[data-path='spec.cone19'][aria-selected]")).to_be_in_viewport()
+
+
+def test_the_guides_two_columns_apply_although_instant_navigation_makes_links_absolute(tab):
+    page = tab.open(f"en/{KILN}", "networkidle")
+
+    page.add_style_tag(content=read_steps("columns")[0].text)
+
+    expect(page.locator("dl:has(> dt[id$='-cone19'])")).to_have_css("display", "grid")
 
 
 def test_the_language_switcher_carries_the_colour_scheme_and_nothing_else(tab):
