@@ -84,7 +84,7 @@ def test_make_alone_prints_each_target_with_its_purpose():
     listed = re.findall(r"^  make ([a-z-]+) +\S", printed, re.MULTILINE)
 
     assert targets() - {"help"} == set(listed)
-    assert printed.startswith("Everyday:\n  make site ")
+    assert ["site", "serve", "diff", "test"] == listed[:4]
 
 
 @pytest.mark.parametrize("name", DOCUMENTS)

@@ -128,7 +128,7 @@ def test_reviewed_proposals_are_confirmed_in_bulk(lanterns: Path, apiglot: Apigl
     assert (
         source.startswith("lantern") == entry(lanterns, "Names are what `lanternNames` has. '*' is all of them.").fuzzy
     )
-    assert f"{2 if source.startswith('lantern') else 3} accepted" in done.stderr
+    assert f"{2 if source.startswith('lantern') else 3} messages accepted" in done.stderr
 
 
 def test_accepting_leaves_fuzzy_texts_of_translators_alone(lanterns: Path, apiglot: Apiglot):

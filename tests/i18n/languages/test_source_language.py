@@ -328,8 +328,8 @@ def test_diff_takes_the_source_language_of_documents(tmp_path, monkeypatch):
 
     report = invoke("diff", old, new, "--source-locale", "uk")
 
-    assert "uk/reference/light/lamp-v1/" in report
-    assert "en/reference" not in report
+    assert "  uk: 1 page changed\n" in report
+    assert "\n  en" not in report
 
 
 def test_diff_without_a_project_hints_at_the_source_language(tmp_path, monkeypatch):

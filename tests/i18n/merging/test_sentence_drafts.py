@@ -23,7 +23,7 @@ def project(tmp_path):
 
 
 def test_known_sentences_give_a_complete_or_an_incomplete_draft(project):
-    assert "2 drafted from known sentences" in run(project, "update")
+    assert "2 messages drafted from known sentences" in run(project, "update")
 
     entries = read_entries(project, "de")
     assert (entries[COMPLETE].msgstr, entries[COMPLETE].state) == (COMPLETE_DE, "draft")

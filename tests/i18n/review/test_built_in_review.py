@@ -114,7 +114,7 @@ def team(lamps):
 def test_a_proposal_replaces_an_unedited_copy(lamps, team):
     run(lamps, "update", "--review", "Lamp")
 
-    assert " 1 proposed for review" in run(lamps, "update", "--proposals", team)
+    assert " 1 message proposed for review" in run(lamps, "update", "--proposals", team)
 
     entry = read_entries(lamps, "uk")[LIST]
     assert entry.msgstr == "Перелік {kind}."

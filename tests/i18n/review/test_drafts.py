@@ -111,7 +111,7 @@ def test_a_proposal_of_unknown_english_is_accepted_only_on_request(lamps):
     edit_entry(lamps, "uk", COLOUR, msgstr="Колір.", flags=("fuzzy",), notes=f"{PROPOSED}\nDoubtful: too short")
 
     assert "the source text is unknown" in run(lamps, "update", "--accept", "*")
-    assert "1 accepted" in run(lamps, "update", "--accept", "*", "--unverified")
+    assert "1 message accepted" in run(lamps, "update", "--accept", "*", "--unverified")
     assert read_entries(lamps, "uk")[COLOUR].state == "doubtful"
 
 
