@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.changes.schemas.families import SHAPES, family, import_model, list_findings, ref, write_model
+from tests.changes.schemas.families import SHAPES, define, family, field, import_model, list_findings, ref, write_model
 
 TEXT, COUNT = {"type": "string"}, {"type": "integer"}
 
@@ -106,3 +106,37 @@ def test_hand_written_types_are_judged_alike(shape):
     )
 
     assert ([], ["Parent.x"]) == (list_risks(old, kept), list_risks(old, lost))
+
+
+@pytest.mark.parametrize(
+    "strict",
+    [{"required": True}, {"max_length": 3}, {"enum": ["a"]}, {"pattern": "^a"}, {"type": "string(uuid)"}],
+    ids=str,
+)
+def test_a_copy_of_a_field_of_bases_keeps_only_the_guarantees_that_it_states(strict):
+    def relax(copied):
+        child = define("Child", field("x", **copied), bases=["Parent"])
+        families = ([child, define("Parent", field("x", **keys))] for keys in (strict, {}))
+        return list_risks(*(write_model(types, request="Parent", response="Child") for types in families))
+
+    assert ([], ["Parent.x"]) == (relax(strict), relax({}))
+
+
+@pytest.mark.parametrize(
+    ("strict", "lax", "own"),
+    [
+        [{"type": "array", "items": TEXT | limits} for limits in ({"maxLength": 3}, {}, {"minLength": 1})],
+        [COUNT | limits for limits in ({"multipleOf": 2}, {}, {"multipleOf": 3})],
+    ],
+    ids=["items", "multipleOf"],
+)
+def test_a_response_with_another_value_for_a_keyword_loses_that_of_the_request(strict, lax, own):
+    risks = list_risks(tickets(deck(strict), deck(own)), tickets(deck(lax), deck(own)))
+
+    assert {"Request.deck", "Request.deck[]"} & set(risks)
+
+
+def test_a_response_with_a_tighter_limit_keeps_its_guarantee():
+    strict, lax, own = (deck(COUNT | {"maximum": limit}) for limit in (5, 9, 3))
+
+    assert [] == list_risks(tickets(strict, own), tickets(lax, own))

@@ -12,13 +12,18 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
+from msgspec.structs import asdict
+
 from apiglot.changes.change import Change
 from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.schemas.structure import compare_definitions
 from apiglot.model.api import Field
-from apiglot.model.types import Type, iter_references
+from apiglot.model.inheritance import combine_fields
+from apiglot.model.types import iter_references
 
 _NO_TYPE = ""
+_REPLACED = ("type", "items", "pattern", "multiple_of")
+"""The keywords for which a subtype's value takes the place of its parent's, although both apply."""
 
 
 def excuse_kept_guarantees(changes: list[Change], models: ModelPair) -> Iterator[Change]:
@@ -29,11 +34,11 @@ def excuse_kept_guarantees(changes: list[Change], models: ModelPair) -> Iterator
     stand_ins = _find_stand_ins(base) if shared else {}
 
     def is_kept(name: str, stand_in: str, field: str) -> bool:
-        old, new = _get_type(stand_in, field, base), _get_type(stand_in, field, revision)
+        old, new = (_index_fields(stand_in, index).get(field) for index in (base, revision))
         if old is None or new is None or (stand_in, field) in risky:
             return False
-        # A restated `type: string` replaces the parent's `string(uuid)`, so the subtype cannot show that it is lost.
-        return _get_type(name, field, base) in {None, old, _get_type(name, field, revision)}
+        before, after = (_index_fields(name, index).get(field) for index in (base, revision))
+        return before is None or _has_edited_keywords(old, before, after)
 
     excused = set()
     for name, field in shared:
@@ -77,9 +82,18 @@ def _pair_types(field: Field, restated: Field | None) -> Iterator[tuple[str, str
         yield from ((name, replacement) for replacement in replacements or [_NO_TYPE])
 
 
-def _get_type(name: str, field_name: str, index: Index) -> Type | None:
-    field = _index_fields(name, index).get(field_name)
-    return field.type if field else None
+def _has_edited_keywords(restated: Field, before: Field, after: Field | None) -> bool:
+    """Return whether a subtype's field had all that the edit of its parent's field can take away.
+
+    Otherwise its own comparison cannot show the loss. A restated `type: string` replaces the parent's `string(uuid)`,
+    and a hand-written copy of a field of `bases` has only the keywords that it states.
+    """
+    combined = combine_fields(before, restated)
+    for key, value in asdict(before).items():
+        is_edited = after is None or getattr(after, key) != value
+        if is_edited and getattr(restated, key) != (value if key in _REPLACED else getattr(combined, key)):
+            return False
+    return True
 
 
 def _index_fields(name: str, index: Index) -> dict[str, Field]:
