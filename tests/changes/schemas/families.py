@@ -42,7 +42,8 @@ def write_model(types, request=None, response=None, files=None, **keys):
         operation["body"] = {"type": request}
     if response:
         operation["responses"][0]["type"] = response
-    files = {f"definitions/{types[0]['name'].lower()}.yaml": {"definitions": types}} | (files or {})
+    stem = types[0]["name"].rpartition(".")[2].lower()
+    files = {f"definitions/{stem}.yaml": {"definitions": types}} | (files or {})
     if request or response:
         files["discovery.yaml"] = {"title": "T", "operations": [operation]}
     return load_model({name: json.dumps(content) for name, content in files.items()})

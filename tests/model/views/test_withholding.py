@@ -6,6 +6,7 @@ from apiglot.model.types import Json, Ref
 from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.withholding import withhold_hidden, withhold_internal
 
+from tests.changes.schemas.families import define, field, write_model
 from tests.sources.build import api, definition, v3
 
 TEXT = {"type": "string"}
@@ -74,6 +75,22 @@ def test_a_choice_loses_only_its_internal_alternative():
     assert list_types(public) == {"Order", "Payment", "Card"}
     assert definition(public, "Payment").discriminator.mapping == (("card", "Card"),)
     assert "voucher" not in repr(public).lower()
+
+
+def test_a_mapping_with_short_names_loses_its_internal_alternative():
+    selector = {"field": "by", "mapping": [["card", "Card"], ["gift", "Voucher"]]}
+    examples = [{"value": {"by": "card"}}, {"value": {"by": "gift"}}]
+    types = [
+        define("com.acme.Payment", type="oneOf(Card, Voucher)", discriminator=selector, examples=examples),
+        define("com.acme.Card", field("by")),
+        define("com.acme.Voucher", field("by"), internal=True),
+    ]
+    model = write_model(types, "Payment")
+
+    public = withhold_internal(model).api
+
+    assert definition(public, "com.acme.Payment").discriminator.mapping == (("card", "Card"),)
+    assert "gift" not in repr(public)
 
 
 def test_an_internal_operation_takes_only_the_types_that_nothing_public_uses():

@@ -256,3 +256,13 @@ def test_a_fact_of_an_operation_that_openapi_lacks_is_named(operations, named):
 )
 def test_a_fact_of_the_api_that_openapi_lacks_is_named(keys, named):
     assert named in write(top=SHARED + keys)[1]
+
+
+def test_a_mapping_keeps_the_types_that_have_their_short_names():
+    union = "{name: com.acme.Box, type: 'oneOf(Tin, Lid)', discriminator: {field: id, mapping: [[tin, Tin]]}}"
+    tin = "{name: com.acme.Tin, fields: [{name: id, type: string}]}"
+
+    data, limitations = write(**{"definitions/box": f"definitions: [{union}, {tin}]"})
+
+    mapping = data["components"]["schemas"]["com.acme.Box"]["discriminator"].get("mapping")
+    assert ({"tin": "#/components/schemas/com.acme.Tin"}, "") == (mapping, limitations)

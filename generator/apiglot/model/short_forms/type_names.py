@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
+from contextlib import suppress
 
 from apiglot.model.short_forms.implied import META
 from apiglot.model.suggestions import suggest_spelling
@@ -63,6 +64,20 @@ class TypeNames:
             candidates = handwritten
         # The short name can be the full name of a type that has no package.
         return {name} if name in candidates else candidates
+
+
+def resolve_mapped_type(name: str, full_names: Collection[str], near: Iterable[str]) -> str:
+    """Return the full name of a type in a discriminator's `mapping`, which the model keeps as it is written.
+
+    Args:
+        name: A short or full name. It is returned if it names no type, or several.
+        full_names: The names of the model's definitions.
+        near: The types that the discriminator belongs to or chooses from. They and their package come first.
+    """
+    if name not in full_names:
+        with suppress(ValueError):
+            return TypeNames(full_names).resolve(name, own=list(near), in_kubernetes=False)
+    return name
 
 
 def _advise_on_type(name: str, known: list[str], *, in_kubernetes: bool) -> str:

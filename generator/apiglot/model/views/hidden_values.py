@@ -21,6 +21,7 @@ from msgspec.structs import replace
 
 from apiglot.model.api import Definition, Example, Field, Keywords
 from apiglot.model.inheritance import is_subtype, list_ancestors
+from apiglot.model.short_forms.type_names import resolve_mapped_type
 from apiglot.model.types import Array, Json, Map, OneOf, Ref, Type
 
 _Keywords = TypeVar("_Keywords", bound=Keywords)
@@ -229,7 +230,7 @@ class ValueFilter:
                 continue
             value = str(members.get(parent.discriminator.field))
             if mapped := dict(parent.discriminator.mapping).get(value):
-                return mapped
+                return resolve_mapped_type(mapped, self._definitions, [parent.name])
             named = self._definitions.get(value)
             if named and (named in schemas or parent in list_ancestors(named, self._definitions)):
                 return value

@@ -39,6 +39,7 @@ from apiglot.model.api import (
     Tag,
 )
 from apiglot.model.inheritance import collect_field_names, list_ancestors
+from apiglot.model.short_forms.type_names import resolve_mapped_type
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Type, iter_references
 from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.hiding import apply_hide_rules, filter_changes, include_inherited, remove_fields
@@ -415,7 +416,12 @@ class _Withholder:
         if discriminator and discriminator.field in internal_fields:
             discriminator = None
         elif discriminator:
-            mapping = [(value, name) for value, name in discriminator.mapping if name not in self._internal_types]
+            near = [name for type_ in types for name in iter_references(type_)]
+            mapping = [
+                (value, name)
+                for value, name in discriminator.mapping
+                if resolve_mapped_type(name, self._definitions, near) not in self._internal_types
+            ]
             discriminator = replace(discriminator, mapping=tuple(mapping))
 
         validations = []

@@ -21,6 +21,7 @@ from msgspec.structs import replace
 from apiglot.model.api import Definition, Field, Keywords, Link, RequiredSet, Validation, Xml
 from apiglot.model.inheritance import collect_field_names, get_withheld_fields
 from apiglot.model.resolution import ResolvedType
+from apiglot.model.short_forms.type_names import resolve_mapped_type
 from apiglot.model.types import (
     AnyType,
     Array,
@@ -302,7 +303,11 @@ class SchemaWriter:
         schema |= drop_empty(examples=examples, xml=self._write_xml(keywords.xml, place))
         discriminator = keywords.discriminator
         if discriminator and not self.is_hidden_field(type_, keywords, discriminator.field):
-            mapping = {value: self.refer(name).get("$ref") for value, name in discriminator.mapping}
+            near = [place, *iter_references(type_)]
+            mapping = {
+                value: self.refer(resolve_mapped_type(name, self._definitions, near)).get("$ref")
+                for value, name in discriminator.mapping
+            }
             schema["discriminator"] = {"propertyName": discriminator.field} | drop_empty(mapping=drop_empty(**mapping))
 
         self.report_badges(keywords, place)
