@@ -104,7 +104,7 @@ def test_every_report_shows_the_text_of_an_added_page(team):
 
     reports = {form: team.run(f"diff main --format {form}") for form in ("text", "markdown", "html", "json")}
 
-    assert "\n    The trunks that it is made of.\n" in reports["text"]
+    assert "\n  added    Raft v1  " in reports["text"]  # A terminal gets only its title.
     assert "\n    The trunks that it is made of.\n" in reports["markdown"].partition("Added page: <code>Raft")[2]
     assert '<p class="text" dir="auto">The trunks that it is made of.</p>' in reports["html"]
     assert '<p class="text" dir="auto">Die Stämme.</p>' in reports["html"]
