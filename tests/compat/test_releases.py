@@ -170,7 +170,8 @@ def test_the_site_keeps_its_urls_translations_and_customizations(interface, proj
 
 
 @pytest.mark.slow
-def test_a_program_for_the_python_api_runs(release, project, tmp_path_factory):
+def test_a_program_for_the_python_api_runs(release, tmp_path, tmp_path_factory):
+    project = unpack(release, tmp_path) / "project"  # The program of 0.5.0 also reads a project beside this one.
     sources = (project / "before.yaml", project / name_source(project))
     version = re.sub(r"\W", "_", release)
     command = [sys.executable, HERE / f"programs/release_{version}.py", *sources]
