@@ -93,6 +93,23 @@ def test_a_mapping_with_short_names_loses_its_internal_alternative():
     assert "gift" not in repr(public)
 
 
+def test_the_mapping_of_a_lists_items_means_their_alternatives_if_two_packages_have_the_name():
+    selector = {"field": "by", "mapping": [["card", "Card"], ["gift", "Voucher"]]}
+    types = [
+        define(
+            "com.acme.Order",
+            field("payments") | {"type": "[]oneOf(Card, Voucher)", "items": {"discriminator": selector}},
+        ),
+        define("com.acme.Card", field("by")),
+        define("com.acme.Voucher", field("by"), internal=True),
+    ]
+    model = write_model(
+        types, "Order", files={"definitions/voucher.yaml": {"definitions": [define("com.travel.Voucher")]}}
+    )
+
+    assert "gift" not in repr(withhold_internal(model).api)
+
+
 def test_an_internal_operation_takes_only_the_types_that_nothing_public_uses():
     schemas = {"Order": record(total=ref("Money")), "Audit": record(margin=ref("Money")), "Money": record(sum=TEXT)}
     model = api(v3(schemas, {"/order": get("Order"), "/audit": get("Audit", **INTERNAL)}))

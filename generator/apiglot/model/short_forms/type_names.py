@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from contextlib import suppress
 
+from apiglot.model.api import Definition, Keywords
 from apiglot.model.short_forms.implied import META
 from apiglot.model.suggestions import suggest_spelling
-from apiglot.model.types import SCALARS
+from apiglot.model.types import SCALARS, Type, iter_references
 
 _META_TYPES = (
     "Condition", "DeleteOptions", "LabelSelector", "ListMeta", "MicroTime", "ObjectMeta", "Patch", "Status", "Time",
@@ -66,18 +66,27 @@ class TypeNames:
         return {name} if name in candidates else candidates
 
 
-def resolve_mapped_type(name: str, full_names: Collection[str], near: Iterable[str]) -> str:
+def resolve_mapped_type(name: str, keywords: Keywords, type_: Type, full_names: Collection[str]) -> str:
     """Return the full name of a type in a discriminator's `mapping`, which the model keeps as it is written.
+
+    The types that the discriminator belongs to or chooses from come first, and then their package.
 
     Args:
         name: A short or full name. It is returned if it names no type, or several.
+        keywords: The definition or the value that has the discriminator.
+        type_: The type of that value. A definition has its own.
         full_names: The names of the model's definitions.
-        near: The types that the discriminator belongs to or chooses from. They and their package come first.
     """
-    if name not in full_names:
-        with suppress(ValueError):
-            return TypeNames(full_names).resolve(name, own=list(near), in_kubernetes=False)
-    return name
+    if name in full_names:
+        return name
+    if isinstance(keywords, Definition):
+        near = [keywords.name, *iter_references(keywords.type)]
+    else:
+        near = list(iter_references(type_))
+    try:
+        return TypeNames(full_names).resolve(name, own=near, in_kubernetes=False)
+    except ValueError:
+        return name
 
 
 def _advise_on_type(name: str, known: list[str], *, in_kubernetes: bool) -> str:

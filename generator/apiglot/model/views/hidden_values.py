@@ -230,7 +230,7 @@ class ValueFilter:
                 continue
             value = str(members.get(parent.discriminator.field))
             if mapped := dict(parent.discriminator.mapping).get(value):
-                return resolve_mapped_type(mapped, self._definitions, [parent.name])
+                return resolve_mapped_type(mapped, parent, parent.type, self._definitions)
             named = self._definitions.get(value)
             if named and (named in schemas or parent in list_ancestors(named, self._definitions)):
                 return value

@@ -303,9 +303,8 @@ class SchemaWriter:
         schema |= drop_empty(examples=examples, xml=self._write_xml(keywords.xml, place))
         discriminator = keywords.discriminator
         if discriminator and not self.is_hidden_field(type_, keywords, discriminator.field):
-            near = [place, *iter_references(type_)]
             mapping = {
-                value: self.refer(resolve_mapped_type(name, self._definitions, near)).get("$ref")
+                value: self.refer(resolve_mapped_type(name, keywords, type_, self._definitions)).get("$ref")
                 for value, name in discriminator.mapping
             }
             schema["discriminator"] = {"propertyName": discriminator.field} | drop_empty(mapping=drop_empty(**mapping))

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from contextlib import suppress
 
 from apiglot.commands.checking.model.names.context import Context, Fault, Schema, advise
 from apiglot.kubernetes.stages.tables import load_tables
@@ -12,7 +11,7 @@ from apiglot.model.inheritance import list_ancestors
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.paths import to_kebab_case
 from apiglot.model.resolution import ResolvedType
-from apiglot.model.short_forms.type_names import TypeNames
+from apiglot.model.short_forms.type_names import resolve_mapped_type
 from apiglot.model.storage.files import ApiFile
 from apiglot.model.suggestions import find_near_match, find_similar_name
 from apiglot.model.types import OneOf, iter_references, strip_version
@@ -30,7 +29,10 @@ def check_mapping(schema: Schema, context: Context) -> Iterator[Fault]:
     if not (discriminator and discriminator.mapping):
         return
     faults: list[Fault] = []
-    mapping = [(value, _resolve(name, context)) for value, name in discriminator.mapping]
+    mapping = [
+        (value, resolve_mapped_type(name, schema.keywords, schema.type, context.fields.definitions))
+        for value, name in discriminator.mapping
+    ]
     for index, (value, name) in enumerate(mapping):
         place = ("mapping", str(index))
         faults += _check_type(name, (*place, name), context)
@@ -40,18 +42,6 @@ def check_mapping(schema: Schema, context: Context) -> Iterator[Fault]:
             faults.append((place, problem + advise(value, allowed, "add it, or correct the mapping")))
     # A misspelled type also leaves a member unmapped, and is reported only once.
     yield from faults or _check_unmapped_members(schema, discriminator.field, {name for _, name in mapping}, context)
-
-
-def _resolve(name: str, context: Context) -> str:
-    """Return the full name for a short one that `type` would accept. The model keeps a mapping as it is written."""
-    api = context.project.api
-    handwritten = (definition.name for page in api.pages() if not page.source for definition in page.definitions)
-    own = [definition.name for definition in getattr(context.file.content, "definitions", ())]
-    if name not in context.fields.definitions:
-        with suppress(ValueError):
-            names = TypeNames(context.fields.definitions, handwritten)
-            return names.resolve(name, own=own, in_kubernetes=bool(api.resources))
-    return name
 
 
 def _check_unmapped_members(
