@@ -97,12 +97,19 @@ def supervise(pid, connection, received):
         os.close(descriptor)
     with suppress(ConnectionError):
         connection.sendall(b"%d\n" % pid)
-    if connection in select.select([connection, os.pidfd_open(pid)], [], [])[0]:
-        os.kill(pid, signal.SIGKILL)
+    # A thread, because some builds of Python, such as uv's, have no `os.pidfd_open` to select on.
+    threading.Thread(target=kill_with_client, args=(pid, connection), daemon=True).start()
     _, status = os.waitpid(pid, 0)
     with suppress(ConnectionError):
         connection.sendall(b"%d\n" % os.waitstatus_to_exitcode(status))
     os._exit(0)
+
+
+def kill_with_client(pid, connection):
+    """Kill a fork when its connection closes. The client sends nothing after its request."""
+    select.select([connection], [], [])
+    with suppress(ProcessLookupError):
+        os.kill(pid, signal.SIGKILL)
 
 
 def adopt_files(received, numbers):
