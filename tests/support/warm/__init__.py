@@ -16,7 +16,7 @@ import socket
 import subprocess
 import sys
 import tempfile
-from contextlib import ExitStack
+from contextlib import ExitStack, chdir
 from functools import cache
 from pathlib import Path
 
@@ -35,7 +35,6 @@ def find_warm_programs(installed: Path = INSTALLED) -> Path:
         return installed
     stack = ExitStack()
     atexit.register(stack.close)
-    # The path of a socket must be shorter than that of a test's folder can be.
     folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="warm-")))
     python = installed / "python"
     stack.enter_context(_start_server(python, folder / "socket"))
@@ -56,7 +55,9 @@ def build_search_path() -> str:
 def _start_server(python: Path, address: Path) -> subprocess.Popen[bytes]:
     """Start a server that ends when its input closes. It is a child process, so `--cpu-times` counts its forks."""
     with socket.socket(socket.AF_UNIX) as listener:
-        listener.bind(str(address))
+        # The path of a socket is limited to 107 bytes, which a long TMPDIR exceeds.
+        with chdir(address.parent):
+            listener.bind(address.name)
         listener.listen()
         return subprocess.Popen(
             [python, _HERE / "server.py", str(listener.fileno()), address.with_name("bin") / "python"],

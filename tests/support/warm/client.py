@@ -15,11 +15,16 @@ def main():
     files = list_open_files()
     umask = os.umask(0)
     os.umask(umask)
-    request = marshal.dumps((arguments, os.getcwd(), dict(os.environ), umask, files))  # noqa: PTH109
+    folder = os.getcwd()  # noqa: PTH109
+    request = marshal.dumps((arguments, folder, dict(os.environ), umask, files))
     rights = b"".join(number.to_bytes(4, sys.byteorder) for number in files)
 
     connection = _socket.socket(_socket.AF_UNIX)
-    connection.connect(address)
+    # The whole path can be too long for a socket.
+    socket_folder, socket_name = os.path.split(address)
+    os.chdir(socket_folder)
+    connection.connect(socket_name)
+    os.chdir(folder)
     connection.sendmsg([b"\0"], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, rights)])
     connection.sendall(request)
     with open(connection.fileno(), "rb", closefd=False) as replies:
