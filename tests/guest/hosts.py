@@ -13,7 +13,7 @@ from apiglot import Project
 
 from tests.support.command_line import run_apiglot
 from tests.support.programs import run_program
-from tests.support.warm import find_warm_programs
+from tests.support.warm import INSTALLED, find_warm_programs
 
 ROOT = Path(__file__).parents[2]
 CRDS = Path(__file__).with_name("lights.yaml")
@@ -112,11 +112,11 @@ def find_with_materialx(program):
     return _find_installed(ROOT / "build/materialx/bin" / program, "materialx")
 
 
-def find_with_plugins(program):
+def find_with_plugins(program, *, is_warm=True):
     """Return a program of the environment that `make plugins` installed, or skip the test."""
     installed = _find_installed(ROOT / "build/plugins/bin" / program, "plugins")
     # The plugins are not preloaded, so each run imports those that its site lists.
-    return find_warm_programs(installed.parent) / program
+    return find_warm_programs(installed.parent) / program if is_warm else installed
 
 
 def _find_installed(program, target):
@@ -170,7 +170,11 @@ def build_host(host, root, *, guest=True):
         run(root, "mike", "deploy", "1.0")
         run(root, "git", "clone", "--quiet", "--branch", "gh-pages", ".", "published")
         return root / "published/1.0"
-    program = find_lowest("guest", host.program) if host.is_lowest else host.program
+    if host.is_lowest:
+        program = find_lowest("guest", host.program)
+    else:
+        # A warm process has run Apiglot, so a site without it would show its changes to MkDocs and Markdown too.
+        program = host.program if guest else INSTALLED / host.program
     run(root, program, "build", "--strict", "-f", "mkdocs.yml")
     return root / "site"
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from tests.guest.hosts import find_with_plugins, read_page, write_files
+from tests.guest.hosts import find_with_plugins, read_page, run, write_files
 from tests.site.plugins.sites import GUIDES, Setup, build, find_lost_reference, read_section, write_project
 from tests.site.projects import contents
 from tests.support.installed_commands import serving, wait_for_text
@@ -59,7 +59,8 @@ def project(ferry, tmp_path_factory):
 @pytest.fixture(scope="module")
 def plain(ferry, tmp_path_factory):
     root = write_project(ferry, tmp_path_factory.mktemp("together") / "plain", SETUP, is_plain=True)
-    build(root, "mkdocs")
+    # A warm process has run Apiglot, so it is not plain MkDocs.
+    run(root, find_with_plugins("mkdocs", is_warm=False), "build", "--strict")
     return root / "site"
 
 
