@@ -17,16 +17,14 @@ from apiglot.cli import main
 from apiglot.schema.cel_support import find_library_fault
 from click.testing import CliRunner
 
+from tests.support.programs import run_program
+
 ROOT = Path(__file__).parents[2]
 COMMANDS = sorted(main.commands)
 
 
 def program(*words: str) -> list[str]:
     return [sys.executable, "-m", "apiglot", *words]
-
-
-def run(*words: str, cwd: Path | None = None) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(program(*words), capture_output=True, text=True, check=False, cwd=cwd)
 
 
 def test_the_commands_are_those_of_the_contract():
@@ -176,17 +174,14 @@ def test_a_quiet_preview_prints_only_warnings_and_errors(tmp_path: Path):
 
 
 def test_outside_of_a_project_a_command_says_how_to_get_one(tmp_path: Path):
-    done = run("generate", cwd=tmp_path) if _installed() else None
-    if done is None:
-        pytest.skip("the package is not installed in this environment")
+    done = run_program(*program("generate"), cwd=tmp_path, exit_code=3)
 
-    assert 3 == done.returncode
     assert "apiglot init" in done.stderr
     assert 1 == len(done.stderr.strip().splitlines())
 
 
 def test_python_m_generator_is_the_command(root: Path):
-    assert "Usage:" in run("--help", cwd=root).stdout
+    assert "Usage:" in run_program(*program("--help"), cwd=root).stdout
 
 
 def test_a_locale_that_is_none_is_wrong_usage(tmp_path: Path):
@@ -228,10 +223,3 @@ def test_shell_completion_works():
         cwd=Path(__file__).parents[2],
     )
     assert "generate" in done.stdout
-
-
-def _installed() -> bool:
-    return (
-        subprocess.run([sys.executable, "-c", "import apiglot"], cwd="/", check=False, capture_output=True).returncode
-        == 0
-    )
