@@ -89,25 +89,8 @@ def test_a_mapping_with_short_names_loses_its_internal_alternative():
 
     public = withhold_internal(model).api
 
-    assert definition(public, "com.acme.Payment").discriminator.mapping == (("card", "Card"),)
+    assert definition(public, "com.acme.Payment").discriminator.mapping == (("card", "com.acme.Card"),)
     assert "gift" not in repr(public)
-
-
-def test_the_mapping_of_a_lists_items_means_their_alternatives_if_two_packages_have_the_name():
-    selector = {"field": "by", "mapping": [["card", "Card"], ["gift", "Voucher"]]}
-    types = [
-        define(
-            "com.acme.Order",
-            field("payments") | {"type": "[]oneOf(Card, Voucher)", "items": {"discriminator": selector}},
-        ),
-        define("com.acme.Card", field("by")),
-        define("com.acme.Voucher", field("by"), internal=True),
-    ]
-    model = write_model(
-        types, "Order", files={"definitions/voucher.yaml": {"definitions": [define("com.travel.Voucher")]}}
-    )
-
-    assert "gift" not in repr(withhold_internal(model).api)
 
 
 def test_an_internal_operation_takes_only_the_types_that_nothing_public_uses():

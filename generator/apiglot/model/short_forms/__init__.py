@@ -7,6 +7,7 @@
     implied.py          the fields, list type and parameters that every kind has
     enums.py            an `enum` with the meaning of each value
     type_names.py       `LampSpec` for a full name
+    mappings.py         such names in a discriminator's `mapping`
     expansion.py        applies these to the data of one file
     editing.py          changes a file without expanding it
 

@@ -16,6 +16,7 @@ from msgspec.structs import replace
 from apiglot.model.api import CommonDefinition, Definition, Operation, Parameter, Resource, Source
 from apiglot.model.order import is_list
 from apiglot.model.short_forms.implied import OBJECT_FIELDS, build_list_definition
+from apiglot.model.short_forms.mappings import resolve_mappings
 from apiglot.model.short_forms.operation_sets import OperationSets, quote_status_codes
 from apiglot.model.short_forms.rest_api import expand_rest_file
 from apiglot.model.short_forms.type_names import TypeNames
@@ -72,6 +73,22 @@ class Expander:
         """Return the operations of discovery.yaml, and the REST API that its other keys describe."""
         resolve = partial(self._names.resolve, own=[], in_kubernetes=self._has_kinds)
         return expand_rest_file(file, self._sets, parameters, resolve)
+
+    def expand_mappings(self, record: _File, text: str) -> _File:
+        """Give the types in the discriminators of a file their full names. Its text shows quickly if it has any."""
+        if "discriminator" not in text:
+            return record
+        types_in_file = [definition.name for definition in getattr(record, "definitions", ())]
+
+        def resolve(name: str) -> str:
+            # An unknown name has never been an error, so it stays as written, and gets a warning.
+            if name not in self._names:
+                with suppress(ValueError):
+                    return self._names.resolve(name, own=types_in_file, in_kubernetes=self._has_kinds)
+            return name
+
+        expanded: _File = resolve_mappings(record, resolve)
+        return expanded
 
 
 def _convert(file: WrittenEntry, type_: type[_File], resolve: Callable[[str], str]) -> _File:

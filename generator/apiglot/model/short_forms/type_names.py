@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 
-from apiglot.model.api import Definition, Keywords
 from apiglot.model.short_forms.implied import META
 from apiglot.model.suggestions import suggest_spelling
-from apiglot.model.types import SCALARS, Type, iter_references
+from apiglot.model.types import SCALARS
 
 _META_TYPES = (
     "Condition", "DeleteOptions", "LabelSelector", "ListMeta", "MicroTime", "ObjectMeta", "Patch", "Status", "Time",
@@ -26,6 +25,9 @@ class TypeNames:
         self._full_names: defaultdict[str, set[str]] = defaultdict(set)
         for name in full_names:
             self._full_names[name.rpartition(".")[2]].add(name)
+
+    def __contains__(self, full_name: str) -> bool:
+        return full_name in self._full_names.get(full_name.rpartition(".")[2], ())
 
     def resolve(self, name: str, *, own: Sequence[str], in_kubernetes: bool) -> str:
         """Return the full name of a type: from the same file, the same package, the model, or else Kubernetes.
@@ -64,29 +66,6 @@ class TypeNames:
             candidates = handwritten
         # The short name can be the full name of a type that has no package.
         return {name} if name in candidates else candidates
-
-
-def resolve_mapped_type(name: str, keywords: Keywords, type_: Type, full_names: Collection[str]) -> str:
-    """Return the full name of a type in a discriminator's `mapping`, which the model keeps as it is written.
-
-    The types that the discriminator belongs to or chooses from come first, and then their package.
-
-    Args:
-        name: A short or full name. It is returned if it names no type, or several.
-        keywords: The definition or the value that has the discriminator.
-        type_: The type of that value. A definition has its own.
-        full_names: The names of the model's definitions.
-    """
-    if name in full_names:
-        return name
-    if isinstance(keywords, Definition):
-        near = [keywords.name, *iter_references(keywords.type)]
-    else:
-        near = list(iter_references(type_))
-    try:
-        return TypeNames(full_names).resolve(name, own=near, in_kubernetes=False)
-    except ValueError:
-        return name
 
 
 def _advise_on_type(name: str, known: list[str], *, in_kubernetes: bool) -> str:

@@ -343,7 +343,8 @@ class _ModelLoader:
         if "parameters" in short_files:
             files["parameters"] = expander.expand(short_files.pop("parameters"), ParametersFile, {})
         if "parameters" in files:
-            self._parameters = {parameter.key: parameter for parameter in files["parameters"].parameters}
+            listed = expander.expand_mappings(files["parameters"], self._texts["parameters"]).parameters
+            self._parameters = {parameter.key: parameter for parameter in listed}
         if "discovery" in short_files:
             operations, self._described_api = expander.expand_discovery(short_files.pop("discovery"), self._parameters)
             files["discovery"] = DiscoveryFile(operations=operations)
@@ -354,7 +355,7 @@ class _ModelLoader:
         self._parameters_from_sets = expander.used_parameters
         self._stems_with_set = {stem for stem, entry in short_files.items() if names_operation_set(entry)}
         # Restore the order of the paths, which the second pass has changed.
-        return {stem: files[stem] for stem in classes}
+        return {stem: expander.expand_mappings(files[stem], self._texts[stem]) for stem in classes}
 
     def _error(self, message: str, stem: str, pointer: str) -> ModelError:
         return locate_error(message, self._texts[stem], pointer, where=self._where(stem), error=ModelError)

@@ -21,7 +21,6 @@ from msgspec.structs import replace
 
 from apiglot.model.api import Definition, Example, Field, Keywords
 from apiglot.model.inheritance import is_subtype, list_ancestors
-from apiglot.model.short_forms.type_names import resolve_mapped_type
 from apiglot.model.types import Array, Json, Map, OneOf, Ref, Type
 
 _Keywords = TypeVar("_Keywords", bound=Keywords)
@@ -230,7 +229,7 @@ class ValueFilter:
                 continue
             value = str(members.get(parent.discriminator.field))
             if mapped := dict(parent.discriminator.mapping).get(value):
-                return resolve_mapped_type(mapped, parent, parent.type, self._definitions)
+                return mapped
             named = self._definitions.get(value)
             if named and (named in schemas or parent in list_ancestors(named, self._definitions)):
                 return value

@@ -39,7 +39,6 @@ from apiglot.model.api import (
     Tag,
 )
 from apiglot.model.inheritance import collect_field_names, list_ancestors
-from apiglot.model.short_forms.type_names import resolve_mapped_type
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Type, iter_references
 from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.hiding import apply_hide_rules, filter_changes, include_inherited, remove_fields
@@ -403,24 +402,20 @@ class _Withholder:
                 )
         return type_
 
-    def _remove_mentions(self, keywords: _Keywords, type_: Type, owners: Iterable[Type]) -> _Keywords:
-        """Remove the keywords of a value that name an internal type, or an unpublished field of one of `owners`."""
+    def _remove_mentions(self, keywords: _Keywords, *types: Type) -> _Keywords:
+        """Remove the keywords that name an internal type, or an unpublished field of the value's `types`."""
         internal_fields: set[str] = set()
         unpublished_fields: set[str] = set()  # Also has the fields that `hide` names.
-        for owner in owners:
-            if isinstance(owner, Ref) and owner.name in self._definitions:
-                internal_fields |= self._internal_fields[owner.name]
-                unpublished_fields |= self._find_unpublished_fields(owner.name)
+        for type_ in types:
+            if isinstance(type_, Ref) and type_.name in self._definitions:
+                internal_fields |= self._internal_fields[type_.name]
+                unpublished_fields |= self._find_unpublished_fields(type_.name)
 
         discriminator = keywords.discriminator
         if discriminator and discriminator.field in internal_fields:
             discriminator = None
         elif discriminator:
-            mapping = [
-                (value, name)
-                for value, name in discriminator.mapping
-                if resolve_mapped_type(name, keywords, type_, self._definitions) not in self._internal_types
-            ]
+            mapping = [(value, name) for value, name in discriminator.mapping if name not in self._internal_types]
             discriminator = replace(discriminator, mapping=tuple(mapping))
 
         validations = []
@@ -433,7 +428,7 @@ class _Withholder:
             discriminator=discriminator,
             other_rules=tuple(rule for rule in keywords.other_rules if not self._reveals(rule, unpublished_fields)),
             validations=tuple(validations),
-            items=self._remove_mentions(keywords.items, type_, ()) if keywords.items else None,
+            items=self._remove_mentions(keywords.items) if keywords.items else None,
         )
 
     def _find_unpublished_fields(self, owner: str) -> set[str]:
@@ -451,7 +446,7 @@ class _Withholder:
     def _filter_value(self, value: _Value, *other_types: Type) -> _Value:
         """Filter the keywords and the type of a value. Its rules can also name the fields of `other_types`."""
         filtered = self._value_filter.filter_keywords(value.type, value)
-        filtered = self._remove_mentions(filtered, value.type, (value.type, *other_types))
+        filtered = self._remove_mentions(filtered, value.type, *other_types)
         # A definition that extends an internal type stays, as a plain object.
         type_ = Object() if self._is_internal_value(value.type) else self._filter_type(value.type)
         return replace(filtered, type=type_)
@@ -533,7 +528,7 @@ class _Withholder:
             return replace(owner, type=AnyType(), facts=_UNDOCUMENTED)
         if keywords:
             keywords = self._value_filter.filter_keywords(owner.type, keywords)
-            keywords = self._remove_mentions(keywords, owner.type, [owner.type])
+            keywords = self._remove_mentions(keywords, owner.type)
         return replace(owner, type=self._filter_type(owner.type), facts=keywords)
 
     def _filter_releases(self, api: Api, names: set[str], requests: set[str]) -> Api:

@@ -21,7 +21,6 @@ from msgspec.structs import replace
 from apiglot.model.api import Definition, Field, Keywords, Link, RequiredSet, Validation, Xml
 from apiglot.model.inheritance import collect_field_names, get_withheld_fields
 from apiglot.model.resolution import ResolvedType
-from apiglot.model.short_forms.type_names import resolve_mapped_type
 from apiglot.model.types import (
     AnyType,
     Array,
@@ -303,10 +302,7 @@ class SchemaWriter:
         schema |= drop_empty(examples=examples, xml=self._write_xml(keywords.xml, place))
         discriminator = keywords.discriminator
         if discriminator and not self.is_hidden_field(type_, keywords, discriminator.field):
-            mapping = {
-                value: self.refer(resolve_mapped_type(name, keywords, type_, self._definitions)).get("$ref")
-                for value, name in discriminator.mapping
-            }
+            mapping = {value: self.refer(name).get("$ref") for value, name in discriminator.mapping}
             schema["discriminator"] = {"propertyName": discriminator.field} | drop_empty(mapping=drop_empty(**mapping))
 
         self.report_badges(keywords, place)

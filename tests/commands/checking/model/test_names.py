@@ -281,17 +281,6 @@ def test_a_mapping_can_have_short_names(check, mapping, endings):
     assert endings == [warning.rpartition("; ")[2] for warning in check(add_roofs(mapping))]
 
 
-def test_a_short_name_that_the_outputs_cannot_resolve_gets_a_warning(check):
-    """The file has one of the two types, but neither is an alternative or in the package of the discriminator."""
-    selector = "discriminator: {field: shape, mapping: [[flat, Flat]]}"
-    roof = f"{{name: com.acme.Roof, {selector}, fields: [{{name: shape, type: string}}]}}"
-    roofs = f"definitions: [{roof}, {{name: com.roofs.Flat, type: com.acme.Roof}}]"
-
-    (warning,) = check({"definitions/roof": roofs, "definitions/flat": "definitions: [{name: com.homes.Flat}]"})
-
-    assert warning.endswith("did you mean com.homes.Flat or com.roofs.Flat?")
-
-
 def test_one_mistake_hides_no_other(check):
     parcel = MODEL["definitions/parcel"].replace("«Audited»", "Stamped").replace("name: locker", "name: lockerId")
     parcel = parcel.replace("«kind»", "sort").replace("«Letter»", "Leter")

@@ -6,12 +6,11 @@ from collections.abc import Collection, Iterator
 
 from apiglot.commands.checking.model.names.context import Context, Fault, Schema, advise
 from apiglot.kubernetes.stages.tables import load_tables
-from apiglot.model.api import Api, Definition, FormerPage, Keywords, Resource
+from apiglot.model.api import Api, Definition, Discriminator, FormerPage, Keywords, Resource
 from apiglot.model.inheritance import list_ancestors
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.paths import to_kebab_case
 from apiglot.model.resolution import ResolvedType
-from apiglot.model.short_forms.type_names import resolve_mapped_type
 from apiglot.model.storage.files import ApiFile
 from apiglot.model.suggestions import find_near_match, find_similar_name
 from apiglot.model.types import OneOf, iter_references, strip_version
@@ -29,11 +28,7 @@ def check_mapping(schema: Schema, context: Context) -> Iterator[Fault]:
     if not (discriminator and discriminator.mapping):
         return
     faults: list[Fault] = []
-    mapping = [
-        (value, resolve_mapped_type(name, schema.keywords, schema.type, context.fields.definitions))
-        for value, name in discriminator.mapping
-    ]
-    for index, (value, name) in enumerate(mapping):
+    for index, (value, name) in enumerate(discriminator.mapping):
         place = ("mapping", str(index))
         faults += _check_type(name, (*place, name), context)
         allowed = _list_values(name, discriminator.field, context)
@@ -41,21 +36,20 @@ def check_mapping(schema: Schema, context: Context) -> Iterator[Fault]:
             problem = f"the `enum` of {_shorten(name)}.{discriminator.field} has no value {value!r}"
             faults.append((place, problem + advise(value, allowed, "add it, or correct the mapping")))
     # A misspelled type also leaves a member unmapped, and is reported only once.
-    yield from faults or _check_unmapped_members(schema, discriminator.field, {name for _, name in mapping}, context)
+    yield from faults or _check_unmapped_members(schema, discriminator, context)
 
 
-def _check_unmapped_members(
-    schema: Schema, field_name: str, mapped: Collection[str], context: Context
-) -> Iterator[Fault]:
+def _check_unmapped_members(schema: Schema, discriminator: Discriminator, context: Context) -> Iterator[Fault]:
     """A member of a union that the mapping lacks is selected by its name, so that name must be a valid value."""
     union = ResolvedType(schema.type, Keywords(), context.fields.definitions).type
     if not isinstance(union, OneOf):
         return
+    mapped = {name for _, name in discriminator.mapping}
     for name in iter_references(union):
-        allowed = _list_values(name, field_name, context)
+        allowed = _list_values(name, discriminator.field, context)
         # A constant selects its type without a mapping.
         if name not in mapped and len(allowed) > 1 and _shorten(name) not in allowed:
-            yield ("mapping",), f"no value of {field_name} selects {_shorten(name)}; add one to `mapping`"
+            yield ("mapping",), f"no value of {discriminator.field} selects {_shorten(name)}; add one to `mapping`"
 
 
 def _list_values(type_name: str, field_name: str, context: Context) -> list[str]:
