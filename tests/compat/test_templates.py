@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import partial
 
 import pytest
 from apiglot.bundled import bundled_path
@@ -36,8 +37,9 @@ CHANGED_FILES = [
 
 
 @pytest.fixture
-def templates(release, tmp_path):
-    return unpack(f"{release}/templates", tmp_path)
+def templates(release, once):
+    """One copy of a release's templates for all tests, because Jinja compiles each copy anew."""
+    return once(f"templates-{release}", partial(unpack, f"{release}/templates"))[0]
 
 
 def assert_complete(folder, form):
