@@ -34,9 +34,6 @@ PLACES = {
     "field": lambda keys: in_order(field("payment", type=UNION, **keys)),
     "items": lambda keys: in_order(field("payments", type=f"[]{UNION}", items=keys)),
     "body": lambda keys: in_operation(body={"type": UNION, "facts": keys}),
-    "parameter": lambda keys: {
-        "parameters": {"parameters": [{"key": "p", "name": "p", "in": "query", "type": UNION, **keys}]}
-    },
 }
 
 
@@ -62,6 +59,14 @@ def test_a_name_changes_only_if_it_is_short_for_one_type(others, name, meaning):
 
     (order,) = (definition for definition in model.definitions() if definition.short_name == "Order")
     assert (("v0", meaning),) == order.discriminator.mapping
+
+
+def test_a_parameter_stays_as_written_because_an_import_may_own_it():
+    parameter = {"key": "p", "name": "p", "in": "query", "type": UNION, **select("Card")}
+
+    (loaded,) = load({"parameters": {"parameters": [parameter]}}).parameters
+
+    assert (("v0", "Card"),) == loaded.discriminator.mapping
 
 
 def test_an_example_that_looks_like_a_discriminator_stays_as_written():

@@ -7,7 +7,7 @@ from typing import Any
 
 from msgspec.structs import asdict, replace
 
-from apiglot.model.api import Discriminator
+from apiglot.model.api import Discriminator, Parameter
 from apiglot.record import Record
 
 
@@ -16,7 +16,8 @@ def resolve_mappings(value: Any, resolve: Callable[[str], str]) -> Any:
     match value:
         case Discriminator():
             return replace(value, mapping=tuple((key, resolve(name)) for key, name in value.mapping))
-        case Record() if not getattr(value, "source", None):  # An import writes full names.
+        # A change to an imported record would count as an edit, and a parameter does not say who wrote it.
+        case Record() if not (isinstance(value, Parameter) or getattr(value, "source", None)):
             return replace(value, **{key: resolve_mappings(part, resolve) for key, part in asdict(value).items()})
         case tuple():
             return tuple(resolve_mappings(part, resolve) for part in value)

@@ -343,8 +343,7 @@ class _ModelLoader:
         if "parameters" in short_files:
             files["parameters"] = expander.expand(short_files.pop("parameters"), ParametersFile, {})
         if "parameters" in files:
-            listed = expander.expand_mappings(files["parameters"], self._texts["parameters"]).parameters
-            self._parameters = {parameter.key: parameter for parameter in listed}
+            self._parameters = {parameter.key: parameter for parameter in files["parameters"].parameters}
         if "discovery" in short_files:
             operations, self._described_api = expander.expand_discovery(short_files.pop("discovery"), self._parameters)
             files["discovery"] = DiscoveryFile(operations=operations)
