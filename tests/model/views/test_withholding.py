@@ -1,7 +1,10 @@
 """An internal or hidden part leaves no trace in the published model, and takes no public part with it."""
 
+import json
+
 import pytest
 from apiglot.model.api import Example
+from apiglot.model.overlays.overlay import apply_overlays, load_overlays
 from apiglot.model.types import Json, Ref
 from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.withholding import withhold_hidden, withhold_internal
@@ -91,6 +94,26 @@ def test_a_mapping_with_short_names_loses_its_internal_alternative():
 
     assert definition(public, "com.acme.Payment").discriminator.mapping == (("card", "com.acme.Card"),)
     assert "gift" not in repr(public)
+
+
+@pytest.mark.parametrize(("others", "kept"), [([], ["card"]), (["com.shop.Voucher"], ["card", "gift"])])
+def test_a_short_name_in_an_overlays_mapping_is_withheld_unless_a_public_type_has_it(others, kept):
+    examples = [{"value": {"by": "card"}}, {"value": {"by": "gift"}}]
+    types = [
+        define("com.acme.Payment", type="oneOf(Card, com.acme.Voucher)", examples=examples),
+        define("com.acme.Card", field("by")),
+        define("com.acme.Voucher", field("by"), internal=True),
+        *map(define, others),
+    ]
+    selector = {"field": "by", "mapping": [["card", "Card"], ["gift", "Voucher"]]}
+    overlay = {"patch": {"definitions": {"com.acme.Payment": {"discriminator": selector}}}}
+    overlays = load_overlays({"overlay/definitions/payment.yaml": json.dumps(overlay)})
+
+    public = withhold_internal(apply_overlays(write_model(types, "Payment"), overlays)).api
+
+    payment = definition(public, "com.acme.Payment")
+    assert [value for value, _ in payment.discriminator.mapping] == kept
+    assert [example.value.value["by"] for example in payment.examples] == kept
 
 
 def test_an_internal_operation_takes_only_the_types_that_nothing_public_uses():

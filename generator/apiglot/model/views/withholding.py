@@ -266,6 +266,8 @@ class _Withholder:
         # Repeat to a fixed point: an alias or a list of an internal type is internal too.
         while new_types := self._find_internal_types() - self._internal_types:
             self._internal_types |= new_types
+        self._internal_targets = self._internal_types | self._find_internal_short_names()
+        """The names by which a discriminator's `mapping` can select an internal type."""
 
         self._internal_fields: dict[str, frozenset[str]] = {}
         """The names of the internal fields of each type."""
@@ -274,7 +276,7 @@ class _Withholder:
         for owner, definition in self._definitions.items():
             self._internal_fields[owner] = self._find_internal_fields(definition)
             self._internal_names.update(f"{owner}.{name}" for name in self._internal_fields[owner])
-        self._unpublished_names = self._internal_names.union(hidden_names)
+        self._unpublished_names = self._internal_names.union(hidden_names, self._internal_targets)
         self._value_filter = ValueFilter(self._definitions, self._unpublished_names, obeys_marks=obeys_marks)
 
     def withhold(self, hide: Callable[[Api], Api]) -> Withheld:
@@ -330,6 +332,11 @@ class _Withholder:
 
     def _find_internal_types(self) -> set[str]:
         return {name for name, definition in self._definitions.items() if self._is_internal_type(definition)}
+
+    def _find_internal_short_names(self) -> set[str]:
+        """Return the short names that no public type shares. Overlays and parameters keep them in their mappings."""
+        public = {name.rpartition(".")[2] for name in self._definitions.keys() - self._internal_types}
+        return {name.rpartition(".")[2] for name in self._internal_types} - public
 
     def _is_operation_unpublished(self, operation: Operation) -> bool:
         is_named = operation.is_rest and (self._is_hidden(operation.request) or self._is_hidden(operation.id))
@@ -415,7 +422,7 @@ class _Withholder:
         if discriminator and discriminator.field in internal_fields:
             discriminator = None
         elif discriminator:
-            mapping = [(value, name) for value, name in discriminator.mapping if name not in self._internal_types]
+            mapping = [(value, name) for value, name in discriminator.mapping if name not in self._internal_targets]
             discriminator = replace(discriminator, mapping=tuple(mapping))
 
         validations = []
