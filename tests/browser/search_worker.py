@@ -1,6 +1,14 @@
 """Send queries straight to the search worker, which is much faster than typing them."""
 
+import shutil
+from contextlib import contextmanager
 from typing import NamedTuple
+
+from apiglot.bundled import bundled_path
+from apiglot.i18n.glossary.terms import parse_glossary
+from apiglot.indexes.search_files import build_search_files
+
+from tests.browser.chromium import Tab, serving
 
 _ASK = """async (queries) => {
   const [SETUP, READY, QUERY, RESULT] = [0, 1, 2, 3];
@@ -62,3 +70,18 @@ def ask_worker(home_page, queries):
     """Return an Answer for each query, from the locale whose home page is open."""
     answers = home_page.evaluate(_ASK, queries)
     return [Answer([[Row(*row) for row in group] for group in groups]) for groups in answers]
+
+
+@contextmanager
+def open_search(browser, site, pages, glossary):
+    """Index some pages with the text of a glossary, and yield a function that answers a query."""
+    shutil.copytree(bundled_path("templates", "theme") / "assets/search", site / "assets/search")
+    (site / "search").mkdir()
+    (site / "index.html").write_text('<link rel="icon" href="data:,">')
+    for name, content in build_search_files(pages, parse_glossary(glossary)).items():
+        (site / name).write_bytes(content)
+    with serving(site) as address, browser.new_page() as page:
+        tab = Tab(page, address)
+        tab.open("")
+        yield lambda query: ask_worker(page, [query])[0]
+        assert tab.troubles == []

@@ -1,17 +1,10 @@
 """The ranking rules, on a small API that is not Kubernetes and a language that is not built in."""
 
-import shutil
-from contextlib import contextmanager
-
 import pytest
-from apiglot.bundled import bundled_path
-from apiglot.i18n.glossary.terms import parse_glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
-from apiglot.indexes.search_files import build_search_files
 from msgspec.structs import replace
 
-from tests.browser.chromium import Tab, serving
-from tests.browser.search_worker import ask_worker
+from tests.browser.search_worker import open_search
 
 FLEET, SHIP, GUIDE = "reference/sea/fleet-v1/", "reference/sea/ship-v1/", "guides/sailing/"
 PIER, COMMON = "reference/sea/pier-v1/", "reference/query-parameters/"
@@ -107,22 +100,8 @@ PAGES = [
 
 @pytest.fixture(scope="module")
 def search(browser, tmp_path_factory):
-    with open_search(browser, tmp_path_factory.mktemp("ranking"), PAGES) as ask:
+    with open_search(browser, tmp_path_factory.mktemp("ranking"), PAGES, GLOSSARY) as ask:
         yield ask
-
-
-@contextmanager
-def open_search(browser, site, pages):
-    shutil.copytree(bundled_path("templates", "theme") / "assets/search", site / "assets/search")
-    (site / "search").mkdir()
-    (site / "index.html").write_text('<link rel="icon" href="data:,">')
-    for name, content in build_search_files(pages, parse_glossary(GLOSSARY)).items():
-        (site / name).write_bytes(content)
-    with serving(site) as address, browser.new_page() as page:
-        tab = Tab(page, address)
-        tab.open("")
-        yield lambda query: ask_worker(page, [query])[0]
-        assert tab.troubles == []
 
 
 @pytest.mark.parametrize(
@@ -264,5 +243,5 @@ def test_untranslated_guides_leave_the_scores_of_the_reference_alone(search, bro
     def list_scores(answer):
         return [(row.url, row.score) for row in answer.rows if row.url.startswith("reference/")]
 
-    with open_search(browser, tmp_path, [*PAGES, *guides]) as search_with_guides:
+    with open_search(browser, tmp_path, [*PAGES, *guides], GLOSSARY) as search_with_guides:
         assert list_scores(search_with_guides(query)) == list_scores(search(query)) != []

@@ -13,7 +13,7 @@ from hashlib import blake2b
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.glossary.terms import Glossary, Term
+from apiglot.i18n.glossary.terms import STEM_GAP, Glossary, Term
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_words import encode_synonyms, encode_translations
 from apiglot.indexes.urls import REFERENCE
@@ -224,7 +224,11 @@ def _list_local_words(term: Term) -> list[str]:
 
 def _encode_stems(stems: str) -> str:
     """Adapt a pattern to the browser, which matches single lowercase words without apostrophes."""
-    return "" if " " in stems else _APOSTROPHES.sub("", stems).replace(r"\b", "$").lower()
+    if " " in stems:
+        return ""
+    # A derived pattern has an alternative for each translation. That of a phrase is not valid in JavaScript.
+    single_words = "|".join(stem for stem in stems.split("|") if STEM_GAP not in stem)
+    return _APOSTROPHES.sub("", single_words).replace(r"\b", "$").lower()
 
 
 def _iter_entries(pages: Iterable[SearchPage]) -> Iterator[tuple[str, SearchPage | SearchEntry]]:

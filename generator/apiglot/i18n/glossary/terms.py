@@ -22,6 +22,8 @@ COLUMNS = (*REQUIRED_COLUMNS, "pos", "stems", "forbidden", "unless", "note")
 
 WORD_START = r"(?<![^\W\u3040-\u30ff\u3400-\u9fff])"
 """Chinese and Japanese have no spaces, so a word can start after any of their characters."""
+STEM_GAP = r"\w*+\W+"
+"""An ending and a separator, between two derived stems: `у ` in `класу сховища`."""
 _UNSAFE_PATTERN = re.compile(
     r"\)\s*[*+{]"  # a repeated group: `(a+)+`
     r"|[*+}]\s*[*+{]"  # two quantifiers in a row: `a{2}+`
@@ -149,8 +151,7 @@ def derive_stems(terms: tuple[str, ...]) -> str:
     for term in terms:
         without_remark = term.partition("(")[0]
         stems = [stem(word) for word in re.findall(r"\w+", without_remark)]
-        # Any ending and a space come between two stems.
-        patterns.append(r"\w*+\W+".join(stems))
+        patterns.append(STEM_GAP.join(stems))
     return "|".join(patterns)
 
 

@@ -108,6 +108,15 @@ const distance = (one, other, most) => {
   return Math.min(row[other.length], most);
 };
 
+// Python checked the pattern, and accepts more than JavaScript does, such as `\-`. One row must not end the search.
+const compileStems = (stems) => {
+  try {
+    return new RegExp(`^(?:${stems})`, "u");
+  } catch {
+    return /(?!)/;
+  }
+};
+
 class Language {
   // terms: what the locale's glossary knows, each [English, the locale's word, how words of that meaning begin, its other forms ...].
   constructor(terms) {
@@ -120,7 +129,8 @@ class Language {
     // What a mistyped word may have been, beside the words of the texts.
     this.words = new Set(terms.flatMap(([, local]) => wordsOf(local).map(({ word }) => word)));
     const stems = new Map();
-    this.begins = terms.filter(([, , begins]) => begins).map(([en, , begins]) => [new RegExp(`^(?:${begins})`, "u"), wordsOf(en).map(({ word }) => word)]);
+    // An English term such as `%` has no word to search for.
+    this.begins = terms.filter(([en, , begins]) => begins && keyOf(en)).map(([en, , begins]) => [compileStems(begins), wordsOf(en).map(({ word }) => word)]);
     for (const [, local, , ...forms] of terms) {
       if (/^\S+$/.test(local) && forms.length) this.#decline(plain(local).toLowerCase(), forms, stems);
     }
