@@ -16,7 +16,17 @@ from pathlib import Path
 from typing import Literal
 from urllib.parse import urlsplit
 
-from playwright.sync_api import Browser, Error, Page, Request, Response, ViewportSize, sync_playwright
+from playwright.sync_api import (
+    Browser,
+    ConsoleMessage,
+    Error,
+    Page,
+    Request,
+    Response,
+    Route,
+    ViewportSize,
+    sync_playwright,
+)
 
 Until = Literal["commit", "load", "networkidle"]
 Scheme = Literal["light", "dark"]
@@ -103,11 +113,13 @@ class Tab:
         self.host = host
         self.troubles: list[str] = []
         """Failed requests, requests to another host, errors of scripts: none of it may happen on a page."""
+        self._errors: list[str] = []
+        self._expected: list[str] = []
         page.on("request", self._asked)
         page.on("requestfailed", self._failed)
         page.on("response", self._answered)
-        page.on("console", lambda line: self.troubles.append(line.text) if line.type == "error" else None)
-        page.on("pageerror", lambda error: self.troubles.append(str(error)))
+        page.on("console", self._logged)
+        page.on("pageerror", self._raised)
 
     def open(self, address: str, until: Until = "load") -> Page:
         """The page at an address, relative to the site; `networkidle` waits for what scripts ask for, too."""
@@ -122,9 +134,43 @@ class Tab:
         """The address that is shown, relative to the site."""
         return self.page.url.removeprefix(self.host)
 
+    def expect_errors(self, *texts: str) -> None:
+        """Allow the console errors that have one of the texts in their message or their URL."""
+        self._expected += texts
+
+    def block_other_hosts(self) -> None:
+        """Fail the requests to other hosts, such as those for fonts or analytics, and allow the resulting errors."""
+
+        def block(route: Route) -> None:
+            self.expect_errors(route.request.url)
+            if route.request.resource_type in {"script", "fetch"}:
+                self.expect_errors("ReferenceError", "Failed to fetch")  # A script of the site needs what was blocked.
+            route.abort()
+
+        self.page.route(self._is_on_other_host, block)
+
+    def take_unexpected_errors(self) -> list[str]:
+        """Return the console errors and uncaught exceptions that were not expected, and start a new record."""
+        unexpected = [error for error in self._errors if not any(text in error for text in self._expected)]
+        self._errors.clear()
+        self._expected.clear()
+        return unexpected
+
+    def _is_on_other_host(self, url: str) -> bool:
+        parts = urlsplit(url)
+        return parts.scheme in {"http", "https"} and parts.netloc != urlsplit(self.host).netloc
+
+    def _logged(self, line: ConsoleMessage) -> None:
+        if line.type == "error":
+            self.troubles.append(line.text)
+            self._errors.append(f"{line.text} ({line.location['url']})")
+
+    def _raised(self, error: Error) -> None:
+        self.troubles.append(str(error))
+        self._errors.append(f"{error.name}: {error.message}")
+
     def _asked(self, request: Request) -> None:
-        parts = urlsplit(request.url)
-        if parts.scheme in {"http", "https"} and parts.netloc != urlsplit(self.host).netloc:
+        if self._is_on_other_host(request.url):
             self.troubles.append(f"left the host: {request.url}")
 
     def _failed(self, request: Request) -> None:
@@ -154,13 +200,21 @@ class Tabs:
         reduced_motion: Motion = "no-preference",
         **options: object,
     ) -> Iterator[Tab]:
-        """A tab like a new one; `options` are those of a browser context, such as its `locale`."""
+        """A tab like a new one; `options` are those of a browser context, such as its `locale`.
+
+        A console error fails the test, unless the test names it with `Tab.expect_errors`.
+        """
         free = self._free.setdefault(repr(options), [])
         tab = free.pop() if free else Tab(self._browser.new_context(**options).new_page(), host)  # type: ignore[arg-type]
         tab.host = host
         tab.page.set_viewport_size(viewport)
         tab.page.emulate_media(media="null", color_scheme=color_scheme, reduced_motion=reduced_motion)
         yield tab
+        self._take_back(tab, free)
+        errors = tab.take_unexpected_errors()
+        assert not errors, f"unexpected console errors: {errors}"
+
+    def _take_back(self, tab: Tab, free: list[Tab]) -> None:
         try:
             tab.page.evaluate("try { localStorage.clear(); sessionStorage.clear() } catch {}")
         except Error:  # it is on its way to another page

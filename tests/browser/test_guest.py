@@ -20,7 +20,7 @@ each_site = pytest.mark.parametrize(
 def tab(once, tabs, host):
     with serving(built_site(once, host)) as address, tabs.lent(address) as lent:
         # Themes load some of their own scripts from a CDN.
-        lent.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        lent.block_other_hosts()
         yield lent
 
 

@@ -23,7 +23,7 @@ def page(request, once, tabs):
     )
     site = once(f"header-{request.param}", lambda root: build_host(host, root))[1]
     with serving(site) as address, tabs.lent(address) as tab:
-        tab.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        tab.block_other_hosts()
         yield tab.open("reference/harbour/ferry-v1/")
 
 

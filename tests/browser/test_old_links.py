@@ -24,7 +24,7 @@ def tab(request, once, tabs):
     is_own = request.param == "own"
     site = once("adopted-own", build_own_site)[0] / "site" if is_own else built_site_with_old_page(once, request.param)
     with serving(site) as address, tabs.lent(address) as lent:
-        lent.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        lent.block_other_hosts()
         yield lent
 
 
@@ -61,7 +61,7 @@ def test_an_export_forwards_without_apiglots_scripts(tabs, tmp_path):
     run(tmp_path, "mkdocs", "build", "--strict")
 
     with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
-        tab.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        tab.block_other_hosts()
         kiln = "pottery/kiln-v1/"
         for anchor, target in (("#kilnspecdoor", f"{kiln}#Kiln.spec.door"), ("#api-reference", kiln), ("", kiln)):
             tab.page.goto(f"{tab.host}api/{anchor}", wait_until="commit")

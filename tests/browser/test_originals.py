@@ -375,7 +375,7 @@ def test_code_is_aligned_left_on_a_right_to_left_page(opened):
 @pytest.mark.parametrize("url", ["reference/lights/lamp-v1/", "guides/tls/"], ids=["page", "directive"])
 def test_a_host_site_shows_originals(once, tabs, url):
     with serving(built_site(once, "i18n")) as served, tabs.lent(served) as tab:
-        tab.page.route(lambda other: not other.startswith(served), lambda route: route.abort())
+        tab.block_other_hosts()
         page = show_originals(tab.open(f"uk/{url}#path=spec.tls.issuers[].fingerprint"))
 
         row = page.locator("[data-path='spec.tls.issuers[].fingerprint']")

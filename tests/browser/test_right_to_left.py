@@ -184,7 +184,7 @@ def test_a_fragment_in_a_left_to_right_site(tabs, laundry, tmp_path):
     run(tmp_path, "mkdocs", "build")
 
     with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
-        tab.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        tab.block_other_hosts()
         page = tab.open(WIDGET, "networkidle")
         text = page.locator("dt[id$='spec-limit'] + dd")
         text.scroll_into_view_if_needed()

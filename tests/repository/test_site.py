@@ -1,26 +1,17 @@
-"""What holds for this repository's site after any edit. No other test reads its model, catalogs or pages."""
-
-import shutil
+"""What holds for this repository's site after any edit. tests/browser/test_delivered_site.py uses it in a browser."""
 
 import lxml.html
 import pytest
-from apiglot import Project
 from apiglot.document.nodes import DefinitionPage, ResourcePage
+
+from tests.support.delivered_site import load_delivered_site
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
-def project(root, tmp_path_factory):
-    """A copy of the site, regenerated as the workflow does it, and built strictly."""
-    folder = tmp_path_factory.mktemp("site")
-    for name in ("model", "templates", "locales", "docs"):
-        shutil.copytree(root / name, folder / name)
-    for file in (root / "apiglot.yml", *root.glob("mkdocs*.yml")):
-        shutil.copy(file, folder)
-    Project.load(folder).update_catalogs()
-    Project.load(folder).build(strict=True)
-    return Project.load(folder)
+def project(once):
+    return load_delivered_site(once)
 
 
 def iter_built_pages(project, page):

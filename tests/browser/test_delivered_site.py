@@ -1,0 +1,112 @@
+"""Use this repository's own site as its readers do. The languages, pages and words come from the site."""
+
+import re
+from urllib.parse import urldefrag
+
+import lxml.html
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.chromium import serving
+from tests.browser.search_box import ready, results
+from tests.support.delivered_site import load_delivered_site
+
+
+@pytest.fixture(scope="module")
+def delivered(once):
+    return load_delivered_site(once)
+
+
+@pytest.fixture(scope="module")
+def site(delivered):
+    return delivered.root / delivered.config.paths.site
+
+
+@pytest.fixture(scope="module")
+def locales(delivered):
+    """The source language is the first."""
+    return delivered.config.locale_codes
+
+
+@pytest.fixture(scope="module")
+def file(delivered, site, locales):
+    """The HTML file of a published reference page, below a language's folder. A page with a field tree is preferred."""
+    folder = site / locales[0]
+    stems = [page.src_uri.removesuffix(".md") for page in delivered.outline.pages if getattr(page, "sections", ())]
+    candidates = [f"{stem}{ending}" for stem in stems for ending in ("/index.html", ".html")]
+    published = [name for name in candidates if (folder / name).is_file()]
+    return max(published, key=lambda name: b"fields-filter" in (folder / name).read_bytes())
+
+
+@pytest.fixture
+def url(file):
+    return file.removesuffix("index.html")
+
+
+@pytest.fixture
+def tab(tabs, site):
+    with serving(site) as address, tabs.lent(address, reduced_motion="reduce") as lent:
+        lent.block_other_hosts()
+        lent.expect_errors("/versions.json")  # mike writes this file when it deploys a site.
+        consent = lent.page.locator(".md-consent__overlay")
+        lent.page.add_locator_handler(consent, lambda: consent.evaluate("overlay => overlay.parentElement.remove()"))
+        yield lent
+        lent.page.remove_locator_handler(consent)
+
+
+def list_words(path):
+    """Return the words of a page's summary, the longest first."""
+    html = lxml.html.fromstring(path.read_text(encoding="utf-8"))
+    summary = html.xpath("string(//meta[@name='description']/@content)")
+    return sorted(re.findall(r"\w+", summary), key=len, reverse=True)
+
+
+def follow(link):
+    target = urldefrag(link.evaluate("link => link.href")).url
+    link.click()
+    link.page.wait_for_url(lambda url: urldefrag(url).url == target)
+    expect(link.page.locator("h1").first).to_be_attached()
+
+
+def test_search_opens_a_page_by_its_english_name_and_by_a_word_of_its_language(tab, delivered, site, locales, file):
+    src_uri = re.sub(r"(/index)?\.html$", ".md", file)
+    name = next(page.title for page in delivered.outline.pages if page.src_uri == src_uri)
+    source_words = list_words(site / locales[0] / file)
+
+    for locale in locales:
+        # An untranslated language has no words of its own.
+        words = [word for word in list_words(site / locale / file) if word not in source_words] or source_words
+        for query in (name, *words[:1]):
+            page = tab.open(f"{locale}/")
+            if not page.locator(".md-search__input").count():  # The owner has turned search off.
+                assert not (site / locale / "search/index.json").exists()
+                continue
+            ready(page)
+            results(page, "qqqqq")  # A query without a match loads the remaining scripts and texts.
+            first = results(page, query).groups.locator("a").first
+            expect(first, f"{locale}: search finds nothing for {query!r}").to_be_visible()
+            follow(first)
+            assert tab.path.startswith(f"{locale}/")
+
+
+def test_the_filter_of_a_field_tree_finds_a_field(tab, locales, url):
+    for locale in locales:
+        page = tab.open(f"{locale}/{url}", "networkidle")
+        # An override can leave the tree out, and a style sheet can hide it.
+        for tree in page.locator(".fields:visible:has(.fields-filter)").all():
+            path = tree.locator("[role=treeitem]").last.get_attribute("data-path")
+            tree.locator(".fields-filter input").fill(path)
+            expect(tree.locator(f"[role=tree].found [data-path='{path}']"), f"{locale}: {path}").to_be_visible()
+
+
+def test_the_language_menu_keeps_the_page(tab, delivered, locales, url):
+    # The menu may leave out a language that has a `min_coverage`.
+    offered = [locale.code for locale in delivered.config.languages if not locale.min_coverage]
+
+    for locale, other in zip(locales, (*locales[1:], locales[0]), strict=True):
+        if other == locale or other not in offered:
+            continue
+        menu = tab.open(f"{locale}/{url}").locator(".md-header .md-select:has([hreflang])")
+        menu.locator("button").click()
+        follow(menu.locator(f"a[href*='/{other}/']"))
+        assert tab.path == f"{other}/{url}"
