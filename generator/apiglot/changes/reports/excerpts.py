@@ -82,6 +82,12 @@ def excerpt_changes(before: Runs, after: Runs) -> Iterator[tuple[str, str]]:
                 yield state, _keep_ends(text, head, tail)
 
 
+def has_long_edit(before: Runs, after: Runs) -> bool:
+    """Return whether `excerpt_changes` may leave out the middle of an edit."""
+    edits = (piece for piece in _split_at_edits(before, after) if piece.is_edit)
+    return any(max(len(edit.before), len(edit.after)) > EXCERPT_LENGTH for edit in edits)
+
+
 def _split_at_edits(before: Runs, after: Runs) -> list[_Piece]:
     """Return alternating unchanged and edited pieces."""
     pieces = list(_match_words(before, after))

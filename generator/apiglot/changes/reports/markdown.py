@@ -128,7 +128,7 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     footer = list(_count_notes_without_effect(report))
     pages = report.pages or PageDiff()
     problems, page_omissions = _convert_lists(list_page_problems(pages))
-    translations, passages = _convert_lists(list_page_details(pages))
+    translations, more_translations, passages = _convert_lists(list_page_details(pages))
     visibility = _convert_lists(list_visibility_changes(pages))
     edits, new_descriptions = _convert_lists(list_unexplained(pages))
     # The page diff lists outdated translations itself.
@@ -153,10 +153,11 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
         room.fill(part)
     room.share(new_pages)
     room.fill(new_descriptions)
+    room.fill(more_translations)
 
     failures = _render_parts(errors, breaks, problems)
     changes = _render_parts(acknowledgement_offer, warnings, *visibility, new_operations, infos, notes)
-    changes += _render_parts(passages, edits, translations, removed_types, new_types)
+    changes += _render_parts(passages, edits, translations, more_translations, removed_types, new_types)
     # Advice follows the failures that it is about, and never stands between the verdict and the first change.
     lines = [*head, *failures, *advice, *changes] if failures else [*head, *changes, *advice]
     lines += _render_parts(api_omissions, page_omissions, new_descriptions, messages, accepted, *new_pages)

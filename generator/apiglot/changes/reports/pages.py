@@ -67,6 +67,7 @@ _T = TypeVar("_T")
 _LISTED = 10
 """The entries of each list in a summary."""
 _LISTED_ERRORS = 50
+_LISTED_PAGES = 20
 _LISTED_EDITS = 3
 _OPEN_UP_TO = 5
 _NAMED_PAGES = 6
@@ -88,12 +89,12 @@ class PageSections(NamedTuple):
 
 def list_page_sections(diff: PageDiff) -> PageSections:
     """Return the sections about pages in the text report."""
-    passages = select_passages(diff)
+    passages = select_passages(diff, sort_translations(diff.translations)[:_LISTED])
     quoted = QuotedPassages([group.first for group in passages.quoted[:_LISTED]])
     lines = {
         "Page problems": _list_problems_text(diff),
         "Published and hidden operations": _list_visibility_text(diff),
-        "Pages": _list_pages_text(diff),
+        "Pages": _list_pages_text(diff, unprinted=passages.groups[_LISTED:]),
         "Changed passages": _list_passages_text(passages, diff),
         "Translations": _list_translations_text(diff, quoted),
         "Outside the page diff": _list_skipped_text(diff),
@@ -107,7 +108,7 @@ def _list_visibility_text(diff: PageDiff) -> Iterator[Line]:
             yield Styled(f"  {state:<10}"), Styled(sanitize_value(request), "code")
 
 
-def _list_pages_text(diff: PageDiff) -> Iterator[Line]:
+def _list_pages_text(diff: PageDiff, unprinted: Sequence[Passages]) -> Iterator[Line]:
     locales: dict[str, list[str]] = {}
     for counts in count_by_locale(diff):
         if counts.pages:
@@ -115,23 +116,34 @@ def _list_pages_text(diff: PageDiff) -> Iterator[Line]:
     for total, codes in locales.items():
         yield (Styled(f"  {', '.join(codes)}: {total}{' in each' if len(codes) > 1 else ''}"),)
 
-    for versions in select_pages(diff):
-        page = versions[0]
-        languages = ", ".join(version.locale for version in versions) if len(diff.locales) > 1 else ""
-        causes = name_causes(sort_causes(cause for version in versions for cause in version.causes))
-        redirect = f"redirects to {sanitize_value(page.redirect)}" if page.redirect else ""
-        notes = "; ".join(filter(None, (languages, causes or "cause unknown", redirect)))
-        yield (
-            Styled(f"  {page.state:<9}"),
-            Styled(sanitize_value(page.title), "code"),
-            Styled(f"  {sanitize_value(page.url or '/')}  ({notes})", "faint"),
-        )
+    for _, same_state in groupby(select_pages(diff, unprinted), lambda versions: versions[0].state):
+        pages = list(same_state)
+        # Nothing else in the report points to a page whose cause is unknown.
+        named = [*pages[:_LISTED_PAGES], *filter(_lacks_cause, pages[_LISTED_PAGES:])]
+        yield from (_name_page(versions, diff) for versions in named)
+        yield from _count_rest_text(pages, len(named))
+
+
+def _lacks_cause(versions: Sequence[PageChange]) -> bool:
+    return not all(page.causes for page in versions)
+
+
+def _name_page(versions: Sequence[PageChange], diff: PageDiff) -> Line:
+    page = versions[0]
+    languages = ", ".join(version.locale for version in versions) if len(diff.locales) > 1 else ""
+    causes = name_causes(sort_causes(cause for version in versions for cause in version.causes))
+    redirect = f"redirects to {sanitize_value(page.redirect)}" if page.redirect else ""
+    notes = "; ".join(filter(None, (languages, causes or "cause unknown", redirect)))
+    return (
+        Styled(f"  {page.state:<9}"),
+        Styled(sanitize_value(page.title), "code"),
+        Styled(f"  {sanitize_value(page.url or '/')}  ({notes})", "faint"),
+    )
 
 
 def _list_passages_text(passages: ListedPassages, diff: PageDiff) -> Iterator[Line]:
     pages = index_pages(diff)
-    groups = [*passages.quoted, *passages.translated]
-    for number, group in enumerate(groups[:_LISTED]):
+    for number, group in enumerate(passages.groups[:_LISTED]):
         name, extent = _locate_passages(group, pages)
         place = Styled(f"  {group.first.locale} "), Styled(sanitize_value(name), "code")
         if number < len(passages.quoted):
@@ -139,7 +151,7 @@ def _list_passages_text(passages: ListedPassages, diff: PageDiff) -> Iterator[Li
             yield Styled("    "), *_mark_words(group.first.before, group.first.after)
         else:
             yield *place, Styled(f"  ({extent})  see Translations", "faint")
-    yield from _count_rest_text(groups)
+    yield from _count_rest_text(passages.groups)
 
 
 def _list_translations_text(diff: PageDiff, quoted: QuotedPassages) -> Iterator[Line]:
@@ -224,16 +236,24 @@ def list_page_problems(diff: PageDiff) -> list[PageList]:
 
 
 def list_page_details(diff: PageDiff) -> list[PageList]:
-    """Return the Markdown lists of the first translations, and of the passages that no other list explains."""
-    translations, pages = sort_translations(diff.translations), index_pages(diff)
-    needs_reading = any(change.outcome in {"lost", "corrected"} for change in translations)
-    translation_list = _list_first("translation", translations, _render_translation, is_open=needs_reading)
-    if all(change.outcome == "outdated" for change in translations):  # They only repeat the edit of the source text.
-        translation_list = translation_list._replace(is_open=False)
+    """Return the Markdown lists of the translations, and of the passages that no other list explains."""
+    pages = index_pages(diff)
     groups = _group_other_passages(diff)
     passage_list = _list_first("passage", groups, lambda group: _render_passages(group, pages))
     passages = [passage for group in groups for passage in (group.first, *group.others)]
-    return [translation_list, _name_pages_if_closed(passage_list, passages, pages)]
+    return [*_list_translations(diff), _name_pages_if_closed(passage_list, passages, pages)]
+
+
+def _list_translations(diff: PageDiff) -> tuple[PageList, PageList]:
+    """Return the list of the first translations, and a closed one of the other lost and corrected ones."""
+    changes = sort_translations(diff.translations)
+    to_read = [change for change in changes if change.outcome in {"lost", "corrected"}]
+    others = changes[len(to_read) :]
+    first = _list_first("translation", to_read[:_LISTED] + others, _render_translation, is_open=bool(to_read))
+    if all(change.outcome == "outdated" for change in changes):  # They only repeat the edit of the source text.
+        first = first._replace(is_open=False)
+    further = [f"- {_render_translation(change)}" for change in to_read[_LISTED:]]
+    return first, PageList(f"More translations: {len(further)}", "translation", further, is_open=False)
 
 
 def _name_pages_if_closed(

@@ -17,7 +17,8 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.changes.pages import PageChange, PageDiff, PassageChange, Runs, TextRun, TranslationChange, join_runs
-from apiglot.changes.reports.page_summary import Passages, group_passages, sort_pages, sort_translations, to_runs
+from apiglot.changes.reports.excerpts import has_long_edit
+from apiglot.changes.reports.page_summary import Passages, group_passages, sort_pages, to_runs
 from apiglot.changes.reports.sentences import SENTENCE
 from apiglot.changes.reports.words import compare_words, merge_runs
 
@@ -45,8 +46,9 @@ class QuotedPassages:
     """The passages that the report shows word by word."""
 
     def __init__(self, passages: Sequence[PassageChange]) -> None:
-        self._edits = _collect_edits(passages)
-        texts = (join_runs(runs) for passage in passages for runs in (passage.before, passage.after))
+        whole = [passage for passage in passages if not has_long_edit(passage.before, passage.after)]
+        self._edits = _collect_edits(whole)
+        texts = (join_runs(runs) for passage in whole for runs in (passage.before, passage.after))
         self._words = "\n".join(map(_keep_letters, texts))
 
     def show(self, before: str, after: str) -> bool:
@@ -78,10 +80,14 @@ class ListedPassages(NamedTuple):
     translated: list[Passages]
     """Those whose words the list of translations has. Only their places are news."""
 
+    @property
+    def groups(self) -> list[Passages]:
+        """Both kinds, in the order of the report."""
+        return [*self.quoted, *self.translated]
 
-def select_passages(diff: PageDiff) -> ListedPassages:
-    """Return the passages that the text report lists."""
-    translations = sort_translations(diff.translations)
+
+def select_passages(diff: PageDiff, translations: Sequence[TranslationChange]) -> ListedPassages:
+    """Return the passages that the text report lists, given the translations that it prints."""
     by_place: dict[tuple[str, str], list[PassageChange]] = {}
     quoted, translated = [], []
     for locale, passages in groupby(_strip_notices(diff), lambda passage: passage.locale):
@@ -178,9 +184,11 @@ def _drop_paragraphs(runs: Runs, unwanted: frozenset[str]) -> Runs:
     return merge_runs(tuple(kept[1:]))
 
 
-def select_pages(diff: PageDiff) -> list[list[PageChange]]:
-    """Return the language versions of each page, except for a changed page that has a passage with a known cause."""
-    explained = {(passage.locale, place.src_uri) for passage in diff.passages for place in passage.places}
+def select_pages(diff: PageDiff, unprinted: Sequence[Passages]) -> list[list[PageChange]]:
+    """Return the language versions of each page, except for a changed page that the printed passages explain."""
+    with_passage = {(passage.locale, place.src_uri) for passage in diff.passages for place in passage.places}
+    with_unprinted = {src_uri for group in unprinted for src_uri in group.src_uris}
+    explained = {(locale, src_uri) for locale, src_uri in with_passage if src_uri not in with_unprinted}
     versions: dict[tuple[str, str], list[PageChange]] = {}
     for page in sort_pages(diff.pages):
         if not (page.state == "changed" and page.causes and (page.locale, page.src_uri) in explained):

@@ -234,3 +234,86 @@ def test_a_notice_is_left_out_of_the_passage_that_it_adjoins():
     )
 
     assert lines[lines.index("Changed passages") + 1 : -2] == ["  en Lamp  (API)", "    A [-lamp-]{+light+}."]
+
+
+def list_named_pages(lines: list[str]) -> list[str]:
+    section = lines[lines.index("Pages") + 2 :]
+    return section[: section.index("")]
+
+
+@pytest.mark.parametrize("has_footer", [False, True])
+def test_a_page_past_the_tenth_passage_is_named(has_footer: bool):
+    passages = [passage("barn", "Opens.", f"Opens gate {number}.") for number in range(9 if has_footer else 10)]
+    passages.append(passage("silo", "See silos.", "See slios."))
+    if has_footer:  # This passage is printed, but under the name of the first page.
+        passages += [passage(name, "", "Ask us.", ("template",)) for name in ("barn", "silo")]
+
+    lines = render(pages=(page("barn", "changed"), page("silo", "changed")), passages=tuple(passages))
+
+    assert list_named_pages(lines) == ["  changed  Silo  en/silo/  (API)"]
+
+
+@pytest.mark.parametrize("state", ["added", "removed", "changed", "restyled"])
+def test_the_pages_of_a_state_stop_at_twenty_unless_their_cause_is_unknown(state: str):
+    known = [page(f"shed{number}", state) for number in range(23)]
+    unknown = [page(f"odd{number}", state, ()) for number in range(22)]
+
+    *named, rest = list_named_pages(render(pages=(*known, *unknown)))
+
+    assert [line.split()[1] for line in named] == [each.title for each in (*known[:20], *unknown)]
+    assert rest == "  and 3 more in the HTML report (`--format html`)"
+
+
+def test_each_state_has_its_own_twenty_pages_and_count():
+    pages = [page(f"{state}{number}", state) for state in ("added", "removed") for number in range(21)]
+
+    lines = list_named_pages(render(pages=tuple(pages)))
+
+    assert [line.split()[0] for line in lines] == [*["removed"] * 20, "and", *["added"] * 20, "and"]
+
+
+@pytest.mark.slow
+def test_a_new_language_names_twenty_pages(town: Path):
+    for number in range(25):
+        add_kind(town, "parks", f"Park{number}")
+    regenerate(town)
+    commit(town)
+    substitute(town, "apiglot.yml", "uk, ko]", "uk, ko, de]")
+
+    assert diff(town).count("\n  added ") == 20
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_removed", [False, True])
+def test_a_long_edit_keeps_its_middle(town: Path, is_removed: bool):
+    short = "One of the town's bridges."
+    long = f"{short} It opens{' and closes' * 19}. Never stop on it. The lights show how long the next ship will take."
+    substitute(town, "model/roads/bridge-v1.yaml", short, long)
+    if is_removed:
+        regenerate(town)
+        commit(town)
+        substitute(town, "model/roads/bridge-v1.yaml", long, short)
+    regenerate(town)
+
+    assert "Never stop on it." in diff(town)
+
+
+@pytest.mark.slow
+def test_the_eleventh_correction_is_in_the_text_and_in_the_comment(town: Path):
+    gates = range(10, 20)
+    fields = "".join(f"  - {{name: gate{gate}, type: string, description: Opens gate {gate}.}}\n" for gate in gates)
+    substitute(town, "model/roads/bridge-v1.yaml", "  fields:\n", f"  fields:\n{fields}")
+    regenerate(town)
+    for word in ("двері", "браму"):
+        commit(town)
+        for gate in gates:
+            translate(town, "uk", f"Opens gate {gate}.", f"Відчиняє {word} {gate}.")
+        regenerate(town)
+    translate(town, "ko", DISTRICT, "한 `district`의 오브젝트를 삭제한다.")
+    regenerate(town)
+
+    comment = run(town, "diff", "HEAD", "--format", "markdown").output
+
+    assert "{+삭제한다+}" in diff(town)
+    assert "<ins>삭제한다</ins>" in comment.partition("<details><summary>More translations: 1</summary>")[2]
+    assert "more in the HTML report" not in comment
