@@ -116,13 +116,14 @@ def test_mkdocs_serve_follows_the_catalogs(project, capfd):
 
 @pytest.mark.slow
 def test_mkdocs_build_reuses_unchanged_pages_but_not_those_edited_in_the_site(project):
-    run_program("mkdocs", "build", "--strict", cwd=project)
+    """Each build has its own hash seed, as for a user, so that a key with the order of a set fails here."""
+    run_program("mkdocs", "build", "--strict", cwd=project, PYTHONHASHSEED="1")
     first, written = contents(project / "site"), (project / "site/en" / PAGE).stat().st_mtime_ns
     (project / "site/uk" / PAGE).write_text("minified in place")
 
-    output = capture_output("mkdocs", "build", "--strict", cwd=project)
+    result = run_program("mkdocs", "build", "--strict", cwd=project, PYTHONHASHSEED="2")
 
-    assert "replaced" not in output
+    assert "replaced" not in result.stdout + result.stderr
     assert first == contents(project / "site")
     assert written == (project / "site/en" / PAGE).stat().st_mtime_ns
 
