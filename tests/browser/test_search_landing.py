@@ -15,6 +15,16 @@ LONG_TEXT = "\n\n".join(("The highest flame.", *(f"Advice number {number}." for 
 CONES = {f"cone{number}": describe_text() for number in range(30)}
 SPEC = describe_object(burner=describe_object(**CONES, flameLimit={"type": "string", "description": LONG_TEXT}))
 WITHOUT_TREE = {"de": "theme: {custom_dir: overrides}", "fr": "use_directory_urls: false"}
+TABLE = """\
+{% macro type(md, section, text) %}
+| Field | Description |
+|---|---|
+{% for each in section.fields %}
+| {{ md.code(each.name) }}{{ md.attr(each.anchor) }} | {{ md.cell(each.details.blocks) }} |
+{% endfor %}
+
+{% endmacro %}
+"""
 
 
 @pytest.fixture(scope="module")
@@ -92,3 +102,27 @@ def test_field_opens_in_the_list_on_a_page_without_a_tree(tab, locale, query):
 
     expect(page.locator("dt:target", has_text="flameLimit")).to_be_in_viewport()
     expect(page.locator(".fields")).to_have_count(0)
+
+
+def test_field_opens_in_the_table_of_an_override(tabs, tmp_path):
+    write_files(tmp_path, {"kiln.json": write_crd("Kiln", SPEC)})
+    run_apiglot("init", ".", "kiln.json", "--locales", "en", cwd=tmp_path)
+    write_files(tmp_path, {"templates/parts/type.md.j2": TABLE})
+    run_apiglot("build", "--strict", cwd=tmp_path)
+
+    with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
+        open_result(tab.open("en/"), "flameLimit")
+
+        expect(tab.page.locator("tr:has(:target)", has_text=LAST_WORDS)).to_be_in_viewport()
+
+
+@pytest.mark.parametrize("start", ["", KILN])
+@pytest.mark.parametrize("hidden", [".apiglot .fields", "[role=tree]"])
+def test_field_opens_in_the_list_if_a_style_sheet_hides_the_tree(tab, start, hidden):
+    rule = f"{hidden} {{ display: none !important; }}"
+    tab.page.route("**/reference.css*", lambda route: route.fulfill(body=rule, content_type="text/css"))
+    page = tab.open(f"en/{start}")
+
+    open_result(page, "flameLimit")
+
+    expect(page.locator("dt:target", has_text="flameLimit")).to_be_in_viewport()

@@ -190,9 +190,9 @@ def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Enviro
     return f"{html[:article]}{header}{element}{end_tag}\n{markup}{batch_sections(rest, env)}"
 
 
-def has_field_tree(html: str) -> bool:
-    """Return whether a page has a tree. An override of a template can leave it out."""
-    return " data-schema='" in html
+def has_field_tree(html: str, tree: FieldTree) -> bool:
+    """Return whether a page has a tree with whole descriptions. An override can leave it out, or print a table."""
+    return " data-schema='" in html and f'<dt id="{escape(tree.anchor)}-' in html
 
 
 def insert_body_trees(html: str, page: Page, env: jinja2.Environment) -> str:

@@ -481,7 +481,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         # The data of the trees needs a folder for each page.
         if config.use_directory_urls:
             output = self._add_trees(output, page, index, config)
-        if index.tree and not has_field_tree(output):
+        if index.tree and not has_field_tree(output, index.tree):
             self.search.without_tree.add(page.file.src_uri)
         return output
 

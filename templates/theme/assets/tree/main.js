@@ -122,6 +122,10 @@
       this.address.save({ path: this.#selected?.isConnected && this.#selected.node.path, ...this.filter.state });
     }
 
+    #isHidden() {
+      return [this.box, this.box.querySelector("[role=tree]")].some((part) => getComputedStyle(part).display === "none");
+    }
+
     async #restoreState() {
       const { hash } = location;
       const state = this.address.read();
@@ -131,6 +135,8 @@
       const path = plainPath(state.path).replace(/^\./, "");
       const [node] = await Promise.all([findNode(this.roots, path), this.#applyFilter()]);
       if (hash !== location.hash) return;
+      // A site's style sheet can hide the tree, and search results still lead to it.
+      if (node?.field.url && this.#isHidden()) return location.replace(node.field.url);
       const row = node && this.rows.reveal(node);
       if (row) await this.rows.open(row);
       if (hash !== location.hash) return;
