@@ -191,6 +191,15 @@ def test_the_guides_two_columns_break_names_and_types_only_between_words(opened:
     assert [] == [lines for lines in wrapped if not re.match("[A-Z]|array", lines[1])]
 
 
+def test_the_guides_two_columns_cut_no_formula(opened: Opener):
+    shown = opened(viewport={"width": 1024, "height": 760}).open(f"en/{LONG_NAME}")
+    shown.add_style_tag(content=read_steps("columns")[0].text)
+    shown.add_style_tag(content="article * { content-visibility: visible !important }")
+    formulas = shown.locator("dt[id]:not(.param) + dd pre > code:visible")
+
+    assert {0} == set(formulas.evaluate_all("all => all.map(code => code.scrollWidth - code.clientWidth)"))
+
+
 @pytest.mark.parametrize("width", [1440, 360])
 def test_a_table_breaks_no_name_inside_a_word(opened: Opener, width: int):
     shown = opened(viewport={"width": width, "height": 760}).open("en/guides/settings/")
