@@ -152,6 +152,8 @@ def test_the_order_of_the_files_does_not_matter():
         (r"^a\.yaml: Deployment d is neither", "kind: Deployment\nmetadata: {name: d}", "a.yaml"),
         (r"^a\.yaml: a single value is neither", "just text", "a.yaml"),
         (r"keys info, item is neither .*; if .*, convert it to OpenAPI first$", '{"info": {}, "item": []}', "a.json"),
+        (r"`kubectl get crd -o yaml`$", "apiVersion: clay.example.com/v1\nkind: Kiln", "a.yaml"),
+        (r"`kubectl get crd -o yaml`$", "{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: Pod}]}", "a.yaml"),
         (r"convert it to OpenAPI first$", "asyncapi: 3.0.0", "a.yaml"),
         (r"convert it to OpenAPI first$", '{"kind": "discovery#restDescription"}', "a.json"),
         (

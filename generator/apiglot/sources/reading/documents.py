@@ -170,9 +170,12 @@ def _explain_rejection(others: list[tuple[str, Any]], where: str) -> SourceError
         reason = first.get("message") or first.get("reason") or first["status"]
         message = f"this is an error response from an API server: {reason}; download the document with read access"
         return SourceError(message, where=place)
+    advice = "if it describes an API in another format, convert it to OpenAPI first"
+    if isinstance(first, dict) and {"apiVersion", "kind"} <= first.keys():
+        advice = "see `kubectl get --raw /openapi/v2` and `kubectl get crd -o yaml`"
     return SourceError(
         f"{_describe_object(first)} is neither an OpenAPI document nor a CustomResourceDefinition or Crossplane XRD; "
-        "if it describes an API in another format, convert it to OpenAPI first",
+        f"{advice}",
         where=place,
     )
 
