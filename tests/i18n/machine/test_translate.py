@@ -104,6 +104,16 @@ def test_a_persons_work_is_kept_even_if_saved_during_the_run(lamps, server):
     assert [entries[text].msgstr for text in (COLOUR, WATTS, DELAY)] == ["Колір.", "Потужність?", "Моє."]
 
 
+@pytest.mark.parametrize("error", [{"code": "", "message": None}, {"code": 0, "message": "", "metadata": {}}, ""])
+def test_a_good_reply_with_an_empty_error_is_stored(lamps, server, error):
+    choice = {"message": {"content": "Вузол чекає 30 секунд."}, "error": error}
+    answer_delay_with(server, (200, json.dumps({"choices": [choice], "error": error})))
+
+    translate(lamps, server)
+
+    assert read_entries(lamps, "uk")[DELAY].msgstr == "Вузол чекає 30 секунд."
+
+
 def test_a_wrong_answer_is_retried_with_the_findings(lamps, server):
     answer_delay_with(
         server, completion("Вузол чекає 60 секунд."), completion('<think>x</think>"Вузол чекає 30 секунд."')
@@ -129,6 +139,7 @@ def test_a_wrong_answer_is_retried_with_the_findings(lamps, server):
             (200, '{"choices": [{"message": {"content": "Вузол чекає 30 секунд"}, "error": {"message": "Lost."}}]}'),
             "reported an error: Lost.",
         ),
+        ((200, '{"error": {"code": ""}, "choices": [{"error": {"code": 502}}]}'), 'reported an error: {"code":502}'),
         ((403, '{"error": "Not allowed."}'), "HTTP 403: Not allowed."),
         (completion(None), "empty"),
         (completion(None, refusal="Declined by policy."), "the model refused: Declined by policy."),

@@ -23,7 +23,7 @@ COLUMNS = (*REQUIRED_COLUMNS, "pos", "stems", "forbidden", "unless", "note")
 WORD_START = r"(?<![^\W\u3040-\u30ff\u3400-\u9fff])"
 """Chinese and Japanese have no spaces, so a word can start after any of their characters."""
 STEM_GAP = r"\w*+\W+"
-"""An ending and a separator, between two derived stems: `у ` in `класу сховища`."""
+"""An ending and a separator, between two derived stems: `ge ` in `storage class`."""
 _UNSAFE_PATTERN = re.compile(
     r"\)\s*[*+{]"  # a repeated group: `(a+)+`
     r"|[*+}]\s*[*+{]"  # two quantifiers in a row: `a{2}+`

@@ -256,8 +256,12 @@ def _find_reported_error(body: bytes) -> str:
         reply = msgspec.json.decode(body, type=_ReplyErrors)
     except (msgspec.MsgspecError, UnicodeError, RecursionError):
         return ""
-    error = reply.error or (reply.choices and reply.choices[0].error)
-    return server_errors.read_message(msgspec.json.encode(error).decode()) if error else ""
+    for error in (reply.error, reply.choices and reply.choices[0].error):
+        # A good reply can have `"error": {"code": "", "message": null}`.
+        has_content = any(error.values()) if isinstance(error, dict) else bool(error)
+        if has_content:
+            return server_errors.read_message(msgspec.json.encode(error).decode())
+    return ""
 
 
 def _parse_reply(body: bytes, endpoint: Endpoint) -> Reply:
