@@ -50,6 +50,7 @@ _ATTRIBUTES: dict[str, dict[str, Callable[[Any], Any]]] = {
         "appears_in": lambda node: tuple(link for uses in _containing_types(node) for link in uses.links),
         "appears_fold": lambda node: next((uses.fold for uses in _containing_types(node)), None),
     },
+    "Uses": {"note": lambda _: None},
 }
 
 

@@ -240,11 +240,10 @@ class _BriefBuilder:
         return self._punctuation.annotate(text, self._punctuation.join(notes))
 
     def _format_uses(self, uses: Uses) -> str:
-        note = self._punctuation.stop + self._format(uses.note) if uses.note else ""
         if uses.fold:
-            return self._format(uses.fold) + note
+            return self._format(uses.fold)
         links = self._punctuation.join(_code(link.text) for link in uses.links)
-        return join_parts((self._format(uses.label), links)) + note
+        return join_parts((self._format(uses.label), links))
 
     def _format_rule(self, rule: Rule) -> Item:
         first, *others = rule.message or (Paragraph(text=self._format(phrases.VALIDATION_RULE)),)

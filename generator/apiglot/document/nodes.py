@@ -297,6 +297,7 @@ class FieldPaths(Record, frozen=True, kw_only=True):
     """How many others there are."""
 
 
+@with_released_attributes
 class Uses(Record, frozen=True, kw_only=True):
     """A labelled list of the places that use a type."""
 
@@ -304,8 +305,6 @@ class Uses(Record, frozen=True, kw_only=True):
     links: tuple[Link, ...]
     fold: Phrase | None = None
     """The title of the collapsible section, if the list is long."""
-    note: Phrase | None = None
-    """A caveat that follows the list."""
 
 
 LONG_TYPE = 12

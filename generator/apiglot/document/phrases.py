@@ -375,7 +375,6 @@ SETUP_TEXT = N_(
 )
 GENERATED_EXAMPLE = N_("Generated from the schema. A controller may require more fields.")
 NO_EXAMPLE = N_("No example is available. This skeleton lists the fields and their types; it is not a valid manifest.")
-INCOMPLETE = N_("This list may be incomplete.")
 
 # Translators: a label; its value is Cluster or Namespaced
 SCOPE = N_("Scope")

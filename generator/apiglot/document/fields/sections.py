@@ -19,7 +19,7 @@ from apiglot.document.fields.constraints import fixed_values
 from apiglot.document.fields.details import build_details
 from apiglot.document.fields.field_paths import find_field_paths
 from apiglot.document.fields.object_references import ObjectReferences
-from apiglot.document.nodes import Badge, Details, Entry, Link, PathDetails, Phrase, Section, Shape, TypeText, Uses
+from apiglot.document.nodes import Badge, Details, Entry, Link, PathDetails, Phrase, Section, Shape, TypeText
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.structure.releases import find_changed_fields, find_removed_fields
 from apiglot.document.structure.sitemap import SiteMap
@@ -112,7 +112,7 @@ class TypeSections:
                 details=self._build_type_details(definition),
                 paths=self._paths.get(definition.name),
                 under=parent_anchors.get(definition.name, ""),
-                uses=tuple(map(_add_caveat, self._uses[definition.name])),
+                uses=tuple(self._uses[definition.name]),
                 type=self._describe_own_type(definition),
                 fields=tuple(self._build_entries(definition, anchor, used_anchors)),
                 subtypes=self._describe_subtypes(definition),
@@ -365,10 +365,3 @@ def _drop_raw_rules(definition: Definition, *prefixes: str) -> Definition:
     """Return a type without the JSON Schema fragments whose text starts with one of the prefixes."""
     kept = tuple(rule for rule in definition.other_rules if not rule.text.startswith(prefixes))
     return replace(definition, other_rules=kept)
-
-
-def _add_caveat(uses: Uses) -> Uses:
-    """Mark a list of references by name as incomplete, because no schema declares such references."""
-    if uses.label == phrases.NAMED_BY:
-        return replace(uses, note=phrases.INCOMPLETE)
-    return uses

@@ -830,11 +830,8 @@ class PageMarkdown(ReleasedLayouts):
         return tuple(dict.fromkeys(setups))
 
     def uses(self, uses: Uses) -> str:
-        """Format the links to the places that use a type, followed by their caveat."""
-        text = self.links(uses.links)
-        if uses.note:
-            text += self.punctuation.stop + self.phrase(uses.note)
-        return text
+        """Format the links to the places that use a type."""
+        return self.links(uses.links)
 
     def title_badges(self, page: ResourcePage | DefinitionPage) -> str:
         """Format the badges that follow a page's title and version, with a leading space."""
