@@ -59,6 +59,7 @@ Model:
       refuses, a subresource without its field, or a Jinja variable in place of a placeholder. Or a resource lacks the
       fields that `operations` would imply, a list of valid values differs from `enum`, or `badges` contradicts another key.
       Or a subtype's field contradicts or widens the one that it inherits, or a REST parameter also replaces a built-in one of a kind.
+      Or two kinds with operations have the same group, version and plural.
     fix: Correct the line that the message names.
   name-unknown:
     severity: warning

@@ -68,6 +68,23 @@ def test_ordinary_resources_have_no_warning(check, old, new):
     assert [] == check({PAGE: LAMP.replace(old, new)})
 
 
+def test_two_kinds_with_one_plural_get_a_warning_each(check):
+    found = check({PAGE: LAMP, "light/torch-v1.yaml": LAMP.replace("Lamp", "Torch")})
+
+    assert found == [
+        f"model/{PAGE}:4: Torch also has the plural 'lamps', and so the same URLs; give each kind its own",
+        "model/light/torch-v1.yaml:4: Lamp also has the plural 'lamps', and so the same URLs; give each kind its own",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("stem", "old", "new"),
+    [("light/torch-v1", "standard", "none"), ("light/torch-v2", "v1", "v2"), ("fire/torch-v1", "light.", "fire.")],
+)
+def test_a_plural_can_recur_without_operations_or_in_another_version_or_group(check, stem, old, new):
+    assert [] == check({PAGE: LAMP, f"{stem}.yaml": LAMP.replace("Lamp", "Torch").replace(old, new)})
+
+
 def test_the_shared_files_are_checked_too(check):
     sets = "sets:\n  ours:\n    extends: standard\n    values: {room: hall}\n    all: {description: 'In {{room}}.'}\n"
     parameters = "parameters:\n- {key: size, name: size, in: query, type: integer, default: all}\n"

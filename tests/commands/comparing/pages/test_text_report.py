@@ -242,7 +242,7 @@ def list_named_pages(lines: list[str]) -> list[str]:
 
 
 @pytest.mark.parametrize("has_footer", [False, True])
-def test_a_page_past_the_tenth_passage_is_named(has_footer: bool):
+def test_a_page_past_the_tenth_passage_is_named(has_footer):
     passages = [passage("barn", "Opens.", f"Opens gate {number}.") for number in range(9 if has_footer else 10)]
     passages.append(passage("silo", "See silos.", "See slios."))
     if has_footer:  # This passage is printed, but under the name of the first page.
@@ -285,7 +285,7 @@ def test_a_new_language_names_twenty_pages(town: Path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_removed", [False, True])
-def test_a_long_edit_keeps_its_middle(town: Path, is_removed: bool):
+def test_a_long_edit_keeps_its_middle(town: Path, is_removed):
     short = "One of the town's bridges."
     long = f"{short} It opens{' and closes' * 19}. Never stop on it. The lights show how long the next ship will take."
     substitute(town, "model/roads/bridge-v1.yaml", short, long)

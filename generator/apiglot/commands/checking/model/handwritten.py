@@ -59,6 +59,7 @@ def check_handwritten_files(project: ProjectState) -> Iterator[Finding]:
         faults = [*_check_defaults(file, validator), *_check_enums(file, validator)]
         if isinstance(file.content, Resource):
             faults += _check_resource(file.content, fields)
+            faults += _check_plural(file.content, project.imported)
         if isinstance(file.content, ParametersFile):
             faults += _check_shared_keys(file, file.content.parameters, project.imported)
             yield from check_parameters(project, file, file.content.parameters)
@@ -99,6 +100,18 @@ def _check_resource(page: Resource, fields: FieldIndex) -> Iterator[tuple[EntryP
         path = getattr(page.scale_subresource, key, "")
         if path and fields.find_missing_step(kind, path):
             yield ("scale_subresource", key), f"{page.kind} has no field at {path}; add it, or correct the path"
+
+
+def _check_plural(page: Resource, api: Api) -> Iterator[tuple[EntryPath, str]]:
+    """Report a plural that another kind has. A kind without operations has no URLs, so any plural does for it."""
+    if not page.operations:
+        return
+    for other in api.resources:
+        has_same_urls = (other.group, other.version, other.plural) == (page.group, page.version, page.plural)
+        if has_same_urls and other.operations and other.kind != page.kind:
+            problem = f"{other.kind} also has the plural {page.plural!r}, and so the same URLs"
+            yield ("plural",), f"{problem}; give each kind its own"
+            return
 
 
 def _check_shared_keys(file: WrittenFile, parameters: Iterable[Parameter], api: Api) -> Iterator[tuple[EntryPath, str]]:
