@@ -173,7 +173,7 @@ def _explain_syntax_error(text: str, error: yaml.MarkedYAMLError) -> tuple[str, 
         return "not YAML: the quote on this line is never closed; add the closing quote", error.context_mark.line + 1
 
     mark = error.problem_mark or error.context_mark
-    advice = _suggest_fix(text, mark.line if mark else 0)
+    advice = _suggest_fix(text, mark.line, mark.column) if mark else _suggest_fix(text, 0, 0)
     line = mark.line + 1 if mark else None
     return f"not YAML: {error.problem or error.context}; {advice}", line
 
@@ -184,8 +184,8 @@ def find_conflict_line(text: str) -> int:
     return text.count("\n", 0, marker.start()) + 1 if marker else 0
 
 
-def _suggest_fix(text: str, line: int) -> str:
-    """Name an invisible character or an unquoted type near a syntax error, if there is one."""
+def _suggest_fix(text: str, line: int, column: int) -> str:
+    """Name an invisible character, or an unquoted type or colon, near a syntax error, if there is one."""
     lines = text.split("\n")
     for nearby in lines[max(0, line - 1) : line + 1]:
         if space := _INVISIBLE_SPACE.search(nearby):
@@ -194,6 +194,10 @@ def _suggest_fix(text: str, line: int) -> str:
     faulty = lines[line] if line < len(lines) else ""
     if "type: []" in faulty or "type: map[" in faulty:
         return "put the type in quotes, as in '[]string'"
+    # A key with the wrong indentation also fails at its colon, but that follows a single word.
+    follows_several_words = " " in faulty[:column].strip(" -")
+    if faulty.startswith(":", column) and follows_several_words:
+        return "if the colon is part of a text, put the text in quotes"
     return "correct this line or one above it"
 
 
