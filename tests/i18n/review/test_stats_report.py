@@ -22,7 +22,7 @@ def names(lines: list[str]) -> list[str]:
 def test_what_has_most_words_left_comes_first():
     found = stats(part("done", 900, 900), part("half", 100, 50), part("none", 60, 0), part("also-done", 1, 1))
 
-    assert ["none", "half", "done", "also-done", "g/v1 Kind"] == names(list(format_stats(found)))
+    assert ["none", "half", "done", "also-done", "Kind"] == names(list(format_stats(found)))
 
 
 def test_the_rest_is_counted_and_shown_on_demand():
@@ -37,11 +37,22 @@ def test_the_rest_is_counted_and_shown_on_demand():
 
 
 def test_a_kind_is_named_by_its_group_without_the_domain():
+    older = part("flowcontrol.apiserver.k8s.io/v0 PriorityLevelConfiguration", 100, 0)
     kind = part("flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration", 100, 0)
     total = Coverage(messages=1, words=11107, translated_words=1)
-    lines = list(format_stats((LocaleStats(locale="uk", total=total, domains=(), kinds=(kind,)),)))
+    lines = list(format_stats((LocaleStats(locale="uk", total=total, domains=(), kinds=(kind, older)),)))
 
     assert "flowcontrol/v1 PriorityLevelConfiguration" in names(lines)
+    assert max(map(len, lines)) <= 80
+
+
+def test_a_kind_with_a_unique_name_needs_no_group_so_that_all_columns_fit():
+    kind = part("flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration", 100, 0)
+    total = Coverage(messages=1, words=11107, translated_words=9000, drafts=1)
+    lines = list(format_stats((LocaleStats(locale="uk", total=total, domains=(), kinds=(kind,)),)))
+
+    assert names(lines) == ["PriorityLevelConfiguration"]
+    assert "drafted" in lines[0]
     assert max(map(len, lines)) <= 80
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain, islice
 from typing import Literal
@@ -84,9 +85,9 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
         sections = {"domain": [], "kind": []}
     shown = {noun: parts if verbose else _keep_most_urgent(parts) for noun, parts in sections.items()}
     rows = [("", "translated", "reviewed", "drafted", "words", "fuzzy"), _format_row(locale.locale, locale.total)]
-    for part in (*shown["domain"], *shown["kind"]):
-        short_name = _GROUP_SUFFIX.sub("", part.name)
-        rows.append(_format_row(f"  {short_name}", part.coverage))
+    kind_names = _shorten_kind_names(locale.kinds)
+    rows += [_format_row(f"  {part.name}", part.coverage) for part in shown["domain"]]
+    rows += [_format_row(f"  {kind_names[part.name]}", part.coverage) for part in shown["kind"]]
     if not locale.total.drafts:
         rows = [row[:_DRAFTED_COLUMN] + row[_DRAFTED_COLUMN + 1 :] for row in rows]
 
@@ -103,6 +104,13 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
             finished = sum(part.coverage.is_finished for part in parts)
             remark = f" ({finished} with nothing to do)" if finished else ""
             yield f"  ... and {format_count(hidden, f'more {noun}')}{remark}; --verbose shows all"
+
+
+def _shorten_kind_names(kinds: Sequence[CoveragePart]) -> dict[str, str]:
+    """Map `storage.k8s.io/v1 CSINode` to `CSINode`, or to `storage/v1 CSINode` if another kind has that name."""
+    bare_names = {part.name: part.name.rpartition(" ")[2] for part in kinds}
+    counts = Counter(bare_names.values())
+    return {name: bare if counts[bare] == 1 else _GROUP_SUFFIX.sub("", name) for name, bare in bare_names.items()}
 
 
 def _repeats_total(locale: LocaleStats) -> bool:
