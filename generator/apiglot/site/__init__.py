@@ -9,7 +9,7 @@ MkDocs runs once for each locale, so that each language has its own search index
 the caller's process does not change its working directory.
 
 This is the second stage of an incremental build; commands/publishing/cache/ has the first. Cache keys are digests of
-plain data, and an entry is valid only in the folder that it was written to. The state folder can always be deleted.
+plain data, and an entry is valid only in the folder that it was written to. The cache can always be deleted.
 """
 
 import sys
