@@ -125,3 +125,43 @@ def test_a_notice_about_a_glossary_that_does_not_exist_names_its_folder(town):
     ignore = {"id": "term-unlisted", "path": "locales/uk/glossary.csv", "reason": "Written for an earlier release."}
     configure(town, checks={"house_style": True, "ignore": [ignore]})
     assert set(list_files()) <= {"locales/de/glossary.csv"}
+
+
+def test_the_blank_glossary_rows_of_a_new_language_ask_nothing_of_the_others(town):
+    configure(town, locales=["en", "uk", "de"], checks={"house_style": True})
+    write(town, {"locales/de/glossary.csv": "en,term\ntown,\n"})
+    write_parameter(town, "The size of a page of the town.")
+    run(town, "update")
+
+    assert "“town”" not in run(town, "check", "--only", "catalogs", "--verbose")
+
+
+def test_check_says_that_a_corrected_translation_still_has_its_fuzzy_flag(town):
+    write_parameter(town, "The size of a page of the town.")
+    write_kind(town, "mail", "Postbox")
+    run(town, "sync")
+    edit_entry(town, "uk", "The size of a page of the town.", "common", msgstr="Розмір сторінки міста.")
+    run(town, "sync")
+
+    assert "; 1 outdated (after a correction, also remove the fuzzy flag)\n" in run(town, "check")
+
+
+@pytest.mark.parametrize(
+    ("english", "typed"),
+    [
+        ("The object.", "Об'єкт."),
+        ("The name.", "Ім’я."),
+        ("The memory.", "Пам'ять."),
+        ("It is required.", "Це обов’язково."),
+    ],
+)
+def test_a_keyboard_apostrophe_gets_one_warning(town, english, typed):
+    configure(town, checks={"house_style": True})
+    write_parameter(town, english)
+    run(town, "update")
+    edit_entry(town, "uk", english, "common", msgstr=typed, flags=())
+    run(town, "update")
+
+    findings = json.loads(run(town, "--quiet", "check", "--only", "catalogs", "--format", "json"))["findings"]
+
+    assert [each["check"] for each in findings if each["file"].endswith("common.po")] == ["apostrophe-wrong"]

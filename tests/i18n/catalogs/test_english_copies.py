@@ -77,7 +77,8 @@ def test_a_person_can_mark_a_copy_as_intended(tmp_path):
     edit_entry(project, "de", COLOUR, msgstr=COLOUR)
     assert not is_translated(project, "de")
 
-    for mark in ({"notes": "apiglot-ignore: text-untranslated"}, {"notes": "", "flags": ("ignore-same",)}):
+    comment = "apiglot-ignore: text-untranslated"
+    for mark in ({"notes": comment}, {"notes": f"# {comment}"}, {"notes": "", "flags": ("ignore-same",)}):
         edit_entry(project, "de", COLOUR, **mark)
         run(project, "update")
         assert is_translated(project, "de")

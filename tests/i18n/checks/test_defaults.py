@@ -98,7 +98,11 @@ def test_a_plural_form_may_omit_the_count_only_if_it_has_one_number(count):
 
 @pytest.mark.parametrize(
     "fields",
-    [{"notes": "Hi\napiglot-ignore: tag-left, number-different (same)"}, {"flags": ("ignore-number-different",)}],
+    [
+        {"notes": "Hi\napiglot-ignore: tag-left, number-different (same)"},
+        {"notes": "# apiglot-ignore: number-different"},
+        {"flags": ("ignore-number-different",)},
+    ],
 )
 def test_an_entry_dismisses_only_the_checks_that_it_names(fields):
     assert ["warning space-stray"] == check("de", "For 60 seconds.", "Für  1 Minute.", **fields)

@@ -27,9 +27,9 @@ _CHECK_NAMES = ("text-untranslated", "english-left")
 """The name and the id of the check whose dismissal marks a copy as intended."""
 _INTENDED_NOTE = f"apiglot-ignore: {_CHECK_NAMES[0]}"
 _INTENDED_COMMENT = re.compile(
-    rf"^[ \t]*apiglot-ignore\b.*\b(?:{'|'.join(_CHECK_NAMES)})\b", re.MULTILINE | re.IGNORECASE
+    rf"^[ \t#]*apiglot-ignore\b.*\b(?:{'|'.join(_CHECK_NAMES)})\b", re.MULTILINE | re.IGNORECASE
 )
-"""Matches `apiglot-ignore: tag-left, text-untranslated`."""
+"""Matches `apiglot-ignore: tag-left, text-untranslated`, also after a second `#`, as Poedit saves it."""
 _INTENDED_FLAGS = frozenset(f"ignore-{name}" for name in (*_CHECK_NAMES, "same"))
 """`ignore-same` is Weblate's flag for the same purpose."""
 _FIRST_FORMAT_WITH_MARKS = 5

@@ -39,11 +39,12 @@ from apiglot.text.urls import is_web_url
 _DEFAULT_LIMITS = LengthLimits()
 _SERIOUS_CHECKS = CONTENT_CHECKS | CATEGORIES["Meaning"].keys()
 _UNCHECKED_STATES = frozenset({"untranslated", "incomplete", "outdated"})
+OUTDATED_ADVICE = "update the translation and remove the fuzzy flag"
 _ADVICE_BY_STATE = {
     "untranslated": "not translated yet",
     "draft": "unreviewed draft; review it and remove the fuzzy flag",
     "incomplete": "incomplete draft; translate the sentences that are still in English and remove the fuzzy flag",
-    "outdated": "the English has changed; update the translation and remove the fuzzy flag",
+    "outdated": f"the English has changed; {OUTDATED_ADVICE}",
     "doubtful": "doubtful draft (see its comment); review it and remove the fuzzy flag",
     "unverified": "imported without its English source; compare it with the msgid and remove the fuzzy flag",
 }

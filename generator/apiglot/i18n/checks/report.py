@@ -10,6 +10,7 @@ from itertools import groupby
 from msgspec.structs import replace
 
 from apiglot.i18n.checks.finding import Finding, finding_sort_key
+from apiglot.i18n.checks.locale import OUTDATED_ADVICE
 from apiglot.i18n.checks.registry import CATEGORIES, SEVERITIES, Severity
 from apiglot.output import MAX_ANNOTATIONS, format_annotation, format_count, format_file_counts
 
@@ -98,7 +99,9 @@ def _summarize_notices(findings: list[Finding]) -> Iterator[str]:
     first, *others = findings
     if others and first.check == "message-untranslated":
         files = format_file_counts(Counter(finding.file for finding in findings), _MAX_FILES)
-        yield _one_line(f"    {len(findings)} messages to translate or review in {files}")
+        outdated = sum(OUTDATED_ADVICE in finding.advice for finding in findings)
+        reminder = f"; {outdated} outdated (after a correction, also remove the fuzzy flag)" if outdated else ""
+        yield _one_line(f"    {len(findings)} messages to translate or review in {files}{reminder}")
         return
     yield _format_advice(first)
     if others:

@@ -13,8 +13,11 @@ from apiglot.i18n.checks.registry import CHECKS, IDS_BY_NAME
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.model.suggestions import find_similar_name
 
-_COMMENT = re.compile(r"^[ \t]*apiglot-ignore:?[ \t]*([\w-]+(?:[ \t]*,[ \t]*[\w-]+)*)", re.MULTILINE | re.IGNORECASE)
-"""Captures the two ids in `apiglot-ignore: tag-left, number-different (a reason)`."""
+_COMMENT = re.compile(r"^[ \t#]*apiglot-ignore:?[ \t]*([\w-]+(?:[ \t]*,[ \t]*[\w-]+)*)", re.MULTILINE | re.IGNORECASE)
+"""Captures the two ids in `apiglot-ignore: tag-left, number-different (a reason)`.
+
+Poedit adds its own `#` to the one that a translator types.
+"""
 _ABOUT_GLOSSARY = frozenset({"reading-missing", "term-unlisted"})
 
 

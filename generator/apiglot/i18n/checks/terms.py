@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import Pair, split_english_words
+from apiglot.i18n.checks.uk import fix_apostrophes
 from apiglot.i18n.glossary.terms import WORD_START, Glossary, Term, compile_stems
 from apiglot.text.plurals import build_word_pattern, list_plurals, list_singulars
 
@@ -144,7 +145,7 @@ def check_terms(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         if rule.built_in and not context.house_style:
             continue
         forbidden = _find_forbidden(name, mentions, pair, index) if rule.forbidden else None
-        is_missing = rule.stems and not _has_stem(prose, rule.stems)
+        is_missing = rule.stems and not _has_term(prose, rule)
         if not forbidden and not is_missing:
             continue
         # A kind may stay Latin: `Node` in the middle of a Ukrainian sentence.
@@ -158,6 +159,11 @@ def check_terms(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         elif not _is_translated_as_kind(name, prose, context):
             problem = hit("term-missing", term=written, recommended=rule.recommended)
             yield problem._replace(term=name)
+
+
+def _has_term(prose: str, rule: TermRule) -> bool:
+    """Accept any apostrophe in the term, because `apostrophe-wrong` reports a wrong one, with its fix."""
+    return _has_stem(prose, rule.stems) or _has_stem(fix_apostrophes(prose), rule.stems)
 
 
 def _has_stem(text: str, patterns: Iterable[str]) -> bool:
@@ -243,7 +249,7 @@ def check_unlisted_terms(msgids: Iterable[str], context: CheckContext) -> Iterat
     for locale, glossary in context.others:
         for row in glossary.terms:
             name = normalize_term(row)
-            if name not in own_names:
+            if name not in own_names and row.terms:  # A new language starts with rows that have no translation.
                 foreign_rows.append(row)
                 locales_by_name.setdefault(name, set()).add(locale)
 

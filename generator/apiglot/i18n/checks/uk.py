@@ -48,6 +48,11 @@ _GENDERED = re.compile(
 """An adjective that assumes the gender of a placeholder: `{kind} є застарілим` ("is deprecated")."""
 
 
+def fix_apostrophes(prose: str) -> str:
+    """Return a text with the letter U+02BC for each apostrophe inside a Cyrillic word."""
+    return _APOSTROPHE.sub("\N{MODIFIER LETTER APOSTROPHE}", prose)
+
+
 def check_spelling(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
     """Report spelling mistakes, which do not depend on the English."""
     prose = _mask_prose(pair.translation)

@@ -19,6 +19,7 @@ class Punctuation(Record, frozen=True, kw_only=True):
     colon: str = ": "
     semicolon: str = "; "
     stop: str = ". "
+    """Between sentences. Only template overrides read it."""
     opening: str = "("
     closing: str = ")"
 
