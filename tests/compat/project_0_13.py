@@ -27,7 +27,11 @@ def make_project_of_0_13(project, run):
     run("sync")
     for msgid, msgstr in {**NAV_TITLES, "The night tram is back.": ANNOUNCEMENT, "Tram API": API_TITLE}.items():
         edit_entry(project, msgid, msgstr)
+    finish_with_a_break(project, run)
 
+
+def finish_with_a_break(project, run):
+    """Remove the DELETE operation of api.yaml, acknowledge that, and build the site."""
     shutil.copy(project / "api.yaml", project / "before.yaml")
     write(project / "api.yaml", re.sub(r".* delete:.*\n", "", (project / "api.yaml").read_text()))
     run("sync")

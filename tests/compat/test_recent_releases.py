@@ -11,6 +11,7 @@ from tests.compat.freeze import read_page
 from tests.compat.project_0_11 import INHERITED
 from tests.compat.project_0_12 import SEAT, WELCOME
 from tests.compat.project_0_13 import ANNOUNCEMENT, API_TITLE, HOST_FILES, NAV_TITLES
+from tests.compat.project_0_14 import DESCRIPTION, OUTDATED_TITLE
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
@@ -19,9 +20,10 @@ pytestmark = pytest.mark.slow
 of_0_11 = pytest.mark.parametrize("release", ["0.11.0"])
 of_0_12 = pytest.mark.parametrize("release", ["0.12.0"])
 of_0_13 = pytest.mark.parametrize("release", ["0.13.0"])
+of_0_14 = pytest.mark.parametrize("release", ["0.14.0"])
 
 
-@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0"])
+@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0", "0.14.0"])
 def release(request):
     return request.param
 
@@ -95,6 +97,22 @@ def test_the_root_keeps_its_host_files_and_redirects(frozen, built):
     for name in HOST_FILES:
         assert (built / "site" / name).read_bytes() == (frozen / "docs" / name).read_bytes()
     assert "A ride costs two euros." in follow_redirect(built / "site/fares/index.html").text_content()
+
+
+@of_0_14
+def test_the_outdated_translation_of_a_nav_title_is_kept_but_not_published(built):
+    entry = polib.pofile(str(built / "locales/uk/LC_MESSAGES/ui.po")).find("Summer season")
+
+    assert (entry.msgstr, entry.fuzzy) == (OUTDATED_TITLE, True)
+    assert OUTDATED_TITLE not in read_page(built / "site/uk/index.html").text_content()
+
+
+@of_0_14
+def test_a_type_with_a_dot_keeps_its_name_and_translation(built):
+    article = read_article(built, "definitions/jsonld")
+
+    assert "Pass.jsonld" in article
+    assert DESCRIPTION in article
 
 
 def test_no_page_is_rewritten(frozen, built):
