@@ -25,6 +25,7 @@ _ASK = """async (queries) => {
   // A query without a match loads all texts, so later answers are complete before the next message is read.
   await send({ type: QUERY, data: "qqqqq" }, RESULT);
   const plain = (html) => html.replace(/<[^>]*>/g, "");
+  const marked = (html) => (html.match(/<mark.*?<.mark>/g) ?? []).map(plain);
   const answers = [];
   for (const query of queries) {
     worker.postMessage({ type: QUERY, data: query });
@@ -32,7 +33,7 @@ _ASK = """async (queries) => {
     // The theme folds what scores less than the first, but never the page itself.
     const shown = (page) => page.filter((each) => each.score >= page[0].score || !each.location.includes("#"));
     const row = ({ location, title, text, score, terms }) =>
-      [location, plain(title), plain(text), score, Object.keys(terms).filter((word) => !terms[word])];
+      [location, plain(title), plain(text), score, Object.keys(terms).filter((word) => !terms[word]), marked(title)];
     answers.push(items.map((page) => shown(page).map(row)));
   }
   worker.terminate();
@@ -46,6 +47,8 @@ class Row(NamedTuple):
     text: str
     score: float
     missing: list[str]
+    marked: list[str]
+    """The highlighted words of the title."""
 
 
 class Answer(NamedTuple):

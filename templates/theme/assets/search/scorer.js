@@ -5,7 +5,7 @@
 // - `around`: the same for what it belongs to, which can only supply the other terms;
 // - `names`: what it is called, each name as a list of roots;
 // - `traits`: evidence that does not depend on the query, by the names in WEIGHT.
-/* global UNSPACED, keyOf, wordsOf */
+/* global UNSPACED, keyOf, plain, wordsOf */
 "use strict";
 
 globalThis.Scorer = (() => {
@@ -162,7 +162,7 @@ globalThis.Scorer = (() => {
     #weighPhrase({ own }) {
       let worth = 0;
       for (const { first, second, pattern } of this.pairs) {
-        const hasPair = (string) => first.found[string] && second.found[string] && pattern.test(this.finder.texts[string]);
+        const hasPair = (string) => first.found[string] && second.found[string] && pattern.test(plain(this.finder.texts[string]));
         if (Object.values(own).some((strings) => strings.some(hasPair))) worth += 1 / this.pairs.length;
       }
       return worth;

@@ -122,8 +122,7 @@ globalThis.Vocabulary = (() => {
       const termRoot = words.length === 1 && this.language.forms.has(words[0]) ? this.findRoot(words[0]) : "";
       const isTooShort = ([first]) => first.endsWith("*") && first.length <= termRoot.length;
       const everyday = rows.filter(({ patterns }) => !isTooShort(patterns) && patterns.every((pattern, at) => fits(pattern, words[at])));
-      const terms = /^[a-z]/.test(words.join("")) && !CYRILLIC.test(words.at(-1)) ? [] : this.language.toEnglish(words);
-      return [...everyday.map(({ meaning }) => meaning), ...terms];
+      return [...everyday.map(({ meaning }) => meaning), ...this.language.toEnglish(words)];
     }
 
     /** Split a run of Korean words into the longest known pieces, so that spaces hardly matter. */

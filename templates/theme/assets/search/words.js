@@ -18,7 +18,21 @@ const CYRILLIC = /^\p{Script=Cyrillic}/u;
 // Scripts that write compounds, or everything, without spaces: a word is found inside a longer one.
 const JOINED = /^[\p{Script=Hangul}\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]/u;
 
-const plain = (text) => text.normalize("NFC").replace(OTHER_WIDTH, (run) => run.normalize("NFKC")).replace(ELIDED, "").replace(APOSTROPHES, "");
+// Readers leave accents out, and WORD would end a word at one: usuário, paramètre.
+const ACCENTED = /[\u00C0-\u024F\u1E00-\u1EFF]/g;
+// Unicode does not decompose these letters.
+const TYPED_AS = { ß: "ss", æ: "ae", Æ: "Ae", œ: "oe", Œ: "Oe", ø: "o", Ø: "O", ł: "l", Ł: "L", đ: "d", Đ: "D", ı: "i" };
+const LATIN_WORD = /\p{Script=Latin}+/gu;
+// Search skips these English words, so Vietnamese thẻ (card), số (number) and độ (degree) must keep their accents.
+const SKIPPED = /^(?:am|an|be|can|do|in|it|me|my|on|so|than|that|the|to)$/i;
+
+const dropAccentsOfWord = (word) => {
+  const bare = word.replace(ACCENTED, (letter) => TYPED_AS[letter] ?? letter.normalize("NFD")[0]);
+  return SKIPPED.test(bare) ? word : bare;
+};
+const dropAccents = (text) => (text.search(ACCENTED) < 0 ? text : text.replace(LATIN_WORD, dropAccentsOfWord));
+
+const plain = (text) => dropAccents(text.normalize("NFC")).replace(OTHER_WIDTH, (run) => run.normalize("NFKC")).replace(ELIDED, "").replace(APOSTROPHES, "");
 
 // The letters and digits of a name alone: `CSI driver`, `CSIDriver` and `csi-driver` have the same key.
 const keyOf = (text) => plain(text).toLowerCase().replace(/[^\p{L}\p{N}$]+/gu, "");
@@ -111,7 +125,7 @@ const distance = (one, other, most) => {
 // Python checked the pattern, and accepts more than JavaScript does, such as `\-`. One row must not end the search.
 const compileStems = (stems) => {
   try {
-    return new RegExp(`^(?:${stems})`, "u");
+    return new RegExp(`^(?:${dropAccents(stems)})`, "u");
   } catch {
     return /(?!)/;
   }
