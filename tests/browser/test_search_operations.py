@@ -36,6 +36,12 @@ SCHEMAS = {
     },
     "Unused": {"properties": {"relic": {"type": "string"}}},
 }
+ERRORS = {
+    "400": {"description": "The `nickname` or `floor` is unknown to the JSON gateway."},
+    "402": {"description": "`card_declined`: nothing was booked."},
+    "409": {"description": "- **`LeashMissing`**: bring one.\n- GALE_WARNING: stay at home."},
+    "default": {"description": "| Code | Meaning |\n|---|---|\n| `E1042` | Tired |\n| pet_not_listed | Unknown |"},
+}
 PATHS = {
     "/pets": {
         "get": {"summary": "List pets", "responses": {"200": json_body({"type": "array", "items": ref("Pet")})}},
@@ -45,7 +51,7 @@ PATHS = {
         "get": {"summary": "Get a pet", "operationId": "showPetById", "responses": OK},
         "delete": {"summary": "Delete a pet", "responses": OK},
     },
-    "/pets/{id}/walk": {"post": {"summary": "Start a walk", "responses": OK}},
+    "/pets/{id}/walk": {"post": {"summary": "Start a walk", "responses": OK | ERRORS}},
 }
 DOCUMENTS = {
     "docker": "rest-large/docker.yaml",
@@ -114,6 +120,25 @@ def search(browser, address):
 )
 def test_a_task_or_a_field_leads_to_its_operation(search, query, anchor):
     assert search(query).url == f"{PETS}#{anchor}"
+
+
+@pytest.mark.parametrize(
+    ("code", "status"),
+    [
+        ("card_declined", "402"),
+        ("card declined", "402"),
+        ("LeashMissing", "409"),
+        ("gale_warning", "409"),
+        ("E1042", "default"),
+        ("pet_not_listed", "default"),
+    ],
+)
+def test_an_error_code_leads_to_its_status(search, code, status):
+    assert search(code).url == f"{PETS}#post-pets-id-walk-response-{status}"
+
+
+def test_the_prose_of_a_status_is_not_indexed(search):
+    assert not search("gateway").groups
 
 
 def test_a_result_names_the_nested_field_that_matched(search):

@@ -38,6 +38,8 @@ class SearchInput(Record, frozen=True, kw_only=True):
     """The name of the field tree that it is in; empty for a parameter."""
     values: str = ""
     """Its valid values, separated by spaces."""
+    is_code: bool = False
+    """Whether it is instead a code in the description of a status, such as `card_declined`."""
 
 
 class SearchEntry(Record, frozen=True, kw_only=True):

@@ -7,7 +7,7 @@ results show, and a `rest` that the browser loads on demand. search_files.py enc
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache
 
 from msgspec.structs import replace
@@ -35,12 +35,14 @@ from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchInput, SearchPage, Shape
 from apiglot.indexes.search_files import split_search_text
 from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, unwrap
-from apiglot.text.inline import plain_text
+from apiglot.text.inline import iter_nested_spans, plain_text
 from apiglot.text.sentences import split_sentence
 
 _SHAPES: dict[str, Shape] = {"": "", "list": "[]", "map": "{}"}
 _KUBECTL_COMMAND = re.compile(r"kubectl [a-z-]+")
 """The start of a command, such as `kubectl logs`, by which readers can find its operation."""
+_SNAKE_CASE = re.compile(r"\b[^\W_]+(?:_+[^\W_]+)+", re.ASCII)
+"""A word with an inner underscore: `card_declined`."""
 
 
 def build_search_page(page: Page, document: Document) -> SearchPage:
@@ -193,7 +195,7 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
 
 
 def _index_inputs(operation: OperationSection, document: Document) -> Iterator[SearchInput]:
-    """Yield the parameters, headers and body fields that a REST operation shows."""
+    """Yield the parameters, headers and body fields that a REST operation shows, and the codes in its statuses."""
     for group in operation.groups:
         if group.role == "parameters":
             for entry in group.entries:
@@ -201,6 +203,16 @@ def _index_inputs(operation: OperationSection, document: Document) -> Iterator[S
         for fields in group.fields:
             for entry in fields.entries:
                 yield _index_input(entry, document, tree=fields.anchor, of_response=group.of_response)
+    for response in operation.responses:
+        for code in dict.fromkeys(_iter_codes(response.blocks)):
+            yield SearchInput(name=code, anchor=response.anchor, text="", of_response=True, is_code=True)
+
+
+def _iter_codes(blocks: tuple[Block, ...]) -> Iterator[str]:
+    """Yield the possible error codes in the description of a status. Its prose recurs in too many operations."""
+    for markup in _iter_plain(blocks, convert=str):
+        yield from (span.text for span in iter_nested_spans(markup) if span.kind == "code")
+        yield from _SNAKE_CASE.findall(plain_text(markup))
 
 
 def _index_input(entry: Entry, document: Document, *, tree: str, of_response: bool) -> SearchInput:
@@ -306,21 +318,21 @@ def _searchable_blocks(details: Details) -> tuple[Block, ...]:
     return tuple(blocks)
 
 
-def _iter_plain(blocks: Iterable[Block]) -> Iterator[str]:
+def _iter_plain(blocks: Iterable[Block], convert: Callable[[str], str] = plain_text) -> Iterator[str]:
     for block in blocks:
         if isinstance(block, Paragraph):
-            yield plain_text(block.text)
+            yield convert(block.text)
         elif isinstance(block, CodeBlock):
             yield block.text
         elif isinstance(block, Quote | Fold | Divider):
-            yield from _iter_plain(unwrap(block))
+            yield from _iter_plain(unwrap(block), convert)
         elif isinstance(block, EnumTable):
             for value in block.values:
-                yield f"{value.value} {plain_text(value.text)}"
-                yield from _iter_plain(value.blocks)
+                yield f"{value.value} {convert(value.text)}"
+                yield from _iter_plain(value.blocks, convert)
         elif isinstance(block, ListBlock):
             for item in block.items:
-                yield plain_text(item.text)
-                yield from _iter_plain(item.blocks)
+                yield convert(item.text)
+                yield from _iter_plain(item.blocks, convert)
         else:
-            yield from (plain_text(cell.text) for row in block.rows for cell in row)
+            yield from (convert(cell.text) for row in block.rows for cell in row)

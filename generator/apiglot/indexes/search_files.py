@@ -177,22 +177,34 @@ def _encode_rest_operations(entries: Mapping[int, SearchEntry], numbers: Mapping
 
     inputs: dict[tuple[object, ...], int] = {}
     operations = []
+    field_names = _collect_field_names(entries.values())
     for number, entry in entries.items():
         if entry.inputs is None:  # Not a REST operation.
             continue
+        # A status that only mentions a field must not outrank that field.
+        items = [item for item in entry.inputs if not (item.is_code and item.name in field_names)]
         input_numbers = []
-        for item in entry.inputs:
+        for item in items:
             row = (item.name, item.text, int(item.of_response), find_numbers(item.targets), item.values)
             if row not in inputs:
                 inputs[row] = len(inputs)
             input_numbers.append(inputs[row])
-        anchors = [item.anchor.removeprefix(entry.anchor) for item in entry.inputs]
-        trees = [item.tree.removeprefix(entry.anchor) for item in entry.inputs]
+        anchors = [item.anchor.removeprefix(entry.anchor) for item in items]
+        trees = [item.tree.removeprefix(entry.anchor) for item in items]
         operations.append([number, entry.operation_id, input_numbers, anchors, trees])
     targets = {number: find_numbers(entry.targets) for number, entry in entries.items() if entry.targets}
     sides = {number: entry.only_in for number, entry in entries.items() if entry.only_in}
     values = {number: entry.values for number, entry in entries.items() if entry.values}
     return {"operations": operations, "inputs": list(inputs), "targets": targets, "sides": sides, "values": values}
+
+
+def _collect_field_names(entries: Iterable[SearchEntry]) -> set[str]:
+    names = set()
+    for entry in entries:
+        if entry.kind == "field":
+            names.add(entry.name)
+        names.update(item.name for item in entry.inputs or () if not item.is_code)
+    return names
 
 
 def encode_glossary(glossary: Glossary) -> list[list[str]]:
