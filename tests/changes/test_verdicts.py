@@ -320,6 +320,7 @@ def operation_api(source, section="paths"):
         "key: {type: apiKey, in: header, name: X-Key}, renamed: {type: apiKey, in: header, name: x-key}",
         "oauth: {type: oauth2, flows: {password: {tokenUrl: /token, scopes: {read: Read, write: Write}}}}",
     )
+    del schemes["key" if "renamed" in source else "renamed"]
     operations = {"/lamps": {"post": schema(source)}}
     return api(document({"openapi": "3.1.0", "components": {"securitySchemes": schemes}, section: operations}))
 

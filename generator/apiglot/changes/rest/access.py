@@ -32,6 +32,8 @@ def compare_access(base: Operation, revision: Operation, location: Location, mod
     new = _list_requirements(revision, models.revision.get_source(revision))
     is_tighter = not all(_gives_access(credentials, new) for credentials in old)
     is_looser = not all(_gives_access(credentials, old) for credentials in new)
+    if not is_tighter:
+        yield from _compare_scheme_names(base, revision, location, models)
     if is_tighter and is_looser:
         rule = "security-changed"
     elif is_tighter:
@@ -42,6 +44,39 @@ def compare_access(base: Operation, revision: Operation, location: Location, mod
         return
     change = location.extend(" security").create_change(rule, format_requirements(old), format_requirements(new))
     yield replace(change, wording=describe_difference(old, new))
+
+
+def _compare_scheme_names(
+    base: Operation, revision: Operation, location: Location, models: ModelPair
+) -> Iterator[Change]:
+    """Report a switch between schemes that are sent alike, such as a user's and an admin's bearer token."""
+    old_forms = _describe_schemes(models.base.get_source(base))
+    new_forms = _describe_schemes(models.revision.get_source(revision))
+    old, new = _list_named_requirements(base), _list_named_requirements(revision)
+    for credentials in old:
+        held = set(credentials)
+        for name in credentials & old_forms.keys():
+            # A scheme that is no longer declared as it was may have been renamed to any that is sent alike.
+            if not old_forms[name] <= new_forms.get(name, set()):
+                held.update(other for other, forms in new_forms.items() if forms & old_forms[name])
+        if not _gives_access(frozenset(held), new):
+            texts = format_requirements(old), format_requirements(new)
+            yield location.extend(" security").create_change("security-changed", *texts, adjustment="undecided")
+            return
+
+
+def _describe_schemes(source: Source) -> dict[str, set[str]]:
+    names = (scheme.name for scheme in source.security_schemes)
+    return {name: set(_describe_credential(Credential(scheme=name), source)) for name in names}
+
+
+def _list_named_requirements(operation: Operation) -> set[frozenset[str]]:
+    """Return the alternative sets of scheme names and scopes that give access."""
+    requirements = set()
+    for credentials in operation.security or ((),):
+        scopes = {SCOPE + scope for credential in credentials for scope in credential.scopes}
+        requirements.add(frozenset(credential.scheme for credential in credentials) | scopes)
+    return requirements
 
 
 def _gives_access(credentials: frozenset[str], requirements: set[frozenset[str]]) -> bool:
