@@ -65,6 +65,11 @@ def is_shallow_clone(folder: Path) -> bool:
     return read_git_output(folder, "rev-parse", "--is-shallow-repository").strip() == b"true"
 
 
+def format_full_fetch(remote: str = "origin") -> str:
+    """Return the command that completes a shallow clone. After `clone --depth`, a plain fetch gets only one branch."""
+    return f'git fetch --unshallow --tags {remote} "+refs/heads/*:refs/remotes/{remote}/*"'
+
+
 def read_committed_file(file: Path, commit: str) -> bytes:
     """Return the content that a file has in a commit, or nothing if it has none."""
     return read_git_output(file.parent, "cat-file", "blob", f"{commit}:./{file.name}") if commit else b""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from apiglot.changes.change import Level
+from apiglot.git_process import format_full_fetch
 from apiglot.record import Record
 
 NoticeReason = Literal[
@@ -62,6 +63,7 @@ def report_unread_submodule(folder: str, rules: tuple[str, ...]) -> DiffNotice:
     """Return the notice for a submodule whose commit changed, and that is not in the clone on both sides."""
     explanation = (
         "this submodule changed, but the clone lacks one of its commits; "
-        "run `git submodule update --init --recursive`, and `git fetch` in it if it is shallow"
+        "run `git submodule update --init --recursive`, "
+        f"and then in the submodule `{format_full_fetch()}`, without `--unshallow` if it is not shallow"
     )
     return DiffNotice(reason="not-checked", what=f"{folder}/", explanation=explanation, rules=rules)

@@ -33,8 +33,10 @@ _OPENAPI_3 = re.compile(r"^openapi:", re.MULTILINE)
 _CRD_V1 = "apiextensions.k8s.io/v1"
 _TEMPLATE = re.compile(r"^\s*(?:- +)?(?:[\w./-]+: +)?\{\{", re.MULTILINE)
 """An action of a Helm template in the place of a key or a value: `name: {{ .Values.name }}`."""
+LFS_SIGNATURE = b"version https://git-lfs.github.com/"
+LFS_PROBLEM = "this is a Git LFS pointer; run `git lfs pull` to fetch the file"
 _WRONG_FILE_SIGNATURES = {
-    b"version https://git-lfs.github.com/": "this is a Git LFS pointer; run `git lfs pull` to fetch the file",
+    LFS_SIGNATURE: LFS_PROBLEM,
     b"\x1f\x8b": "the file is compressed; unpack it with `gunzip`",
     b"PK\x03\x04": "this is a ZIP archive; unpack it first",
     b"<<<<<<< ": "the file has an unresolved merge conflict; resolve it",

@@ -15,8 +15,9 @@ from msgspec.structs import replace
 from apiglot.changes.notices import DiffNotice, report_unchecked_api
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.git import list_untracked_files
+from apiglot.commands.comparing.sides.lfs import is_lfs_pointer, report_lfs_change
 from apiglot.commands.comparing.sides.loading import Inputs, Side, import_api
-from apiglot.commands.comparing.sides.moves import list_deleted_documents, looks_like_api
+from apiglot.commands.comparing.sides.moves import list_deleted_documents, looks_like_api, may_be_api
 from apiglot.commands.comparing.sides.source_sides import Imported, read_source
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.errors import SourceError
@@ -76,7 +77,7 @@ def drop_sparse_documents(
         name = tree.describe(document.path) if document.path else ""
         if name not in sparse:
             kept.append(document)
-        elif sparse[name] != tree.revision.get_object_id(name) and looks_like_api(document.data):
+        elif sparse[name] != tree.revision.get_object_id(name) and may_be_api(document.data):
             explanation = "this file changed, but the sparse checkout leaves it out; check it out too"
             notices.append(report_unchecked_api(name, explanation))
     return kept, notices
@@ -126,8 +127,14 @@ def follow_moved_documents(
         if path in moved:
             continue
         siblings = {file.name for file in named_in_base if file.parent == path.parent and file.suffix == path.suffix}
-        if siblings or is_base_empty:
+        if not (siblings or is_base_empty):
+            continue
+        content = tree.read(path) or b""
+        if not is_lfs_pointer(content):
             notices.append(_report_deleted(path, siblings, inputs, revision))
+        elif (is_base_empty or len(siblings) > 1) and revision.resolve_lfs_pointer(content) is None:
+            # It may be the source under its old name, or a match of a glob. Beside one named source, it is neither.
+            notices.append(report_lfs_change(tree.describe(path)))
     return [document for path in moved for document in _read_file(path, inputs)], notices
 
 

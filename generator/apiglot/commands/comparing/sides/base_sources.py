@@ -17,6 +17,7 @@ from msgspec.structs import replace
 from apiglot.changes.notices import API_RULES, DiffNotice, report_base_fault, report_unread_submodule
 from apiglot.commands.comparing.sides.absent_files import drop_sparse_documents, follow_moved_documents
 from apiglot.commands.comparing.sides.base_faults import MISSING
+from apiglot.commands.comparing.sides.lfs import is_lfs_pointer, matches_lfs_pointer, report_lfs_change
 from apiglot.commands.comparing.sides.loading import Inputs, Side, create_empty_side, import_api
 from apiglot.commands.comparing.sides.moves import is_openapi
 from apiglot.commands.comparing.sides.source_sides import Imported, check_skipped_files, read_adoption, read_source
@@ -35,10 +36,10 @@ def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imp
         SourceError: A file that the base could import has an error in the revision.
     """
     documents, notices = _read_base_documents(inputs, sources, revision)
-    if faults := _restore_referenced_files(documents, inputs, revision):
+    if restored := _restore_referenced_files(documents, inputs, revision):
         # The files on disk have changed.
         documents, notices = _read_base_documents(inputs, sources, revision)
-        notices += faults
+        notices += filter(None, restored.values())
     api, errors = _import_sound_documents(documents, inputs.config, revision)
     moved, deletion_notices = follow_moved_documents(api, documents, inputs, revision)
     if moved:
@@ -78,6 +79,10 @@ def _read_base_documents(
 
     assert isinstance(inputs.tree, CommitTree)
     documents, unchecked = drop_sparse_documents(documents, inputs.tree, revision)
+    for index, document in enumerate(documents):
+        # An unchanged document must still be imported, because the files that it refers to may have changed.
+        if is_lfs_pointer(document.data) and (content := revision.resolve_lfs_pointer(document.data)):
+            documents[index] = replace(document, data=content)
     return documents, notices + unchecked
 
 
@@ -97,22 +102,34 @@ def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) ->
     return documents, missing
 
 
-def _restore_referenced_files(documents: Sequence[InputFile], inputs: Inputs, revision: Imported) -> list[DiffNotice]:
-    """Replace the base's missing and broken files that its documents refer to by those of the revision."""
+def _restore_referenced_files(
+    documents: Sequence[InputFile], inputs: Inputs, revision: Imported
+) -> dict[Path, DiffNotice | None]:
+    """Replace the base's missing and broken files that its documents refer to by those of the revision.
+
+    Return the notice for each replaced file. An unchanged file in Git LFS needs none.
+    """
     assert revision.side.inputs
     openapi_documents = [_as_required(document) for document in documents if is_openapi(document.data)]
     if not openapi_documents:
-        return []
-    faults: dict[Path, str] = {}
+        return {}
+    restored: dict[Path, DiffNotice | None] = {}
     # An import stops at its first error, so repeat it until no further file can be restored.
     has_restored = True
     while has_restored:
         has_restored = False
         for path, message in _find_faulty_references(openapi_documents, inputs, revision.side).items():
-            if restore_file(path, inputs, revision.side.inputs):
-                faults[path] = message
-                has_restored = True
-    return [report_base_fault(path.as_posix(), message) for path, message in faults.items()]
+            file = inputs.root / path
+            former = file.read_bytes() if file.is_file() and inputs.tree.contains(file) else b""
+            if not restore_file(path, inputs, revision.side.inputs):
+                continue
+            has_restored = True
+            if is_lfs_pointer(former):
+                is_unchanged = matches_lfs_pointer(former, file.read_bytes())
+                restored[path] = None if is_unchanged else report_lfs_change(path.as_posix())
+            else:
+                restored[path] = report_base_fault(path.as_posix(), message)
+    return restored
 
 
 def _find_faulty_references(openapi_documents: Sequence[InputFile], inputs: Inputs, revision: Side) -> dict[Path, str]:
@@ -168,7 +185,8 @@ def _import_sound_documents(
     documents: Sequence[InputFile], config: ConfigFile, revision: Imported
 ) -> tuple[Api, dict[str, SourceError]]:
     """Import what can be imported, and return the errors of the rest."""
-    remaining = [_as_skippable(document) for document in documents]
+    # `check_skipped_files` reports pointers. An import would advise `git lfs pull`, which cannot change a commit.
+    remaining = [_as_skippable(document) for document in documents if not is_lfs_pointer(document.data)]
     errors: dict[str, SourceError] = {}
     while remaining:
         try:

@@ -20,7 +20,7 @@ from pathlib import Path, PurePath
 from typing import NamedTuple
 
 from apiglot.errors import ConfigError
-from apiglot.git_process import run_git
+from apiglot.git_process import format_full_fetch, run_git
 from apiglot.sources.reading.gate import Gate, OutsideRootError
 
 # The modes of entries in a git tree.
@@ -375,7 +375,10 @@ class GitRevision:
             return f"No such file, directory or git revision. Did you mean origin/{self._name}?"
         result = self._run("rev-parse", "--is-shallow-repository")
         if result.stdout.strip() == b"true":
-            return "Not in this shallow clone. Run `git fetch --unshallow`, or check out with `fetch-depth: 0`."
+            remotes = os.fsdecode(self._run("remote").stdout).split()
+            candidates = (self._name.partition("/")[0], "origin", *remotes)
+            remote = next((name for name in candidates if name in remotes), "origin")
+            return f"Not in this shallow clone. Run `{format_full_fetch(remote)}`, or check out with `fetch-depth: 0`."
         return f"No such file, directory or git revision{_format_stderr(result)}. Check the name."
 
     def _read(self, *arguments: str, stdin: bytes = b"") -> bytes:

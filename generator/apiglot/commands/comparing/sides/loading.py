@@ -24,6 +24,7 @@ from apiglot.commands.comparing.sides.base_faults import (
     replace_faulty_catalogs,
 )
 from apiglot.commands.comparing.sides.hosts import Host
+from apiglot.commands.comparing.sides.lfs import is_lfs_pointer, matches_lfs_pointer, report_lfs_change
 from apiglot.commands.comparing.sides.moves import choose_former_project, list_lost_projects
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME, ConfigFile, load_config
@@ -241,7 +242,19 @@ def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, repai
     if config_fault:
         faults[FILE_NAME] = config_fault
     side = replace(model, name=name, catalogs=catalogs, inputs=inputs)
+    # A pattern such as `*.yaml` puts the model into Git LFS along with the sources.
+    for path, content in files.items():
+        if is_lfs_pointer(content) and not path.startswith("."):  # The import record is no part of the API.
+            faults.pop(f"{inputs.config.paths.model}/{path}", None)
+            if not matches_lfs_pointer(content, _read_model_file(repair_from, path)):
+                side = side.add_notices(report_lfs_change(tree.describe(root / inputs.config.paths.model / path)))
     return side.add_notices(*(report_base_fault(tree.describe(root / path), text) for path, text in faults.items()))
+
+
+def _read_model_file(side: Side, path: str) -> bytes:
+    if side.inputs is None:
+        return b""
+    return side.inputs.tree.read(side.inputs.root / side.inputs.config.paths.model / path) or b""
 
 
 def _read_model_files(inputs: Inputs) -> dict[str, bytes]:

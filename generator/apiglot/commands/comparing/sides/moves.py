@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
+from apiglot.commands.comparing.sides.lfs import is_lfs_pointer
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME
 from apiglot.workspace.source_files import SUFFIXES
@@ -19,6 +20,11 @@ _OPENAPI = re.compile(rb"""(^|[{,\n])\s*["']?(openapi|swagger)["']?\s*:\s*["']?\
 def looks_like_api(content: bytes) -> bool:
     """Return whether a file seems to be a CRD or an OpenAPI document, even if it cannot be parsed."""
     return _CRD.search(content) is not None or is_openapi(content)
+
+
+def may_be_api(content: bytes) -> bool:
+    """Return whether a file looks like an API document, or is a pointer of Git LFS, whose content is unknown."""
+    return looks_like_api(content) or is_lfs_pointer(content)
 
 
 def is_openapi(content: bytes) -> bool:
@@ -63,4 +69,4 @@ def list_deleted_documents(base: CommitTree, revision: Tree) -> list[Path]:
         deleted = [name for name in names if not revision.revision.get_object_id(name)]
     else:
         deleted = [name for name in names if not revision.has_file(name)]
-    return [base.top / name for name, content in base.revision.read_files(*deleted).items() if looks_like_api(content)]
+    return [base.top / name for name, content in base.revision.read_files(*deleted).items() if may_be_api(content)]

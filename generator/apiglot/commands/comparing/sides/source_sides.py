@@ -6,6 +6,7 @@ An import skips the unreadable files of a folder, which a diff must not take for
     imported      unreadable    an error
     unreadable    imported      a notice that does not fail the run
     unreadable    unreadable    a failing notice, if the file changed or is a template
+    in Git LFS    changed       a failing notice
 """
 
 from __future__ import annotations
@@ -17,13 +18,15 @@ from pathlib import Path
 from typing import NamedTuple
 
 from apiglot.changes.notices import API_RULES, DiffNotice, report_base_fault, report_unchecked_api
+from apiglot.commands.comparing.sides.lfs import LFS_ADVICE, is_lfs_pointer, matches_lfs_pointer, report_lfs_change
 from apiglot.commands.comparing.sides.loading import Inputs, Side, import_api
-from apiglot.commands.comparing.sides.moves import looks_like_api
+from apiglot.commands.comparing.sides.moves import looks_like_api, may_be_api
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.model.overlays.adoption import IN_MODEL, STANDALONE, parse_adoption
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.sources import InputFile
+from apiglot.sources.reading.documents import LFS_PROBLEM
 from apiglot.workspace.source_files import SUFFIXES, read_documents
 
 WORKING_TREE = "working tree"
@@ -42,6 +45,10 @@ class Imported(NamedTuple):
     """The documents that were skipped, by name."""
     sources: Sequence[str] = ()
     """The files, folders and globs that name the documents."""
+
+    def resolve_lfs_pointer(self, pointer: bytes) -> bytes | None:
+        """Return the content of the document that a pointer of the other side names, if this side has it."""
+        return next((file.data for file in self.documents if matches_lfs_pointer(pointer, file.data)), None)
 
 
 def import_path(name: str, inputs: Inputs) -> Imported:
@@ -62,7 +69,14 @@ def import_revision(name: str, inputs: Inputs, sources: Sequence[str]) -> Import
         SourceError: One is missing or cannot be imported.
     """
     documents = [document for source in sources for document in read_source(inputs, source)]
-    api, errors = import_api(documents, inputs.config)
+    try:
+        api, errors = import_api(documents, inputs.config)
+    except SourceError as error:
+        # `git lfs pull` changes only the working tree.
+        if isinstance(inputs.tree, CommitTree) and LFS_PROBLEM in error.message:
+            pointers = (document.name for document in documents if is_lfs_pointer(document.data))
+            raise SourceError(LFS_ADVICE, where=error.where or next(pointers, name)) from None
+        raise
     side = Side(name=name, api=api, inputs=inputs, texts=read_adoption(inputs), documents=documents, sources=sources)
     return Imported(side, documents, errors, sources)
 
@@ -79,7 +93,11 @@ def check_skipped_files(base: Imported, revision: Imported) -> Side:
         counterpart = _find_counterpart(document, revision)
         base_error = base.errors.get(document.name)
         revision_error = revision.errors.get(counterpart.name) if counterpart else None
-        if base_error:
+        if is_lfs_pointer(document.data):
+            notices += _report_changed_pointer(document, revision)
+        elif base_error and LFS_PROBLEM in base_error.message:  # It refers to a pointer that could not be replaced.
+            notices.append(report_lfs_change(base_error.where))
+        elif base_error:
             if counterpart and counterpart.name in reported:
                 continue
             is_repaired = counterpart and not revision_error
@@ -93,6 +111,14 @@ def check_skipped_files(base: Imported, revision: Imported) -> Side:
             if has_become_api:
                 notices.append(report_base_fault(document.name, "it describes no API"))
     return base.side.add_notices(*notices)
+
+
+def _report_changed_pointer(pointer: InputFile, revision: Imported) -> Iterator[DiffNotice]:
+    """Yield a failing notice if the revision has edited or deleted a file in Git LFS that may describe the API."""
+    counterpart = _find_counterpart(pointer, revision)
+    is_other_data = counterpart and not may_be_api(counterpart.data)
+    if not is_other_data and revision.resolve_lfs_pointer(pointer.data) is None:
+        yield report_lfs_change(pointer.name)
 
 
 def _report_unreadable_files(base: Imported, revision: Imported) -> Iterator[DiffNotice]:

@@ -1,0 +1,31 @@
+"""Recognize files in Git LFS, of which a commit has only a pointer with the SHA-256 of the content.
+
+The hash shows whether a file is unchanged. Reading another version could need a download and credentials.
+"""
+
+from __future__ import annotations
+
+import hashlib
+
+from apiglot.changes.notices import DiffNotice, report_unchecked_api
+from apiglot.sources.reading.documents import LFS_SIGNATURE
+
+LFS_ADVICE = (
+    "a commit has only a Git LFS pointer to this file; check out each side, as with "
+    "`git worktree add --detach ../base COMMIT`, and compare the two paths"
+)
+
+
+def is_lfs_pointer(content: bytes) -> bool:
+    """Return whether a file is a pointer in place of its content."""
+    return content.startswith(LFS_SIGNATURE)
+
+
+def matches_lfs_pointer(pointer: bytes, content: bytes) -> bool:
+    """Return whether a file has the content that a pointer names, or is that pointer, as before `git lfs pull`."""
+    return content == pointer or hashlib.sha256(content).hexdigest().encode() in pointer
+
+
+def report_lfs_change(name: str) -> DiffNotice:
+    """Return the failing notice for a file in Git LFS that was edited or deleted."""
+    return report_unchecked_api(name, f"it changed, but {LFS_ADVICE}")
