@@ -45,6 +45,8 @@ def describe_chats(**more):
     [
         ("Chat.jsonld User-user.read User.jsonld-user.read Book.BookInput.jsonld", ""),
         ("Omit_User.password_ Record_string.Fare_ Pick_User.id-or-name_", "Models.User"),
+        ("Ferry.Page`1[Ferry.Trip] Ferry.Page`1[Ferry.Trip[]] Ferry.Pair<Ferry.Trip,List<Ship>>", "Ferry.Page[Trip]"),
+        ("Page«com.acme.Trip» main.Page[main.Trip] Page(Ferry.Trip) main.Reply{data=main.Trip}", "main.Trip"),
         ("Book.JsonPatch Book.jsonld", ""),
         ("Book.JsonPatch invoice.paid", "Book invoice"),
         ("checkout.session billing_portal.session checkout.item", ""),

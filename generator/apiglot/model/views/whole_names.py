@@ -42,7 +42,9 @@ def find_whole_names(pages: Iterable[CommonDefinition]) -> set[str]:
 def _ends_in_fragment(definition: Definition) -> bool:
     """Return whether the last dot is inside a version or a type argument: `Pet_v1.0`, `Omit_User.password_`."""
     is_generic = definition.name.endswith("_") and not definition.name[0].islower()
-    return is_generic or not definition.short_name[:1].isidentifier()
+    count = definition.short_name.count  # `Trip]`, of `Page[Ferry.Trip]`, closes a bracket that it did not open.
+    is_in_brackets = any(count(opening) < count(closing) for opening, closing in zip("[<«({", "]>»)}", strict=True))
+    return is_generic or is_in_brackets or not definition.short_name[:1].isidentifier()
 
 
 def _is_package(prefix: str, members: Sequence[Definition], short_names: Counter[str]) -> bool:
