@@ -43,6 +43,21 @@ def build(apiglot, project):
     return project / "site"
 
 
+def test_the_first_server_variables_need_no_click(apiglot, tmp_path):
+    templates = [
+        {"url": f"https://{{host}}/{name}", "variables": {"host": {"default": f"{name}.test"}}} for name in "ab"
+    ]
+    (tmp_path / "shop.json").write_text(json.dumps(SHOP | {"servers": [{"url": "/"}, *templates]}))
+
+    apiglot("build", tmp_path / "shop.json", "--site", tmp_path / "site")
+
+    article, _ = read(tmp_path / "site/en/index.html")
+    first, second = article.find_class("variables")
+    assert ("open" in first.attrib, "open" in second.attrib) == (True, False)
+    assert "a.test" in text_of(first)
+    assert "???" not in (tmp_path / "site/en/index.md").read_text(encoding="utf-8")
+
+
 def test_a_site_built_from_a_file_opens_with_the_introduction(apiglot, tmp_path):
     (tmp_path / "shop.json").write_text(json.dumps(SHOP))
     site = tmp_path / "site/en"
