@@ -68,6 +68,8 @@ _ACTIVE = re.compile(
     r"|(?<=^\d)[.)]"  # `1. item`
     r"|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)"  # `https://a.org`, `www.a.org`, `me@a.org`
     r"|:(?=[\w+-]+:)"  # `:smile:`
+    r"|\^(?=\S*\^)"  # `^[^/]+`, a superscript for pymdownx.caret
+    r"|\((?=(?:c|r|tm)\))|(?<=\b[1-7])/(?=[2-8]\b)"  # `size(c)` and `1/2`, symbols for pymdownx.smartsymbols
 )
 # What Hugo, Jinja macros and snippets obey even in a code fence: `{{`, `{%`, `--8<--`.
 _TEMPLATE_SYNTAX = re.compile(r"\{[{%#]|8<")
