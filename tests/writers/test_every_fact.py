@@ -97,6 +97,7 @@ LAYOUT = [
 """Attributes that control links and presentation."""
 RESTATED = [
     "default_json",
+    "named_values",
     "rbac_verbs",
     "placeholders",
     "manifest_comments",

@@ -272,7 +272,8 @@ def _tabulate_values(details: Details) -> Details:
     for constraint in details.constraints:
         if constraint.msgid == phrases.VALID_VALUES.msgid:
             values = dict(constraint.values)["values"]
-            table = EnumTable(values=tuple(EnumValue(value=value) for value in values))
+            pairs = constraint.named_values or [(value, "") for value in values]
+            table = EnumTable(values=tuple(EnumValue(value=value, name=name) for value, name in pairs))
             others = tuple(other for other in details.constraints if other is not constraint)
             return replace(details, values=table, constraints=others)
     return details

@@ -125,9 +125,9 @@ def _translate_row(row: EnumValue, locale: LocaleTranslations, outline: Outline,
     opening = (Paragraph(text=row.text, context=row.context),) if row.text else ()
     blocks = translate_commonmark((*opening, *row.blocks), locale, outline, resolve)
     if not blocks or not isinstance(blocks[0], Paragraph):
-        return EnumValue(value=row.value, blocks=blocks)
+        return EnumValue(value=row.value, name=row.name, blocks=blocks)
     first = {name: getattr(blocks[0], name) for name in ("text", "lang", "context", "msgid", "state", "origin")}
-    return EnumValue(value=row.value, blocks=blocks[1:], **first)
+    return EnumValue(value=row.value, name=row.name, blocks=blocks[1:], **first)
 
 
 def _read_whole(

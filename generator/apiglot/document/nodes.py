@@ -57,6 +57,8 @@ class Phrase(Record, frozen=True, kw_only=True, cache_hash=True):
     """Pairs of a placeholder and its values, which are shown as a comma-separated list."""
     link: Link | None = None
     """The link for the value that equals its text."""
+    named_values: tuple[tuple[str, str], ...] = ()
+    """If `values` lists an enum with names, such as `1 (Sailing)`, each value and its name apart."""
 
     def __str__(self) -> str:
         text = self.plural if self.plural and self.count != 1 else self.msgid

@@ -89,6 +89,12 @@ class DocumentedValue(Record, frozen=True, kw_only=True):
     title: str = ""
     description: str = ""
 
+    @property
+    def name(self) -> str:
+        """`Sailing`, if the title is the code span `Sailing = 1` and the value is 1. Such a title is not a message."""
+        match = re.fullmatch(r"`([^`\n]+) = (-?\d+)`", self.title)
+        return match[1] if match and match[2] == self.value.text else ""
+
 
 class Discriminator(Record, frozen=True, kw_only=True):
     """The field whose value selects the type of an object."""
@@ -178,6 +184,12 @@ class Keywords(Record, frozen=True, kw_only=True):
     """Corrections to the badges, usually from an overlay."""
     items: Keywords | None = None
     """The constraints on each item of a list or each value of a map."""
+
+    @property
+    def meanings(self) -> tuple[DocumentedValue, ...]:
+        """The prose of `values`, without the names of an integer enum's values."""
+        described = (entry for entry in self.values if entry.description or not entry.name)
+        return tuple(msgspec.structs.replace(entry, title="") if entry.name else entry for entry in described)
 
 
 OBJECT_KEYWORDS = (

@@ -151,6 +151,8 @@ def combine_fields(inherited: Field, declared: Field) -> Field:
             changes[flag] = is_exclusive
     if shared := tuple(value for value in declared.enum if value in inherited.enum):
         changes["enum"] = shared
+    if inherited.meanings and not declared.meanings:  # Mere names of values must not replace their descriptions.
+        changes.pop("values", None)
     # A field has one `pattern`, so the parent's is kept as a raw rule.
     if inherited.pattern and declared.pattern and inherited.pattern != declared.pattern:
         rules = changes.get("other_rules", inherited.other_rules)

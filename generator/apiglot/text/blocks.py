@@ -101,6 +101,13 @@ class EnumValue(Record, frozen=True, kw_only=True):
     origin: TextOrigin = ""
     blocks: tuple[Block, ...] = ()
     """The rest of a description that is longer than one paragraph."""
+    name: str = ""
+    """The name of the constant, in an integer enum."""
+
+    @property
+    def label(self) -> str:
+        """The value as readers see it: `1 (Sailing)`."""
+        return f"{self.value} ({self.name})" if self.name else self.value
 
 
 class EnumTable(Record, frozen=True, kw_only=True, tag=True):

@@ -596,7 +596,7 @@ def _write_enum_table(table: EnumTable, prose: ProseOptions) -> list[str]:
 
 
 def _write_enum_value(value: EnumValue, prose: ProseOptions) -> list[str]:
-    code = code_span(value.value or '""')
+    code = code_span(value.label or '""')
     if not value.text:
         return [code]
     text = _write_spans(_one_line(value.text), _Context(prose=prose))

@@ -87,7 +87,7 @@ def _layout_block(block: Block, punctuation: Punctuation) -> Iterator[Row]:
         yield from layout_blocks(unwrap(block), "", "", punctuation)
     elif isinstance(block, EnumTable):
         for value in block.values:
-            shown = markdown.code_span(value.value or EMPTY_STRING)
+            shown = markdown.code_span(value.label or EMPTY_STRING)
             # A text in lower case continues a sentence that the value starts: `Always` means that ...
             separator = " " if value.text[:1].islower() else punctuation.colon
             yield Row("- ", "  ", f"{shown}{separator}{value.text}" if value.text else shown)

@@ -5,7 +5,7 @@ To show a new keyword in every output format, yield a phrase for it here.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Any
 
@@ -44,7 +44,7 @@ def list_constraints(keywords: Keywords, *, listed: bool = True) -> tuple[Phrase
     """
     constraints = []
     if keywords.enum and listed:
-        constraints.append(phrases.VALID_VALUES.filled(values=tuple(map(format_value, keywords.enum))))
+        constraints.append(_describe_enum(keywords))
     constraints += _describe_values(keywords)
     constraints += _describe_bounds(keywords)
     constraints += _describe_sizes(keywords)
@@ -53,6 +53,20 @@ def list_constraints(keywords: Keywords, *, listed: bool = True) -> tuple[Phrase
     for fragment in keywords.other_rules:
         constraints += _describe_fragment(fragment)
     return tuple(constraints)
+
+
+def _describe_enum(keywords: Keywords) -> Phrase:
+    rows = name_values((EnumValue(value=format_value(value)) for value in keywords.enum), keywords)
+    phrase = phrases.VALID_VALUES.filled(values=tuple(row.label for row in rows))
+    if any(row.name for row in rows):
+        return replace(phrase, named_values=tuple((row.value, row.name) for row in rows))
+    return phrase
+
+
+def name_values(rows: Iterable[EnumValue], keywords: Keywords) -> tuple[EnumValue, ...]:
+    """Return the rows of an enum, with the names that the schema gives its values."""
+    names = {entry.value.text: entry.name for entry in keywords.values if entry.name}
+    return tuple(replace(row, name=names[row.value]) if row.value in names else row for row in rows)
 
 
 def list_rules(keywords: Keywords, *, marked: bool) -> tuple[Rule, ...]:
@@ -212,7 +226,7 @@ def split_values(blocks: tuple[Block, ...], keywords: Keywords) -> tuple[tuple[B
     rows += [EnumValue(value=value, text="") for value in map(format_value, enum) if value not in described]
 
     is_open = not enum and all(table.open for table in tables)
-    return prose, EnumTable(values=tuple(rows), open=is_open)
+    return prose, EnumTable(values=name_values(rows, keywords.items or keywords), open=is_open)
 
 
 def _enum(keywords: Keywords) -> tuple[Json, ...]:

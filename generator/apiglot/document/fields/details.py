@@ -18,7 +18,7 @@ from apiglot.document.fields.badges import (
     is_schema_default,
     label_badges,
 )
-from apiglot.document.fields.constraints import format_value, list_constraints, list_rules, split_values
+from apiglot.document.fields.constraints import format_value, list_constraints, list_rules, name_values, split_values
 from apiglot.document.nodes import Badge, Details, Phrase
 from apiglot.i18n.extraction.generated_titles import has_generated_title
 from apiglot.kubernetes.badges.deciding import BadgeFact
@@ -118,7 +118,7 @@ def _split_description(
     """
     blocks = parse_description(subject.description).blocks
     for schema in (subject, *item_schemas):
-        if schema.values:
+        if schema.meanings:
             return blocks, tabulate_values(schema), (schema,)
 
     prose, table = split_values(blocks, subject)
@@ -153,15 +153,15 @@ def _iter_item_schemas(schema: Keywords) -> Iterator[Keywords]:
 
 def tabulate_values(schema: Keywords) -> EnumTable | None:
     """Return every valid value with its meaning, or None if no value has one."""
-    if not schema.values:
+    if not schema.meanings:
         return None
-    documented = {entry.value: entry for entry in schema.values}
+    documented = {entry.value: entry for entry in schema.meanings}
     rows = []
     # The enum sets the order. Documented values that it lacks come last.
     for value in dict.fromkeys((*schema.enum, *documented)):
         entry = documented.get(value) or DocumentedValue(value=value)
         rows.append(_build_row(entry))
-    return EnumTable(values=tuple(rows), open=not schema.enum)
+    return EnumTable(values=name_values(rows, schema), open=not schema.enum)
 
 
 def _build_row(documented: DocumentedValue) -> EnumValue:

@@ -157,7 +157,9 @@ def _measure_phrases(phrases: Iterable[Phrase]) -> int:
     for phrase in phrases:
         size += _PHRASE + 2 * len(phrase.msgid)
         for _, values in phrase.values:
-            size += sum(_VALUE + _measure_escaped(value) for value in values)
+            # The names of an enum's values do not count, so that they move no operation to another URL.
+            counted = [value for value, _ in phrase.named_values] or values
+            size += sum(_VALUE + _measure_escaped(value) for value in counted)
     return size
 
 

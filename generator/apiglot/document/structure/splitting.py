@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 import msgspec
 
 from apiglot.document.anchors import anchor_id
-from apiglot.model.api import CommonDefinition, Definition, Resource
+from apiglot.model.api import CommonDefinition, Definition, Keywords, Resource
 from apiglot.model.order import claim_reachable, is_list, sort_for_reading
 from apiglot.model.types import Json, iter_references
 from apiglot.model.views.whole_names import cut_whole_name
@@ -104,12 +104,18 @@ def _read_text(value: Json | str) -> str:
 def _rest_section_size(definition: Definition) -> int:
     """Also count valid values and examples, which can be most of a REST type."""
     size = _section_size(definition) + _USES_SIZE
-    for keywords in (definition, *definition.fields):
+    for keywords in map(_drop_value_names, (definition, *definition.fields)):
         size += _CONSTRAINTS_SIZE + _VALUE_SIZE * (len(keywords.enum) + len(keywords.values))
         for shown in (keywords.enum, keywords.values, keywords.examples, keywords.example, keywords.items):
             if shown:
                 size += 2 * len(msgspec.json.encode(shown, enc_hook=_read_text))
     return size
+
+
+def _drop_value_names(keywords: Keywords) -> Keywords:
+    """Leave out the names of an enum's values, so that they move no type to another URL."""
+    items = _drop_value_names(keywords.items) if keywords.items else None
+    return msgspec.structs.replace(keywords, values=keywords.meanings, items=items)
 
 
 def _link_size(definition: Definition) -> int:

@@ -354,7 +354,7 @@ def _iter_schema_texts(
         part = _append_part(where, f"validation.{number}")
         yield Described(validation.message, part, place, f"{label}, message of validation rule {number}")
     yield from _iter_example_texts(keywords.examples, where, place, label)
-    for enum_value in keywords.values:
+    for enum_value in keywords.meanings:
         name = enum_value.value.text.strip('"')
         part = _append_part(where, f"value.{name}")
         yield Described(enum_value.title, _append_part(part, "title"), place, f"{label}, title of the value {name}")

@@ -179,7 +179,7 @@ class _Resolver:
         if rules is not keywords.other_rules:
             keywords = replace(keywords, other_rules=rules)
         # The meanings of values are messages, whose paths must stay.
-        if self._moves_enums and not keywords.values:
+        if self._moves_enums and not keywords.meanings:
             keywords = move_enum_to_items(type_, keywords)
         match type_:
             case Array(item_type) | Map(item_type):

@@ -88,8 +88,9 @@ class AttributeReader:
                 attributes["values"] = values
             elif key == "patternProperties" and self.has_pattern_fields(schema):
                 self.add_rule(attributes, {key: value}, path, is_shown_raw=False)
-            elif key not in keywords.STRUCTURE:
+            elif key not in keywords.STRUCTURE and not _read_value_names(schema, key):
                 self._read_other_keyword(key, value, attributes, path)
+        _add_value_names(attributes, schema)
         self._finish_description(schema, attributes, path, is_go_type=is_go_type)
         if attributes.get("unique_items") and schema.get("type") != "array":
             del attributes["unique_items"]  # Kubernetes sets it on most scalar parameters.
@@ -234,6 +235,34 @@ def _read_value_descriptions(texts: Any, enum: Any) -> tuple[DocumentedValue, ..
         if isinstance(text, str) and text.strip():
             documented.append(DocumentedValue(value=Json(value), description=keywords.read_description(text)))
     return tuple(documented)
+
+
+def _add_value_names(attributes: Attributes, schema: dict[str, Any]) -> None:
+    """Add the names of an enum's integers to `values`, beside their descriptions."""
+    for key in keywords.VALUE_NAMES:
+        if titles := _read_value_names(schema, key):
+            descriptions = {entry.value: entry.description for entry in attributes.get("values", ())}
+            attributes["values"] = tuple(
+                DocumentedValue(value=value, title=titles.get(value, ""), description=descriptions.get(value, ""))
+                for value in titles | descriptions
+            )
+            return
+
+
+def _read_value_names(schema: dict[str, Any], key: str) -> dict[Json, str]:
+    """Return the titles that store the names of an enum's integers, if a key has them. See `DocumentedValue.name`."""
+    names, enum = schema.get(key), schema.get("enum")
+    if not (key in keywords.VALUE_NAMES and isinstance(names, list) and isinstance(enum, list)):
+        return {}
+    if len(names) != len(enum):  # The null of a nullable enum is no constant, and need not have a name.
+        enum = [value for value in enum if value is not None]
+    titles: dict[Json, str] = {}
+    if len(names) == len(enum):
+        for value, name in zip(map(Json, enum), names, strict=True):
+            entry = DocumentedValue(value=value, title=f"`{name} = {value.text}`")
+            if entry.name and isinstance(name, str):
+                titles.setdefault(value, entry.title)  # Several constants can have one number.
+    return titles
 
 
 def _repeats_name(title: str, schema: dict[str, Any], path: SchemaPath) -> bool:

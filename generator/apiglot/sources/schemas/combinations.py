@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from apiglot.model.api import RequiredSet
 from apiglot.model.conditions import CONDITION_KEYWORDS, extract_condition, is_complete
 from apiglot.model.types import Json
-from apiglot.sources.schemas.keywords import ANNOTATIONS, INTERNAL, RULES, join_paragraphs, read_mark
+from apiglot.sources.schemas.keywords import ANNOTATIONS, INTERNAL, RULES, VALUE_NAMES, join_paragraphs, read_mark
 from apiglot.sources.schemas.required_sets import read_required_sets
 from apiglot.text.origins import merge_origins
 
@@ -122,9 +122,11 @@ class _Flattener:
             self._rules.add(Json(condition))
         else:
             self._idle += condition.keys()
+        # Names go by position, so they would label the wrong values of an earlier branch's enum.
+        has_other_enum = "enum" in schema and self._flat.get("enum", schema["enum"]) != schema["enum"]
         unexpressed = {}
         for key, value in schema.items():
-            if key in KEYWORDS or key in condition:
+            if key in KEYWORDS or key in condition or (key in VALUE_NAMES and has_other_enum):
                 continue
             is_expressed = self._merge_keyword(key, value)
             if not is_expressed:

@@ -147,6 +147,8 @@ def _is_union(item: Any) -> bool:
     return isinstance(item, dict) and isinstance(item.get("fields-to-discriminateBy", {}), dict)
 
 
+VALUE_NAMES = ("x-enumNames", "x-enum-varnames")
+"""The names of an enum's constants, from NSwag and from swaggo."""
 READERS: dict[str, tuple[str, Callable[[Any], Any]]] = {
     "description": ("description", read_description),
     "title": ("title", read_description),

@@ -314,7 +314,7 @@ class CommonMarkPage(PageMarkdown):
         return f"<li>{self._join_blocks(item.blocks, self.html(item.text))}</li>"
 
     def _value(self, value: EnumValue) -> str:
-        line = self.code(value.value or EMPTY_STRING)
+        line = self.code(value.label or EMPTY_STRING)
         if value.text:
             line += self.punctuation.colon + self.html(value.text)
         return f"<li>{self._join_blocks(value.blocks, line)}</li>"

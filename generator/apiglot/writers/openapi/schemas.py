@@ -258,9 +258,9 @@ class SchemaWriter:
 
     def _write_enum(self, keywords: Keywords, place: str) -> JsonObject:
         """Return the valid values with their meanings. Generators know `enum` best, but it has no room for titles."""
-        meanings = {meaning.value: meaning for meaning in keywords.values}
+        meanings = {meaning.value: meaning for meaning in keywords.meanings}
         values = [value for value in dict.fromkeys(keywords.enum) if self.can_write(value, place)]
-        if values and any(meaning.title for meaning in keywords.values):
+        if values and any(meaning.title for meaning in keywords.meanings):
             constants = []
             for value in values:
                 meaning = meanings.get(value)
@@ -274,7 +274,12 @@ class SchemaWriter:
                 self._limitations.add("omits the `title` of a value that no `enum` lists", place)
             if text := meaning.description or meaning.title:
                 descriptions[value.value if isinstance(value.value, str) else value.text] = text
-        return drop_empty(**{"enum": [value.value for value in values], "x-enumDescriptions": descriptions})
+        written = drop_empty(**{"enum": [value.value for value in values], "x-enumDescriptions": descriptions})
+        names = {entry.value: entry.name for entry in keywords.values}
+        # Generators match names to values by position, so a list with gaps would mislead them.
+        if values and all(map(names.get, values)):
+            written["x-enum-varnames"] = [names[value] for value in values]
+        return written
 
     def _iter_raw_rules(self, keywords: Keywords, place: str) -> Iterator[JsonObject]:
         has_pattern_fields = isinstance(keywords, Definition) and bool(keywords.pattern_fields)

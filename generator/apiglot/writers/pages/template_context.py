@@ -282,7 +282,7 @@ class PageMarkdown(ReleasedLayouts):
                 case EnumTable(values=values):
                     for value in values:
                         meaning = self._with_source(value, **options)
-                        yield f"{markdown.code_span(value.value)} {meaning}".strip()
+                        yield f"{markdown.code_span(value.label)} {meaning}".strip()
                         yield from self._flatten(value.blocks, **options)
 
     def _flatten_item(self, item: Item, **options: bool) -> Iterator[str]:
