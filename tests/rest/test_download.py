@@ -9,6 +9,7 @@ import yaml
 from apiglot.cli import main
 from apiglot.project import Project
 from apiglot.sources.prose.comments import remove_comments
+from apiglot.sources.prose.public_keys import remove_notes
 from click.testing import CliRunner
 
 from tests.rest import internal_parts
@@ -395,3 +396,22 @@ def test_an_internal_tag_of_a_published_operation_is_withheld(tmp_path, tags):
     paths = {"/plots": {"get": {"summary": "Pears", "tags": tags, "responses": OK}}}
 
     assert_no_secret(tmp_path, paths, tags=[internal_parts.MARK | {"name": "Zq", "description": "zq"}])
+
+
+def test_a_copy_keeps_sunset_dates_and_the_names_of_values(tmp_path):
+    sunset = {"deprecated": True, "x-sunset": "2031-06-01"}
+    size = {"type": "integer", "enum": [0], "x-enumNames": ["Small"], "x-enum-varnames": ["SizeSmall"]} | sunset
+    operation = {
+        "parameters": [{"name": "size", "in": "query", "schema": size} | sunset],
+        "requestBody": json_body({"type": "object", "properties": {"size": size}}),
+        "responses": {"200": {"description": "OK", "headers": {"Size": {"schema": STRING} | sunset}}},
+    }
+    document = describe_api({"/plots": {"post": operation | sunset}})
+
+    assert read_copy(open_sources(tmp_path, document))["paths"] == document["paths"]
+
+
+def test_a_raw_rule_has_no_sunset_date_or_names_of_values():
+    size = {"enum": [0], "x-enumNames": ["Small"], "x-sunset": "2031-06-01"}
+
+    assert remove_notes({"properties": {"x-sunset": size}}) == {"properties": {"x-sunset": {"enum": [0]}}}

@@ -7,6 +7,7 @@ from typing import Any
 
 from apiglot.sources.prose.comments import remove_comments
 from apiglot.sources.prose.places import LIST, MAP, find_child_kind, list_prose_keys
+from apiglot.sources.schemas.keywords import VALUE_NAMES
 
 PROSE = "prose"
 DATA = "data"
@@ -30,7 +31,7 @@ _DATA_KEYS = {
     "tag group": "tags",
     "security scheme": f"type name in scheme bearerFormat openIdConnectUrl oauth2MetadataUrl deprecated flow {_URLS}",
     "flow": _URLS,
-    "operation": "operationId tags deprecated security consumes produces schemes",
+    "operation": "operationId tags deprecated security consumes produces schemes x-sunset",
     "code sample": "lang source",
     "parameter": f"name in required deprecated allowEmptyValue example {_SERIALIZATION} {_SWAGGER_VALUE}",
     "body": "required",
@@ -47,6 +48,8 @@ _WITHOUT_PROSE = {
 }
 """The objects that `places.py` does not enter."""
 _SCHEMA_EXTENSIONS = ("x-nullable", "x-kubernetes-")
+_VALUE_ANNOTATIONS = ("x-sunset", *VALUE_NAMES)
+"""Pages show these for a schema or parameter. They restrict no value, so a raw rule omits them."""
 _UNSHOWN_KEYWORDS = frozenset({"$comment", "id", "name", "summary"})
 _IDENTIFIERS = frozenset({"$id", "$anchor", "$schema"})
 """These are left out: once the files are joined, they would change the targets of the references below them."""
@@ -59,6 +62,8 @@ def classify_key(kind: str, key: str) -> str | None:
         return child
     if key in list_prose_keys(kind):
         return PROSE
+    if kind in ("schema", "parameter") and key in _VALUE_ANNOTATIONS:
+        return DATA
     if kind == "schema":
         # Pages show any other keyword as a rule.
         is_keyword = not key.startswith("x-") and key not in _UNSHOWN_KEYWORDS | _IDENTIFIERS
@@ -78,6 +83,7 @@ def remove_notes(value: Any, kind: str = "schema") -> Any:
     for key, inner in value.items():
         inner_kind = classify_key(kind, key)
         is_note = not inner_kind and key.startswith(("x-", "$comment"))
-        if not is_note:
+        is_annotation = kind == "schema" and key in _VALUE_ANNOTATIONS
+        if not (is_note or is_annotation):
             kept[key] = remove_notes(inner, inner_kind or DATA)
     return kept
