@@ -14,7 +14,7 @@ import json
 import re
 from collections.abc import Container, Iterator, Mapping
 from contextlib import suppress
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
@@ -24,6 +24,17 @@ from apiglot.model.inheritance import is_subtype, list_ancestors
 from apiglot.model.types import Array, Json, Map, OneOf, Ref, Type
 
 _Keywords = TypeVar("_Keywords", bound=Keywords)
+
+
+class _Fit(NamedTuple):
+    """The keys of an object that one type has and allows the values of, and those whose values its enums list."""
+
+    accepted: set[str]
+    listed: set[str]
+
+    def is_better(self, other: _Fit) -> bool:
+        """Return whether this type accepts every key that the other does, and an enum value that the other does not."""
+        return other.accepted < self.accepted and not self.listed <= other.accepted
 
 
 def _list_tuple_types(keywords: Keywords) -> Iterator[Type]:
@@ -195,6 +206,8 @@ class ValueFilter:
             if selected in self._hidden:
                 return UNSET
             schemas += self._iter_schemas(Ref(selected), keys=members, seen=seen)
+        elif self._is_hidden_alternative(type_, members):
+            return UNSET
         definitions = [schema for schema in schemas if isinstance(schema, Definition)]
         maps = [schema for schema in schemas if isinstance(schema, Map)]
         if self._are_all_hidden(definitions):
@@ -213,6 +226,37 @@ class ValueFilter:
             if filtered is not UNSET:
                 kept[key] = filtered
         return kept
+
+    def _is_hidden_alternative(self, type_: Type, members: dict[str, Any]) -> bool:
+        """Return whether enums show that an object is a hidden alternative of a union, and none of the public ones."""
+        public: list[_Fit] = []
+        hidden: list[_Fit] = []
+        types = [type_]
+        for option in types:  # The list grows during the loop.
+            if isinstance(option, OneOf):
+                types += (inner for inner in option.options if inner not in types)
+            elif isinstance(option, Ref) and (definition := self._definitions.get(option.name)):
+                if definition.name in self._hidden:
+                    hidden.append(self._fit_members(definition, members))
+                elif not isinstance(definition.type, OneOf):
+                    public.append(self._fit_members(definition, members))
+                else:
+                    types.append(definition.type)
+        return bool(public) and any(all(fit.is_better(other) for other in public) for fit in hidden)
+
+    def _fit_members(self, definition: Definition, members: dict[str, Any]) -> _Fit:
+        known, with_enum, refused = set(), set(), set()
+        for owner in (definition, *list_ancestors(definition, self._definitions)):
+            for field in owner.fields:
+                if members.get(field.name) is None:  # A nullable enum need not list null.
+                    continue
+                known.add(field.name)
+                named = self._definitions.get(field.type.name) if isinstance(field.type, Ref) else None
+                if enum := field.enum or (named and named.enum):
+                    with_enum.add(field.name)
+                    if all(members[field.name] != value.value for value in enum):
+                        refused.add(field.name)
+        return _Fit(accepted=known - refused, listed=with_enum - refused)
 
     def _are_all_hidden(self, definitions: list[Definition]) -> bool:
         return bool(definitions) and all(definition.name in self._hidden for definition in definitions)
