@@ -23,6 +23,8 @@ SCHEMAS = {
         "properties": {
             "nickname": {"type": "string", "description": "What its friends call it."},
             "owner": ref("Owner"),
+            "coat": {"type": "integer", "enum": [0], "x-enumNames": ["Brindle"]},
+            "gait": {"type": "integer", "enum": [0], "x-enumNames": ["Canter"], "x-enumDescriptions": {"0": "Fast."}},
             "chip": {"type": "string", "readOnly": True},
         }
     },
@@ -101,6 +103,8 @@ def search(browser, address):
     [
         ("nickname", "post-pets-body-fields-nickname"),
         ("what friends call it", "post-pets-body-fields-nickname"),
+        ("Brindle", "post-pets-body-fields-coat"),
+        ("Canter", "post-pets-body-fields-gait"),
         ("floor", FLOOR),
         ("basement", FLOOR),
         ("owner.home", "path=owner.home&tree=post-pets-body-fields"),

@@ -301,7 +301,7 @@ def _describe(details: Details) -> tuple[str, str]:
 
 
 def _join_valid_values(details: Details) -> str:
-    values = [row.value for row in details.values.values] if details.values else []
+    values = [row.label for row in details.values.values] if details.values else []
     for phrase in (*details.constraints, *details.item_constraints):
         if phrase.msgid == phrases.VALID_VALUES.msgid:
             values += dict(phrase.values)["values"]
@@ -328,7 +328,7 @@ def _iter_plain(blocks: Iterable[Block], convert: Callable[[str], str] = plain_t
             yield from _iter_plain(unwrap(block), convert)
         elif isinstance(block, EnumTable):
             for value in block.values:
-                yield f"{value.value} {convert(value.text)}"
+                yield f"{value.label} {convert(value.text)}"
                 yield from _iter_plain(value.blocks, convert)
         elif isinstance(block, ListBlock):
             for item in block.items:
