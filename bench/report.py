@@ -11,6 +11,7 @@ from importlib.metadata import version
 from statistics import median
 
 from bench.measure import Run
+from bench.project import PREVIOUS_VERSION
 
 _RELEASE = version("apiglot")
 
@@ -52,20 +53,18 @@ def format_report(figures: Sequence[Figure]) -> str:
 
 
 def update_guide(guide: str, figures: Sequence[Figure]) -> str:
-    """Put the figures into the guide's first table, in place of their earlier rows, and name the machine."""
+    """Put the figures into the guide's first table, in place of their earlier rows, and name the machine.
+
+    The guide describes the current release alone, so comparisons with the previous one are left out.
+    """
+    figures = [figure for figure in figures if not figure.name.endswith(f"relative to {PREVIOUS_VERSION}")]
     table = re.search(r"(?m)(?:^\|.*\n)+", guide)
     if not table or not figures:
         return guide
     lines = (*table[0].splitlines(), *map(_format_row, figures))
-    rows = {_identify_row(line): line for line in lines}
+    rows = {line.partition(" | ")[0]: line for line in lines}
     updated = guide.replace(table[0], "".join(f"{row}\n" for row in rows.values()), 1)
     return re.sub(r"(?m)^Machine: .*", _describe_machine(), updated)
-
-
-def _identify_row(line: str) -> str:
-    """Return a row's name without the release that it compares with, so that a newer comparison replaces it."""
-    name = line.partition(" | ")[0]
-    return re.sub(r"relative to \d+\.\d+\.\d+$", "", name)
 
 
 def _describe_machine() -> str:

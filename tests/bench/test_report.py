@@ -7,6 +7,7 @@ from importlib.metadata import version
 import pytest
 
 from bench.measure import BenchError, Run, run
+from bench.project import PREVIOUS_VERSION
 from bench.report import Figure, compare, compare_scaled, format_report, update_guide
 from bench.sizes import measure_sizes
 from tests.site.projects import write_files
@@ -86,8 +87,10 @@ def test_wrong_argument_is_a_usage_error(root, arguments, message):
     assert message in done.stderr.splitlines()[-1]
 
 
-def test_a_comparison_with_a_newer_release_replaces_the_earlier_one():
-    guide = format_report([Figure("Cold build, relative to 0.6.0", 1.1, 1.02)]) + "\n"
-    newer = Figure("Cold build, relative to 0.7.0", 0.9, 1.02)
+def test_a_comparison_with_the_previous_release_is_printed_but_not_stored():
+    size = Figure("Mean page", 13, 14)
+    comparison = Figure(f"Cold build, relative to {PREVIOUS_VERSION}", 0.9, 1.02)
+    guide = format_report([size]) + "\n"
 
-    assert format_report([newer]) + "\n" == update_guide(guide, [newer])
+    assert comparison.name in format_report([size, comparison])
+    assert guide == update_guide(guide, [size, comparison])
