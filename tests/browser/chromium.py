@@ -129,6 +129,11 @@ class Tab:
             self.page.wait_for_load_state("load")
         return self.page
 
+    def open_missing(self, address: str, until: Until = "load") -> Page:
+        """Open an address that has no page. The browser logs its status as an error."""
+        self.expect_errors(f"({self.host}{address.partition('#')[0]}")
+        return self.open(address, until)
+
     @property
     def path(self) -> str:
         """The address that is shown, relative to the site."""

@@ -33,7 +33,7 @@ def test_unfolded_resource_has_no_barrier_on_a_phone(opened: Opener):
 
 @pytest.mark.parametrize("scheme", SCHEMES)
 def test_missing_page_has_no_barrier(opened: Opener, scheme: str):
-    shown = opened(color_scheme=scheme).open(f"uk/{MISSING}")
+    shown = opened(color_scheme=scheme).open_missing(f"uk/{MISSING}")
 
     assert [] == barriers(shown)
 

@@ -298,6 +298,7 @@ def test_a_fragment_is_labelled_only_if_it_may_be_incomplete(tab):
 
 def test_failed_download_is_reported_and_retried(tab):
     page = tab.open(f"en/{PAGE}")
+    tab.expect_errors("/tree.json")
     page.route("**/tree.json", lambda route: route.abort())
     click_name(page, "spec.nests")
     expect(row(page, "spec.nests")).to_contain_text("could not be loaded")

@@ -21,6 +21,8 @@ def tab(once, tabs, host):
     with serving(built_site(once, host)) as address, tabs.lent(address) as lent:
         # Themes load some of their own scripts from a CDN.
         lent.block_other_hosts()
+        # Material asks for one below each alternate link of mkdocs-static-i18n.
+        lent.expect_errors("/sitemap.xml")
         yield lent
 
 

@@ -74,7 +74,7 @@ def test_address_without_a_version_leads_to_the_newest(opened: Opener):
 )
 def test_missing_page_speaks_the_language_of_its_address(opened: Opener, locale: str, words: str):
     tab = opened(locale="fr")
-    shown = tab.open(f"{locale}/reference/no/such/page/")
+    shown = tab.open_missing(f"{locale}/reference/no/such/page/")
 
     assert locale == shown.locator("html").get_attribute("lang")
     assert [words] == shown.locator("h1:visible").all_inner_texts()
@@ -82,7 +82,7 @@ def test_missing_page_speaks_the_language_of_its_address(opened: Opener, locale:
 
 
 def test_missing_page_without_script_has_every_language(opened: Opener):
-    shown = opened(java_script_enabled=False).open("uk/no-such-page/")
+    shown = opened(java_script_enabled=False).open_missing("uk/no-such-page/")
 
     assert len(LOCALES) == shown.locator("h1").count()
 

@@ -37,7 +37,9 @@ LINES = """(element) => {
 @pytest.mark.parametrize("page", [*PAGE_TYPES.values(), MISSING], ids=[*PAGE_TYPES, "missing"])
 @pytest.mark.ci_cases(locale=["uk"])
 def test_nothing_is_wider_than_the_screen(opened: Opener, locale: str, page: str):
-    shown = opened().open(f"{locale}/{page}")
+    tab = opened()
+    tab.expect_errors(MISSING)
+    shown = tab.open(f"{locale}/{page}")
     shown.evaluate(UNFOLD)
 
     for width in WIDTHS:

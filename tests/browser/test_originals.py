@@ -262,7 +262,9 @@ def test_a_long_text_is_shortened_to_what_github_accepts(opened):
 
 @pytest.mark.parametrize("answer", [None, {"format": 1, "version": "other", "texts": []}], ids=["offline", "outdated"])
 def test_a_failure_is_reported_and_retried(opened, answer):
-    page = opened().open(f"uk/{PETS}")
+    tab = opened()
+    tab.expect_errors("/originals.json")
+    page = tab.open(f"uk/{PETS}")
     page.route("**/originals.json*", lambda route: route.fulfill(json=answer) if answer else route.abort())
 
     find_switch(page).click()
@@ -376,6 +378,8 @@ def test_code_is_aligned_left_on_a_right_to_left_page(opened):
 def test_a_host_site_shows_originals(once, tabs, url):
     with serving(built_site(once, "i18n")) as served, tabs.lent(served) as tab:
         tab.block_other_hosts()
+        # Material asks for one below each alternate link of mkdocs-static-i18n.
+        tab.expect_errors("/sitemap.xml")
         page = show_originals(tab.open(f"uk/{url}#path=spec.tls.issuers[].fingerprint"))
 
         row = page.locator("[data-path='spec.tls.issuers[].fingerprint']")

@@ -34,7 +34,7 @@ def test_page_opens_without_trouble(opened: Opener, locale: str, page: str):
 @pytest.mark.parametrize("locale", LOCALES)
 def test_missing_page_asks_for_nothing_else_that_is_missing(opened: Opener, locale: str):
     tab = opened()
-    tab.open(f"{locale}/{MISSING}", "networkidle")
+    tab.open_missing(f"{locale}/{MISSING}", "networkidle")
 
     assert [f"404: {tab.host}{locale}/{MISSING}"] == [each for each in tab.troubles if each.startswith("404")]
 

@@ -215,7 +215,7 @@ def test_path_is_one_result_with_the_kinds_in_which_it_holds(searchable: Searcha
 @pytest.mark.ci_cases(locale=["uk"])
 def test_missing_page_proposes_the_nearest_and_has_a_search(opened: Opener, locale: str):
     tab = opened()
-    shown = tab.open(f"{locale}/reference/storage/csi-drivr-v1/")
+    shown = tab.open_missing(f"{locale}/reference/storage/csi-drivr-v1/")
 
     assert f"{tab.host}{locale}/{DRIVER}" == shown.locator("[data-nearest] a:visible").first.evaluate(
         "link => link.href"
