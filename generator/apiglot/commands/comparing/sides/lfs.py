@@ -11,7 +11,7 @@ from apiglot.changes.notices import DiffNotice, report_unchecked_api
 from apiglot.sources.reading.documents import LFS_SIGNATURE
 
 LFS_ADVICE = (
-    "a commit has only a Git LFS pointer to this file; check out each side, as with "
+    "a commit has only a Git LFS pointer to this file; check out each side with its LFS content, as with "
     "`git worktree add --detach ../base COMMIT`, and compare the two paths"
 )
 
@@ -28,4 +28,6 @@ def matches_lfs_pointer(pointer: bytes, content: bytes) -> bool:
 
 def report_lfs_change(name: str) -> DiffNotice:
     """Return the failing notice for a file in Git LFS that was edited or deleted."""
-    return report_unchecked_api(name, f"it changed, but {LFS_ADVICE}")
+    return report_unchecked_api(
+        name, f"it changed, but {LFS_ADVICE}; if it is no part of the API, name narrower sources"
+    )
