@@ -32,6 +32,7 @@ def publish(document):
 SUBTYPES = {
     "enum": lambda by: record(by=enum(by), note=TEXT),
     "const": lambda by: record(by={"const": by}, note=TEXT),
+    "titled constants": lambda by: record(by={"oneOf": [{"const": by, "title": "A"}, {"const": by * 2}]}, note=TEXT),
     "named enum": lambda by: record(by=ref(by), note=TEXT),
     "parent": lambda by: {"allOf": [ref("Open"), record(by=enum(by))]},
     "parent with enum": lambda by: {"allOf": [ref("Closed"), record(by=enum(by))]},

@@ -251,12 +251,20 @@ class ValueFilter:
                 if members.get(field.name) is None:  # A nullable enum need not list null.
                     continue
                 known.add(field.name)
-                named = self._definitions.get(field.type.name) if isinstance(field.type, Ref) else None
-                if enum := field.enum or (named and named.enum):
+                if enum := field.enum or self._list_constants(field.type):
                     with_enum.add(field.name)
                     if all(members[field.name] != value.value for value in enum):
                         refused.add(field.name)
         return _Fit(accepted=known - refused, listed=with_enum - refused)
+
+    def _list_constants(self, type_: Type, seen: tuple[Type, ...] = ()) -> tuple[Json, ...]:
+        """Return the values of a named enum or of a union of constants, or none if a type allows others too."""
+        if isinstance(type_, OneOf):
+            enums = [self._list_constants(option, seen) for option in type_.options]
+            return sum(enums, ()) if all(enums) else ()
+        if isinstance(type_, Ref) and type_ not in seen and (definition := self._definitions.get(type_.name)):
+            return definition.enum or self._list_constants(definition.type, (*seen, type_))
+        return ()
 
     def _are_all_hidden(self, definitions: list[Definition]) -> bool:
         return bool(definitions) and all(definition.name in self._hidden for definition in definitions)
