@@ -6,6 +6,7 @@ import pytest
 from apiglot.document.fields.details import build_details
 from apiglot.document.rest.page_sizes import _measure_details
 from apiglot.document.structure.splitting import _rest_section_size
+from apiglot.model.parameter_identity import list_schema_differences
 
 from tests.rest.downloads import create_project, open_sources, read_copy, translate, write_sources
 from tests.rest.pages import OK, describe_api, json_body, ref, render, text_of
@@ -40,6 +41,7 @@ def read_page(state, **schemas):
         ref("State"),
         {"allOf": [ref("State")], "description": "The state."},
         {"oneOf": [ref("State"), {"type": "null"}]},
+        {"oneOf": [NAMED, {"type": "integer", "enum": [5, 6]}]},
         {"type": "array", "items": NAMED},
         {"type": "object", "additionalProperties": ref("State")},
     ],
@@ -143,3 +145,34 @@ def test_a_changed_name_blocks_nothing(tmp_path, other):
 
     run_apiglot("diff", "a.yaml", "b.yaml", "--fail-on", "info", cwd=tmp_path)
     run_apiglot("diff", "b.yaml", "a.yaml", "--fail-on", "info", cwd=tmp_path)
+
+
+def test_the_diff_prints_a_name_as_pages_do(tmp_path):
+    write_sources(tmp_path, {"a.yaml": describe_trips(NUMBERS), "b.yaml": describe_trips(NAMED)})
+
+    assert "1 (Sailing)" in run_apiglot("diff", "a.yaml", "b.yaml", "--api-only", cwd=tmp_path).stdout
+
+
+def test_a_union_of_named_and_described_constants_is_one_list():
+    sunk = {"type": "integer", "enum": [2], "x-enumNames": ["Sunk"], "description": "It is lost."}
+
+    assert "0 (Planned) 1 (Sailing) 2 (Sunk): It is lost." in read_page({"oneOf": [NAMED, sunk]})
+
+
+def import_parameters(*schemas):
+    paths = {
+        f"/trips{number}": {
+            "get": {"parameters": [{"name": "state", "in": "query", "schema": schema}], "responses": OK}
+        }
+        for number, schema in enumerate(schemas)
+    }
+    return build.api(build.document(describe_api(paths))).parameters
+
+
+@pytest.mark.parametrize("wrap", [dict, lambda items: {"type": "array", "items": items}])
+def test_names_never_split_a_parameter_whose_key_overlays_and_links_use(wrap):
+    unnamed, named, other = map(wrap, (NUMBERS, NAMED, NUMBERS | {"x-enumNames": ["Open", "Paid"]}))
+
+    assert import_parameters(named, other) == import_parameters(named, unnamed) == import_parameters(unnamed)
+    assert import_parameters(named, named) == import_parameters(named) != import_parameters(unnamed)
+    assert list_schema_differences(*import_parameters(named), *import_parameters(unnamed)) == []

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from http import HTTPStatus
-from typing import Literal
+from typing import Literal, Self
 
 import msgspec
 from msgspec import UNSET, UnsetType
@@ -190,6 +190,13 @@ class Keywords(Record, frozen=True, kw_only=True):
         """The prose of `values`, without the names of an integer enum's values."""
         described = (entry for entry in self.values if entry.description or not entry.name)
         return tuple(msgspec.structs.replace(entry, title="") if entry.name else entry for entry in described)
+
+    def without_value_names(self) -> Self:
+        """Return a copy without those names, also in its items."""
+        if not (self.values or self.items):
+            return self
+        items = self.items.without_value_names() if self.items else None
+        return msgspec.structs.replace(self, values=self.meanings, items=items)
 
 
 OBJECT_KEYWORDS = (

@@ -75,6 +75,7 @@ def _choose_key(parameter: Parameter, same_keys: Iterable[str], candidates: Coll
 
 def list_schema_differences(first: Parameter, second: Parameter) -> list[str]:
     """Return the keys in which two parameters differ, apart from their wording."""
+    first, second = first.without_value_names(), second.without_value_names()
     return [key for name, key in _SCHEMA_KEYS.items() if getattr(first, name) != getattr(second, name)]
 
 

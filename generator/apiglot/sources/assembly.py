@@ -37,7 +37,7 @@ from apiglot.sources.crds.crd import CustomResource
 from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.ownership import Ownership, assign_pages
 from apiglot.sources.packages import label_pages
-from apiglot.sources.parameter_keys import propose_keys
+from apiglot.sources.parameter_keys import drop_disputed_names, propose_keys
 from apiglot.sources.paths import Uses, group_by_resource, infer_kinds, parse_path
 from apiglot.sources.reading.documents import InputFile, ParsedDocument, named_schemas
 from apiglot.sources.report import Notes
@@ -206,7 +206,7 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> tuple[Api,
     independent = find_independent_sources(parts.sources, (parsed.operation for parsed in written), parts.definitions)
     parts.definitions, written = infer_kinds(parts.definitions, written, skipped_sources=independent)
     api_servers = find_kubernetes_sources(parts.sources.values(), (parsed.operation for parsed in written))
-    keyed = _assign_keys(written, _list_derived_operations(parts), api_servers, held)
+    keyed = _assign_keys(drop_disputed_names(written), _list_derived_operations(parts), api_servers, held)
 
     # Distribute the operations, and then the types, over the pages.
     pages, unassigned = _assign_operations(keyed.operations, parts)

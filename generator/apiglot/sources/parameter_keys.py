@@ -24,6 +24,27 @@ _WORD = re.compile(r"[A-Za-z0-9_]+")  # `Credit` and `notes` in the tag `Credit 
 _Users = Mapping[Parameter, list[Operation]]
 
 
+def drop_disputed_names(parsed_operations: tuple[ParsedOperation, ...]) -> tuple[ParsedOperation, ...]:
+    """Remove the names of enum values from parameters that differ in nothing else.
+
+    They stay one parameter, because overlays and links use its key. An overlay may even be what keeps it internal.
+    """
+    distinct = {parameter for parsed in parsed_operations for parameter in parsed.parameters}
+    variants = Counter(parameter.without_value_names() for parameter in distinct)
+    if len(variants) == len(distinct):
+        return parsed_operations
+
+    def settle(parameter: Parameter) -> Parameter:
+        unnamed = parameter.without_value_names()
+        return unnamed if variants[unnamed] > 1 else parameter
+
+    settled = []
+    for parsed in parsed_operations:
+        components = {settle(parameter): name for parameter, name in parsed.components.items()}
+        settled.append(parsed._replace(parameters=tuple(map(settle, parsed.parameters)), components=components))
+    return tuple(settled)
+
+
 def propose_keys(
     parsed_operations: Iterable[ParsedOperation], crd_keys: Iterable[str]
 ) -> dict[Parameter, tuple[str, ...]]:

@@ -224,7 +224,8 @@ def _compare_documented_values(base: Keywords, revision: Keywords, location: Loc
 
 
 def _describe_values(keywords: Keywords) -> str:
-    paragraphs = [f"{value.value}: {value.title} {value.description}" for value in keywords.values]
+    paragraphs = [f"{value.value}: {value.title} {value.description}" for value in keywords.meanings]
+    paragraphs += [f"{value.value} ({value.name})" for value in keywords.values if value.name]
     return "\n\n".join(sorted(paragraphs))
 
 

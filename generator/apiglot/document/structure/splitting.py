@@ -104,18 +104,13 @@ def _read_text(value: Json | str) -> str:
 def _rest_section_size(definition: Definition) -> int:
     """Also count valid values and examples, which can be most of a REST type."""
     size = _section_size(definition) + _USES_SIZE
-    for keywords in map(_drop_value_names, (definition, *definition.fields)):
+    # The names of values do not count, so that they move no type to another URL.
+    for keywords in map(Keywords.without_value_names, (definition, *definition.fields)):
         size += _CONSTRAINTS_SIZE + _VALUE_SIZE * (len(keywords.enum) + len(keywords.values))
         for shown in (keywords.enum, keywords.values, keywords.examples, keywords.example, keywords.items):
             if shown:
                 size += 2 * len(msgspec.json.encode(shown, enc_hook=_read_text))
     return size
-
-
-def _drop_value_names(keywords: Keywords) -> Keywords:
-    """Leave out the names of an enum's values, so that they move no type to another URL."""
-    items = _drop_value_names(keywords.items) if keywords.items else None
-    return msgspec.structs.replace(keywords, values=keywords.meanings, items=items)
 
 
 def _link_size(definition: Definition) -> int:

@@ -257,8 +257,9 @@ class _Resolver:
         The alternatives are added to `merged_types`.
         """
         self.merged_types += options
-        documented = []
+        documented: list[DocumentedValue] = []
         for option in options:
+            documented += option.values  # Only names, since an alternative with other meanings is not merged.
             if _is_described(option):
                 # Only `{nullable: true}` has no enum.
                 value = option.enum[0] if option.enum else _NULL
@@ -344,7 +345,7 @@ def _is_described(option: Definition) -> bool:
 
 def _states_only_values(option: Definition) -> bool:
     """Return whether an alternative has no fields, and no constraint that an enum would lose."""
-    return not option.fields and _collect_stated_keywords(option).keys() <= _ABOUT_CONSTANT
+    return not option.fields and _collect_stated_keywords(option.without_value_names()).keys() <= _ABOUT_CONSTANT
 
 
 def _is_null(option: Definition) -> bool:

@@ -275,7 +275,7 @@ class SchemaWriter:
             if text := meaning.description or meaning.title:
                 descriptions[value.value if isinstance(value.value, str) else value.text] = text
         written = drop_empty(**{"enum": [value.value for value in values], "x-enumDescriptions": descriptions})
-        names = {entry.value: entry.name for entry in keywords.values}
+        names = {entry.value: entry.name for entry in keywords.values if entry.name}
         # Generators match names to values by position, so a list with gaps would mislead them.
         if values and all(map(names.get, values)):
             written["x-enum-varnames"] = [names[value] for value in values]
