@@ -19,7 +19,8 @@ WORDS = {
     "nœud": "noeud",
 }
 VIETNAMESE = ["Xóa tệp", "Xóa thẻ", "Xóa số"]
-TITLES = [*(f"Ver {word}" for word in WORDS), *VIETNAMESE, "Cancel an order", "Buy a ticket"]
+HOMOGRAPHS = {"bàn": "Tạo bàn", "bạn": "Tạo bạn", "bán": "Tạo đơn bán"}
+TITLES = [*HOMOGRAPHS.values(), *(f"Ver {word}" for word in WORDS), *VIETNAMESE, "Cancel an order", "Buy a ticket"]
 DESK = "reference/operations/desk/"
 
 
@@ -63,3 +64,8 @@ def test_a_word_does_not_become_an_english_filler_word(search, title):
 )
 def test_the_glossary_translates_words_in_latin_script(search, query, title):
     assert search(query).url == locate(title)
+
+
+@pytest.mark.parametrize(("word", "title"), HOMOGRAPHS.items())
+def test_typed_accents_choose_between_words_that_differ_only_in_them(search, word, title):
+    assert search(word).url == search(f"tạo {word}").url == locate(title)

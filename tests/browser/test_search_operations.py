@@ -25,6 +25,7 @@ SCHEMAS = {
             "owner": ref("Owner"),
             "coat": {"type": "integer", "enum": [0], "x-enumNames": ["Brindle"]},
             "gait": {"type": "integer", "enum": [0], "x-enumNames": ["Canter"], "x-enumDescriptions": {"0": "Fast."}},
+            "mood": {"type": "string", "enum": ["asleep", "awake"]},
             "chip": {"type": "string", "readOnly": True},
         }
     },
@@ -39,7 +40,7 @@ SCHEMAS = {
     "Unused": {"properties": {"relic": {"type": "string"}}},
 }
 ERRORS = {
-    "400": {"description": "The `nickname` or `floor` is unknown to the JSON gateway."},
+    "400": {"description": "The `nickname` or `floor` is unknown to the JSON gateway, or it is `asleep`."},
     "402": {"description": "`card_declined`: nothing was booked."},
     "409": {"description": "- **`LeashMissing`**: bring one.\n- GALE_WARNING: stay at home."},
     "default": {"description": "| Code | Meaning |\n|---|---|\n| `E1042` | Tired |\n| pet_not_listed | Unknown |"},
@@ -105,6 +106,7 @@ def search(browser, address):
         ("what friends call it", "post-pets-body-fields-nickname"),
         ("Brindle", "post-pets-body-fields-coat"),
         ("Canter", "post-pets-body-fields-gait"),
+        ("asleep", "post-pets-body-fields-mood"),
         ("floor", FLOOR),
         ("basement", FLOOR),
         ("owner.home", "path=owner.home&tree=post-pets-body-fields"),

@@ -177,12 +177,12 @@ def _encode_rest_operations(entries: Mapping[int, SearchEntry], numbers: Mapping
 
     inputs: dict[tuple[object, ...], int] = {}
     operations = []
-    field_names = _collect_field_names(entries.values())
+    field_words = _collect_field_words(entries.values())
     for number, entry in entries.items():
         if entry.inputs is None:  # Not a REST operation.
             continue
         # A status that only mentions a field must not outrank that field.
-        items = [item for item in entry.inputs if not (item.is_code and item.name in field_names)]
+        items = [item for item in entry.inputs if not (item.is_code and item.name in field_words)]
         input_numbers = []
         for item in items:
             row = (item.name, item.text, int(item.of_response), find_numbers(item.targets), item.values)
@@ -198,13 +198,18 @@ def _encode_rest_operations(entries: Mapping[int, SearchEntry], numbers: Mapping
     return {"operations": operations, "inputs": list(inputs), "targets": targets, "sides": sides, "values": values}
 
 
-def _collect_field_names(entries: Iterable[SearchEntry]) -> set[str]:
-    names = set()
+def _collect_field_words(entries: Iterable[SearchEntry]) -> set[str]:
+    """Return the names and valid values of all fields, except values such as `card_declined`, which may be errors."""
+    names, values = set(), set()
     for entry in entries:
         if entry.kind == "field":
             names.add(entry.name)
-        names.update(item.name for item in entry.inputs or () if not item.is_code)
-    return names
+        values.update(entry.values.split())
+        for item in entry.inputs or ():
+            if not item.is_code:
+                names.add(item.name)
+                values.update(item.values.split())
+    return names | {value for value in values if "_" not in value}
 
 
 def encode_glossary(glossary: Glossary) -> list[list[str]]:

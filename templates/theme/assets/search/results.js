@@ -33,7 +33,7 @@ class Results {
     // In Chinese and Japanese, only the words of the query are marked, and not the clauses that have them.
     const unspaced = this.terms.filter(({ word }) => UNSPACED.test(word)).map(({ word }) => word);
     this.piece = new RegExp(`(${[...unspaced, PIECE].join("|")})`, "gu");
-    const groups = mergeVersions(isAddress ? found : leadWith(this.#findCommonParameter(found) ?? this.#findQuoted(found), found));
+    const groups = mergeVersions(isAddress ? found : leadWith(this.#findCommonParameter(found) ?? this.#findAccented(found) ?? this.#findQuoted(found), found));
     this.items = groups.map((group, at) => {
       const most = MOST_PLACES[at < FIRST_PAGES ? 0 : at < LATER_PAGES ? 1 : 2];
       // Enter opens the highest score in the whole list, so the scores must follow the order of the groups.
@@ -52,6 +52,20 @@ class Results {
     const isOfKind = first.page.kind && [PAGE, TYPE, FIELD].includes(bestOf(first).kind);
     if (isOfKind) return null;
     return isSpelled || [PARAMETER, FIELD].includes(bestOf(first).kind) ? [entry] : null;
+  }
+
+  // The best entry with the accents that were typed, as a list, if the first result has others: bạn (friend), not bàn (table).
+  #findAccented(groups) {
+    const split = (text) => text.normalize("NFC").toLowerCase().match(/\p{Script=Latin}+/gu) ?? [];
+    const typed = split(this.query.text).filter((word) => plain(word) !== word);
+    if (!typed.length || !groups.length) return null;
+    const wordsIn = (entry) => split(`${this.index.textOf(entry)} ${this.index.strings[entry.text].text}`);
+    const shown = wordsIn(bestOf(groups[0]));
+    const isConfused = (word) => !shown.includes(word) && shown.some((other) => other !== plain(other) && plain(other) === plain(word));
+    if (!typed.some(isConfused)) return null;
+    const ranked = groups.flatMap(({ hits }) => [...(hits ?? [])].sort(([, one], [, other]) => other - one));
+    const [entry] = ranked.find(([each]) => typed.every((word) => wordsIn(each).includes(word))) ?? [];
+    return entry ? [entry] : null;
   }
 
   // The entries that have the query word for word, such as an error message, in the order of the other results.
