@@ -186,6 +186,7 @@ def test_a_value_is_found_only_as_a_value_below_its_key(text, line):
         ("description: Розмір у см. More info: https://example.org/", "put the text in quotes"),
         ("fields:\n- description: One of:\n  name: a", "put the text in quotes"),
         ("description: The size.\n  More info: https://example.org/", "put the text in quotes"),
+        ("description: A lamp.\n  Default: on.", "put the text in quotes"),
         ("fields: [{name: a, description: Default: none}]", "put the text in quotes"),
         ("name: a\n  description: Default: none", "correct this line or one above it"),
         ("name: a\n  - type: any", "correct this line or one above it"),

@@ -194,9 +194,10 @@ def _suggest_fix(text: str, line: int, column: int) -> str:
     faulty = lines[line] if line < len(lines) else ""
     if "type: []" in faulty or "type: map[" in faulty:
         return "put the type in quotes, as in '[]string'"
-    # A key with the wrong indentation also fails at its colon, but that follows a single word.
-    follows_several_words = " " in faulty[:column].strip(" -")
-    if faulty.startswith(":", column) and follows_several_words:
+    # A key with the wrong indentation also fails at its colon, but it is not like `More info` or `Default: on`.
+    before = faulty[:column].strip(" -")
+    is_prose = " " in before or (before.istitle() and faulty.startswith(": ", column))
+    if faulty.startswith(":", column) and is_prose:
         return "if the colon is part of a text, put the text in quotes"
     return "correct this line or one above it"
 
