@@ -253,6 +253,8 @@ def _list_translations(diff: PageDiff) -> tuple[PageList, PageList]:
     if all(change.outcome == "outdated" for change in changes):  # They only repeat the edit of the source text.
         first = first._replace(is_open=False)
     further = [f"- {_render_translation(change)}" for change in to_read[_LISTED:]]
+    if further:
+        first = first._replace(title=f"{first.title} of {len(changes)}")
     return first, PageList(f"More translations: {len(further)}", "translation", further, is_open=False)
 
 

@@ -316,4 +316,5 @@ def test_the_eleventh_correction_is_in_the_text_and_in_the_comment(town: Path):
 
     assert "{+삭제한다+}" in diff(town)
     assert "<ins>삭제한다</ins>" in comment.partition("<details><summary>More translations: 1</summary>")[2]
+    assert "<summary>Translations: 10 of 11</summary>" in comment
     assert "more in the HTML report" not in comment
