@@ -68,7 +68,7 @@ check: setup ## check the program's formatting, lint, types and import layers
 		test -z "$$failed" || { echo "Failed: $${failed#, }" >&2; exit 1; }
 
 clean: ## remove the environment, the site, the test data and every cache
-	rm -rf $(VENV) build dist site .apiglot .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache
+	rm -rf $(VENV) build dist site .apiglot/cache .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache
 
 ##@ Changing Apiglot
 

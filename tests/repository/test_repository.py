@@ -25,6 +25,8 @@ from markdown import markdown
 from tests.support.git_commands import git
 from tests.support.git_settings import list_checkout_files
 from tests.support.markers import EXTENDED
+from tests.support.programs import run_program
+from tests.support.small_sources import write
 
 ROOT = Path(__file__).parents[2]
 DOCUMENTS = (
@@ -85,6 +87,15 @@ def test_make_alone_prints_each_target_with_its_purpose():
 
     assert targets() - {"help"} == set(listed)
     assert ["site", "serve", "diff", "test"] == listed[:4]
+
+
+def test_make_clean_keeps_the_only_copy_of_an_edit(tmp_path):
+    write(tmp_path, {".apiglot/cache/pages": "", ".apiglot/replaced/index.md": "", "site/index.html": ""})
+
+    # An outer make would pass on its variables, and its VENV can be outside this folder.
+    run_program("make", "--file", ROOT / "Makefile", "--include-dir", ROOT, "clean", cwd=tmp_path, MAKEFLAGS="")
+
+    assert [tmp_path / ".apiglot/replaced/index.md"] == [path for path in tmp_path.rglob("*") if path.is_file()]
 
 
 @pytest.mark.parametrize("name", DOCUMENTS)
