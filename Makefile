@@ -1,51 +1,15 @@
 # Run `make` to list the targets. Unless a target says otherwise, it needs only Python, make and git.
 
-# Prefer a Python that has a wheel of the CEL library (see pyproject.toml) and the venv module.
-find_python = $(shell for each in python3 python3.14 python3.13 python3.12 python3.11 python3.15; do \
-	"$$each" -c '$(1)' 2>/dev/null && echo "$$each" && break; done)
-HAS_CEL_WHEEL := import ensurepip, sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15) or sys.implementation.name != "cpython")
-IS_NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
-# pyenv builds Python without optimizations, so the system's Python of the same version saves a quarter of the time.
-SYSTEM_PYTHON := /usr/bin/python3
-PRINT_VERSION := import sys; print(sys.version_info[:2])
-IS_UNOPTIMIZED := import sysconfig; sys.exit("pyenv" not in sys.base_prefix or "--enable-optimizations" in sysconfig.get_config_var("CONFIG_ARGS"))
-FASTER_PYTHON = $(shell exec 2>/dev/null; slow=$$(python3 -c '$(PRINT_VERSION); $(IS_UNOPTIMIZED)') && \
-	fast=$$($(SYSTEM_PYTHON) -c '$(PRINT_VERSION); $(HAS_CEL_WHEEL)') && [ "$$slow" = "$$fast" ] && echo $(SYSTEM_PYTHON))
-PYTHON ?= $(or $(FASTER_PYTHON),$(call find_python,$(HAS_CEL_WHEEL)),$(call find_python,$(IS_NEW_ENOUGH)))
+include tools/python.mk
+
 VENV := .venv
 BIN := $(VENV)/bin
 TOOLS := build/python-tools
-DATA ?= $(or $(APIGLOT_DATA),build/data)
-ROUNDS ?= 3
 WORKERS ?= auto
 ARGS ?=
 BASE ?= main
-
-NEW_ENOUGH = "$(PYTHON)" -c '$(IS_NEW_ENOUGH)' 2>/dev/null
-LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes \
-	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet
-LOWEST = $(TOOLS)/bin/uv pip install --quiet --resolution lowest-direct --requirement pyproject.toml --editable .
-MATERIALX := mkdocs-materialx mkdocs-git-revision-date-localized-plugin mkdocs-literate-nav mkdocs-section-index
-MATERIALX_PINS ?= mkdocs-materialx==10.2.2 mkdocs-git-revision-date-localized-plugin==1.8.0 mkdocs-literate-nav==0.6.3 \
-	mkdocs-section-index==0.3.12
-PIP = -m pip --disable-pip-version-check --quiet
 # Each test file goes to one worker, so that its fixtures are built once. tests/conftest.py orders the files.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
-KEYWORD_TESTS = tests/sources/test_parameters.py tests/sources/schemas/test_schema.py tests/compat/test_model_format.py tests/compat/test_overlays.py tests/writers/test_every_fact.py \
-	tests/document/fields/test_legend.py tests/changes/test_attributes.py tests/changes/test_rules.py tests/i18n/test_interface.py tests/manual/test_docs.py \
-	tests/writers/openapi/test_document.py
-
-.DEFAULT_GOAL := help
-.PHONY: help setup site serve test test-extended test-all test-weblate test-quick fuzz check docs golden bench canary wheel lock audit clean
-.DELETE_ON_ERROR:
-
-# Lists each target that has a `##` comment, under the `##@` heading above it.
-help:
-	@awk -F ':.*## ' '/^##@ / { printf "%s%s:\n", gap, substr($$0, 5); gap = "\n" } \
-		/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
-
-# These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
-site serve diff check docs test test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
 ##@ Everyday
 
@@ -70,6 +34,18 @@ check: setup ## check the program's formatting, lint, types and import layers
 clean: ## remove the environment, the site, the test data and every cache
 	rm -rf $(VENV) build dist site .apiglot/cache .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache
 
+.DEFAULT_GOAL := help
+.PHONY: help setup site serve test test-extended test-all test-weblate test-quick fuzz check docs golden bench canary wheel lock audit clean
+.DELETE_ON_ERROR:
+
+# Lists each target that has a `##` comment, under the `##@` heading above it.
+help:
+	@awk -F ':.*## ' '/^##@ / { printf "%s%s:\n", gap, substr($$0, 5); gap = "\n" } \
+		/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
+
+# These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
+site serve diff check docs test test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+
 ##@ Changing Apiglot
 
 setup: $(VENV)/.ready ## install the development tools into .venv; site, serve, diff and wheel do not need them
@@ -92,6 +68,8 @@ pictures: setup ## retake the pictures of the README and the manual; needs Chrom
 lint-js: build/eslint/.ready ## lint the theme's JavaScript; needs Node.js 20
 	@build/eslint/node_modules/.bin/eslint templates
 
+LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes \
+	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet
 # The runtime lock is a subset of the full one, plus hatchling to install this project.
 lock: $(TOOLS)/.ready ## write both lock files from pyproject.toml; upgrade with ARGS=--upgrade
 	@$(LOCK) --group dev --output-file requirements.lock $(ARGS)
@@ -111,6 +89,9 @@ test-extended: setup ## run the slow tests, and those that need a browser, an AP
 test-all: setup ## run the fast and the extended tests, including the repetitions that CI leaves out
 	@$(PYTEST) $(ARGS)
 
+KEYWORD_TESTS = tests/sources/test_parameters.py tests/sources/schemas/test_schema.py tests/compat/test_model_format.py tests/compat/test_overlays.py tests/writers/test_every_fact.py \
+	tests/document/fields/test_legend.py tests/changes/test_attributes.py tests/changes/test_rules.py tests/i18n/test_interface.py tests/manual/test_docs.py \
+	tests/writers/openapi/test_document.py
 .PHONY: keyword-tests
 keyword-tests: setup ## run the tests that guard a new schema keyword, badge, diff rule or label
 	@$(BIN)/python -m pytest -m "not extended" $(KEYWORD_TESTS) $(ARGS)
@@ -123,6 +104,7 @@ test-model: setup build/model/small.gguf ## run `apiglot translate` against a sm
 	@command -v llama-server >/dev/null || { echo "Put llama.cpp's llama-server on your path; see tests/README.md" >&2; exit 1; }
 	@APIGLOT_GGUF=build/model/small.gguf $(BIN)/python -m pytest --capture no tests/real_model $(ARGS)
 
+ROUNDS ?= 3
 fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI
 	@APIGLOT_FUZZ=$(ROUNDS) $(BIN)/python -m pytest tests/security $(ARGS)
 
@@ -131,6 +113,7 @@ canary: setup $(TOOLS)/.ready ## build with the newest Zensical and list the pag
 	@echo "Zensical $$($(TOOLS)/bin/zensical --version)"
 	@$(BIN)/python -m bench.canary $(TOOLS)/bin/zensical $(ARGS)
 
+DATA ?= $(or $(APIGLOT_DATA),build/data)
 bench: setup ## measure speed and page sizes; select rows with ARGS="peer whole"
 	@$(BIN)/python -m bench --data $(DATA) --rounds $(ROUNDS) $(ARGS)
 
@@ -182,6 +165,10 @@ release: setup ## prepare the files for VERSION=1.2.0, the first time with URL=<
 wheel: $(VENV)/.runtime ## build the wheel into dist/
 	@$(BIN)/python -m hatchling build -t wheel -d dist
 
+# The environments and programs that the targets above install.
+
+PIP = -m pip --disable-pip-version-check --quiet
+
 build/eslint/.ready:
 	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@9.39.5 @eslint/js@9.39.5 globals@14.0.0
 	@touch $@
@@ -206,6 +193,7 @@ $(VENV)/.locked: requirements-runtime.lock
 	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement requirements-runtime.lock
 	@touch $@
 
+LOWEST = $(TOOLS)/bin/uv pip install --quiet --resolution lowest-direct --requirement pyproject.toml --editable .
 # Two environments with the lowest allowed dependencies. `site` has the oldest Material that Apiglot's own sites accept.
 # `guest` has the oldest Material that a host site may use, and no CEL library.
 build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
@@ -215,6 +203,9 @@ build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv pip uninstall --quiet --python $(@D)/guest cel-expr-python
 	@touch $@
 
+MATERIALX := mkdocs-materialx mkdocs-git-revision-date-localized-plugin mkdocs-literate-nav mkdocs-section-index
+MATERIALX_PINS ?= mkdocs-materialx==10.2.2 mkdocs-git-revision-date-localized-plugin==1.8.0 mkdocs-literate-nav==0.6.3 \
+	mkdocs-section-index==0.3.12
 # MaterialX is a fork of Material that installs the same files, so the two cannot share an environment.
 build/materialx/.ready: Makefile pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)

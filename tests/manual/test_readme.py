@@ -88,7 +88,8 @@ def test_the_edits_of_the_reference_give_the_doc_diff_that_is_shown(sample: Path
     with (project / "templates/resource.md.j2").open("a", encoding="utf-8") as template:
         template.write("\n\n{% block footer %}{% endblock %}\n")
     shutil.copy(ROOT / "Makefile", project)
-    make = f"make --no-print-directory --old-file=.venv/.runtime BIN={Path(sys.executable).parent} BASE=main ARGS="
+    options = f"--no-print-directory --include-dir={shlex.quote(str(ROOT))} --old-file=.venv/.runtime"
+    make = f"make {options} BIN={Path(sys.executable).parent} BASE=main ARGS="
     reader = Reader(project)
     reader.follow(Block("yaml", ".github/acknowledgements.yml", "acknowledgements:\n"))
     reader.commit()
