@@ -1,4 +1,4 @@
-# Checks the site and reports its doc-diff. Runs the program's tests too, unless a pull request changes only content.
+# Checks the site and reports its doc-diff. Runs the program's tests too, unless a pull request or push changes only content.
 name: ci
 on:
   push:
@@ -7,7 +7,8 @@ on:
   merge_group:
 permissions: {}
 concurrency:
-  group: ci-${{ github.ref }}
+  # A push is tested only for its own changes, so a later one must not replace its run.
+  group: ci-${{ github.event_name == 'push' && github.run_id || github.ref }}
   cancel-in-progress: true
 jobs:
   docs:
@@ -33,8 +34,7 @@ jobs:
       - id: scope
         run: echo "changed=$(bash .ci/scope "$BASE")" >> "$GITHUB_OUTPUT"
         env:
-          # Empty for a push, which runs everything.
-          BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha }}
+          BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha || github.event.before }}
   # The part `slow` includes these tests.
   site:
     needs: scope

@@ -295,8 +295,18 @@ def test_only_a_change_of_content_skips_the_tests_of_the_program(tmp_path, paths
     git(tmp_path, "add", "-A")
     git(tmp_path, "commit", "-qm", "Change")
 
-    for base, expected in (("HEAD^1", scope), ("", "program"), ("unknown", "program")):
+    # GitHub gives forty zeros as the base of a branch's first push.
+    for base, expected in (("HEAD^1", scope), ("", "program"), ("unknown", "program"), ("0" * 40, "program")):
         assert f"{expected}\n" == subprocess.check_output(["bash", ROOT / ".ci/scope", base], cwd=tmp_path, text=True)
+
+
+def test_a_push_is_compared_with_the_previous_one_and_replaces_no_other_run():
+    workflow = yaml.safe_load(text(".github/workflows/ci.yml"))
+    checkout, scope = workflow["jobs"]["scope"]["steps"]
+
+    assert 0 == checkout["with"]["fetch-depth"]
+    assert scope["env"]["BASE"].endswith("|| github.event.before }}")
+    assert "github.event_name == 'push' && github.run_id" in workflow["concurrency"]["group"]
 
 
 def test_ci_refuses_an_unknown_part():
