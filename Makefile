@@ -94,7 +94,7 @@ KEYWORD_TESTS = tests/sources/test_parameters.py tests/sources/schemas/test_sche
 	tests/writers/openapi/test_document.py
 .PHONY: keyword-tests
 keyword-tests: setup ## run the tests that guard a new schema keyword, badge, diff rule or label
-	@$(BIN)/python -m pytest -m "not extended" $(KEYWORD_TESTS) $(ARGS)
+	@$(BIN)/python -m pytest -m "not extended or maintainer" $(KEYWORD_TESTS) $(ARGS)
 
 test-weblate: setup build/weblate/.ready ## run the translation loop against a real Weblate; needs PostgreSQL
 	@APIGLOT_WEBLATE=build/weblate $(BIN)/python -m pytest tests/weblate $(ARGS)
@@ -154,8 +154,8 @@ feature-gates: setup ## add RELEASE=1.38 to the tables of stages, from KUBERNETE
 ##@ Releasing Apiglot
 
 .PHONY: release-check
-release-check: setup ## check that the Ukrainian and Korean labels and guides are complete
-	@$(BIN)/python -m pytest -m release $(ARGS)
+release-check: setup ## check the README, the house style, and that the Ukrainian and Korean labels and guides are complete
+	@$(BIN)/python -m pytest -m "release or (maintainer and not exhaustive)" $(ARGS)
 
 .PHONY: release
 release: setup ## prepare the files for VERSION=1.2.0, the first time with URL=<repository>; see RELEASING.md

@@ -111,6 +111,10 @@ def _is_wanted(item: pytest.Item, config: pytest.Config) -> bool:
     """--golden runs only tests with golden files. A release check runs only if -m names its marker."""
     if config.getoption("--golden"):
         return "golden" in getattr(item, "fixturenames", ())
+    # These tests can fail for the owner of a correct site, so a plain `pytest` leaves them out.
+    is_maintainer = os.environ.get("APIGLOT_MAINTAINER") or "maintainer" in config.getoption("markexpr")
+    if item.get_closest_marker("maintainer") and not is_maintainer:
+        return False
     return not item.get_closest_marker("release") or "release" in config.getoption("markexpr")
 
 
@@ -168,7 +172,7 @@ def real_workers() -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def root() -> Path:
-    """The repository's folder. Only tests/repository/test_site.py may read the model, catalogs and pages in it."""
+    """The repository's folder. A test of the program must not read the owner's files in it; see tests/README.md."""
     return ROOT
 
 

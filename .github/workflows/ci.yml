@@ -88,7 +88,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # `.ci/run --list` prints these, and `exhaustive`, which newest.yml runs.
+        # `.ci/run --list` prints these, `maintainer`, and `exhaustive`, which newest.yml runs.
         part: [lint, quick, browser, server, data, slow]
     runs-on: ubuntu-24.04
     timeout-minutes: 40
@@ -111,6 +111,19 @@ jobs:
       - run: bash .ci/run "$PART"
         env:
           PART: ${{ matrix.part }}
+  # Apiglot's README, manual steps and house style. The owner of a site may change those, so `test` does not need this job.
+  maintainer:
+    needs: scope
+    if: vars.APIGLOT_MAINTAINER && needs.scope.outputs.changed != 'content'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - run: bash .ci/run maintainer
   # One check for branch protection to require, whatever the parts are called.
   test:
     needs: [docs, scope, site, download, part]

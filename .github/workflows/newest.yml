@@ -64,6 +64,8 @@ jobs:
           restore-keys: data-
       - run: make data
       - run: bash .ci/run exhaustive
+        env:
+          APIGLOT_MAINTAINER: ${{ vars.APIGLOT_MAINTAINER }}
   readme:
     name: README on ${{ matrix.system }}
     strategy:

@@ -48,7 +48,7 @@ jobs:
         run: |
           python -m venv "$RUNNER_TEMP/wheel"
           "$RUNNER_TEMP/wheel/bin/pip" install --quiet dist/*.whl
-          APIGLOT_BIN="$RUNNER_TEMP/wheel/bin" .venv/bin/python -m pytest tests/manual/test_readme.py
+          APIGLOT_MAINTAINER=true APIGLOT_BIN="$RUNNER_TEMP/wheel/bin" .venv/bin/python -m pytest tests/manual/test_readme.py
   # This job can publish, so it runs none of the repository's code.
   package:
     needs: build

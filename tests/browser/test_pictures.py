@@ -10,7 +10,7 @@ from playwright.sync_api import Browser
 from tests.support.guide_pictures import SIZE_LIMIT, list_shown_pictures
 from tools.pictures.album import take_pictures
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.maintainer]
 
 
 def test_each_picture_of_the_documents_is_taken_and_small(browser: Browser, tmp_path: Path):

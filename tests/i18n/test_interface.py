@@ -47,6 +47,7 @@ def test_every_ui_string_is_translated(locale):
         pytest.fail("\n  ".join((f"Translate these in locales/{locale}/LC_MESSAGES/ui.po:", *missing)), pytrace=False)
 
 
+@pytest.mark.maintainer
 def test_every_short_ui_string_has_a_comment():
     messages = read_po(bundled_path("locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
 

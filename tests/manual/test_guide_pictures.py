@@ -18,6 +18,7 @@ EXTENSIONS = ["attr_list", "def_list", "pymdownx.details", "pymdownx.superfences
 MARK = re.compile(r"⟦/?[\w.]+⟧")
 
 
+@pytest.mark.maintainer
 def test_the_documents_show_exactly_the_committed_pictures():
     committed = {path.resolve() for path in (*ROOT.glob("docs/*.png"), *ROOT.glob("docs/*/guides/images/*"))}
 
@@ -25,6 +26,7 @@ def test_the_documents_show_exactly_the_committed_pictures():
     assert [] == [path for path in committed if path.stat().st_size > SIZE_LIMIT]
 
 
+@pytest.mark.maintainer
 def test_each_picture_has_alt_text():
     assert [] == [picture.path for picture in list_shown_pictures() if not picture.alt_text]
 

@@ -16,14 +16,7 @@ from tests.support.own_site import LOGO, make_site_yours, read_steps
 from tools.pictures.sites import copy_sample
 
 LOCALES = ("en", "uk", "ko")
-_SETTINGS = (ROOT / "mkdocs.yml").read_text(encoding="utf-8")
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.skipif(
-        "site_name: Kubernetes API reference" not in _SETTINGS or "logo:" in _SETTINGS or "guides/" in _SETTINGS,
-        reason="this repository has already followed the guide",
-    ),
-]
+pytestmark = [pytest.mark.slow, pytest.mark.maintainer]
 
 
 @pytest.fixture(scope="module")

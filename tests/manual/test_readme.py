@@ -70,6 +70,7 @@ def reader(tmp_path: Path) -> Reader:
     return Reader(tmp_path, in_process=True)
 
 
+@pytest.mark.maintainer
 def test_make_accepts_the_commands_that_install_and_test():
     lines = [line for block in parse_blocks(README) for line in block.text.splitlines()]
     commands = [shlex.split(line, comments=True) for line in lines if line.startswith("make ")]
@@ -80,6 +81,7 @@ def test_make_accepts_the_commands_that_install_and_test():
         subprocess.run([*command, "--dry-run"], cwd=ROOT, capture_output=True, check=True)
 
 
+@pytest.mark.maintainer
 @pytest.mark.slow
 def test_the_edits_of_the_reference_give_the_doc_diff_that_is_shown(sample: Path, tmp_path: Path):
     """The README invites edits of this repository's site, so use the built-in model and a release's templates."""
@@ -124,12 +126,14 @@ def test_the_downloaded_document_is_built_in_three_languages(tmp_path: Path):
         ("openapi.yaml", "Returns every lamp in the house.", "reference/operations/lamps/index.html"),
     ],
 )
+@pytest.mark.maintainer
 def test_a_translated_description_reaches_the_site(reader: Reader, source: str, msgid: str, page: str):
     reader.run(read_inline_command("apiglot init api crds/").replace("crds/", source))
 
     assert GERMAN in publish_in_german(reader, msgid, page)
 
 
+@pytest.mark.maintainer
 @pytest.mark.slow
 def test_the_model_in_the_picture_gives_a_translated_page(reader: Reader):
     (path,) = re.findall(r"`api/(model/.*?)`", README)
@@ -141,6 +145,7 @@ def test_the_model_in_the_picture_gives_a_translated_page(reader: Reader):
     assert GERMAN in publish_in_german(reader, "The power of the bulb.", "reference/light/lamp-v1/index.html")
 
 
+@pytest.mark.maintainer
 @pytest.mark.slow
 def test_a_site_is_built_without_a_project(reader: Reader):
     reader.run(read_inline_command("apiglot build"))
@@ -148,6 +153,7 @@ def test_a_site_is_built_without_a_project(reader: Reader):
     assert 'id="Greenhouse.spec-climate"' in (reader.folder / "out/en" / GREENHOUSE).read_text(encoding="utf-8")
 
 
+@pytest.mark.maintainer
 @pytest.mark.slow
 def test_the_diff_fails_on_a_removed_field(reader: Reader):
     diff = read_inline_command("apiglot diff")
@@ -169,6 +175,7 @@ def list_figures(row: str) -> set[tuple[float, str]]:
     return figures
 
 
+@pytest.mark.maintainer
 def test_each_row_of_figures_repeats_one_row_of_the_measurements():
     measurements = (ROOT / "MEASUREMENTS.md").read_text(encoding="utf-8")
     measured = [line for line in measurements.splitlines() if line.startswith("|")]
@@ -179,6 +186,7 @@ def test_each_row_of_figures_repeats_one_row_of_the_measurements():
         assert any(list_figures(row) <= list_figures(source) for source in measured), row
 
 
+@pytest.mark.maintainer
 def test_the_script_for_other_platforms_has_every_command():
     commands = re.findall(r"(?m)(?:^|^\$ |`)(apiglot [^`#\n]+)", README)
     script = (ROOT / ".ci/readme").read_text(encoding="utf-8").splitlines()

@@ -25,6 +25,7 @@ def read_tree(tree):
     return {path.relative_to(tree).as_posix(): path.read_text("utf-8") for path in tree.rglob("*") if path.is_file()}
 
 
+@pytest.mark.maintainer
 def test_every_pin_and_install_instruction_has_a_form_that_a_release_rewrites():
     previous = read_previous((ROOT / "pyproject.toml").read_text("utf-8"))
 
@@ -114,6 +115,7 @@ Use `example/apiglot@v90.9.0` or example/apiglot/.github/workflows/docs.yml@v90.
     assert after == rewrite_pins(before, None, FIRST)
 
 
+@pytest.mark.maintainer
 def test_a_release_leaves_no_placeholder_and_records_its_urls(tree):
     assert 0 == release(tree)
 
@@ -127,6 +129,7 @@ def test_a_release_leaves_no_placeholder_and_records_its_urls(tree):
     assert "uses: example/apiglot@v90.9.0\n" in (tree / "docs/ko/guides/publishing.md").read_text("utf-8")
 
 
+@pytest.mark.maintainer
 def test_a_later_release_leaves_nothing_of_the_earlier_one(tree):
     assert [0, 0] == [release(tree), release(tree, "v90.10.0", f"{MOVED}.git")]
 

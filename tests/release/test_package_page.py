@@ -1,6 +1,7 @@
 """The package's page shows the README with links that work away from the repository."""
 
 import lxml.html
+import pytest
 from hatchling.metadata.core import ProjectMetadata
 from hatchling.plugin.manager import PluginManager
 from markdown_it import MarkdownIt
@@ -15,6 +16,7 @@ def list_links(markdown):
     return lxml.html.fromstring(MarkdownIt().enable("table").render(markdown)).xpath("//@href | //@src")
 
 
+@pytest.mark.maintainer
 def test_each_link_leads_to_the_manual_or_to_a_file_of_the_tag(tree):
     main(["--version", "90.9.0", "--url", URL], tree)
 

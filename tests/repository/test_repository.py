@@ -81,6 +81,7 @@ def normalised(requirement: str) -> str:
     return re.split(r"[\s\[<>=!~;]", requirement)[0].lower().replace("_", "-").replace(".", "-")
 
 
+@pytest.mark.maintainer
 def test_make_alone_prints_each_target_with_its_purpose():
     printed = subprocess.run(["make"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
     listed = re.findall(r"^  make ([a-z-]+) +\S", printed, re.MULTILINE)
@@ -98,6 +99,7 @@ def test_make_clean_keeps_the_only_copy_of_an_edit(tmp_path):
     assert [tmp_path / ".apiglot/replaced/index.md"] == [path for path in tmp_path.rglob("*") if path.is_file()]
 
 
+@pytest.mark.maintainer
 @pytest.mark.parametrize("name", DOCUMENTS)
 def test_make_has_the_targets_that_documents_name(name: str):
     named = set(re.findall(r"(?:`|^    )make ([a-z-]+)", text(name), re.MULTILINE))
@@ -105,6 +107,7 @@ def test_make_has_the_targets_that_documents_name(name: str):
     assert set() == named - targets()
 
 
+@pytest.mark.maintainer
 @pytest.mark.parametrize("name", DOCUMENTS)
 def test_documents_name_commands_that_exist(name: str):
     named = set(re.findall(r"(?:`|^    |bin/)apiglot ([a-z]+)", text(name), re.MULTILINE))
@@ -119,6 +122,7 @@ def test_python_m_apiglot_is_the_command():
     assert project()["project"]["version"] in printed
 
 
+@pytest.mark.maintainer
 def test_links_between_documents_lead_to_files():
     documents = [name for name in committed() if name in DOCUMENTS or (name.endswith(".md") and "/" not in name)]
     broken = {
@@ -132,6 +136,7 @@ def test_links_between_documents_lead_to_files():
     assert set() == broken
 
 
+@pytest.mark.maintainer
 def test_the_changelog_links_to_sections_that_exist():
     links = re.findall(r"\]\(([^)\s#:]+)#([^)]+)\)", text("CHANGELOG.md"))
     pages = {
@@ -150,6 +155,7 @@ def test_the_map_names_each_module():
     assert layers() == named
 
 
+@pytest.mark.maintainer
 @pytest.mark.slow
 def test_documents_and_docstrings_name_files_that_exist():
     files = [f"/{name}" for name in committed()]
@@ -221,6 +227,7 @@ def test_make_names_no_index():
     assert [] == re.findall(r"pypi|--(?:default-|extra-)?index\b|--find-links", text("Makefile"))
 
 
+@pytest.mark.maintainer
 @pytest.mark.slow
 def test_no_file_names_the_paths_of_one_machine():
     found = {
@@ -249,11 +256,13 @@ def test_every_test_is_in_exactly_one_part_of_ci():
 
 
 def test_the_workflow_has_a_job_for_each_part_of_ci():
-    parts = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]["part"]["strategy"]["matrix"]["part"]
+    jobs = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]
+    parts = jobs["part"]["strategy"]["matrix"]["part"]
     weekly = yaml.safe_load(text(".github/workflows/newest.yml"))["jobs"]["exhaustive"]["steps"]
 
-    assert list(list_ci_parts()) == [*parts, "exhaustive"]
-    assert f"parts=({' '.join(parts)})" in text(".ci/run")
+    assert list(list_ci_parts()) == [*parts, "maintainer", "exhaustive"]
+    assert f"parts=({' '.join(parts)} maintainer)" in text(".ci/run")
+    assert "bash .ci/run maintainer" == jobs["maintainer"]["steps"][-1]["run"]
     assert "bash .ci/run exhaustive" == weekly[-1]["run"]
 
 
@@ -270,7 +279,7 @@ def test_the_required_check_needs_the_doc_diff_of_the_reusable_workflow():
     jobs = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]
 
     assert "./.github/workflows/docs.yml" == jobs["docs"]["uses"]
-    assert jobs.keys() - {"test"} == set(jobs["test"]["needs"])
+    assert jobs.keys() - {"test", "maintainer"} == set(jobs["test"]["needs"])
     assert f"--ack {jobs['docs']['with']['ack']} " in text("Makefile")
 
 

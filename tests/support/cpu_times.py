@@ -13,7 +13,7 @@ import pytest
 
 from bench.measure import iter_process_tree
 
-_PARTS = {"exhaustive": "exhaustive", "browser": "browser", "server": "server", "data": "data", "extended": "slow"}
+_PARTS = {name: name for name in ("exhaustive", "maintainer", "browser", "server", "data")} | {"extended": "slow"}
 """A test is in the part of the first of these markers that it has, as in `.ci/run --list`."""
 _LISTED_FILES = 20
 

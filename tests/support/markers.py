@@ -3,6 +3,7 @@
 EXTENDED = (
     *("browser", "server", "data", "fuzz", "lowest", "materialx", "plugins", "editor", "gettext", "renderers"),
     "slow",
+    "maintainer",
     "exhaustive",
 )
 """The markers of the tests that `make test` leaves out, slowest first."""

@@ -262,6 +262,7 @@ def test_a_type_that_starts_with_a_list_has_no_summary():
     assert "{ .summary }" not in text["reference/definitions/leaf.md"]
 
 
+@pytest.mark.maintainer
 @pytest.mark.parametrize("path", sorted(TEMPLATES.rglob("*.md.j2")), ids=lambda path: str(path.relative_to(ROOT)))
 def test_a_template_says_what_it_takes(path: Path):
     lines = path.read_text(encoding="utf-8").splitlines()
