@@ -21,7 +21,6 @@ from apiglot.text.sentences import split_sentences
 
 from tests.commands.loaded_modules import list_loaded_modules
 from tests.i18n.projects import DESCRIPTIONS, make_project, run, write_crd
-from tests.support.paths import ROOT
 
 
 @pytest.mark.parametrize("language", ["uk", "ko"])
@@ -43,11 +42,8 @@ def test_a_file_of_passages_has_no_digest_on_its_first_line(language):
 
 
 @pytest.mark.slow
-def test_a_repeated_sync_and_check_load_only_the_parts_that_have_work(tmp_path):
-    for folder in ("model", "locales", "docs", "templates"):
-        shutil.copytree(ROOT / folder, tmp_path / folder)
-    for file in (ROOT / "apiglot.yml", *ROOT.glob("mkdocs*.yml")):
-        shutil.copy(file, tmp_path)
+def test_a_repeated_sync_and_check_load_only_the_parts_that_have_work(sample, tmp_path):
+    shutil.copytree(sample, tmp_path, ignore=shutil.ignore_patterns(".apiglot"), dirs_exist_ok=True)
     never_needed = {"commands.publishing.cache.site_data", "commands.importing.planning"}
     text_checks = {"i18n.checks.text_checks", "i18n.checks.formatting"}
     renderer = {"document.structure.outline", "commands.publishing.label_recording", "indexes.indexer"}

@@ -176,13 +176,17 @@ def test_a_built_in_template_that_extends_itself_gets_advice(tmp_path):
 @pytest.mark.parametrize("kind", [OverrideEnvironment, Sandbox])
 def test_an_override_builds_on_the_built_in_template_of_its_name(tmp_path, kind):
     page, part = "templates/resource.md.j2", "templates/parts/example.md.j2"
-    plain = render_with(tmp_path, {}, kind)
+    # An owner may have put text into the built-in footer, or after it.
+    built_in = (ROOT / page).read_text(encoding="utf-8")
+    marked = re.sub(r"(?s)\{% block footer %\}.*?\{% endblock.*?%\}", "FOOTER", built_in)
+    above, below = render_with(tmp_path, {page: marked}, kind).split("FOOTER")
 
     extended = render_with(tmp_path, {page: EXAMPLES[page]}, kind)
     wrapped = render_with(tmp_path, {part: EXAMPLES[part]}, kind)
 
-    assert extended.startswith(f"{plain}\n")
-    assert extended.removeprefix(plain).strip() == "## Help {#help}\n\nAsk the platform team about this resource."
+    assert extended.startswith(above)
+    footer = extended.removeprefix(above).removesuffix(below.lstrip())
+    assert footer.strip() == "## Help {#help}\n\nAsk the platform team about this resource."
     before, after = wrapped.split("Save it as a file, and apply it with `kubectl apply -f`.")
     assert (before + after).split() == extended.split()
 

@@ -27,7 +27,8 @@ from tests.support.forwarded_command import forwarding_apiglot
 from tests.support.git_commands import git
 from tests.support.guide_runner import read_blocks
 
-WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
+WORKFLOWS = [ROOT / f".github/workflows/{name}.yml" for name in ("ci", "docs", "newest", "release", "translate")]
+"""Those that ship. The owner of a site may add others."""
 WRITING_JOBS = {
     ("ci.yml", "docs"): {"contents": "read", "pull-requests": "write"},
     ("translate.yml", "draft"): {"contents": "write", "pull-requests": "write"},
@@ -39,6 +40,11 @@ WRITING_JOBS = {
 def step(job: str, name: str) -> str:
     steps = workflow("docs.yml")["jobs"][job]["steps"]
     return next(each["run"] for each in steps if each.get("name") == name)
+
+
+@pytest.mark.maintainer
+def test_every_workflow_is_listed():
+    assert WORKFLOWS == sorted(ROOT.glob(".github/workflows/*"))
 
 
 @pytest.mark.parametrize("path", WORKFLOWS, ids=lambda path: path.name)
@@ -107,7 +113,8 @@ def test_actionlint_accepts_our_workflows_and_those_of_init_and_the_guides(tmp_p
     # With local paths, actionlint also compares the inputs with those of the action and of the reusable workflows.
     local = [re.sub(r"uses: (?!actions/)[\w-]+/[\w.-]+/?(\S*)@\S+", r"uses: ./\1", text) for text in copied]
     shutil.copy(ROOT / "action.yml", tmp_path)
-    folder = shutil.copytree(ROOT / ".github/workflows", tmp_path / ".github/workflows")
+    folder = tmp_path / ".github/workflows"
+    write_files(folder, {path.name: path.read_text(encoding="utf-8") for path in WORKFLOWS})
     for number, text in enumerate({*generated, *copied, *local}):
         (folder / f"{number}.yml").write_text(text, encoding="utf-8")
     git(tmp_path, "init", "-q")
