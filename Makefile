@@ -26,6 +26,10 @@ diff: $(VENV)/.runtime ## show the doc-diff that a pull request against BASE=mai
 test: setup ## run the fast tests that need only Python
 	@$(PYTEST) -m "not extended" $(ARGS)
 
+.PHONY: test-site
+test-site: setup ## build a copy of the site and test it, in a browser too if Chromium is installed
+	@$(BIN)/python -m pytest tests/repository/test_site.py tests/browser/test_delivered_site.py $(ARGS)
+
 check: setup ## check the program's formatting, lint, types and import layers
 	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy bench tools" lint-imports; do \
 		echo "== $$each"; $(BIN)/$$each || failed="$$failed, $$each"; done; \
@@ -44,7 +48,7 @@ help:
 		/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
 # These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
-site serve diff check docs test test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+site serve diff check docs golden test test-site test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
 ##@ Changing Apiglot
 

@@ -35,7 +35,7 @@ jobs:
         run: echo "changed=$(bash .ci/scope "$BASE")" >> "$GITHUB_OUTPUT"
         env:
           BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha || github.event.before }}
-  # The part `slow` includes these tests.
+  # The parts `slow` and `browser` include these tests.
   site:
     needs: scope
     if: needs.scope.outputs.changed == 'content'
@@ -47,7 +47,8 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
-      - run: make test-all ARGS=tests/repository/test_site.py WORKERS=0
+      # The runner's image has Chromium. GitHub sets CI, so a browser test that finds none fails.
+      - run: make test-site
   # GitHub limits anonymous downloads, so one job gets the test data for all parts.
   download:
     needs: scope

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ast
 import fnmatch
 import re
+import shutil
 import subprocess
 import sys
 import tomllib
@@ -307,6 +308,18 @@ def test_only_a_change_of_content_skips_the_tests_of_the_program(tmp_path, paths
     # GitHub gives forty zeros as the base of a branch's first push.
     for base, expected in (("HEAD^1", scope), ("", "program"), ("unknown", "program"), ("0" * 40, "program")):
         assert f"{expected}\n" == subprocess.check_output(["bash", ROOT / ".ci/scope", base], cwd=tmp_path, text=True)
+
+
+@pytest.mark.slow
+def test_the_job_of_the_site_fails_without_a_browser(tmp_path):
+    job = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]["site"]
+    program, target = job["steps"][-1]["run"].split()
+    arguments = f"ARGS=-m browser --exitfirst -p no:cacheprovider --basetemp {tmp_path / 'inner'}"
+    command = [shutil.which(program), target, "--old-file=setup", f"VENV={sys.prefix}", arguments]
+
+    result = run_program(*command, cwd=ROOT, exit_code=2, CI="true", PATH=str(tmp_path))
+
+    assert "skipped, which CI does not allow" in result.stdout
 
 
 def test_a_push_is_compared_with_the_previous_one_and_replaces_no_other_run():
