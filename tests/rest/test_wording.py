@@ -63,7 +63,7 @@ def test_a_type_has_no_words_from_go(schema, shown):
 
     page = text_of(render(document, "operations/kilns"))
 
-    assert 3 == page.count(f"shelf {shown}")
+    assert 3 == page.replace(" required", "").count(f"shelf {shown}")
     assert not any(word in page for word in ("IntOrString", "map["))
 
 

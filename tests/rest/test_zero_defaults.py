@@ -43,7 +43,7 @@ def list_rules(base, revision):
 def test_a_required_field_shows_its_default_and_stays_required(field):
     page = text_of(render(describe(field), "definitions/firing"))
 
-    assert f"required Default: {json.dumps(field['default'])}" in page
+    assert f"glazed required Default: {json.dumps(field['default'])}" in page.replace(f" {field['type']}", "")
 
 
 @pytest.mark.parametrize(

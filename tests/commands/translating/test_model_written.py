@@ -96,6 +96,7 @@ def test_stats_count_the_entry_as_a_fuzzy_draft(kitchen):
     assert (1, 1, total.translated_words) == (total.fuzzy, total.drafts, total.covered_words)
 
 
+@pytest.mark.usefixtures("all_labels")
 def test_a_review_of_the_labels_adds_those_that_the_pages_show(kitchen):
     Project.load(kitchen).update_catalogs(review=["ui"])
 

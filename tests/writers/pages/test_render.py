@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import permutations
 from pathlib import Path
 
 import pytest
@@ -225,7 +226,9 @@ def test_a_field_of_which_nothing_is_said_is_a_definition_still():
 def test_a_term_holds_name_mark_and_type_and_has_the_anchor():
     text = page(tree(field("a", "[]integer(int64)", required=True)))
 
-    assert "[`a`](#Tree-a) `integer (int64) array` **required** {#Tree-a}" in text
+    # The manual shows how to reorder these parts, so only the golden files have their order.
+    orders = permutations(["`integer (int64) array`", "**required**"])
+    assert any(f"[`a`](#Tree-a) {first} {second} {{#Tree-a}}" in text for first, second in orders)
 
 
 def test_an_old_version_names_its_canonical_page_in_its_head():
