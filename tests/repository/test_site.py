@@ -2,7 +2,8 @@
 
 import lxml.html
 import pytest
-from apiglot.document.nodes import DefinitionPage, ResourcePage
+from apiglot.document.nodes import DefinitionPage, ResourcePage, SplitPage
+from apiglot.workspace.site_settings import read_site_settings
 
 from tests.support.delivered_site import load_delivered_site
 
@@ -16,7 +17,12 @@ def project(once):
 
 def iter_built_pages(project, page):
     for locale in project.config.locale_codes:
-        file = project.root / "site" / locale / page.src_uri.removesuffix(".md") / "index.html"
+        if not read_site_settings(project.root, locale).is_published(page.src_uri):
+            continue
+        source = project.root / project.config.paths.site / locale / page.src_uri
+        file = source.with_suffix("") / "index.html"
+        if not file.exists():  # The site has `use_directory_urls: false`.
+            file = source.with_suffix(".html")
         yield lxml.html.fromstring(file.read_text(encoding="utf-8"))
 
 
@@ -29,7 +35,7 @@ def test_every_field_is_on_its_page_in_every_language(project):
     assert remaining
 
     for page in project.outline.pages:
-        if not isinstance(page, ResourcePage | DefinitionPage):
+        if not isinstance(page, ResourcePage | DefinitionPage | SplitPage):
             continue
         names = {}
         for section in page.sections:
@@ -44,11 +50,20 @@ def test_every_field_is_on_its_page_in_every_language(project):
 
 def test_every_operation_is_on_its_page_in_every_language(project):
     pages = {page.gvk: page for page in project.outline.pages if isinstance(page, ResourcePage)}
-    assert pages
+    assert len(pages) == len(project.visible.api.resources)  # A REST API has none.
 
     for resource in project.visible.api.resources:
         page = pages[resource.gvk]
+        requests = {f"{each.method} {each.path}" for each in resource.operations}
+        anchors = {each.anchor for each in page.operations}
+        assert len(resource.operations) == len(anchors)
+        for operation in page.operations:
+            # With `operations: false`, a page has only the table, which leaves out deprecated operations.
+            if operation.deprecated and not operation.responses:
+                requests.discard(f"{operation.method} {operation.path}")
+                anchors.discard(operation.anchor)
+
         for html in iter_built_pages(project, page):
             text = " ".join(html.text_content().split())
-            assert [] == [each.id for each in resource.operations if f"{each.method} {each.path}" not in text]
-            assert len(resource.operations) == len({html.get_element_by_id(each.anchor) for each in page.operations})
+            assert [] == [request for request in requests if request not in text]
+            assert set() == anchors - set(html.xpath("//@id"))
