@@ -23,7 +23,8 @@ def load_delivered_site(once: Once) -> Project:
 def _build(folder: Path) -> None:
     shutil.copytree(ROOT, folder, ignore=_list_ignored, dirs_exist_ok=True)
     Project.load(folder).update_catalogs()
-    Project.load(folder).build(strict=True)
+    report = Project.load(folder).build(strict=True)
+    assert report.published, report.warnings
 
 
 def _list_ignored(folder: str, names: list[str]) -> set[str]:
