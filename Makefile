@@ -101,12 +101,12 @@ keyword-tests: setup ## run the tests that guard a new schema keyword, badge, di
 	@$(BIN)/python -m pytest -m "not extended or maintainer" $(KEYWORD_TESTS) $(ARGS)
 
 test-weblate: setup build/weblate/.ready ## run the translation loop against a real Weblate; needs PostgreSQL
-	@APIGLOT_WEBLATE=build/weblate $(BIN)/python -m pytest tests/weblate $(ARGS)
+	@APIGLOT_WEBLATE="$(CURDIR)/build/weblate" $(BIN)/python -m pytest tests/weblate $(ARGS)
 
 .PHONY: test-model
 test-model: setup build/model/small.gguf ## run `apiglot translate` against a small real model; needs llama-server
 	@command -v llama-server >/dev/null || { echo "Put llama.cpp's llama-server on your path; see tests/README.md" >&2; exit 1; }
-	@APIGLOT_GGUF=build/model/small.gguf $(BIN)/python -m pytest --capture no tests/real_model $(ARGS)
+	@APIGLOT_GGUF="$(CURDIR)/build/model/small.gguf" $(BIN)/python -m pytest --capture no tests/real_model $(ARGS)
 
 ROUNDS ?= 3
 fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI

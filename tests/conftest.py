@@ -8,8 +8,10 @@ import os
 import signal
 import sys
 from collections.abc import Generator, Iterator
+from contextlib import chdir
 from functools import partial
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import hypothesis
 import pytest
@@ -151,6 +153,14 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestR
 def isolated_git() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as monkeypatch:
         isolate_git(monkeypatch)
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def empty_working_directory() -> Iterator[None]:
+    """In the repository, a command without `--project` would read the settings and the model of the owner's site."""
+    # `tmp_path_factory` would mark every test as `disk`.
+    with TemporaryDirectory() as folder, chdir(folder):
         yield
 
 

@@ -21,7 +21,7 @@ QUERY = "storageclass.provisioner"
 
 @pytest.fixture
 def project(tmp_path: Path) -> Path:
-    """A copy of this repository's project."""
+    """A project of the built-in model."""
     for name in ("model", "locales"):
         shutil.copytree(bundled_path(name), tmp_path / name)
     shutil.copy(ROOT / "tests/specs/sample/apiglot.yml", tmp_path)
@@ -95,8 +95,8 @@ def test_outside_of_a_project_the_model_that_ships_answers(tmp_path: Path, monke
     assert "No project found. Using the built-in sample model.\n" == result.stderr
 
 
-def test_a_wrong_field_says_which_ones_there_are():
-    result = explained("sc.provisoner")
+def test_a_wrong_field_says_which_ones_there_are(project: Path):
+    result = explained("sc.provisoner", "--project", str(project))
 
     assert 3 == result.exit_code
     assert result.stderr.startswith(
@@ -115,9 +115,9 @@ def test_a_pipe_gets_neither_colours_nor_commands(project: Path):
     assert not any("\x1b" in line for line in lines)
 
 
-def test_without_a_name_the_kinds_are_listed():
+def test_without_a_name_the_kinds_are_listed(project: Path):
     assert ["storageclasses", "StorageClass", "storage.k8s.io/v1", "sc"] in map(
-        str.split, explained().stdout.splitlines()
+        str.split, explained("--project", str(project)).stdout.splitlines()
     )
 
 
@@ -130,8 +130,8 @@ def test_an_inline_type_does_not_repeat_the_path(tmp_path: Path):
     assert shown.startswith("Greenhouse.spec.climate  object")
 
 
-def test_json_has_the_fields_below():
-    said = json.loads(explained("csidriver.spec.tokenRequests", "--output", "json").stdout)
+def test_json_has_the_fields_below(project: Path):
+    said = json.loads(explained("csidriver.spec.tokenRequests", "--output", "json", "--project", str(project)).stdout)
 
     assert (1, "spec.tokenRequests", "TokenRequest array") == (said["schema_version"], said["path"], said["type"])
     assert ["audience", "expirationSeconds"] == [field["name"] for field in said["fields"]]
