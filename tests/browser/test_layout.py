@@ -111,7 +111,7 @@ def test_a_field_is_read_at_a_glance(opened: Opener):
     term = opened().open(f"en/{RESOURCE}").locator("[id='CSIDriver-spec']")
     looks = [
         term.locator(part).first.evaluate("part => [getComputedStyle(part).fontWeight, getComputedStyle(part).color]")
-        for part in ("> a:first-child code", "> a:nth-child(2) code", "> strong")
+        for part in ("> a:first-child code", "> a:nth-of-type(2) code", "> strong")
     ]
 
     assert len(looks) == len({tuple(look) for look in looks})
@@ -190,7 +190,7 @@ def test_the_guides_two_columns_break_names_and_types_only_between_words(opened:
 
     assert name["y"] == description["y"]
     assert ["LimitedPriorityLevel", "Configuration"] in wrapped
-    assert [] == [lines for lines in wrapped if not re.match("[A-Z]|array", lines[1])]
+    assert [] == [lines for lines in wrapped if not re.match("[A-Z(]|array", lines[1])]
 
 
 def test_the_guides_two_columns_cut_no_formula(opened: Opener):

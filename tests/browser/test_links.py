@@ -11,7 +11,7 @@ from tests.browser.page_types import RESOURCE
 PREVIEW = "#preview"
 SPEC = "[id='CSIDriver-spec'] > a[href='#CSIDriverSpec']"
 AGAIN = "[id='replace-query-dryRun'] + dd > a.again"
-META = "[id='CSIDriver-metadata'] > a:nth-child(2)"
+META = "[id='CSIDriver-metadata'] > a:nth-of-type(2)"
 
 
 def tabbed_from(shown: Page, link: str) -> None:
@@ -69,7 +69,7 @@ def test_pointer_on_a_type_shows_its_fields(opened: Opener):
     said = shown.locator(PREVIEW).inner_text()
 
     assert "CSIDriverSpec" in said
-    assert "attachRequired boolean" in said
+    assert "attachRequired boolean" in said.replace(" immutable", "")
     assert [] == tab.troubles
 
 

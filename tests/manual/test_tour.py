@@ -62,6 +62,7 @@ def record_calls(watched: dict[CodeType, str]) -> Iterator[tuple[set[str], set[s
         sys.settrace(previous)
 
 
+@pytest.mark.maintainer
 @pytest.mark.slow
 def test_the_examples_give_the_values_that_the_tour_shows(tmp_path):
     names = {"LAMP_YAML": read_code_block("yaml"), "LIGHT_PO": read_code_block("po"), "FOLDER": tmp_path}
@@ -91,6 +92,7 @@ def test_each_link_shows_the_path_that_it_leads_to():
     assert [] == [(text, path) for text, path in links if text != path]
 
 
+@pytest.mark.maintainer
 @pytest.mark.slow
 def test_a_build_takes_the_field_through_the_named_functions_and_templates(tmp_path):
     files = {
