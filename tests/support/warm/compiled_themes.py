@@ -1,4 +1,4 @@
-"""Let the forks of server.py share compiled templates. Compiling Material takes half the time of a small build.
+"""Let the forks of server.py share compiled templates. This saves an eighth of the `plugins` tests' CPU time.
 
 MkDocs has no such cache, and Apiglot turns its own off if a site has hooks or other plugins.
 """
