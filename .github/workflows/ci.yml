@@ -47,6 +47,8 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
+          # A plugin or hook of the site may read the history.
+          fetch-depth: 0
       # The runner's image has Chromium. GitHub sets CI, so a browser test that finds none fails.
       - run: make test-site
   # GitHub limits anonymous downloads, so one job gets the test data for all parts.

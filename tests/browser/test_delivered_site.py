@@ -34,7 +34,7 @@ def file(delivered, site, locales):
     folder = site / locales[0]
     stems = [page.src_uri.removesuffix(".md") for page in delivered.outline.pages if getattr(page, "sections", ())]
     candidates = [f"{stem}{ending}" for stem in stems for ending in ("/index.html", ".html")]
-    published = [name for name in candidates if (folder / name).is_file()]
+    published = [name for name in candidates if all((site / locale / name).is_file() for locale in locales)]
     return max(published, key=lambda name: b"fields-filter" in (folder / name).read_bytes())
 
 
@@ -46,7 +46,15 @@ def url(file):
 @pytest.fixture
 def tab(tabs, site):
     with serving(site) as address, tabs.lent(address, reduced_motion="reduce") as lent:
-        lent.block_other_hosts()
+
+        def block(route):
+            lent.expect_errors(route.request.url)
+            if route.request.resource_type in {"script", "fetch"}:
+                lent.expect_errors("ReferenceError", "TypeError")  # A script of the owner needs what was blocked.
+            route.abort()
+
+        # Besides other hosts, this blocks URLs such as /brand/logo.svg, which depend on where the site is published.
+        lent.page.route(lambda url: url.startswith("http") and not url.startswith(address), block)
         lent.expect_errors("/versions.json")  # mike writes this file when it deploys a site.
         consent = lent.page.locator(".md-consent__overlay")
         lent.page.add_locator_handler(consent, lambda: consent.evaluate("overlay => overlay.parentElement.remove()"))

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from apiglot import Project
 
+from tests.support.git_commands import git
 from tests.support.paths import ROOT
 from tests.support.shared_folders import Once
 
@@ -22,6 +23,10 @@ def load_delivered_site(once: Once) -> Project:
 
 def _build(folder: Path) -> None:
     shutil.copytree(ROOT, folder, ignore=_list_ignored, dirs_exist_ok=True)
+    if (ROOT / ".git").exists():  # A hook or plugin may read the history.
+        git(folder, "clone", "--quiet", "--shared", "--bare", str(ROOT), ".git")
+        git(folder, "config", "core.bare", "false")
+        git(folder, "reset", "--quiet")
     Project.load(folder).update_catalogs()
     report = Project.load(folder).build(strict=True)
     assert report.published, report.warnings
