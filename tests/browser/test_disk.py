@@ -51,7 +51,9 @@ def test_former_address_leads_to_a_page(opened: Opener, folder: str):
 
 
 def test_link_of_the_tree_leads_to_a_page(opened: Opener, folder: str):
-    shown = opened().page
+    tab = opened()
+    tab.expect_errors("/tree.json")  # A page on disk cannot fetch files.
+    shown = tab.page
     shown.goto(f"{folder}en/{KIND}index.html")
     shown.locator("[data-path=metadata] .term a").first.click()
     shown.locator("[data-path=metadata] .facts a").last.click()

@@ -102,6 +102,7 @@ def site(project, address):  # noqa: ARG001 - it builds the site
 def tab(opened, address):
     """A tab that gets the site's pages without their links to the font's host."""
     tab = opened()
+    tab.block_other_hosts()
 
     def drop_font_links(route):
         response = route.fetch()

@@ -225,6 +225,7 @@ def test_the_choices_work_in_a_host_site(tabs, tmp_path, host):
     run(tmp_path, "mkdocs", "build", "--strict")
 
     with serving(tmp_path / "site") as served, tabs.lent(served) as tab:
+        tab.expect_errors("'backdrop'")  # MkDocs' default theme sets up its search dialog even without the plugin.
         page = tab.open("reference/operations/ferry/#post-sessions-response-429")
         choose(page, "one_time")
 

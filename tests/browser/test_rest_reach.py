@@ -108,6 +108,7 @@ def test_the_menu_of_servers_leads_to_a_field_and_back(page):
 
 def test_the_overview_folds_variables_under_their_server(page, address):
     page.goto(address + "en/reference/operations/about-shop/")
+    page.locator("dl:has(#server-2) + details[open] > summary").click()  # The first list of variables starts open.
     expect(page.locator("dl:has(#server-2) + details #server-2-stage")).to_be_hidden()
 
     page.goto(f"{page.url}#server-2-stage")

@@ -90,6 +90,7 @@ def iter_texts(file: Path) -> Iterator[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("source", [LINKED_LAMP, HENHOUSE], ids=["kind", "rest"])
+@pytest.mark.usefixtures("all_labels")
 def test_no_output_has_prose_in_the_source_language(tmp_path, source):
     write(tmp_path, {"api.yaml": source})
     run_apiglot("init", tmp_path, tmp_path / "api.yaml", "--locales", "en,uk")
