@@ -42,6 +42,7 @@ ALLOWED = {
         "config.py:_BASE_URL",
         "kubernetes/cel/library.py:_ORIGIN",
         "kubernetes/badges/defaults.py:_LITERAL",
+        "model/api.py:DocumentedValue",
         "model/views/boilerplate.py:_CONVENTIONS",
         "model/storage/yaml_records.py:_EXPECTED",
         "model/storage/yaml_records.py:_MISSING",
