@@ -98,7 +98,7 @@ def _describe_page(page: Page, summary: str, document: Document) -> str:
     """Return the text of a page's own result: a group's kinds, the start of a description, or else a UI string."""
     if isinstance(page, GroupPage):
         return ", ".join(kind.title for kind in page.kinds)
-    first_text = next(_iter_plain(page.blocks[:1]), None)
+    first_text = next(_iter_texts(page.blocks[:1]), None)
     if first_text is not None:
         return summary or split_sentence(first_text)[0]
     intro = page.summary if isinstance(page, SplitPage) else page.intro
@@ -210,7 +210,7 @@ def _index_inputs(operation: OperationSection, document: Document) -> Iterator[S
 
 def _iter_codes(blocks: tuple[Block, ...]) -> Iterator[str]:
     """Yield the possible error codes in the description of a status. Its prose recurs in too many operations."""
-    for markup in _iter_plain(blocks, convert=str):
+    for markup in _iter_texts(blocks, convert=str):
         yield from (span.text for span in iter_nested_spans(markup) if span.kind == "code")
         yield from _SNAKE_CASE.findall(plain_text(markup))
 
@@ -234,7 +234,7 @@ def _describe_operation(operation: OperationSection, document: Document) -> Iter
     """Yield the searchable text of an operation, starting with the permission that it needs."""
     if operation.rbac:
         yield f"RBAC Role: {document.locale.phrase(operation.rbac)}."
-    yield from _iter_plain(operation.blocks)
+    yield from _iter_texts(operation.blocks)
     yield from map(document.locale.phrase, operation.facts)
     for command in operation.commands:
         if match := _KUBECTL_COMMAND.match(command):
@@ -244,7 +244,7 @@ def _describe_operation(operation: OperationSection, document: Document) -> Iter
 def _index_topic(topic: Topic, document: Document) -> SearchEntry:
     texts = []
     for entry in topic.entries:
-        texts += [entry.name, *_iter_plain(entry.details.blocks)]
+        texts += [entry.name, *_iter_texts(entry.details.blocks)]
     text, rest = split_search_text(texts)
     return SearchEntry(
         kind="heading", name=document.locale.phrase(topic.title), anchor=topic.anchor, text=text, rest=rest
@@ -290,7 +290,7 @@ def _index_badges(badges: Iterable[Badge], document: Document) -> tuple[SearchBa
 def _describe(details: Details) -> tuple[str, str]:
     """Return the summary and the remaining searchable text of a type, field or parameter."""
     blocks = _searchable_blocks(details)
-    text, rest = split_search_text(_iter_plain(blocks), _find_translated_summary(blocks))
+    text, rest = split_search_text(_iter_texts(blocks), _find_translated_summary(blocks))
     values: list[str] = []
     for phrase in (*details.constraints, *details.item_constraints):
         for _, placeholder_values in phrase.values:
@@ -318,21 +318,22 @@ def _searchable_blocks(details: Details) -> tuple[Block, ...]:
     return tuple(blocks)
 
 
-def _iter_plain(blocks: Iterable[Block], convert: Callable[[str], str] = plain_text) -> Iterator[str]:
+def _iter_texts(blocks: Iterable[Block], convert: Callable[[str], str] = plain_text) -> Iterator[str]:
+    """Yield the texts of nested blocks. `convert` gets the inline markup of each; code blocks have none."""
     for block in blocks:
         if isinstance(block, Paragraph):
             yield convert(block.text)
         elif isinstance(block, CodeBlock):
             yield block.text
         elif isinstance(block, Quote | Fold | Divider):
-            yield from _iter_plain(unwrap(block), convert)
+            yield from _iter_texts(unwrap(block), convert)
         elif isinstance(block, EnumTable):
             for value in block.values:
                 yield f"{value.label} {convert(value.text)}"
-                yield from _iter_plain(value.blocks, convert)
+                yield from _iter_texts(value.blocks, convert)
         elif isinstance(block, ListBlock):
             for item in block.items:
                 yield convert(item.text)
-                yield from _iter_plain(item.blocks, convert)
+                yield from _iter_texts(item.blocks, convert)
         else:
             yield from (convert(cell.text) for row in block.rows for cell in row)

@@ -242,7 +242,11 @@ class ValueFilter:
                     public.append(self._fit_members(definition, members))
                 else:
                     types.append(definition.type)
-        return bool(public) and any(all(fit.is_better(other) for other in public) for fit in hidden)
+
+        def beats_every_public_type(fit: _Fit) -> bool:
+            return all(fit.is_better(other) for other in public)
+
+        return bool(public) and any(map(beats_every_public_type, hidden))
 
     def _fit_members(self, definition: Definition, members: dict[str, Any]) -> _Fit:
         known, with_enum, refused = set(), set(), set()
