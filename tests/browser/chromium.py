@@ -145,14 +145,18 @@ class Tab:
 
     def block_other_hosts(self) -> None:
         """Fail the requests to other hosts, such as those for fonts or analytics, and allow the resulting errors."""
+        self.block_requests(self._is_on_other_host, script_errors=("ReferenceError", "Failed to fetch"))
+
+    def block_requests(self, is_blocked: Callable[[str], bool], *, script_errors: tuple[str, ...]) -> None:
+        """Fail the requests for some URLs. Allow their errors, and those of a script that needs what was blocked."""
 
         def block(route: Route) -> None:
             self.expect_errors(route.request.url)
             if route.request.resource_type in {"script", "fetch"}:
-                self.expect_errors("ReferenceError", "Failed to fetch")  # A script of the site needs what was blocked.
+                self.expect_errors(*script_errors)
             route.abort()
 
-        self.page.route(self._is_on_other_host, block)
+        self.page.route(is_blocked, block)
 
     def take_unexpected_errors(self) -> list[str]:
         """Return the console errors and uncaught exceptions that were not expected, and start a new record."""

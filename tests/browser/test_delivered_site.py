@@ -46,15 +46,11 @@ def url(file):
 @pytest.fixture
 def tab(tabs, site):
     with serving(site) as address, tabs.lent(address, reduced_motion="reduce") as lent:
-
-        def block(route):
-            lent.expect_errors(route.request.url)
-            if route.request.resource_type in {"script", "fetch"}:
-                lent.expect_errors("ReferenceError", "TypeError")  # A script of the owner needs what was blocked.
-            route.abort()
-
         # Besides other hosts, this blocks URLs such as /brand/logo.svg, which depend on where the site is published.
-        lent.page.route(lambda url: url.startswith("http") and not url.startswith(address), block)
+        lent.block_requests(
+            lambda url: url.startswith("http") and not url.startswith(address),
+            script_errors=("ReferenceError", "TypeError"),
+        )
         lent.expect_errors("/versions.json")  # mike writes this file when it deploys a site.
         consent = lent.page.locator(".md-consent__overlay")
         lent.page.add_locator_handler(consent, lambda: consent.evaluate("overlay => overlay.parentElement.remove()"))
