@@ -136,6 +136,7 @@ def _is_overridden(env: jinja2.Environment) -> bool:
     with suppress(jinja2.TemplateNotFound):
         env.loader.get_source(env, TREE_SCRIPT)
         return True
+    # After any edit of the built-in template, an unchanged copy of the earlier one counts as an override too.
     template = Path(env.get_template(_TEMPLATE).filename or "")
     return template.read_bytes() != bundled_path("templates", "theme", _TEMPLATE).read_bytes()
 
