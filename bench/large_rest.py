@@ -6,6 +6,7 @@ import json
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
+from statistics import median
 
 import lxml.html
 import yaml
@@ -36,6 +37,8 @@ def measure_github(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         for project in projects:
             project.remove_build()
     yield compare(f"GitHub's API to a site, peak memory, relative to {PREVIOUS_VERSION}", peaks, 1.05, "MiB")
+    peak = median(current for current, _ in peaks)
+    yield Figure("Peak memory of a build of GitHub's API", peak, None, "MiB", "all processes")
     yield Figure("Largest page of GitHub's API, HTML", sizes.largest_page / 1000, 900, "kB", f"{sizes.pages} pages")
 
 

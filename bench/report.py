@@ -55,7 +55,7 @@ def format_report(figures: Sequence[Figure]) -> str:
 def update_guide(guide: str, figures: Sequence[Figure]) -> str:
     """Put the figures into the guide's first table, in place of their earlier rows, and name the machine.
 
-    The guide describes the current release alone, so comparisons with the previous one are left out.
+    Comparisons with the previous release are left out, because they describe a change and not the product.
     """
     figures = [figure for figure in figures if not figure.name.endswith(f"relative to {PREVIOUS_VERSION}")]
     table = re.search(r"(?m)(?:^\|.*\n)+", guide)
