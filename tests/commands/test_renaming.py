@@ -8,7 +8,7 @@ from pathlib import Path
 
 import polib
 import pytest
-from apiglot.i18n.checks.finding import Finding
+from apiglot.diagnostics.finding import Finding
 from apiglot.i18n.merging.renames import pair_renamed
 from apiglot.model.storage.files import FORMAT
 from apiglot.project import Project

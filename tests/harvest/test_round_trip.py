@@ -12,7 +12,7 @@ from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.pages.layouts import read_page
 from apiglot.harvest.storing import rank_candidates
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.model.api import Api, Definition

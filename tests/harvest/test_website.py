@@ -7,7 +7,7 @@ from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.pages.files import load_pages
 from apiglot.harvest.storing import rank_candidates, store_candidates
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.extraction.messages import extract_api_messages

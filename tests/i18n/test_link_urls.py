@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.commands.translating.draft_tasks import select_tasks
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import Translations

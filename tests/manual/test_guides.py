@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from apiglot.cli import main
 from apiglot.config import parse_config
-from apiglot.i18n.checks.registry import CHECKS
+from apiglot.diagnostics.registry import CHECKS
 from apiglot.i18n.glossary.terms import COLUMNS
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.po.files import read_po

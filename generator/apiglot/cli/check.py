@@ -13,7 +13,7 @@ from apiglot.output import escape_control_codes, sanitize_json, sanitize_text
 
 if TYPE_CHECKING:
     from apiglot.commands.checking.runner import CheckPart
-    from apiglot.i18n.checks.finding import Finding
+    from apiglot.diagnostics.finding import Finding
 
 
 @click.command()
@@ -58,7 +58,7 @@ def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) ->
 
 def _format_report(findings: tuple[Finding, ...], form: str, *, verbose: bool, below: str) -> str:
     """Format the findings for printing. `below` is the project's path in its repository, for GitHub."""
-    from apiglot.i18n.checks.report import format_github, format_json, format_text
+    from apiglot.diagnostics.report import format_github, format_json, format_text
 
     if form == "json":
         return sanitize_json(format_json(findings).rstrip("\n"))

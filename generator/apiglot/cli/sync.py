@@ -30,7 +30,7 @@ def sync(run: Run) -> None:
     from apiglot.commands.checking.source_status import list_release_warnings
     from apiglot.commands.importing.tracking import list_missing_sources
     from apiglot.commands.translating.translated_pages import describe_pending_pages
-    from apiglot.i18n.checks.suppression import apply_ignores
+    from apiglot.diagnostics.suppression import apply_ignores
 
     project = run.project()
     intake = project.import_and_update(if_present=True)

@@ -33,7 +33,7 @@ from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.pages.files import HarvestedPage
 from apiglot.harvest.pairing import has_same_blocks, match_by_position, suggests_shift
 from apiglot.harvest.results import Candidate, Drift, Outcome
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import TextPath

@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.diagnostics.registry import CHECKS
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
-from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary.terms import parse_glossary
 from apiglot.i18n.po.files import Catalog, PoEntry
 
@@ -166,5 +166,5 @@ def calls(name: str, root: Path) -> Iterator[str]:
 
 @pytest.mark.slow
 def test_a_finding_names_a_check_that_the_registry_has(root: Path):
-    assert {"i18n/checks/finding.py"} == set(calls("Finding", root))
+    assert {"diagnostics/finding.py"} == set(calls("Finding", root))
     assert [] == list(calls("Check", root))

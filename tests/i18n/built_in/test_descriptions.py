@@ -10,7 +10,7 @@ from apiglot import Project
 from apiglot.commands.publishing.briefs import add_built_in_types
 from apiglot.commands.publishing.schema_files import render_described_schemas
 from apiglot.i18n.built_in.descriptions import has_own_wordings, list_description_files, match_built_in
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.extraction.messages import extract_api_messages, extract_link_titles
 from apiglot.i18n.extraction.texts import UI

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.checks.finding import CheckContext, Finding
+from apiglot.diagnostics.finding import Finding
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG

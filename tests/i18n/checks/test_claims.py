@@ -1,7 +1,7 @@
 """A translation that changes a fact gets a finding, and one that only changes the wording gets none."""
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.po.entries import PoEntry

@@ -4,9 +4,10 @@ import json
 from pathlib import Path
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext, create_finding
+from apiglot.diagnostics.finding import create_finding
+from apiglot.diagnostics.report import format_github, format_json, format_text
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs, check_translation
-from apiglot.i18n.checks.report import format_github, format_json, format_text
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import read_po

@@ -1,7 +1,7 @@
 """Two checks find what the manual says that they find, and miss what it says that they miss."""
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.po.entries import PoEntry

@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.i18n.checks.code import check_code, check_markup
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.meaning.number_words import read_numeral
 from apiglot.i18n.checks.meaning.numbers import check_numbers

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from apiglot.errors import CatalogError
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs, report_catalog_error
 from apiglot.i18n.checks.pages import check_published_fuzzy
 from apiglot.i18n.po.files import Catalog, PoEntry

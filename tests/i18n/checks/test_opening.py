@@ -1,7 +1,7 @@
 """A translation may drop the opening that only repeats the name of its own field or type."""
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.schemas import FieldSchema

@@ -1,7 +1,7 @@
 """A number keeps its sign, its unit and its meaning, in any word order."""
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.po.entries import PoEntry
 

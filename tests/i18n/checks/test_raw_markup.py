@@ -1,7 +1,7 @@
 """Markup that a page would show as typed gets a warning."""
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.po.entries import PoEntry
 

@@ -1,7 +1,7 @@
 """The checks judge the code, links and marks that a reader gets."""
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.po.entries import PoEntry
 

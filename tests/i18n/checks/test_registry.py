@@ -3,7 +3,7 @@ from __future__ import annotations
 import re
 
 import pytest
-from apiglot.i18n.checks.registry import CATEGORIES, CHECKS, render_checks_guide
+from apiglot.diagnostics.registry import CATEGORIES, CHECKS, render_checks_guide
 from apiglot.i18n.po.files import PoEntry
 
 from tests.i18n.checks.examples import EXAMPLES, GOOD, Example, context, entry_findings

@@ -1,7 +1,7 @@
 """The checks of house style accept what the style of a language asks for."""
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.glossary.terms import parse_glossary

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.terms import check_phrases
 from apiglot.i18n.glossary.terms import Glossary, compile_stems, parse_glossary

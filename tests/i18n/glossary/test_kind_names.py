@@ -3,7 +3,7 @@
 import pytest
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import KindWord, Link
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.terms import find_glossary_terms

@@ -5,7 +5,7 @@ import re
 import shutil
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.languages.source_language import SourceLanguage

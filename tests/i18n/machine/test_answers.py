@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.machine.answers import AnswerChecker, RejectedError, parse_answer
 from apiglot.i18n.machine.echoes import repeats_request

@@ -1,7 +1,7 @@
 """Drafts from any tool are checked, counted, accepted in bulk, and published only on request."""
 
 import pytest
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.merging.proposals import PROPOSED
 from apiglot.i18n.merging.provenance import mark_outdated, record_model_written
 from apiglot.i18n.po.entries import Catalog, PoEntry

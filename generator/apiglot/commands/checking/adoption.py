@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.model.overlays.adoption import find_stale_paths
 from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.workspace.state import ProjectState

@@ -15,11 +15,11 @@ from msgspec.structs import replace
 
 from apiglot.commands.translating.catalog_history import parse_version, read_versions
 from apiglot.commands.translating.mixed_entries import find_mixed_entries
+from apiglot.diagnostics.finding import Finding, create_finding
+from apiglot.diagnostics.registry import CHECKS
 from apiglot.files.plan import read_files
 from apiglot.git_process import read_git_output
 from apiglot.i18n.catalogs.folder import Catalogs
-from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.i18n.checks.registry import CHECKS
 
 if TYPE_CHECKING:
     from apiglot.changes.pages import TranslationChange

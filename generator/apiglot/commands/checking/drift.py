@@ -7,9 +7,9 @@ import re
 from collections.abc import Iterator
 
 from apiglot.commands.checking.locale_folders import find_foreign_catalogs
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.files.plan import Plan, read_tree
 from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.po.updating import differ_only_in_hints
 from apiglot.output import format_count
 from apiglot.workspace.state import ProjectState

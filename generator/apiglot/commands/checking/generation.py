@@ -8,9 +8,9 @@ from apiglot.commands.checking.model.examples import check_examples
 from apiglot.commands.checking.model.rest_examples import format_warning
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.config import FILE_NAME
+from apiglot.diagnostics.finding import Finding, create_finding
+from apiglot.diagnostics.suppression import apply_ignores
 from apiglot.files.plan import relative_path
-from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.workspace.state import ProjectState
 
 

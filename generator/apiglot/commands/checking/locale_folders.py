@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from apiglot.config import FILE_NAME, is_locale_code
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.own_catalogs import CatalogFile, select_own_files
 from apiglot.i18n.catalogs.shared import list_shared_files
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.unread_copies import check_unread_copies
 from apiglot.i18n.migrations.repository_copies import BUILT_IN_FOLDER, is_repository_copy
 from apiglot.i18n.po.entries import MessageKey

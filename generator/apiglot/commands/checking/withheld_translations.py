@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
-from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.i18n.translations import Localized
 from apiglot.sources.prose.places import ProsePlace
 from apiglot.workspace.state import ProjectState

@@ -13,7 +13,8 @@ from urllib.parse import unquote
 
 from babel import localedata
 
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.languages.grammar import PLACEHOLDER

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
-from apiglot.i18n.checks.finding import Hit, hit, shorten_quote
+from apiglot.i18n.checks.hits import Hit, hit, shorten_quote
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.merging.supplied import is_unedited_copy
 

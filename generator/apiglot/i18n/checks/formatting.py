@@ -9,7 +9,8 @@ from typing import Literal
 import msgspec
 
 from apiglot.config import ENGLISH, language_of
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits, split_english_words
 from apiglot.i18n.checks.uk import fix_spelling
 from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator
 from statistics import median
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import Hit, hit
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.text.inline import MASK
 

@@ -14,17 +14,19 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.config import ENGLISH, language_of
+from apiglot.diagnostics.finding import Finding, create_finding
+from apiglot.diagnostics.registry import CATEGORIES, CHECKS, CONTENT_CHECKS, OUTDATED_ADVICE
 from apiglot.errors import CatalogError, DuplicateMessageError
 from apiglot.i18n.checks.consistency import check_consistency
-from apiglot.i18n.checks.finding import CheckContext, Finding, Hit, create_finding, format_excerpt, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.dismissals import check_dismissals, remove_dismissed
+from apiglot.i18n.checks.hits import Hit, format_excerpt, hit
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning.sentences import align_pair
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar
-from apiglot.i18n.checks.registry import CATEGORIES, CHECKS, CONTENT_CHECKS
 from apiglot.i18n.checks.reuse import Hits, Recall, check_anew, list_pair_inputs
-from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
 from apiglot.i18n.checks.terms import check_unlisted_terms
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.extraction.urls import URL
@@ -39,7 +41,6 @@ from apiglot.text.urls import is_web_url
 _DEFAULT_LIMITS = LengthLimits()
 _SERIOUS_CHECKS = CONTENT_CHECKS | CATEGORIES["Meaning"].keys()
 _UNCHECKED_STATES = frozenset({"untranslated", "incomplete", "outdated"})
-OUTDATED_ADVICE = "update the translation and remove the fuzzy flag"
 _ADVICE_BY_STATE = {
     "untranslated": "not translated yet",
     "draft": "unreviewed draft; review it and remove the fuzzy flag",

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.text.plurals import build_word_pattern

@@ -9,7 +9,8 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.languages.grammar import MODIFIERS, PAIR_BY_PARTICLE, PLACEHOLDER, find_missing_forms
 from apiglot.output import format_list

@@ -8,7 +8,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.text.inline import show_prose
 from apiglot.text.translated.emphasis import has_ambiguous_marks

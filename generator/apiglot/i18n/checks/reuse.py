@@ -12,7 +12,8 @@ from collections.abc import Callable
 
 from msgspec.structs import replace
 
-from apiglot.i18n.checks.finding import CheckContext, Hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit
 from apiglot.i18n.checks.pair import Pair
 
 Hits = tuple[Hit, ...]

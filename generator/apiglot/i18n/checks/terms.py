@@ -13,7 +13,8 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair, split_english_words
 from apiglot.i18n.checks.uk import fix_apostrophes
 from apiglot.i18n.glossary.terms import WORD_START, Glossary, Term, compile_stems

@@ -9,8 +9,9 @@ import re
 from collections.abc import Callable, Iterator
 
 from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
-from apiglot.i18n.checks.finding import CheckContext, Hit
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.formatting import check_formatting
+from apiglot.i18n.checks.hits import Hit
 from apiglot.i18n.checks.ko import check_particles
 from apiglot.i18n.checks.language import check_language
 from apiglot.i18n.checks.meaning.claims import check_claims

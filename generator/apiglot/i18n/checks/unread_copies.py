@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.i18n.catalogs.folder import Catalogs
-from apiglot.i18n.checks.finding import Finding, create_finding
 
 
 def check_unread_copies(catalogs: Catalogs) -> Iterator[Finding]:

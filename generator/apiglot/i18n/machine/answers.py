@@ -16,11 +16,12 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.config import ENGLISH, language_of
-from apiglot.i18n.checks.finding import CheckContext, Finding
+from apiglot.diagnostics.finding import Finding
+from apiglot.diagnostics.registry import CONTENT_CHECKS
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, mask_source
-from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.languages.prose import (
     FUNCTION_WORDS,
     collect_vocabulary,

@@ -10,7 +10,7 @@ from typing import Any
 
 from babel import Locale, UnknownLocaleError
 
-from apiglot.i18n.checks.finding import CheckContext
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.terms import find_glossary_terms
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.glossary.terms import Term

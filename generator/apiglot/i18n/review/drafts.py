@@ -7,8 +7,9 @@ from functools import partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING
 
-from apiglot.i18n.checks.finding import CheckContext, Finding
-from apiglot.i18n.checks.registry import CONTENT_CHECKS
+from apiglot.diagnostics.finding import Finding
+from apiglot.diagnostics.registry import CONTENT_CHECKS
+from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.proposals import proposal_origin
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft, record_model_written

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from itertools import pairwise
 
 from apiglot.commands.checking.model.written_files import SchemaPart, WrittenFile
+from apiglot.diagnostics.finding import Finding
 from apiglot.document.fields.constraints import format_value
-from apiglot.i18n.checks.finding import Finding
 from apiglot.model.api import Keywords, Resource
 from apiglot.model.overlays.overlay import Content, EntryPath, Overlay
 from apiglot.model.overlays.overrides import find_overrides, list_overridden_keys

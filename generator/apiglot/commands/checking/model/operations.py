@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.model.api import Api, Operation, Resource, Source
 from apiglot.model.operation_faults import find_operation_faults, find_undefined_schemes
 from apiglot.model.overlays import baseline

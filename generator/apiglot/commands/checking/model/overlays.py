@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.model.overlays.effects import find_unused_keys
 from apiglot.model.overlays.overlay import split_model
 from apiglot.model.storage.yaml_lines import YamlLines

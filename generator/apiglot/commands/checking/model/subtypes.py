@@ -13,7 +13,7 @@ from functools import reduce
 from msgspec.structs import replace
 
 from apiglot.commands.checking.model.written_files import WrittenFile
-from apiglot.i18n.checks.finding import Finding
+from apiglot.diagnostics.finding import Finding
 from apiglot.model.api import Definition, Field
 from apiglot.model.inheritance import LIMITS, list_ancestors
 from apiglot.model.overlays.overlay import EntryPath

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from apiglot.commands.checking.model.written_files import WrittenFile
-from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.model.api import Body, Definition, Field, Keywords, MediaType, Operation, Parameter, Resource, Response
 from apiglot.model.short_forms.expansion import names_operation_set
 from apiglot.model.storage.entries import WrittenEntry

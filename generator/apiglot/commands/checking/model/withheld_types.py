@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from apiglot.commands.checking.model.written_files import WrittenFile
 from apiglot.config import compile_globs
-from apiglot.i18n.checks.finding import Finding
+from apiglot.diagnostics.finding import Finding
 from apiglot.model.api import Api, CommonDefinition, Definition, Page
 from apiglot.model.views.pruning import ROOT, build_type_graph, find_reachable
 from apiglot.model.views.retargeting import rewrite_definitions

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import cached_property
 
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.errors import ModelError
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.model.api import Api, Definition, Field, Parameter
 from apiglot.model.handwritten import select_handwritten
 from apiglot.model.overlays.baseline import FILE as BASELINE_FILE

@@ -14,8 +14,8 @@ from apiglot.commands.checking.site.files import LocaleFiles
 from apiglot.commands.checking.site.plugins import Effect
 from apiglot.commands.checking.site.theme_files import list_theme_folders
 from apiglot.config import FILE_NAME
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.files.plan import relative_path
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.listing.settings import SiteSettings
 from apiglot.workspace.state import ProjectState
 

@@ -15,9 +15,9 @@ from urllib.parse import unquote
 import yaml
 
 from apiglot.commands.checking.model.written_files import WrittenFile, list_written_files
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.document.own_pages import MAY_HAVE_RELATIVE_LINK, list_relative_links
 from apiglot.document.rest.links import resolve_link
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.extraction.texts import iter_descriptions
 from apiglot.model.api import Api
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS

@@ -6,7 +6,7 @@ import os
 from collections.abc import Iterator, Mapping
 
 from apiglot.commands.checking.site.files import LocaleFiles
-from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.listing.host_files import list_host_files
 from apiglot.workspace.state import ProjectState
 

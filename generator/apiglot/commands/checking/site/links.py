@@ -23,9 +23,9 @@ from apiglot.commands.checking.site.navigation import check_nav
 from apiglot.commands.checking.site.page_links import LinkReader, PageLinks
 from apiglot.commands.checking.site.plugins import Effect
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.listing.files import find_lender, is_page
 from apiglot.listing.home_page import is_starter
 from apiglot.listing.settings import UNKNOWN

@@ -16,9 +16,9 @@ from apiglot.commands.checking.site.host_files import check_host_files
 from apiglot.commands.checking.site.includes import iter_included_paths
 from apiglot.commands.checking.site.plugins import Effect
 from apiglot.config import FILE_NAME
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.files.ownership import is_generated_page
 from apiglot.git_process import read_git_output
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.indexes.urls import REFERENCE
 from apiglot.listing.files import is_page, scan_folder
 from apiglot.listing.settings import UNKNOWN

@@ -9,8 +9,8 @@ from pathlib import Path, PurePosixPath
 
 from apiglot.commands.checking.site.files import EXCLUDED, LocaleFiles, report_missing
 from apiglot.commands.checking.site.plugins import Effect
+from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.files.plan import relative_path
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.indexes.urls import REFERENCE
 from apiglot.listing.settings import UNKNOWN
 from apiglot.model.storage.yaml_lines import YamlLines

@@ -23,10 +23,10 @@ from apiglot.commands.importing.tracking import (
     list_snapshots,
     list_tracked_sources,
 )
+from apiglot.diagnostics.finding import Finding
+from apiglot.diagnostics.suppression import apply_ignores
 from apiglot.errors import ApiglotError
 from apiglot.files.plan import relative_path
-from apiglot.i18n.checks.finding import Finding
-from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.model.api import Omission
 from apiglot.workspace.source_files import SUFFIXES
 from apiglot.workspace.state import ProjectState

@@ -19,7 +19,8 @@ from functools import lru_cache
 from itertools import product
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.meaning.number_words import (
     MULTIPLIER,
     count_number_words,

@@ -16,7 +16,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import combinations
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.meaning.number_words import read_numeral
 from apiglot.i18n.checks.meaning.quantities import find_unit_after
 from apiglot.i18n.checks.meaning.sentences import AlignedSentences, SentenceRange, whole_passage

@@ -16,7 +16,8 @@ from typing import NamedTuple
 from babel import Locale, UnknownLocaleError
 from babel.units import format_unit
 
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.meaning.sentences import AlignedSentences, SentenceRange
 from apiglot.i18n.checks.meaning.vocabulary import COMPARISONS, ComparisonWords
 

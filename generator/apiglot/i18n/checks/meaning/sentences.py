@@ -16,7 +16,7 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import Hit, hit, shorten_quote
+from apiglot.i18n.checks.hits import Hit, hit, shorten_quote
 from apiglot.i18n.checks.length import LengthLimits, measure_dropped_subject, weighted_length
 from apiglot.i18n.checks.pair import MaskedText, Pair
 from apiglot.text.inline import MASK

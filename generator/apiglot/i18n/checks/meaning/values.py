@@ -10,7 +10,8 @@ import re
 from collections.abc import Iterator, Sequence
 
 from apiglot.i18n.checks.code import must_keep_name
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.meaning.defaults import check_default
 from apiglot.i18n.checks.meaning.sentences import AlignedSentences, SentenceRange
 from apiglot.i18n.checks.meaning.value_search import (

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterator
 from itertools import permutations
 
-from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.meaning.vocabulary import EMPHASIS, OPPOSITES, WORDS, MeaningWords
 from apiglot.i18n.checks.pair import Pair, split_english_words
 

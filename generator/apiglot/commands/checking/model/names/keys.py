@@ -9,7 +9,7 @@ from apiglot.commands.checking.model.names import fields, rest, types
 from apiglot.commands.checking.model.names.context import Context, Fault, Payload, Schema
 from apiglot.commands.checking.model.names.field_index import FieldIndex
 from apiglot.commands.checking.model.written_files import WrittenFile
-from apiglot.i18n.checks.finding import Finding
+from apiglot.diagnostics.finding import Finding
 from apiglot.model.api import Definition, Keywords, Operation, Resource, SecurityScheme, Server
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.resolution import ResolvedType

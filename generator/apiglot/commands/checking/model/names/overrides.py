@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from apiglot.commands.checking.model.names.context import advise
 from apiglot.commands.checking.model.written_files import WrittenFile
-from apiglot.i18n.checks.finding import Finding
+from apiglot.diagnostics.finding import Finding
 from apiglot.model.api import Operation, Parameter, Resource
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.short_forms.operation_sets import OperationsFile, load_built_in_sets

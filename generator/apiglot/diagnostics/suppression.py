@@ -1,49 +1,21 @@
-"""Suppress findings, through `checks.ignore` in apiglot.yml or through a comment or flag in a PO entry."""
+"""Suppress the findings that `checks.ignore` in apiglot.yml names."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from fnmatch import fnmatchcase
 
 from apiglot.compat.check_ids import MERGED_CHECKS, MOVED_PATHS
 from apiglot.config import FILE_NAME, Ignore
-from apiglot.i18n.checks.finding import Finding, Hit, create_finding, finding_sort_key, hit
-from apiglot.i18n.checks.registry import CHECKS, IDS_BY_NAME
-from apiglot.i18n.po.entries import PoEntry
+from apiglot.diagnostics.finding import Finding, create_finding, finding_sort_key
+from apiglot.diagnostics.registry import CHECKS, IDS_BY_NAME
 from apiglot.model.suggestions import find_similar_name
 
-_COMMENT = re.compile(r"^[ \t#]*apiglot-ignore:?[ \t]*([\w-]+(?:[ \t]*,[ \t]*[\w-]+)*)", re.MULTILINE | re.IGNORECASE)
-"""Captures the two ids in `apiglot-ignore: tag-left, number-different (a reason)`.
-
-Poedit adds its own `#` to the one that a translator types.
-"""
 _ABOUT_GLOSSARY = frozenset({"reading-missing", "term-unlisted"})
 
 
-def remove_dismissed(hits: Iterable[Hit], entry: PoEntry) -> Iterator[Hit]:
-    """Drop the hits that an entry dismisses with `# apiglot-ignore: ID` or the flag `ignore-ID`."""
-    flags = [flag.removeprefix("ignore-") for flag in entry.flags if flag.startswith("ignore-")]
-    dismissed = {id_ for name in flags + _read_comments(entry) for id_ in IDS_BY_NAME.get(name, ())}
-    return (problem for problem in hits if problem.check not in dismissed)
-
-
-def check_dismissals(entry: PoEntry) -> Iterator[Hit]:
-    """Report unknown ids in comments. Unknown flags are left alone: Weblate has its own `ignore-` flags."""
-    for name in _read_comments(entry):
-        if name not in IDS_BY_NAME:
-            yield hit("ignore-wrong", what=_describe_unknown(name, "apiglot-ignore")).as_warning()
-
-
-def _read_comments(entry: PoEntry) -> list[str]:
-    """Return the checks that an entry's `apiglot-ignore` comments name."""
-    names = []
-    for listing in _COMMENT.findall(entry.notes):
-        names += [name.strip().lower() for name in listing.split(",")]
-    return names
-
-
-def _describe_unknown(name: str, place: str) -> str:
+def describe_unknown_check(name: str, place: str) -> str:
+    """Return the message for a name that no check has. `place` is the setting or comment that has the name."""
     similar = find_similar_name(name, IDS_BY_NAME)
     return f"unknown check {name!r} in {place}; " + (f"did you mean {similar!r}?" if similar else "correct the id")
 
@@ -73,7 +45,9 @@ def apply_ignores(
     for ignore in ignores:
         has_run = any(id_ in ids for id_ in IDS_BY_NAME.get(ignore.id, ()))
         if ignore.id not in IDS_BY_NAME:
-            remaining.append(create_finding("ignore-wrong", FILE_NAME, _describe_unknown(ignore.id, "checks.ignore")))
+            remaining.append(
+                create_finding("ignore-wrong", FILE_NAME, describe_unknown_check(ignore.id, "checks.ignore"))
+            )
         elif has_run and ignore not in valid:
             message = f"the entry for {ignore.id} at {ignore.path} has no reason; add one, or remove the entry"
             remaining.append(create_finding("ignore-wrong", FILE_NAME, message))

@@ -9,9 +9,8 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
-from apiglot.i18n.checks.finding import Finding, finding_sort_key
-from apiglot.i18n.checks.locale import OUTDATED_ADVICE
-from apiglot.i18n.checks.registry import CATEGORIES, SEVERITIES, Severity
+from apiglot.diagnostics.finding import Finding, finding_sort_key
+from apiglot.diagnostics.registry import CATEGORIES, OUTDATED_ADVICE, SEVERITIES, Severity
 from apiglot.output import MAX_ANNOTATIONS, format_annotation, format_count, format_file_counts
 
 SCHEMA_VERSION = 1

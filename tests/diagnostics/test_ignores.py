@@ -2,11 +2,11 @@ from __future__ import annotations
 
 import pytest
 from apiglot.config import Ignore
+from apiglot.diagnostics.finding import Finding, create_finding
+from apiglot.diagnostics.registry import CHECKS
+from apiglot.diagnostics.suppression import apply_ignores
 from apiglot.errors import CatalogError
-from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.locale import report_catalog_error
-from apiglot.i18n.checks.registry import CHECKS
-from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.i18n.po.files import read_po
 
 FOUND = Finding(

@@ -3,8 +3,8 @@ from __future__ import annotations
 import json
 
 import msgspec
-from apiglot.i18n.checks.finding import Finding
-from apiglot.i18n.checks.report import count_by_locale, format_github, format_json, format_text
+from apiglot.diagnostics.finding import Finding
+from apiglot.diagnostics.report import count_by_locale, format_github, format_json, format_text
 
 
 def finding(check: str = "code-different", severity: str = "error", locale: str = "uk", line: int = 1) -> Finding:
