@@ -12,6 +12,7 @@ from tests.compat.project_0_11 import INHERITED
 from tests.compat.project_0_12 import SEAT, WELCOME
 from tests.compat.project_0_13 import ANNOUNCEMENT, API_TITLE, HOST_FILES, NAV_TITLES
 from tests.compat.project_0_14 import DESCRIPTION, OUTDATED_TITLE
+from tests.compat.project_0_15 import LOWER_DECK
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
@@ -21,9 +22,10 @@ of_0_11 = pytest.mark.parametrize("release", ["0.11.0"])
 of_0_12 = pytest.mark.parametrize("release", ["0.12.0"])
 of_0_13 = pytest.mark.parametrize("release", ["0.13.0"])
 of_0_14 = pytest.mark.parametrize("release", ["0.14.0"])
+of_0_15 = pytest.mark.parametrize("release", ["0.15.0"])
 
 
-@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0", "0.14.0"])
+@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0"])
 def release(request):
     return request.param
 
@@ -113,6 +115,14 @@ def test_a_type_with_a_dot_keeps_its_name_and_translation(built):
 
     assert "Pass.jsonld" in article
     assert DESCRIPTION in article
+
+
+@of_0_15
+def test_a_value_of_an_enum_keeps_its_name_and_translation(built):
+    article = read_article(built, "definitions/berth")
+
+    assert "Lower" in article
+    assert LOWER_DECK in article
 
 
 def test_no_page_is_rewritten(frozen, built):
