@@ -1,17 +1,17 @@
-"""Suppress the findings that `checks.ignore` in apiglot.yml names."""
+"""Apply `checks.ignore` and `checks.levels` of apiglot.yml to findings."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from fnmatch import fnmatchcase
 
+from msgspec.structs import replace
+
 from apiglot.compat.check_ids import MERGED_CHECKS, MOVED_PATHS
 from apiglot.config import FILE_NAME, Ignore
 from apiglot.diagnostics.finding import Finding, create_finding, finding_sort_key
-from apiglot.diagnostics.registry import CHECKS, IDS_BY_NAME
+from apiglot.diagnostics.registry import CHECKS, GLOSSARY_GAP_CHECKS, IDS_BY_NAME, Severity
 from apiglot.model.suggestions import find_similar_name
-
-_ABOUT_GLOSSARY = frozenset({"reading-missing", "term-unlisted"})
 
 
 def describe_unknown_check(name: str, place: str) -> str:
@@ -57,17 +57,35 @@ def apply_ignores(
     return tuple(sorted(remaining, key=finding_sort_key))
 
 
+def apply_levels(findings: Iterable[Finding], levels: Mapping[str, Severity]) -> tuple[Finding, ...]:
+    """Return the findings with the severities of `checks.levels`, plus one for each unknown check, in report order."""
+    unknown = levels.keys() - IDS_BY_NAME.keys()
+    result = [
+        create_finding("ignore-wrong", FILE_NAME, describe_unknown_check(name, "checks.levels")) for name in unknown
+    ]
+    # `sentence-missing` wins over `length-unusual`, which selects it too.
+    narrowest_first = sorted(levels, key=lambda name: len(IDS_BY_NAME.get(name, ())))
+    for finding in findings:
+        matching = (levels[name] for name in narrowest_first if _selects(name, finding))
+        result.append(replace(finding, severity=next(matching, finding.severity)))
+    return tuple(sorted(result, key=finding_sort_key))
+
+
+def _selects(name: str, finding: Finding) -> bool:
+    """Return whether the name or id that a user wrote stands for the check of a finding."""
+    if finding.check not in IDS_BY_NAME.get(name, ()):
+        return False
+    # The id of a check that was merged into another must not select more than it used to.
+    if merged := MERGED_CHECKS.get(name):
+        return finding.file.endswith(merged.file_suffixes) and merged.cause in {"", finding.cause}
+    return True
+
+
 def _matches(ignore: Ignore, finding: Finding, paths: tuple[str, ...]) -> bool:
-    if finding.check not in IDS_BY_NAME.get(ignore.id, ()):
-        return False
-    # The id of a check that was merged into another must not hide more than it used to.
-    merged = MERGED_CHECKS.get(ignore.id)
-    if merged and not finding.file.endswith(merged.file_suffixes):
-        return False
-    if merged and merged.cause and merged.cause != finding.cause:
+    if not _selects(ignore.id, finding):
         return False
     current = (finding.file, finding.path, *paths)
-    if finding.check in _ABOUT_GLOSSARY:
+    if finding.check in GLOSSARY_GAP_CHECKS:
         # Without a glossary, the finding names the language's folder. Earlier releases named the absent file.
         current += (f"{finding.file}/glossary.csv",)
     released = (MOVED_PATHS[path] for path in current if path in MOVED_PATHS)

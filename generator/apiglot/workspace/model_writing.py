@@ -12,6 +12,7 @@ from collections.abc import Mapping
 import yaml
 
 from apiglot.config import ConfigFile
+from apiglot.diagnostics.registry import IDS_BY_NAME
 from apiglot.files.plan import Plan, plan_files
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.jsonschema import FOLDER, build_model_schemas, build_schema
@@ -46,10 +47,17 @@ def has_editor_schemas(project: ProjectState) -> bool:
 
 def build_editor_schemas(*, has_operation_sets: bool) -> dict[str, str]:
     """Return the JSON Schemas for editors, by path in the model folder. Few projects need that of operations.yaml."""
-    schemas = dict(build_model_schemas()) | {SETTINGS_SCHEMA: build_schema(ConfigFile)}
+    schemas = dict(build_model_schemas()) | {SETTINGS_SCHEMA: _build_settings_schema()}
     if not has_operation_sets:
         del schemas[f"{FOLDER}/{OPERATION_SETS}.json"]
     return schemas
+
+
+def _build_settings_schema() -> str:
+    """Return the schema of apiglot.yml, with the keys of `checks.levels`, which the layer of config.py cannot know."""
+    schema = json.loads(build_schema(ConfigFile))
+    schema["$defs"]["Checks"]["properties"]["levels"]["propertyNames"] = {"enum": sorted(IDS_BY_NAME)}
+    return json.dumps(schema, ensure_ascii=False, indent=2) + "\n"
 
 
 def plan_model(
