@@ -25,27 +25,13 @@ def sync(run: Run) -> None:
     Example:
       apiglot sync
     """
-    from apiglot.commands.checking.model.handwritten import check_handwritten_files
-    from apiglot.commands.checking.site.description_links import check_description_links
-    from apiglot.commands.checking.source_status import list_release_warnings
-    from apiglot.commands.importing.tracking import list_missing_sources
+    from apiglot.commands.checking.sync_warnings import list_sync_warnings
     from apiglot.commands.translating.translated_pages import describe_pending_pages
-    from apiglot.diagnostics.suppression import apply_ignores
 
     project = run.project()
     intake = project.import_and_update(if_present=True)
     print_intake(run, project, intake)
     for line in describe_pending_pages(project):
         run.info(sanitize_line(line))
-    written = (*check_handwritten_files(project), *check_description_links(project))
-    findings = apply_ignores(written, project.config.checks.ignore, {}, ())
-    mistakes = [finding for finding in findings if finding.line and finding.severity != "notice"]
-    warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
-    if not intake.imported:
-        if missing_paths := list_missing_sources(project).values():
-            advice = "restore it, or correct its path"
-            warnings.append(f"nothing was imported, because {min(missing_paths)} does not exist; {advice}")
-        # An import reports the release itself.
-        warnings += list_release_warnings(project)
-    for warning in warnings:
+    for warning in list_sync_warnings(project, has_imported=bool(intake.imported)):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)

@@ -24,7 +24,7 @@ def test_a_raised_check_fails_in_every_format_unless_it_is_ignored(tmp_path):
 
     assert 1 == text.exit_code == github.exit_code == report.exit_code
     assert "error type-undefined (1)" in text.stdout
-    assert f"::error file={MODEL}" in github.stdout
+    assert f"::error title=type-undefined,file={MODEL}" in github.stdout
     assert 1 == json.loads(report.stdout)["summary"][""]["error"]
     assert ["error"] == [finding.severity for finding in Project.load(project).check(only=["model"])]
 

@@ -79,6 +79,7 @@ def _report_folder(project: ProjectState, folder: str) -> Finding:
     where = f"{layout.folder}/{folder}"
     if _is_removed_language(project, folder):
         advice = f"{FILE_NAME} does not list {folder!r}, so these translations are kept but not used"
+        advice += "; add it to `locales` to publish them, or delete the folder"
         return create_finding("locale-unread", where, advice, severity="notice")
     return create_finding("locale-unread", where, _advise(folder, layout.locales))
 

@@ -59,6 +59,9 @@ _FOREIGN_KEYS = (
     ("type", "go_type", "the type of the items goes into that of the list, as in `type: '[]string'`"),
     ("format", "go_type", "the format goes into the type, as in `type: string(date-time)`"),
     ("writeOnly", "go_type", "did you mean write_only?"),
+    ("immutable", "badges", "write `badges: {immutable: true}`"),
+    ("stage", "badges", "it is a badge, as in `badges: {stage: beta}`"),
+    ("feature_gate", "badges", "write `badges: {feature_gate: NAME}`"),
     ("schema", "type", "write the `type` here, as in `type: '[]string'` or `type: Book`"),
     ("example", "facts", "write `examples: [{value: ...}]`"),
     ("status", "headers", "did you mean code?"),
@@ -67,7 +70,7 @@ _FOREIGN_KEYS = (
     ("tags", "webhook", "write the tag of its page as `tag`, and any further ones as `other_tags`"),
     ("info", "security_schemes", "write `title`, `version` and its other keys at the top of the file"),
 )
-"""Advice for the keys that authors know from JSON Schema, OpenAPI and manifests, but that the model lacks.
+"""Advice for the keys that authors know from JSON Schema, OpenAPI, manifests and pages, but that a record lacks.
 
 The advice fits only some records, so its second item is a key that only those have. The first row that fits wins.
 """

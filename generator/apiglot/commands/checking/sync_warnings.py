@@ -1,0 +1,28 @@
+"""The warnings that `apiglot sync` prints: mistakes in hand-written files, and sources that it could not import."""
+
+from __future__ import annotations
+
+from apiglot.commands.checking.model.handwritten import check_handwritten_files
+from apiglot.commands.checking.model.stored import check_types
+from apiglot.commands.checking.model.written_files import list_written_files
+from apiglot.commands.checking.site.description_links import check_description_links
+from apiglot.commands.checking.source_status import list_release_warnings
+from apiglot.commands.importing.tracking import list_missing_sources
+from apiglot.diagnostics.suppression import apply_ignores
+from apiglot.workspace.state import ProjectState
+
+
+def list_sync_warnings(project: ProjectState, *, has_imported: bool) -> list[str]:
+    """Return each warning as a line, without `warning: `."""
+    contents = {file.stem: file.content for file in list_written_files(project)}
+    written = (*check_types(project, contents), *check_handwritten_files(project), *check_description_links(project))
+    findings = apply_ignores(written, project.config.checks.ignore, {}, ())
+    mistakes = [finding for finding in findings if finding.line and finding.severity != "notice"]
+    warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
+    if not has_imported:
+        if missing_paths := list_missing_sources(project).values():
+            advice = "restore it, or correct its path"
+            warnings.append(f"nothing was imported, because {min(missing_paths)} does not exist; {advice}")
+        # An import reports the release itself.
+        warnings += list_release_warnings(project)
+    return warnings
