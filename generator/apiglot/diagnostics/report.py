@@ -165,12 +165,13 @@ def format_json(findings: Iterable[Finding]) -> str:
     document = {
         "schema_version": SCHEMA_VERSION,
         "summary": count_by_locale(ordered),
-        "findings": [_to_dict(finding) for finding in ordered],
+        "findings": [convert_finding(finding) for finding in ordered],
     }
     return json.dumps(document, ensure_ascii=False, indent=2)
 
 
-def _to_dict(finding: Finding) -> dict[str, object]:
+def convert_finding(finding: Finding) -> dict[str, object]:
+    """Return a finding as the JSON reports have it."""
     return {name: getattr(finding, name) for name in Finding.__struct_fields__ if name != "cause"}
 
 

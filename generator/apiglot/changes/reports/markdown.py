@@ -205,7 +205,8 @@ def _render_head(report: Report) -> Iterator[str]:
         detail = f" ({code_span(truncate_middle(notice.detail))})" if notice.detail else ""
         yield f"- **{NOTICE_TITLES[notice.reason]}:** {code_span(notice.what)}: {notice.explanation}{detail}"
     summary = format_summary(report)
-    yield from ("", f"{code_span(report.base)} → {code_span(report.revision)}: {summary}", "")
+    revision = "the working tree" if report.is_working_tree else code_span(report.revision)
+    yield from ("", f"{code_span(report.base)} → {revision}: {summary}", "")
 
 
 def _list_level(changes: Sequence[Change], level: Level, where: Locator) -> Part:

@@ -99,7 +99,7 @@ def fold_pages(diff: PageDiff) -> tuple[list[PageFold], list[RepeatedEdit]]:
 
 
 def join_translations(changes: Iterable[TranslationChange]) -> list[list[TranslationChange]]:
-    """Return the translations of each message together, the messages with a lost one first."""
+    """Return the translations of each message together, in the order of `sort_translations`."""
     messages = defaultdict(list)
     for change in sort_translations(changes):
         messages[change.context, change.english, change.previous_english].append(change)

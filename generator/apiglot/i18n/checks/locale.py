@@ -7,7 +7,7 @@ the file and the line, which makes them `Finding`s. `recall` is the cache of hit
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -70,15 +70,23 @@ def check_translation(entry: PoEntry, context: CheckContext, limits: LengthLimit
     return findings
 
 
+def check_selected_translations(
+    catalogs: Iterable[Catalog], places: Container[tuple[str, int]], context: CheckContext
+) -> Iterator[Finding]:
+    """Check the translations at some files and lines. The others get only the checks of consistency."""
+    return _check_pairs(list(_iter_checked_pairs(catalogs)), context, check_anew, only=places)
+
+
 def learn_length_limits(catalogs: Iterable[Catalog]) -> LengthLimits:
     """Return the limits that `check_locale_catalogs` applies to a locale, for use with `check_translation`."""
-    return LengthLimits(_iter_checked_pairs(catalogs))
+    return LengthLimits(pair for _, pair in _iter_checked_pairs(catalogs))
 
 
-def _iter_checked_pairs(catalogs: Iterable[Catalog]) -> Iterator[Pair]:
+def _iter_checked_pairs(catalogs: Iterable[Catalog]) -> Iterator[tuple[str, Pair]]:
+    """Yield the file and the texts of each translation and draft."""
     for catalog, entry in _iter_active_entries(catalogs):
         if entry.state not in _UNCHECKED_STATES:
-            yield from _split_forms(entry, catalog)
+            yield from ((catalog.where, pair) for pair in _split_forms(entry, catalog))
 
 
 def _iter_active_entries(catalogs: Iterable[Catalog]) -> Iterator[CatalogEntry]:
@@ -101,11 +109,9 @@ def check_locale_catalogs(
         yield from locate_hits(_check_header(catalog), catalog.where, None, context)
 
     entries = list(_iter_active_entries(active))
-    pairs: list[tuple[str, Pair]] = []
+    pairs = list(_iter_checked_pairs(active))
     for catalog, entry in entries:
         yield from locate_hits(_check_status(entry), catalog.where, entry, context)
-        if entry.state not in _UNCHECKED_STATES:
-            pairs += [(catalog.where, pair) for pair in _split_forms(entry, catalog)]
 
     # A platform's export can keep the messages that an update has archived.
     archived: set[MessageKey] = set()
@@ -159,10 +165,14 @@ def _uses_modifier(pair: Pair, language: str) -> bool:
     return pair.has_placeholders and any(sign in pair.entry.msgstr for sign in MODIFIERS.get(language, {}))
 
 
-def _check_pairs(pairs: list[tuple[str, Pair]], context: CheckContext, recall: Recall) -> Iterator[Finding]:
+def _check_pairs(
+    pairs: list[tuple[str, Pair]], context: CheckContext, recall: Recall, only: Container[tuple[str, int]] | None = None
+) -> Iterator[Finding]:
     """Check translations, each given with its file, one by one and then against each other."""
     limits = LengthLimits(pair for _, pair in pairs)
     for file, pair in pairs:
+        if only is not None and (file, pair.entry.lineno) not in only:
+            continue
         hits = _check_pair(pair, context, limits, recall)
         state = pair.entry.state
         if state == "doubtful":
