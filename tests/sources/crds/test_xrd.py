@@ -1,6 +1,7 @@
 """An XRD's pages state only what Crossplane copies to the CRD."""
 
 import pytest
+from apiglot.changes.diff import find_changes
 
 from tests.sources.build import api, definition, result, spec, text
 
@@ -10,13 +11,12 @@ def test_discarded_keywords_are_left_out_and_named():
 
     app, app_spec = definition(found.api, "App"), definition(found.api, "App.spec")
     assert ["apiVersion", "kind", "metadata", "spec", "status"] == [field.name for field in app.fields]
-    assert ((), ()) == (app.validations, app_spec.required_sets)
+    assert not app_spec.required_sets
     assert not definition(found.api, "App.status").preserve_unknown_fields
     assert {
         "anyOf of spec",
         "the field extra",
         "x-kubernetes-preserve-unknown-fields of status",
-        "x-kubernetes-validations at the root",
     } == {each.what for each in found.left_out}
 
 
@@ -39,3 +39,15 @@ def test_a_name_has_at_most_63_characters(stated, expected):
 
     (metadata,) = (field for field in definition(model, "App").fields if field.name == "metadata")
     assert f'"maxLength": {expected}' in metadata.other_rules[0].text
+
+
+def import_with_claim(rules_key="x-kubernetes-validations"):
+    source = spec("rest/xrd-root.yaml").data.decode().replace("x-kubernetes-validations", rules_key)
+    claim = "scope: LegacyCluster\n  claimNames: {kind: Claim, plural: claims}\n  versions:"
+    return api(text(source.replace("versions:", claim)))
+
+
+def test_a_new_rule_at_the_root_reaches_the_composite_and_its_claim():
+    changes = find_changes(import_with_claim("x-unused"), import_with_claim())
+
+    assert {change.gvk.kind for change in changes if change.rule == "validation-added"} == {"App", "Claim"}
