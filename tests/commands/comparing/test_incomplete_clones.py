@@ -82,6 +82,31 @@ def test_two_pointers_pass_only_if_they_are_equal(bakery):
     assert "git worktree add" in diff("main^..main", OVEN).stderr
 
 
+@pytest.mark.parametrize("content", ["", " \r\n", "# Generated.\n---\n", "null\n", "{}"])
+def test_an_emptied_source_in_lfs_is_not_checked(bakery, content):
+    top = bakery("folder")
+    commit_to_lfs(top, OVEN)
+    write(top, OVEN, content)
+
+    assert list_unchecked("main", "crds") == [OVEN]
+
+
+def test_only_the_edited_one_of_several_referenced_files_in_lfs_is_not_checked(empty):
+    parts = [f"{name}/type.yaml" for name in ("bun", "loaf", "roll")]
+    paths = {f"/{part}": {"get": {"responses": {"200": json_body({"$ref": part})}}} for part in parts}
+    write(empty, "spec/api.json", json.dumps(describe_api(paths)))
+    for part in parts:
+        write(empty, f"spec/{part}", f"description: {part}")
+        commit_to_lfs(empty, f"spec/{part}", is_pulled=False)
+    for part in parts:
+        write(empty, f"spec/{part}", f"description: {part}")
+    assert list_unchecked("main", "spec/api.json") == []
+
+    write(empty, "spec/loaf/type.yaml", "type: integer")
+
+    assert list_unchecked("main", "spec/api.json") == ["spec/loaf/type.yaml"]
+
+
 def test_other_data_in_lfs_may_change(bakery):
     top = bakery("folder")
     write(top, "crds/prices.json", '{"bread": 1}')
