@@ -40,17 +40,20 @@ def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
     """Run the shell steps of a CI file for a pull request, with their own variables and directories.
 
     Returns the result of the first step that fails, or of the last one. `given` has further inputs, and the `event`.
+    With `push`, they run for that event instead.
     """
     event = given.pop("event", {})
+    push = given.pop("push", {})
     context = {
         "github.action_path": str(ROOT),
-        "github.event_name == 'pull_request' && 'HEAD^1'": "HEAD^1",
+        "github.event_name == 'pull_request' && 'HEAD^1'": "" if push else "HEAD^1",
         "github.event_name": given.pop("event_name", "pull_request"),
         "inputs.base": "HEAD~",
         "inputs.project": PROJECT,
         "inputs.ack": ack,
     } | {f"inputs.{key}": value for key, value in given.items()}
     context |= {f"github.event.pull_request.{key}": value for key, value in event.items()}
+    context |= {f"github.event.{key}": value for key, value in push.items()}
     outputs = top.parent / "outputs"
     variables = {"RUNNER_TEMP": str(top.parent), "GITHUB_STEP_SUMMARY": str(top.parent / "summary.md")}
     variables["GITHUB_OUTPUT"] = str(outputs)

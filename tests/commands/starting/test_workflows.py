@@ -464,3 +464,33 @@ def test_the_reusable_workflow_installs_each_line_of_package_as_one_requirement(
 
     assert 0 == result.returncode, result.stderr
     assert ["install", *requirements] == (tmp_path / "pip-arguments").read_text().splitlines()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("before", "forced", "exit_code", "warns"),
+    [("1" * 40, "true", 0, True), ("1" * 40, "false", 3, False), ("main", "true", 1, False)],
+)
+def test_only_a_forced_push_that_lost_its_base_skips_the_comparison(pull_request, before, forced, exit_code, warns):
+    top, _ = pull_request
+    git(top, "switch", "-q", "topic")
+    given = {"project": ".", "source": "crds", "stability": "stable"}
+
+    result = run_job("reusable", top, only=["Report API changes"], push={"before": before, "forced": forced}, **given)
+
+    assert (result.returncode, "the API was not compared" in result.stdout) == (exit_code, warns)
+
+
+def test_a_push_needs_no_report_after_a_skipped_comparison():
+    jobs = workflow("docs.yml")["jobs"]
+    uploads = [each for each in jobs["check"]["steps"] if "upload-artifact" in each.get("uses", "")]
+
+    assert {upload["with"]["if-no-files-found"] for upload in uploads} == {"ignore"}
+    assert "github.event_name == 'pull_request'" in jobs["comment"]["if"]
+
+
+def test_the_reusable_workflow_downloads_lfs_files_only_on_request():
+    document = workflow("docs.yml")
+
+    assert document[True]["workflow_call"]["inputs"]["lfs"]["default"] is False
+    assert document["jobs"]["check"]["steps"][0]["with"]["lfs"] == "${{ inputs.lfs }}"
