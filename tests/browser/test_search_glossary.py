@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.commands.starting.glossary_seed import EMPTY_GLOSSARY
-from apiglot.indexes.records import SearchPage
+from apiglot.indexes.records import SearchEntry, SearchInput, SearchPage
 
 from tests.browser.search_worker import open_search
 
@@ -55,3 +55,24 @@ def test_rows_without_letters_leave_search_working(browser, tmp_path):
     with open_search(browser, tmp_path, PAGES, EMPTY_GLOSSARY + rows) as search:
         for word in ("відсоток", "—", "примітка", "*", "번호"):
             assert search(f"ferry river {word}").url == "reference/ferry/", word
+
+
+def test_an_english_word_is_no_form_of_a_term_that_starts_like_it(browser, tmp_path):
+    fields = {
+        "file": "",
+        "end": "",
+        "order": "",
+        "archived": "",
+        "done": "Whether it has finished.",
+        "n": "Al ordenar.",
+    }
+    inputs = tuple(SearchInput(name=name, anchor=name, text=text) for name, text in fields.items())
+    operations = (
+        SearchEntry(kind="operation", name="List documents", anchor="list", text="GET /documents", inputs=()),
+        SearchEntry(kind="operation", name="Create from a file", anchor="add", text="POST /documents", inputs=inputs),
+    )
+    pages = [SearchPage(name="Desk", url="reference/operations/desk/", entries=operations)]
+    anchors = {"archived documents": "archived", "finished": "done", "ordenar": "order"}
+
+    with open_search(browser, tmp_path, pages, "en,term\nfile,archivo\nend,fin\norder,orden\n") as search:
+        assert {query: search(query).url.partition("#")[2] for query in anchors} == anchors

@@ -8,6 +8,8 @@ globalThis.TermFinder = (() => {
   const CLOSENESS = { synonym: 0.85, similar: 0.7 };
   const SHORTEST_INSIDE = 4;
   const SHORTEST_FAMILY = 5;
+  /** Matches API names and values (`archived_at`, `draft archived`) and English prose (`Archive the file`). */
+  const ENGLISH_TEXT = /^\s*[a-z_][\w ]*$|^[A-Z]\w*[A-Z]\w*$|(?:^|\s)(?:[Tt]he|[Tt]his|[Ww]hether|and|from|when|with)\s/;
 
   const isEnglish = (word) => /^[a-z]/.test(word);
 
@@ -24,7 +26,7 @@ globalThis.TermFinder = (() => {
     /** @param rows everyday words, as `Vocabulary` takes them. */
     constructor(index, rows) {
       this.index = index;
-      this.vocabulary = new Vocabulary(index.language, rows, (word) => this.#isIndexed(word), (word) => this.#listInside(word).length);
+      this.vocabulary = new Vocabulary(index.language, rows, (word) => this.#isIndexed(word), (word) => this.#listInside(word).length, (word) => this.#isUsedInEnglish(word));
       this.shortNames = new Map();
       /** The strings of the index and then those of `add`. Everything else refers to a string by its number here. */
       this.texts = index.strings.map(({ text }) => text);
@@ -53,6 +55,10 @@ globalThis.TermFinder = (() => {
 
     #isIndexed(root) {
       return this.stringsByRoot.has(root);
+    }
+
+    #isUsedInEnglish(word) {
+      return isEnglish(word) && this.#listStrings(word).some((string) => ENGLISH_TEXT.test(this.texts[string]));
     }
 
     /**
