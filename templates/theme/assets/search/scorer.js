@@ -27,6 +27,28 @@ globalThis.Scorer = (() => {
   };
   /** A result is shown if it has this share of the best score. */
   const LEAST_SHARE = 0.4;
+  /** What a word with other accents is worth. Readers leave accents out, so a word typed without any only breaks a tie. */
+  const OTHER_ACCENTS = { typed: 0.25, omitted: 0.99 };
+
+  const hasAccents = (text) => /[\u00C0-\u024F\u1E00-\u1EFF]/.test(text);
+  // Turkish pairs İ with i, and I with ı.
+  const listLatinWords = (text) => text.normalize("NFC").replace(/[İı]/g, "i").toLowerCase().match(/\p{Script=Latin}+/gu) ?? [];
+
+  /** Lower a term's worth in the texts that have it with other accents, if some text has it as typed: lỗi (error), not lời (word). */
+  function preferSpelling({ words, found }, query, texts) {
+    const typed = listLatinWords(query).filter((word) => plain(word) === words.join(" "));
+    if (!typed.length || !texts.some((text, string) => found[string] && hasAccents(text))) return;
+    const others = [];
+    let isInTexts = false;
+    for (const [string, text] of texts.entries()) {
+      // An API name has no accents in any case: `version` for versión.
+      const written = found[string] && !/^[a-z_]\w*$/.test(text) ? listLatinWords(text) : [];
+      if (written.some((word) => typed.includes(word))) isInTexts = true;
+      else if (written.some((word) => (hasAccents(word) ? plain(word) : word) === words[0])) others.push(string);
+    }
+    const worth = typed.some(hasAccents) ? OTHER_ACCENTS.typed : OTHER_ACCENTS.omitted;
+    if (isInTexts) for (const string of others) found[string] *= worth;
+  }
 
   const sumShares = (terms) => terms.reduce((sum, { share }) => sum + share, 0);
 
@@ -81,6 +103,7 @@ globalThis.Scorer = (() => {
       const omitCopies = (several) => several.filter(({ entry }) => !(entry?.page.guide && entry.page.older));
       const count = omitCopies(candidates).length;
       for (const term of terms) {
+        preferSpelling(term, text, finder.texts);
         const having = candidates.filter((candidate) => this.hasTerm(term, candidate));
         for (const candidate of having) this.matching.add(candidate);
         term.share = having.length ? Math.log(2 + count / ((omitCopies(having).length || having.length) + 8)) : 1;
