@@ -13,7 +13,7 @@ from functools import partial
 from http import HTTPStatus
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from typing import Literal
+from typing import Any, Literal
 from urllib.parse import urlsplit
 
 from playwright.sync_api import (
@@ -115,11 +115,17 @@ class Tab:
         """Failed requests, requests to another host, errors of scripts: none of it may happen on a page."""
         self._errors: list[str] = []
         self._expected: list[str] = []
+        self._places: dict[str, str] = {}
+        """The file and line of each uncaught exception, by its text."""
         page.on("request", self._asked)
         page.on("requestfailed", self._failed)
         page.on("response", self._answered)
         page.on("console", self._logged)
         page.on("pageerror", self._raised)
+        # Playwright has no location for a syntax error, but Chromium's own protocol has.
+        session = page.context.new_cdp_session(page)
+        session.on("Runtime.exceptionThrown", self._record_place)
+        session.send("Runtime.enable")
 
     def open(self, address: str, until: Until = "load") -> Page:
         """The page at an address, relative to the site; `networkidle` waits for what scripts ask for, too."""
@@ -163,7 +169,8 @@ class Tab:
         unexpected = [error for error in self._errors if not any(text in error for text in self._expected)]
         self._errors.clear()
         self._expected.clear()
-        return unexpected
+        places, self._places = self._places, {}
+        return [f"{error} ({places[error]})" if error in places else error for error in dict.fromkeys(unexpected)]
 
     def _is_on_other_host(self, url: str) -> bool:
         parts = urlsplit(url)
@@ -177,6 +184,12 @@ class Tab:
     def _raised(self, error: Error) -> None:
         self.troubles.append(str(error))
         self._errors.append(f"{error.name}: {error.message}")
+
+    def _record_place(self, event: dict[str, Any]) -> None:
+        details = event["exceptionDetails"]
+        text, _, _stack = details.get("exception", {}).get("description", "").partition("\n    at ")
+        if url := details.get("url"):
+            self._places[text] = f"{url.removeprefix(self.host)}:{details['lineNumber'] + 1}"
 
     def _asked(self, request: Request) -> None:
         if self._is_on_other_host(request.url):
