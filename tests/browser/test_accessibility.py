@@ -5,10 +5,12 @@ from __future__ import annotations
 from itertools import pairwise
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.browser.accessibility import SCHEMES, barriers
 from tests.browser.chromium import Opener
 from tests.browser.page_types import MISSING, PAGE_TYPES, PRINT, RESOURCE
+from tests.browser.screens import PHONE, list_unseen_drawer_stops
 
 # The other view is the same at ten times the length, and takes axe-core a minute.
 CHECKED = PAGE_TYPES | {"print": "reference/definitions/print/"}
@@ -88,6 +90,24 @@ def test_focus_is_seen_on_everything_that_takes_it(opened: Opener):
             unseen.append(style)
 
     assert [] == unseen
+
+
+@pytest.mark.parametrize("width", [360, 1000])
+def test_the_drawer_is_shown_while_it_has_the_keyboard_focus(opened: Opener, width: int):
+    shown = opened(viewport={"width": width, "height": 760}, reduced_motion="reduce").open(f"en/{RESOURCE}")
+
+    assert [] == list_unseen_drawer_stops(shown)
+    expect(shown.locator(".md-sidebar--primary")).not_to_be_in_viewport(ratio=0.01)
+
+
+def test_a_drawer_that_the_keyboard_opened_takes_a_click(opened: Opener):
+    shown = opened(viewport=PHONE, reduced_motion="reduce").open(f"en/{RESOURCE}")
+    drawer = shown.locator(".md-sidebar--primary")
+
+    drawer.locator("a[href$='storage-class-v1/']").press("Tab")
+    drawer.locator("a[href$='csi-node-v1/']").click()
+
+    expect(shown.locator("article h1")).to_contain_text("CSINode")
 
 
 def test_nothing_moves_for_a_reader_who_asked_for_that(opened: Opener):

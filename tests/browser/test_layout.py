@@ -10,6 +10,7 @@ from tests.browser.chromium import Opener
 from tests.browser.page_types import MISSING, PAGE_TYPES, RESOURCE
 from tests.browser.sample_site import LOCALES, UNTRANSLATED
 from tests.browser.screens import UNFOLD, WIDER
+from tests.browser.search_box import ready, results
 from tests.support.own_site import read_steps
 
 PHONE = {"width": 360, "height": 760}
@@ -125,12 +126,45 @@ def test_text_without_a_translation_says_its_language(opened: Opener):
     assert '"en"' == fallback.evaluate("text => getComputedStyle(text, '::before').content")
 
 
-def test_parameters_fold_to_a_line_each(opened: Opener):
-    texts = opened(viewport={"width": 1280, "height": 900}).open(f"en/{RESOURCE}").locator("dt.param + dd summary")
-    heights = texts.evaluate_all("texts => texts.map(text => text.getBoundingClientRect().height)")
+@pytest.mark.parametrize("width", [1280, 360])
+def test_parameters_fold_to_two_lines_except_on_paper(opened: Opener, width: int):
+    shown = opened(viewport={"width": width, "height": 900}).open(f"uk/{RESOURCE}")
+    texts = shown.locator("dt.param + dd summary:visible")
+    texts.first.evaluate("text => text.append(' word'.repeat(100))")
+    count = "texts => texts.map(text => Math.floor(text.offsetHeight / parseFloat(getComputedStyle(text).lineHeight)))"
 
-    assert heights
-    assert max(heights) < 40
+    assert max(texts.evaluate_all(count)) == 2
+    shown.emulate_media(media="print")
+    assert max(texts.evaluate_all(count)) > 2
+
+
+@pytest.mark.parametrize(
+    ("url", "selector"),
+    [
+        (RESOURCE, "dd > a[href*='changes/']"),
+        ("reference/storage/storage-class-v1/#path=volumeBindingMode", ".fields-yaml .comment:visible"),
+    ],
+    ids=["link-to-changes", "yaml-comment"],
+)
+def test_a_short_phrase_wraps_whole(opened: Opener, url: str, selector: str):
+    shown = opened(viewport=PHONE).open(f"uk/{url}")
+    phrases = shown.locator(selector)
+    phrases.first.wait_for()
+
+    for width in (360, 390, 460):
+        shown.set_viewport_size({"width": width, "height": 760})
+        assert [] == [lines for phrase in phrases.all() if len(lines := phrase.evaluate(LINES)) > 1]
+
+
+def test_a_search_title_is_nearer_to_its_text_than_to_the_result_above(opened: Opener):
+    shown = opened(reduced_motion="reduce").open("en/")
+    ready(shown)
+    title = results(shown, "queue").groups.locator("h2").first
+
+    margins = "title => ['marginTop', 'marginBottom'].map(side => parseFloat(getComputedStyle(title)[side]))"
+    above, below = title.evaluate(margins)
+
+    assert above > 2 * below
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])

@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
+from tests.browser.screens import PHONE, list_unseen_drawer_stops
 from tests.guest.hosts import find_with_materialx, run, write_files
 from tests.support.pottery import describe_object, describe_text, write_crd
 
@@ -66,3 +67,7 @@ def test_the_current_page_is_readable_in_the_dark_sidebar(opened):
     link_colour = page.locator("article a[href$='#Badges']").first.evaluate("link => getComputedStyle(link).color")
 
     expect(page.locator(".md-nav--primary a.md-nav__link--active").first).to_have_css("color", link_colour)
+
+
+def test_the_drawer_is_shown_while_it_has_the_keyboard_focus(opened):
+    assert [] == list_unseen_drawer_stops(opened(viewport=PHONE, reduced_motion="reduce").open(KILN))

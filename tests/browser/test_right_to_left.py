@@ -13,6 +13,7 @@ from click.testing import CliRunner
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
+from tests.browser.screens import PHONE, list_unseen_drawer_stops
 from tests.browser.search_box import ready, results
 from tests.guest.hosts import run, write_files
 from tests.sources.build import crd_data
@@ -219,3 +220,8 @@ def test_other_languages_and_markdown_get_no_markup(laundry):
     assert "direction.js" not in english
     assert markdown.count(TRANSLATIONS["he"][STEP]) > 2
     assert not any(mark in markdown for mark in ("<bdi", "dir=rtl", "\u2066", "\u200e"))
+
+
+def test_the_drawer_is_shown_while_it_has_the_keyboard_focus(tabs, laundry_address):
+    with tabs.lent(laundry_address, viewport=PHONE, reduced_motion="reduce") as tab:
+        assert [] == list_unseen_drawer_stops(tab.open(f"he/{WIDGET}"))
