@@ -10,5 +10,6 @@
 
 Search is our own, because general engines cannot follow a field path from type to type. The ranking is in
 templates/theme/assets/search/: query.js handles names and paths, sentences.js and operations.js describe candidates,
-terms.js finds words, unspaced.js splits Chinese and Japanese, and scorer.js has the weights.
+terms.js finds words, unspaced.js splits Chinese and Japanese, and scorer.js has the weights. Before that,
+keyboards.js undoes a wrong keyboard layout, and pasted.js reduces a command or a qualified name to its kind.
 """
