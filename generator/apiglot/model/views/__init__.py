@@ -4,7 +4,7 @@
     withholding.py   parts that are marked `x-internal`; hidden_values.py removes them from examples too
     pruning.py       the types, tags, servers and security schemes that only withheld parts used
     restoring.py     the types that published parts need from the file of a withheld type
-    narrowing.py     the subtypes that withhold a field of their parent
+    narrowing.py     the subtypes that withhold a field of their parent; nested_objects.py finds refined objects
     handwritten.py   what an import would have filled in, such as the inherited fields of a subtype
     object_rules.py  the rules on a whole object that a subtype inherits
     servers.py       the `servers` setting, and the choice between HTTP and HTTPS

@@ -28,6 +28,7 @@ from apiglot.model.api import (
     Response,
 )
 from apiglot.model.conditions import join_conditions
+from apiglot.model.inheritance import NarrowedType
 from apiglot.model.order import used_types
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
@@ -205,7 +206,7 @@ class _Resolver:
             Cat | null          a nullable Cat
         """
         inline_options = self._find_inline_options(choice)
-        nulls = [definition for definition in inline_options.values() if _is_null(definition)]
+        nulls = [definition for definition in inline_options.values() if is_null(definition)]
         remaining = [option for option in choice.options if inline_options.get(option) not in nulls]
         # Without null, the value would have no type at all.
         if not remaining:
@@ -275,7 +276,7 @@ class _Resolver:
             keywords: The keywords of the value that has the choice.
         """
         # A named type and an object keep their own sections.
-        if option is None or option.documented_fields or option.bases:
+        if option is None or option.documented_fields or option.bases or isinstance(option, NarrowedType):
             return self._resolve(type_, keywords)
 
         option_keywords = _collect_stated_keywords(option)
@@ -348,7 +349,7 @@ def _states_only_values(option: Definition) -> bool:
     return not option.fields and _collect_stated_keywords(option.without_value_names()).keys() <= _ABOUT_CONSTANT
 
 
-def _is_null(option: Definition) -> bool:
+def is_null(option: Definition) -> bool:
     """Return whether an alternative stands for null."""
     if not _states_only_values(option):
         return False

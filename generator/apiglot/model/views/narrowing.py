@@ -11,10 +11,11 @@ from collections.abc import Container, Mapping
 from msgspec.structs import asdict, replace
 
 from apiglot.model.api import Api, Definition
-from apiglot.model.inheritance import NarrowedType, get_withheld_fields, list_ancestors
+from apiglot.model.inheritance import NarrowedType, get_withheld_fields
 from apiglot.model.types import Json
 from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.hiding import remove_fields
+from apiglot.model.views.nested_objects import list_field_sources
 from apiglot.model.views.retargeting import rewrite_definitions
 
 
@@ -29,7 +30,8 @@ def mark_narrowed_types(api: Api, before: Mapping[str, Definition], removed: Con
     definitions = {definition.name: definition for definition in api.definitions()}
 
     def mark(child: Definition) -> Definition:
-        inherited = {field.name for parent in list_ancestors(child, definitions) for field in parent.documented_fields}
+        parents = list_field_sources(child, definitions)
+        inherited = {field.name for parent in parents for field in parent.documented_fields}
         withheld = frozenset(name for name in inherited if f"{child.name}.{name}" in removed)
         # A type that has lost all its own fields would otherwise pass for an alias, which lists none.
         has_only_inherited_fields = inherited and before[child.name].fields and not child.fields
