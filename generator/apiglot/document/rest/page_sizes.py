@@ -87,7 +87,8 @@ class SizeEstimator:
         for entry in entries:
             size += _ENTRY + 2 * (len(entry.anchor) + len(entry.name))
             size += _measure_details(self._partials.get(entry.partial, entry.details))
-            for link in (*entry.type.parts, *entry.responses):
+            # The shape after a name does not count, so that it moves no operation to another URL.
+            for link in (*(entry.type.name_parts or entry.type.parts), *entry.responses):
                 size += len(link.text)
                 if link.anchor:
                     size += _LINK + len(link.src_uri) + len(link.anchor)

@@ -22,8 +22,9 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.nodes import WIDE_CHOICE, Link, Phrase, Shape, TypeText, TypeWord
-from apiglot.document.type_words import join_words, read_short_title, spell_count
-from apiglot.model.api import Api, Definition
+from apiglot.document.type_words import abbreviate, join_words, read_short_title, spell_count, wrap_in_shapes
+from apiglot.model.api import Api, Definition, Keywords
+from apiglot.model.resolution import ResolvedType
 from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar, Type, iter_references
 from apiglot.model.views.named_values import find_base_type
 
@@ -88,6 +89,24 @@ class TypeSpeller:
             text = self._describe_type(type_, is_rest=is_rest)
             self._type_texts[key] = text
         return text
+
+    def spell_body(self, type_: Type) -> TypeText:
+        """Return the brief type of a REST body. A named list or map also has its shape: `Board (map of Stop)`.
+
+        The fields of its items follow, so a bare name would pass for an object that has them.
+        """
+        text = abbreviate(self.type_text(type_, is_rest=True))
+        collection = ResolvedType(type_, Keywords(), self._rest_types).type
+        shapes, item = _unwrap(collection)
+        has_shape = any(isinstance(word, TypeWord) and word.is_suffix for word in text.words)
+        if not shapes or has_shape or not text.targets:
+            return text
+        # Unlike the brief form, the full one needs no label that the type's own section lacks.
+        shape = self.type_text(collection, is_rest=True).words
+        if isinstance(item, OneOf) and len(item.options) > WIDE_CHOICE:
+            shape = wrap_in_shapes((Link(text="…"),), shapes, _NO_LINK)
+        words = (*text.words, Link(text=" ("), *shape, Link(text=")"))
+        return replace(text, parts=join_words(words), words=words, name_parts=text.parts)
 
     def _describe_type(self, type_: Type, *, is_rest: bool) -> TypeText:
         shapes, item = _unwrap(type_)
