@@ -7,6 +7,7 @@ import pytest
 import yaml
 from apiglot.project import Project
 
+from tests.rest.downloads import open_sources, read_copy
 from tests.rest.internal_parts import DOCUMENT, MARK, SCHEMAS, STRING, create_project, read_pages
 from tests.rest.pages import OK, describe_api, json_body, ref
 from tests.sources.build import SPECS
@@ -29,6 +30,26 @@ def test_no_output_has_an_internal_part(tmp_path):
         if output.has_descriptions and output.name != "schemas":
             assert all(word in "".join(texts.values()) for word in ("Plant a plot", "Pears", "Standalone")), output.name
     assert not SECRET.search((project / "locales/common.pot").read_text())
+
+
+@pytest.mark.parametrize("mark", [MARK, {}])
+@pytest.mark.parametrize("members", [["Staff"], ["Card", "Staff"], ["Inner"]])
+@pytest.mark.parametrize("secret", [{"type": "staff", "note": "zq"}, {"ledger": "zq"}])
+def test_the_example_of_an_internal_union_is_withheld(tmp_path, mark, members, secret):
+    schemas = {
+        "Card": {"properties": {"type": {"enum": ["card"]}, "note": STRING}},
+        "Staff": mark | {"properties": {"type": {"enum": ["staff"]}, "note": STRING, "ledger": STRING}},
+        "Audit": mark | {"properties": {"type": {"enum": ["audit"]}}},
+        "Inner": {"oneOf": [ref("Staff"), ref("Private")]},
+        "Private": MARK | {"oneOf": [ref("Audit"), *map(ref, members)]},
+    }
+    values = [{"type": "card", "note": "Kept"}, {"note": "Kept"}, {"type": "outdated", "note": "Kept"}, secret]
+    examples = {f"e{number}": {"value": value} for number, value in enumerate(values)}
+    body = json_body({"oneOf": [ref("Card"), ref("Private")]}, examples=examples)
+    project = open_sources(tmp_path, describe_api({"/pay": {"post": {"requestBody": body, "responses": OK}}}, schemas))
+
+    for text in (str(project.visible.api), str(read_copy(project))):
+        assert (text.count("Kept"), SECRET.search(text)) == (3, None)
 
 
 def test_the_example_of_an_internal_subtype_goes_with_its_name_and_summary(apiglot, tmp_path):
