@@ -82,6 +82,20 @@ def test_descriptions_stay_beside_the_names(state):
     assert "0 (Planned) 1 (Sailing): It has left." in read_page(state)
 
 
+@pytest.mark.parametrize(
+    ("enum", "texts", "shown"),
+    [
+        ([0, 0, 1], ["Lowest.", "If unset.", "Highest."], "0 (Low): Lowest. 1 (High): Highest."),
+        ([0, 0, 1], ["", "If unset.", ""], "0 (Fallback): If unset. 1 (High)"),
+        ([0, 1, 0], [None, "If unset.", "Highest."], "0 (High): Highest."),
+        ([None, 0, 0, 0], ["", " ", "If unset.", "Highest."], "0 (Fallback): If unset."),
+        ([0, 0, 1], {"0": "Zero."}, "0 (Low): Zero."),
+    ],
+)
+def test_a_repeated_number_has_the_name_and_description_of_one_constant(enum, texts, shown):
+    assert shown in read_page({"enum": enum, "x-enumNames": ["Low", "Fallback", "High"], "x-enum-descriptions": texts})
+
+
 def test_a_description_that_is_only_code_is_no_name():
     assert "0: a 1: b" in read_page(NUMBERS | {"x-enumDescriptions": ["`a`", "`b`"]})
 
