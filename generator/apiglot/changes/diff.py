@@ -1,4 +1,4 @@
-"""The entry point of the comparison."""
+"""Compare two models, and list their differences. `find_changes` is the entry point of this package."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
 
 
 def _adds_unread_sunset(change: Change, models: ModelPair) -> bool:
-    """A date that only the revision has may not be new."""
+    """Return whether a sunset date may only look new, because the base's import skipped such dates."""
     return change.rule == "sunset-changed" and not change.base and may_lack_sunset(change, models.base)
 
 

@@ -1,6 +1,7 @@
-"""The `apiglot` command: arguments and printing only, with one module per command. It takes no lock and writes no file.
+"""The `apiglot` command: arguments and printing only, with one module per command.
 
-Each command imports its dependencies when it runs, so that `--help` is fast and only `build` and `serve` load MkDocs.
+`Project` and commands/ write the files. `adopt` and `update` hold the lock across their steps with `project.writing()`.
+Each command imports its dependencies when it runs, so that `--help` is fast.
 
 List a new command under its task below. An option that several commands share also goes into `SHARED_OPTIONS` in
 tools/reference_pages.py and `USERS` in tests/cli/test_options.py.

@@ -1,4 +1,4 @@
-"""The steps and the result of `apiglot sync` and `import --update`, which take in a new release of an API."""
+"""The steps of `sync` and `import --update`: import any sources, update the catalogs and generate the pages."""
 # ruff: noqa: PLC0415 - a project without catalogs needs neither the update nor the labels
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ class CatalogWriter(Protocol):
 
 
 class Writers(NamedTuple):
-    """The methods of a project that an intake runs in turn."""
+    """The methods of `Project` that `run_intake` calls. They are passed in, because project/ is a higher layer."""
 
     import_sources: Callable[[], Import]
     write_catalogs: CatalogWriter
@@ -83,7 +83,7 @@ def run_intake(project: ProjectState, writers: Writers, *, is_import_required: b
 
 
 def _update_before_import(writers: Writers) -> Update:
-    """Update the catalogs alone. The import needs the model's old format, which decides what "discard" means."""
+    """Update the catalogs, but keep the model's format number: it decides what `--discard-edits` replaces."""
     from apiglot.commands.translating.updating import UpdateOptions
 
     update = writers.write_catalogs(UpdateOptions(offer=True, draft=True, mark_labels=True), migrates_model=False)
@@ -110,7 +110,7 @@ def update_after_import(project: ProjectState, write_catalogs: CatalogWriter, *,
 
 
 def _generate_after_update(project: ProjectState, writers: Writers) -> dict[str, Plan]:
-    """Generate the pages, and keep the labels that the update has found, which `generate` would forget."""
+    """Generate the pages, and restore the cached set of labels in use, which `generate` clears."""
     from apiglot.commands.publishing.labels import get_found_labels
 
     page_labels = get_found_labels(project).on_pages

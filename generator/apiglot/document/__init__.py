@@ -1,7 +1,8 @@
-"""The Document: the only place that decides what a page states and looks up translations of API text.
+"""The Document: it decides what a page states, and looks up translations of API text.
 
 `structure.outline.build_outline` turns the model into a tree of nodes, once for all languages. `localize.localize`
-translates that tree into the Document of one locale. Writers and indexes read the Document and add no facts.
+translates that tree into the Document of one locale. Writers and indexes read the Document and add no facts,
+except that exports describe `apiVersion`, `kind` and `metadata` if the model does not.
 
     nodes.py       the records of pages, sections, fields and operations
     requests.py    the record of an HTTP request, from which samples are printed

@@ -66,7 +66,7 @@ class LocaleTranslations:
         return text
 
     def phrase_in(self, phrase: Phrase, lang: str) -> str:
-        """Return a UI string without placeholders for a text in the language `lang`; "" is that of the page.
+        """Return a UI string in the language `lang`, where "" is the page's. It must have no placeholders.
 
         If Apiglot has no label in that language, the result is in the page's.
         """
@@ -89,7 +89,7 @@ class LocaleTranslations:
         return values
 
     def fill(self, phrase: Phrase, values: Mapping[str, str]) -> str:
-        """Return a UI string with the given values in place of its own."""
+        """Return a translated UI string, with its placeholders filled from `values` instead of from the phrase."""
         if phrase.plural:
             return self.translations.ui_plural(phrase.msgid, phrase.plural, phrase.count, phrase.context, **values)
         return self.translations.ui(phrase.msgid, phrase.context, **values)
@@ -179,7 +179,7 @@ class LocaleTranslations:
         return replace(text, text=rewrite_urls(text.text, self.translations.urls))
 
     def title_links(self, text: Text) -> Text:
-        """Return a translated text with the link titles that its source has, in this language."""
+        """Return a translation in which URLs get the same link titles as in its source text, translated."""
         is_translated = text.msgid and text.state != "fallback"
         if not is_translated or "://" not in text.text:
             return text

@@ -56,13 +56,13 @@ def restore_keys(imported: Api, current: Api, handwritten: Api, alternatives: Ma
 
 
 def find_changed_keys(before: Api, after: Api) -> dict[_Use, str]:
-    """Return the old key of each parameter that an import gave another one, by the request and the new key."""
+    """Map (request, new key) to the old key, for each parameter whose key an import changed."""
     stored = _find_stored_parameters(after, before, handwritten=Api())
     return {(request, key): old.key for (request, key), old in stored.items() if old.key != key}
 
 
 def _find_stored_parameters(imported: Api, current: Api, handwritten: Api) -> dict[_Use, Parameter]:
-    """Return the parameter that the model has for the same operation, name and location, for each use with one."""
+    """Map each imported (request, proposed key) to the stored parameter with that operation, name and location."""
     old_parameters = _index_by_key(current)
     new_parameters = _index_by_key(imported)
     by_request = {operation.request: operation for operation in current.operations()}
@@ -86,7 +86,7 @@ def _find_stored_parameters(imported: Api, current: Api, handwritten: Api) -> di
 
 
 def _settle_splits(imported: Api, stored: Mapping[_Use, Parameter], handwritten_keys: set[str]) -> dict[_Use, str]:
-    """Return the stored key of each use that keeps it.
+    """Map (request, proposed key) to the stored key, for each parameter that keeps its stored key.
 
     The operations that shared a key may have different parameters now. `_choose_heirs` decides which of these keep it.
     """
@@ -108,7 +108,7 @@ def _settle_splits(imported: Api, stored: Mapping[_Use, Parameter], handwritten_
 
 
 def _choose_heirs(old: Parameter, successors: list[Parameter], *, is_handwritten: bool) -> set[str]:
-    """Return the proposed keys of the successors that keep the key of `old`. They are given most used first."""
+    """Return the proposed keys of the parameters that inherit `old.key`. `successors` has the most used first."""
     same_schema = {new.key for new in successors if not list_schema_differences(old, new)}
     if is_handwritten and same_schema:
         # The author's words replace every wording of the source.
@@ -214,13 +214,13 @@ def list_kubernetes_parameters(api: Api) -> tuple[Parameter, ...]:
 
 
 def find_rest_keys(api: Api) -> set[str]:
-    """Return the keys that REST operations use, and no others."""
+    """Return the keys of the parameters that only REST operations use."""
     of_rest = _collect_keys(operation for operation in api.standalone_operations if operation.is_rest)
     return of_rest - _collect_keys(operation for operation in api.operations() if not operation.is_rest)
 
 
 def omit_key(parameter: Parameter) -> Parameter:
-    """Return a parameter in a form that equals an identical one with another key."""
+    """Return a parameter with an empty key, so that parameters can be compared by their content."""
     return replace(parameter, key="")
 
 

@@ -68,7 +68,10 @@ def _read_options(config: MkDocsConfig) -> MkDocsOptions:
 
 
 def _prepare_project(config: MkDocsConfig) -> Indexes | None:
-    """Return the indexes of the locale to build, or None if another plugin now builds all locales."""
+    """Regenerate the pages of the locale in `docs_dir`, and return its indexes, which are empty without a project.
+
+    If `docs_dir` is not one locale's folder, hand the build to `WholeSitePlugin` and return None.
+    """
     root = Path(config.config_file_path or "").parent
     if (root / FILE_NAME).is_file():
         from apiglot.plugin.whole_site import prepare_build

@@ -118,7 +118,7 @@ def _label_kubernetes_parameters(users: _Users) -> dict[Parameter, str]:
 
 
 def _find_distinct_traits(namesakes: list[Parameter], users: _Users) -> dict[Parameter, str]:
-    """Return the best trait of each parameter that no namesake shares, if it has one."""
+    """Map each parameter to the first of its `_list_traits` that no namesake shares, such as the action `patch`."""
     distinct: dict[Parameter, str] = {}
     rows = [_list_traits(users[parameter]) for parameter in namesakes]
     # A column has one trait, such as the action, of all namesakes. The best trait comes first.
@@ -130,7 +130,10 @@ def _find_distinct_traits(namesakes: list[Parameter], users: _Users) -> dict[Par
 
 
 def _list_traits(operations: list[Operation]) -> tuple[str, ...]:
-    """Return what Kubernetes operations have in common, best label first. A trait is empty if they differ in it."""
+    """Return the subresource, action, plural and `plural.subresource` that Kubernetes operations have in common.
+
+    These are the candidates for a key's label, best first. One is empty if the operations differ in it.
+    """
     paths = [parse_path(operation.path) for operation in operations]
     plural = _common_value(path.plural if path else "" for path in paths)
     subresource = _common_value(path.subresource if path else "" for path in paths)

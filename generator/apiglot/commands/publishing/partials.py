@@ -22,7 +22,7 @@ _INCLUDE_MARKER = b"8<"  # The middle of `--8<--`, whose number of dashes can va
 
 
 def omit_unused_partials(project: ProjectState, rendered: Mapping[str, str]) -> dict[str, str]:
-    """Return rendered files, which are given by path relative to docs/, without the partials that no page includes.
+    """Return `rendered` without the partials that no page includes. Its keys are paths relative to docs/.
 
     A partial that one language includes is written in all, so that it is there when the page is translated.
     """
@@ -54,7 +54,7 @@ def _read_own_files(project: ProjectState, generated: Container[str]) -> Iterato
 
 
 def _read_including_files(folders: list[Path], name: str) -> Iterator[bytes]:
-    """Yield the content of the files of one name that include others.
+    """Yield the content of the file `name` in each folder, if that file has an include marker.
 
     A name cannot leave its folder, as with the default `restrict_base_path` of pymdownx.snippets.
     """

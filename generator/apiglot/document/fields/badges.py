@@ -131,7 +131,7 @@ def is_schema_default(badge: BadgeFact) -> bool:
 
 
 def describe_feature_gate(resolved: tuple[BadgeFact, ...]) -> Iterator[Phrase]:
-    """Yield the constraints that give the history and the feature gates among some badges."""
+    """Yield the constraints that state a field's release history and feature gates, given its badges."""
     by_name = {}
     for badge in resolved:
         by_name[badge.name] = badge

@@ -72,7 +72,7 @@ class ParameterEntries:
         return replace(self._build_entry(parameter, details, anchor), partial=name)
 
     def build_for_rest(self, parameter: Parameter, anchor: str) -> Entry:
-        """Return a parameter in one REST operation. Only a common one names a partial."""
+        """Return the entry of a parameter in one REST operation. Only those in `common_keys` can include a partial."""
         if parameter.key in self.common_keys and not _has_own_translation(parameter, self.by_key[parameter.key]):
             return replace(self.build_open_entry(parameter), anchor=anchor)
         return self._build_rest_entry(parameter, anchor)
@@ -94,7 +94,7 @@ class ParameterEntries:
         return self._open_entries[key]
 
     def build_partials(self, pages: Iterable[Page]) -> Iterator[Partial]:
-        """Yield the partials of all parameters. `pages` tell which of them need a first sentence of its own."""
+        """Yield the partials of all parameters. One is `repeated` if any of `pages` shows only its first sentence."""
         repeated = _find_repeated_partials(pages)
         for key, name in self._partial_names.items():
             parameter = self.by_key[key]
@@ -134,7 +134,7 @@ def _has_partial(parameter: Parameter) -> bool:
 
 
 def _find_repeated_partials(pages: Iterable[Page]) -> set[str]:
-    """Return the names of the partials of which some operation shows only the first sentence."""
+    """Return the names of the partials that at least one operation shortens to their first sentence."""
     repeated: set[str] = set()
     for page in pages:
         for operation in getattr(page, "operations", ()):

@@ -243,9 +243,9 @@ def iter_api_texts(api: Api) -> Iterator[Described]:
 
 
 def _sort_for_catalogs(api: Api) -> Iterator[Page]:
-    """Yield the pages with their fields in the order of the catalogs, whose entries must not move on an upgrade.
+    """Yield the model's pages with hand-written fields sorted, so that PO entries do not move on an upgrade.
 
-    Hand-written fields are sorted, although pages keep the author's order. A REST API without kinds is the exception.
+    Imported pages, and a hand-written REST API without kinds, keep their own order.
     """
     unsorted_ids = {id(page) for page in find_rest_pages(api)} if is_only_rest_by_hand(api) else set()
     for page in api.pages():

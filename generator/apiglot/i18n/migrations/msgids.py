@@ -294,7 +294,7 @@ class _FirstFormatMigration:
             yield from self._translate_cut_paragraph(change)
 
     def _translate_cut_paragraph(self, change: MsgidChange) -> Iterator[PoEntry]:
-        """Yield a stock translation for a paragraph such as "Read-only.", which was cut entirely and had no entry."""
+        """Yield a stock translation for a paragraph that 0.1.0 left out of its catalogs, such as "Read-only."."""
         if change.siblings and not any(map(self._is_translated, change.siblings)):
             # The rest of the description is untranslated too.
             return

@@ -71,7 +71,7 @@ class BadgeContext(NamedTuple):
     """The `off-by-default` badge of the field above."""
 
     def rules_for(self, name: str) -> PathRules | None:
-        """Return the rules at and below a field."""
+        """Return the badge corrections for a field and its nested fields, or None if it has none."""
         return self.rules.children.get(name) if self.rules else None
 
     def enter(self, via: Field, target: Definition, disabled_by: BadgeFact | None) -> BadgeContext:

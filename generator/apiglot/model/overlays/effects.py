@@ -77,7 +77,11 @@ def _index_entries(record: Any, section: str) -> dict[str, Any]:
 
 
 def _check_sections(overlay: Overlay, patched: Content) -> Iterator[UnusedKey]:
-    """Find badges that their target cannot have, and keys of the patch that another section replaces."""
+    """Yield two kinds of overlay keys that have no effect.
+
+    One is a `patch` value that another section, such as `texts`, replaces. The other is a badge that pages never show
+    on its target.
+    """
     targets = index_targets(patched)
     for section, replaced_key in ATTRIBUTE_BY_SECTION.items():
         for key in getattr(overlay.file, section):

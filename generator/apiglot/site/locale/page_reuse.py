@@ -264,7 +264,7 @@ class PageReuse:
         return bool(group) and group not in self._kept_views
 
     def link_page(self, page: Page, site_dir: Path) -> bool:
-        """Put the files of a page into the new site if it is kept, and return whether it is."""
+        """Link a reused page's files from the previous build into `site_dir`. Return False if MkDocs must render it."""
         if kept := self.kept.get(page.file.src_uri):
             self._published.link(kept.files, site_dir)
         else:

@@ -95,7 +95,10 @@ def _starts_html_cell(base: str, position: int) -> bool:
 
 
 def _could_start_block(base: str, position: int, head: str) -> bool:
-    """Return whether a text that is inserted at a position, after `head`, has only markers before it on its line."""
+    """Return whether Markdown could read the text after `base[:position] + head` as a new block.
+
+    It can if the line so far has only indentation and quote or list markers, such as `> 1. `.
+    """
     line_start = base.rfind("\n", 0, position) + 1
     _, _, before = (base[line_start:position] + head).rpartition("\n")
     return bool(_MARKERS.fullmatch(before))

@@ -141,7 +141,7 @@ class OperationWriter:
         return written | drop_empty(**{"x-sunset": operation.sunset, "x-codeSamples": samples})
 
     def _claim_id(self, operation: Operation) -> str:
-        """Return the id that the author gave. The model calls an operation without one `get/books`."""
+        """Reserve and return the author's `operationId`; "" for a duplicate, or a generated id such as `get/books`."""
         if operation.id == f"{operation.method.lower()}{operation.path}":
             return ""
         if operation.id in self._ids:

@@ -49,7 +49,7 @@ from apiglot.writers.pages.snippets import FIRST, PARTIALS
 
 
 class _Edit(NamedTuple):
-    """A changed passage without its place. Equal ones are reported once."""
+    """A changed passage without its page, so that the same edit on several pages is reported once."""
 
     before: Runs
     after: Runs
@@ -81,7 +81,7 @@ class LocaleComparison:
         """The cache of `_find_partial_edit`."""
 
     def compare(self, handwritten: Iterable[IncludingPage] = ()) -> tuple[list[PageChange], list[PassageChange]]:
-        """Return the pages that differ, and their changed passages. A `handwritten` one differs by its partials.
+        """Return the changed pages and passages. Of the `handwritten` pages, only the partials are compared.
 
         Raises:
             RenderError: A template fails.
@@ -265,7 +265,10 @@ def _name_partial(path: str) -> str:
 
 
 def _find_swapped_partials(old: Page, new: Page) -> set[str]:
-    """Return the partials that a parameter has on one side only. The wordings of a name can swap their partials."""
+    """Return the old and the new partial of each parameter that now includes a different one.
+
+    Two parameters of one name can swap their partials.
+    """
     before, after = _map_partials(old), _map_partials(new)
     swapped: set[str] = set()
     for anchor in before.keys() & after.keys():
@@ -297,7 +300,7 @@ def _has_same_html(first: PageReader, second: PageReader, src_uri: str) -> bool:
 
 
 def _has_same_source(first: PageReader, second: PageReader, src_uri: str) -> bool:
-    """Return whether two steps give a page the same Markdown of its own, as when only a partial changed."""
+    """Return whether two steps render a page from equal nodes, templates and labels. Its partials may differ."""
     old, new = first.document, second.document
     return old.outline is new.outline and first.layout == second.layout and old.page(src_uri) == new.page(src_uri)
 
