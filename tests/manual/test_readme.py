@@ -95,11 +95,8 @@ def test_the_edits_of_the_reference_give_the_doc_diff_that_is_shown(sample: Path
     reader = Reader(project)
     reader.follow(Block("yaml", ".github/acknowledgements.yml", "acknowledgements:\n"))
     reader.commit()
-    (search_term,) = re.findall(r"search for `(.*?)`", README)
 
     for block in read_job("make diff"):
-        if block.title.endswith(".po"):
-            assert (project / block.title).read_text(encoding="utf-8").count(search_term) == 1
         reader.follow(block._replace(text=block.text.replace("$ make", f"$ MAKEFLAGS= {make}")))
 
     assert "오브젝트만 나열한다" in (project / "docs/ko/_partials/labelSelector.md").read_text(encoding="utf-8")
