@@ -92,6 +92,11 @@ def test_the_edits_of_the_reference_give_the_doc_diff_that_is_shown(sample: Path
     shutil.copy(ROOT / "Makefile", project)
     options = f"--no-print-directory --include-dir={shlex.quote(str(ROOT))} --old-file=.venv/.runtime"
     make = f"make {options} BIN={Path(sys.executable).parent} BASE=main ARGS="
+    # Like the site, the project needs a published draft: only then does `sync` print the lines of outdated entries.
+    catalog = project / "locales/ko/LC_MESSAGES/storage.po"
+    header, entries = catalog.read_text(encoding="utf-8").split("\n\n", 1)
+    entries = entries.replace("\nmsgid ", "\n#, fuzzy\nmsgid ", 1)
+    catalog.write_text(f"{header}\n\n# Origin: draft, model-written.\n{entries}", encoding="utf-8")
     reader = Reader(project)
     reader.follow(Block("yaml", ".github/acknowledgements.yml", "acknowledgements:\n"))
     reader.commit()
