@@ -3,6 +3,7 @@
 from apiglot.changes.pages import PageDiff, TranslationChange, Wording
 from apiglot.changes.reports.pages import list_page_details
 from apiglot.diagnostics.finding import create_finding
+from msgspec.structs import replace
 
 OLD, NEW = (Wording(text=text, origin="project") for text in ("Двері.", "Брама."))
 COMMON = {"locale": "uk", "english": "A gate.", "after": NEW, "causes": ("translation",)}
@@ -41,3 +42,13 @@ def test_advice_stays_text_and_cannot_fill_the_comment():
     assert "\n" not in line
     assert len(line) < 5000
     assert "and 90 more" in line
+
+
+def test_warnings_do_not_displace_an_error_or_a_lost_translation():
+    lost = replace(CORRECTED, state="lost", after=None)
+    wrong = replace(ADDED, findings=(create_finding("number-different", "gates.po", "9 became 5"),))
+
+    first, _ = list_translations(*[add_with_findings("Korean")] * 12, lost, wrong)
+
+    assert "**error**" in first.lines[0]
+    assert "**lost**" in first.lines[1]
