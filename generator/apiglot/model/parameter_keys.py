@@ -62,7 +62,7 @@ def find_changed_keys(before: Api, after: Api) -> dict[_Use, str]:
 
 
 def _find_stored_parameters(imported: Api, current: Api, handwritten: Api) -> dict[_Use, Parameter]:
-    """Map each imported (request, proposed key) to the stored parameter with that operation, name and location."""
+    """Map each imported (request, proposed key) to any stored parameter with that operation, name and location."""
     old_parameters = _index_by_key(current)
     new_parameters = _index_by_key(imported)
     by_request = {operation.request: operation for operation in current.operations()}

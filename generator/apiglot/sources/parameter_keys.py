@@ -118,7 +118,7 @@ def _label_kubernetes_parameters(users: _Users) -> dict[Parameter, str]:
 
 
 def _find_distinct_traits(namesakes: list[Parameter], users: _Users) -> dict[Parameter, str]:
-    """Map each parameter to the first of its `_list_traits` that no namesake shares, such as the action `patch`."""
+    """Map each parameter to the first of its `_list_traits` that no namesake shares, if any, such as `patch`."""
     distinct: dict[Parameter, str] = {}
     rows = [_list_traits(users[parameter]) for parameter in namesakes]
     # A column has one trait, such as the action, of all namesakes. The best trait comes first.

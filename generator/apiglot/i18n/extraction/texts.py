@@ -245,7 +245,7 @@ def iter_api_texts(api: Api) -> Iterator[Described]:
 def _sort_for_catalogs(api: Api) -> Iterator[Page]:
     """Yield the model's pages with hand-written fields sorted, so that PO entries do not move on an upgrade.
 
-    Imported pages, and a hand-written REST API without kinds, keep their own order.
+    The site keeps the author's order. Imported pages, and a hand-written REST API without kinds, are not sorted.
     """
     unsorted_ids = {id(page) for page in find_rest_pages(api)} if is_only_rest_by_hand(api) else set()
     for page in api.pages():

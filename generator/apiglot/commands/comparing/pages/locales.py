@@ -300,7 +300,7 @@ def _has_same_html(first: PageReader, second: PageReader, src_uri: str) -> bool:
 
 
 def _has_same_source(first: PageReader, second: PageReader, src_uri: str) -> bool:
-    """Return whether two steps render a page from equal nodes, templates and labels. Its partials may differ."""
+    """Return whether two steps give a page equal nodes, templates, labels and glossary. Its partials may differ."""
     old, new = first.document, second.document
     return old.outline is new.outline and first.layout == second.layout and old.page(src_uri) == new.page(src_uri)
 
