@@ -116,7 +116,11 @@ def test_unknown_words_and_punctuation_find_nothing(search, query):
         ("kubectl get shp cargo -o json | jq .kind", f"{SHIP}#read"),
         ("$ kubectl -n dock describe ship/cargo-1", f"{SHIP}#read"),
         ("kubectl delete ships.space.example.com argo --context=dock", f"{STARSHIP}#delete"),
+        ("kubectl delete ship argo", f"{SHIP}#delete"),
+        ("kubectl get ship v1", f"{STARSHIP}#read"),
         # These name something below the kind.
+        ("kubectl get ship stays", f"{SHIP}#path=dock"),
+        ("kubectl get ship anchor-chain", f"{SHIP}#path=anchorChain"),
         ("kubectl get ship logs", f"{SHIP}#read-log"),
         ("ships.sea.example.com/log", f"{SHIP}#read-log"),
         ("kubectl explain ship.cargo", f"{SHIP}#path=cargo"),
