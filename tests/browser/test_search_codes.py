@@ -60,6 +60,8 @@ def test_some_words_of_a_code_lead_to_their_topic(search, query, anchor):
     ("query", "status"),
     [
         ("missing token", "401"),
+        ("401 missing token", "401"),
+        ("rate limit exceeded error", "429"),
         ("MISSING_TOKEN", "401"),
         ('"code": "missing_token"', "401"),
         ("why do I get rate_limit_exceeded?", "429"),
