@@ -52,6 +52,24 @@ def test_the_example_of_an_internal_union_is_withheld(tmp_path, mark, members, s
         assert (text.count("Kept"), SECRET.search(text)) == (3, None)
 
 
+@pytest.mark.parametrize(
+    ("private", "secret"),
+    [
+        (ref("Private"), {"ledger": "zq"}),
+        ({"type": "array", "items": ref("Private")}, [{"ledger": "zq"}]),
+        ({"type": "object", "additionalProperties": ref("Private")}, {"first": {"ledger": "zq"}}),
+    ],
+)
+def test_an_internal_union_needs_no_public_object_beside_it(tmp_path, private, secret):
+    schemas = {"Private": MARK | {"oneOf": [{"properties": {"note": STRING}}, ref("Staff")]}}
+    schemas["Staff"] = {"properties": {"ledger": STRING}}
+    body = json_body({"oneOf": [STRING, private]}, examples={"id": {"value": "Kept"}, "whole": {"value": secret}})
+    project = open_sources(tmp_path, describe_api({"/pay": {"post": {"requestBody": body, "responses": OK}}}, schemas))
+
+    for text in (str(project.visible.api), str(read_copy(project))):
+        assert ("Kept" in text, SECRET.search(text)) == (True, None)
+
+
 def test_the_example_of_an_internal_subtype_goes_with_its_name_and_summary(apiglot, tmp_path):
     schemas = {
         "Tree": {"properties": {"kind": STRING}, "discriminator": {"propertyName": "kind"}},
