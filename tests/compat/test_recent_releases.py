@@ -13,6 +13,7 @@ from tests.compat.project_0_12 import SEAT, WELCOME
 from tests.compat.project_0_13 import ANNOUNCEMENT, API_TITLE, HOST_FILES, NAV_TITLES
 from tests.compat.project_0_14 import DESCRIPTION, OUTDATED_TITLE
 from tests.compat.project_0_15 import LOWER_DECK
+from tests.compat.project_0_16 import LOCKER
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
@@ -23,9 +24,10 @@ of_0_12 = pytest.mark.parametrize("release", ["0.12.0"])
 of_0_13 = pytest.mark.parametrize("release", ["0.13.0"])
 of_0_14 = pytest.mark.parametrize("release", ["0.14.0"])
 of_0_15 = pytest.mark.parametrize("release", ["0.15.0"])
+of_0_16 = pytest.mark.parametrize("release", ["0.16.0"])
 
 
-@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0"])
+@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0", "0.16.0"])
 def release(request):
     return request.param
 
@@ -123,6 +125,12 @@ def test_a_value_of_an_enum_keeps_its_name_and_translation(built):
 
     assert "Lower" in article
     assert LOWER_DECK in article
+
+
+@of_0_16
+def test_a_version_keeps_its_last_zero_and_a_type_its_translation(built):
+    assert "1.10" in read_page(built / "site/uk/index.html").text_content()
+    assert LOCKER in read_article(built, "definitions/locker")
 
 
 def test_no_page_is_rewritten(frozen, built):
