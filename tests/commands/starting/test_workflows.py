@@ -467,6 +467,21 @@ def test_the_reusable_workflow_installs_each_line_of_package_as_one_requirement(
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("fork", ["mkdocs-materialx", "MkDocs_MaterialX==10.2.2", "./mkdocs_materialx-10.2.2.whl"])
+def test_the_reusable_workflow_leaves_materialx_as_the_only_theme(checkout, tmp_path, fork):
+    (tmp_path / "bin/pip").write_text(f'#!/bin/sh\necho "$*" >> "{tmp_path}/pip-calls"\n')
+
+    result = run_job("reusable", checkout, only=["Install Apiglot"], package=f"{fork}\napiglot\n")
+
+    assert 0 == result.returncode, result.stderr
+    assert (tmp_path / "pip-calls").read_text().splitlines() == [
+        f"install {fork} apiglot",
+        "uninstall --yes mkdocs-material",
+        f"install --force-reinstall --no-deps {fork}",
+    ]
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "forced", "exit_code", "warns"),
     [("1" * 40, "true", 0, True), ("1" * 40, "false", 3, False), ("main", "true", 1, False)],
