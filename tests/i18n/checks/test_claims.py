@@ -90,6 +90,24 @@ def test_a_changed_claim_is_a_warning(locale, english, text, expected):
 
 
 @pytest.mark.parametrize(
+    ("ukrainian", "russian"),
+    [
+        ("Код виходу контейнера.", "Код завершения контейнера."),
+        ("Приховати поля", "Удаление поля"),
+        ("Виявлена помилка.", "Ошибка клиента."),
+        ("Тихий режим.", "Режим с паузой."),
+        ("Чия черга.", "Доступ к тому."),
+        ("Типово 30 с.", "Версия тома."),
+        ("Пауза 30 с перед запуском.", "С паузой перед запуском."),
+        ("К-ть спроб.", "Линия связи."),
+    ],
+)
+def test_ukrainian_without_its_own_letters_is_not_taken_for_russian(ukrainian, russian):
+    assert "language-wrong" not in check("uk", "The state of the container.", ukrainian)
+    assert "language-wrong" in check("uk", "The state of the container.", russian)
+
+
+@pytest.mark.parametrize(
     ("locale", "english", "text"),
     [
         ("uk", "It must not exceed 63.", "Повинно бути не більше 63."),
