@@ -70,6 +70,51 @@ def test_an_internal_union_needs_no_public_object_beside_it(tmp_path, private, s
         assert ("Kept" in text, SECRET.search(text)) == (True, None)
 
 
+def pick_by_mode(*alternatives, keyword="oneOf", target="#/components/schemas/ZqDrone"):
+    mapping = {"van": "#/components/schemas/Van", "zq": target}
+    return {keyword: [ref("Van"), *alternatives], "discriminator": {"propertyName": "mode", "mapping": mapping}}
+
+
+def open_delivery(folder, union, **more):
+    schemas = {name: {"properties": {"mode": STRING, name.lower(): STRING}} for name in ("Van", "ZqDrone")}
+    schemas |= {"Delivery": union, "Alias": MARK | ref("ZqDrone")} | more
+    body = {"properties": {"named": ref("Delivery"), "inline": union, "list": {"type": "array", "items": union}}}
+    body["properties"] |= {"map": {"type": "object", "additionalProperties": union}} | {
+        name: ref(name) for name in more
+    }
+    operation = {"requestBody": json_body(body), "responses": {"200": {"description": "OK"} | json_body(union)}}
+    return open_sources(folder, describe_api({"/send": {"post": operation}}, schemas))
+
+
+@pytest.mark.parametrize(
+    "union",
+    [
+        pick_by_mode(MARK | ref("ZqDrone")),
+        pick_by_mode(MARK | ref("ZqDrone"), keyword="anyOf", target="ZqDrone"),
+        pick_by_mode(MARK | {"allOf": [ref("ZqDrone")]}),
+        pick_by_mode(ref("Alias")),
+        pick_by_mode(MARK | {"allOf": [ref("ZqDrone"), {"properties": {"zq": STRING}}]}),
+    ],
+)
+def test_a_mapping_does_not_publish_the_type_of_a_marked_alternative(tmp_path, union):
+    project = open_delivery(tmp_path, union)
+
+    for text in (str(project.visible.api), str(read_copy(project))):
+        assert ("'van'" in text, SECRET.search(text)) == (True, None)
+
+
+def test_the_type_of_a_marked_alternative_stays_for_its_public_uses(tmp_path):
+    project = open_delivery(tmp_path, pick_by_mode(MARK | ref("ZqDrone")), Open=pick_by_mode(ref("ZqDrone")))
+
+    mappings = {
+        each.name: dict(each.discriminator.mapping) for each in project.visible.api.definitions() if each.discriminator
+    }
+    schemas = read_copy(project)["components"]["schemas"]
+    assert (set(mappings["Delivery"]), set(mappings["Open"])) == ({"van"}, {"van", "zq"})
+    assert [set(schemas[name]["discriminator"]["mapping"]) for name in ("Delivery", "Open")] == [{"van"}, {"van", "zq"}]
+    assert "ZqDrone" in schemas
+
+
 def test_the_example_of_an_internal_subtype_goes_with_its_name_and_summary(apiglot, tmp_path):
     schemas = {
         "Tree": {"properties": {"kind": STRING}, "discriminator": {"propertyName": "kind"}},
