@@ -110,6 +110,16 @@ def test_a_drawer_that_the_keyboard_opened_takes_a_click(opened: Opener):
     expect(shown.locator("article h1")).to_contain_text("CSINode")
 
 
+def test_pressing_the_title_of_the_contents_leaves_the_drawer_shut(opened: Opener):
+    shown = opened(viewport={"width": 1100, "height": 760}, reduced_motion="reduce").open(f"en/{RESOURCE}")
+
+    shown.locator(".md-sidebar--secondary .md-nav__title").hover()
+    shown.mouse.down()
+
+    assert shown.evaluate("document.querySelector('.md-sidebar--primary').matches(':has(:active)')")
+    expect(shown.locator(".md-sidebar--primary")).not_to_be_in_viewport(ratio=0.01)
+
+
 def test_nothing_moves_for_a_reader_who_asked_for_that(opened: Opener):
     shown = opened(reduced_motion="reduce").open(f"en/{RESOURCE}")
     moving = shown.evaluate(
