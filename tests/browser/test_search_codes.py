@@ -1,4 +1,4 @@
-"""An error code answers only a query that spells or begins it."""
+"""An error code answers a query that spells or begins it, or whose words nothing else has."""
 
 import pytest
 from apiglot.indexes.records import SearchEntry, SearchInput, SearchPage
@@ -7,9 +7,10 @@ from tests.browser.search_worker import open_search
 
 CODES = {
     "401": ["missing_token", "Authorization"],
-    "402": ["card_declined", "card_expired", "card_stolen", "CardBlocked"],
+    "402": ["card_declined", "card_expired", "card_stolen", "CardBlocked", "plan_quota_exceeded"],
     "403": ["Forbidden", "E1042", "*"],
     "409": ["order_name_taken", "not_ready", "out_of_stock"],
+    "413": ["photo_too_large", "PayloadSizeUnknown", "invalid_coupon_format"],
     "429": ["rate_limit_exceeded"],
 }
 FIELDS = {"expiry": "When the card expires.", "name": ""}
@@ -19,6 +20,7 @@ SECTIONS = {
     "Error out_of_stock": "Order less.",
 }
 GUIDE = dict.fromkeys(["card_declined", "card_stolen (402)", "Card blocked", "parcel_not_ready"], "Ask the customer.")
+GUIDE["Discounts"] = "A coupon has the format ABC."
 
 
 def list_headings(texts):
@@ -50,6 +52,9 @@ def search(browser, tmp_path_factory):
         ("rate-limit", "Throttling"),
         ("card expiry", "expiry"),
         ("order name", "name"),
+        ("429 rate limit", "Throttling"),
+        ("coupon", "Discounts"),
+        ("coupon format", "Discounts"),
     ],
 )
 def test_some_words_of_a_code_lead_to_their_topic(search, query, anchor):
@@ -71,9 +76,15 @@ def test_some_words_of_a_code_lead_to_their_topic(search, query, anchor):
         ("forbid", "403"),
         ("e1042", "403"),
         ("not_ready", "409"),
+        ("quota_exceeded", "402"),
+        ("quota exceeded", "402"),
+        ("402 quota exceeded error", "402"),
+        ("too large", "413"),
+        ("photos_too_large", "413"),
+        ("size unknown", "413"),
     ],
 )
-def test_a_code_or_its_start_leads_to_its_status(search, query, status):
+def test_a_code_or_a_part_that_nothing_else_has_leads_to_its_status(search, query, status):
     assert search(query).url.endswith(f"#{status}")
 
 

@@ -18,15 +18,17 @@ FIELDS = {
     "sail": "돛의 넓이.",
     "signal": "신호 깃발.",
     "kind": "The kind of this ship.",
+    "namespace": "All of them.",
     "dock": "Where it stays.",
     "cart": "애차, 신.",  # The keys of `dock` and `tls`.
 }
+EXAMPLE = SearchEntry(kind="heading", name="Example", anchor="example", text="YAML")
 GLOSSARY = "en,pos,term\ncargo,noun,화물칸\n"
 
 
-def describe_ship(url, api_version, fields, **more):
+def describe_ship(url, api_version, fields, lists=(), **more):
     children = tuple(SearchEntry(kind="field", name=name, anchor=f"Ship-{name}", text=FIELDS[name]) for name in fields)
-    requests = {"Read": "GET /{name}", "Delete": "DELETE /{name}", "Read Log": "GET /{name}/log"}
+    requests = {"Read": "GET /{name}", "Delete": "DELETE /{name}", "Read Log": "GET /{name}/log"} | dict(lists)
     operations = [
         SearchEntry(kind="operation", name=name, anchor=name.lower().replace(" ", "-"), text=request)
         for name, request in requests.items()
@@ -38,7 +40,7 @@ def describe_ship(url, api_version, fields, **more):
         version=api_version[-2:],
         aliases=("ships", "shp"),
         apis=(api_version,),
-        entries=(SearchEntry(kind="type", name="Ship", anchor="Ship", children=children), *operations),
+        entries=(SearchEntry(kind="type", name="Ship", anchor="Ship", children=children), *operations, EXAMPLE),
         **more,
     )
 
@@ -46,9 +48,9 @@ def describe_ship(url, api_version, fields, **more):
 @pytest.fixture(scope="module")
 def search(browser, tmp_path_factory):
     pages = [
-        describe_ship(SHIP, "sea.example.com/v2", FIELDS),
+        describe_ship(SHIP, "sea.example.com/v2", FIELDS, {"List": "GET /", "List All Namespaces": "GET /all"}),
         describe_ship(OLD_SHIP, "sea.example.com/v1", ["kind"], older=True),
-        describe_ship(STARSHIP, "space.example.com/v1", ["kind"]),
+        describe_ship(STARSHIP, "space.example.com/v1", ["kind", "namespace"], {"List": "GET /"}),
     ]
     with open_search(browser, tmp_path_factory.mktemp("typing"), pages, GLOSSARY) as ask:
         yield ask
@@ -118,6 +120,15 @@ def test_unknown_words_and_punctuation_find_nothing(search, query):
         ("kubectl delete ships.space.example.com argo --context=dock", f"{STARSHIP}#delete"),
         ("kubectl delete ship argo", f"{SHIP}#delete"),
         ("kubectl get ship v1", f"{STARSHIP}#read"),
+        ("kubectl get shp -o yaml", f"{SHIP}#list"),
+        ("kubectl get ships.sea.example.com -l app=web", f"{SHIP}#list"),
+        ("kubectl get ships.sea.example.com -A", f"{SHIP}#list-all-namespaces"),
+        ("kubectl get ships.v1.sea.example.com", f"{OLD_SHIP}#read"),  # It has no list.
+        ("kubectl get ships.space.example.com -A", f"{STARSHIP}#list"),
+        ("kubectl get ships.space.example.com --all-namespaces=true", f"{STARSHIP}#list"),
+        ("kubectl describe ships.space.example.com argo -A", f"{STARSHIP}#read"),
+        ("kubectl delete shp example", f"{SHIP}#delete"),
+        ("kubectl describe shp example-ship", f"{SHIP}#read"),
         # These name something below the kind.
         ("kubectl get ship stays", f"{SHIP}#path=dock"),
         ("kubectl get ship anchor-chain", f"{SHIP}#path=anchorChain"),
