@@ -110,6 +110,11 @@ def test_a_line_separator_inside_a_text_breaks_nothing():
     [
         (HEADER + 'msgid "A"\nmsgstr "А\n', 6, "not a PO file"),
         (HEADER + "msgid A\n", 5, "not a PO file"),
+        (HEADER + 'msgid "A"\nmsgstr "Вкажіть "red"."\n', 6, 'write \\"'),
+        (HEADER + 'msgid "A"\nmsgstr ""\n"Диск "\n"на 5" завширшки"\n', 8, 'write \\"'),
+        (HEADER + 'msgid "A"\nmsgstr "Символ ""\n', 6, 'write \\"'),
+        (HEADER + 'msgid "A"\nmsgstr "Вкажіть \\"red\\"\n', 6, "add the closing quote"),
+        (HEADER + 'msgid "A"\nmsgtsr "Вкажіть \\"red\\""\n', 6, "missing quote or keyword"),
         (HEADER + '<<<<<<< HEAD\nmsgid "A"\nmsgstr "А"\n=======\n>>>>>>> main\n', 5, "conflict markers"),
         (HEADER + 'msgid "A"\nmsgstr "А"\n\nmsgid "A"\nmsgstr "Б"\n', 8, "the message on line 5"),
         (HEADER + 'msgid "A"\n', 5, "cut off"),

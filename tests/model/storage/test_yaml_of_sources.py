@@ -100,6 +100,8 @@ def test_aliases_within_the_limit_are_expanded():
         (r"tag '!custom' is not supported", "a: !custom 1"),
         (r"is not supported", "a: !!python/object:os.system {}"),
         (r"is not supported", "a: !!set {x}"),
+        (r"is not supported; if a text starts with !, put the whole text in quotes$", "rule: !has(self.a)"),
+        (r"has no anchor; .* if a text starts with \*, put the whole text in quotes$", "description: *Required"),
         (r"did not find expected", "a: [1, 2\nb: 3"),
     ],
 )
