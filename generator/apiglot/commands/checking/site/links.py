@@ -14,6 +14,7 @@ from msgspec.structs import replace
 
 from apiglot.commands.checking.cached_results import CachedResults
 from apiglot.commands.checking.site.assets import check_assets
+from apiglot.commands.checking.site.broken_pages import check_written_pages
 from apiglot.commands.checking.site.description_links import check_description_links
 from apiglot.commands.checking.site.files import CHECK, EXCLUDED, LocaleFiles, report_missing
 from apiglot.commands.checking.site.includes import check_includes, check_source_partials
@@ -73,6 +74,7 @@ def _check_site(project: ProjectState, generated: GeneratedFiles, sites: dict[st
         findings += check_fallback(project, files)
         findings += sites[locale].check()
         findings += check_includes(project, files)
+        findings += check_written_pages(files, project.config.source_locale)
         if files.source:  # The source language comes first.
             findings += sites[locale].check_translated_anchors(sites[project.config.source_locale])
             findings += check_source_partials(project, files)

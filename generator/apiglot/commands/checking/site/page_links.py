@@ -1,4 +1,4 @@
-"""Read the links and the anchors of a page from one conversion, without the project's plugins and extensions."""
+"""Read the links, the anchors or the prose of a page by converting it, without the project's plugins and extensions."""
 
 from __future__ import annotations
 
@@ -56,6 +56,11 @@ class LinkReader:
         tree = _parse(self._markdown.reset().convert(text))
         anchors = frozenset(tree.xpath("//@id | //a/@name", smart_strings=False))
         return PageLinks(targets=_list_targets(_parse(self._without_raw_html.html)), anchors=anchors)
+
+    def read_prose(self, text: str) -> str:
+        """Return the text of a hand-written page without its markup, code and comments."""
+        tree = _parse(self._markdown.reset().convert(text))
+        return "".join(tree.xpath("//text()[not(ancestor::code or ancestor::pre)]"))
 
     @cached_property
     def _markdown(self) -> Markdown:
