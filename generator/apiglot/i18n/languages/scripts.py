@@ -16,8 +16,6 @@ SCRIPTS = {
 """ISO 15924 codes, with the first word of the Unicode names of their letters."""
 KNOWN_SCRIPTS = frozenset().union(*SCRIPTS.values())
 _MIN_PAGE_LETTERS = 20
-_MAIN_SHARE = 2 / 3
-"""More than half, so that a table of terms in two languages is in neither."""
 
 
 @cache
@@ -31,20 +29,18 @@ def name_script(script: str) -> str:
     return "Chinese or Japanese" if script in SCRIPTS["Jpan"] else f"a language in {script.title()} script"
 
 
-def find_foreign_scripts(page: str, locale: str, source_locale: str) -> frozenset[str]:
-    """Return a page's scripts besides its locale's. A page can be untranslated, so Latin and the source's pass too."""
-    scripts = KNOWN_SCRIPTS.intersection(map(script_of, set(page))) - {"LATIN"}
-    if not scripts or find_script(locale) not in SCRIPTS:
-        return frozenset()
-    return scripts.difference(SCRIPTS[find_script(locale)], SCRIPTS.get(find_script(source_locale), ()))
+def name_foreign_script(page: str, locale: str, source_locale: str, share: float) -> str:
+    """Name a script that is not the locale's, if such scripts have at least a share of a page's letters.
 
-
-def name_main_script(prose: str, scripts: frozenset[str]) -> str:
-    """Name the commonest of some scripts, if they make up most of a page's prose."""
+    A page can be untranslated, so Latin and the script of the source language always pass.
+    """
+    foreign = KNOWN_SCRIPTS.intersection(map(script_of, set(page))) - {"LATIN"}
+    foreign = foreign.difference(*(SCRIPTS.get(find_script(code), ()) for code in (locale, source_locale)))
+    if not foreign or find_script(locale) not in SCRIPTS:
+        return ""
     letters: Counter[str] = Counter()
-    for letter in filter(str.isalpha, prose):
+    for letter, count in Counter(filter(str.isalpha, page)).items():
         # A Chinese, Japanese or Korean character is a syllable, which takes about three letters.
-        letters[script_of(letter)] += 3 if unicodedata.east_asian_width(letter) == "W" else 1
-    count = sum(letters[script] for script in scripts)
-    is_most = count >= max(_MIN_PAGE_LETTERS, _MAIN_SHARE * letters.total())
-    return name_script(max(sorted(scripts), key=letters.__getitem__)) if is_most else ""
+        letters[script_of(letter)] += 3 * count if unicodedata.east_asian_width(letter) == "W" else count
+    is_enough = sum(letters[script] for script in foreign) >= max(_MIN_PAGE_LETTERS, share * letters.total())
+    return name_script(max(sorted(foreign), key=letters.__getitem__)) if is_enough else ""

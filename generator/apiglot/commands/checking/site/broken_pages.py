@@ -9,7 +9,7 @@ from apiglot.commands.checking.site.files import LocaleFiles
 from apiglot.commands.checking.site.includes import INCLUDE
 from apiglot.commands.checking.site.page_links import LinkReader
 from apiglot.diagnostics.finding import Finding, create_finding
-from apiglot.i18n.languages.scripts import find_foreign_scripts, name_main_script
+from apiglot.i18n.languages.scripts import name_foreign_script
 from apiglot.listing.translated_pages import list_written_pages
 from apiglot.mkdocs_helpers import get_data
 from apiglot.writers.pages.snippets import PARTIALS
@@ -39,8 +39,10 @@ def check_written_pages(files: LocaleFiles, source_locale: str) -> Iterator[Find
             advice = 'write `--8<-- "path"` alone on its line, with straight quotes and no space after them'
             yield create_finding(_CHECK, where, f"this include is shown as text; {advice}", line=line)
 
-        scripts = find_foreign_scripts(body, files.locale, source_locale)
-        if scripts and (language := name_main_script(LinkReader().read_prose(body), scripts)):
+        # A conversion is slow, so it is not for a page that only quotes a few foreign words.
+        prose = LinkReader().read_prose(body) if name_foreign_script(body, files.locale, source_locale, 1 / 20) else ""
+        # With more than half, a table of terms in two languages is in neither.
+        if language := name_foreign_script(prose, files.locale, source_locale, 2 / 3):
             advice = f"translate it, or move it out of the folder of {files.locale}"
             yield create_finding(_CHECK, where, f"this page looks like {language}; {advice}", line=1)
 
