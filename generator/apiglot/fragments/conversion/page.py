@@ -133,7 +133,7 @@ class PageConverter:
 
         # The page is changed last, because any step above may reject it.
         page.content = html
-        page.toc = get_toc(nest_toc_tokens(headings.toc_entries))
+        page.toc = get_toc(nest_toc_tokens(headings.toc_entries))  # type: ignore[arg-type]  # equal TypedDicts
         page.present_anchor_ids = headings.anchors
         page.links_to_anchors = anchor_links
 

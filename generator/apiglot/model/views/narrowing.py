@@ -63,4 +63,4 @@ def narrow_parent(parent: Definition, withheld: frozenset[str]) -> Definition:
 
 
 def _add_withheld_fields(definition: Definition, names: frozenset[str]) -> NarrowedType:
-    return NarrowedType(**asdict(definition) | {"withheld_fields": get_withheld_fields(definition) | names})
+    return replace(NarrowedType(**asdict(definition)), withheld_fields=get_withheld_fields(definition) | names)

@@ -158,7 +158,7 @@ def _adapt_to_materialx(settings: Settings) -> Settings:
         return settings
     if isinstance(plugins, list):
         # An item is `- search`, or `- search: {lang: en}`.
-        mappings = [{item: {}} if isinstance(item, str) else item for item in plugins]
+        mappings: list[Any] = [{item: {}} if isinstance(item, str) else item for item in plugins]
         plugins = [_adapt_search_plugin(mapping) for mapping in mappings]
     else:
         plugins = _adapt_search_plugin(plugins)

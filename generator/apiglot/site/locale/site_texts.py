@@ -94,6 +94,7 @@ class _Gettext:
     def translate(self, original: Any, /, *arguments: Any, **values: object) -> object:
         """Return the translation of an override's string, or else the result of the `original` function."""
         has_context, has_plural = "pgettext" in self.name, self.name.startswith("n")
+        rest: list[Any]
         context, text, *rest = arguments if has_context else ("", *arguments)
         text = str(text)
         variables = {"num": rest[1], **values} if has_plural else values

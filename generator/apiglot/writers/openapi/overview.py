@@ -99,7 +99,8 @@ def write_scheme(scheme: SecurityScheme, limitations: Limitations) -> JsonObject
     if keys is None or not all(stated[key] for key in keys):
         limitations.add("omits a security scheme that lacks a key of its type, such as `discovery_url`", scheme.name)
         return None
-    written = drop_empty(type=scheme.type, description=scheme.description) | {key: stated[key] for key in keys}
+    written = drop_empty(type=scheme.type, description=scheme.description)
+    written.update((key, stated[key]) for key in keys)
     if scheme.scheme == "bearer" and scheme.bearer_format:
         written["bearerFormat"] = scheme.bearer_format
     if scheme.type == "oauth2":
