@@ -141,6 +141,19 @@ def test_a_term_is_changed_everywhere_in_one_language(project, term):
     assert read_states(project, "uk") == ["draft", "translated"]
 
 
+def test_a_term_that_is_gone_is_only_a_warning_beside_one_that_selects(project):
+    edit_entry(project, "uk", OWN, msgstr="Хости, які освітлює лампа.", flags=("fuzzy",))
+    api = Project.load(project)
+    for others in ([], ["Lamp"], ["term:kettle"]):
+        with pytest.raises(ConfigError, match="no message has the term 'нода'"):
+            api.update_catalogs(accept=["term:нода", *others], locales=["uk"])
+
+    [warning] = api.update_catalogs(accept=["term:нода", "term:node"], locales=["uk"]).warnings
+
+    assert "no message has the term 'нода'" in warning
+    assert read_entries(project, "uk")[OWN].translated
+
+
 def test_the_python_api_has_the_same_options(project):
     api = Project.load(project)
     api.update_catalogs(review=["term:selector"])
