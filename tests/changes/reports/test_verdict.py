@@ -3,10 +3,11 @@
 import pytest
 from apiglot.changes.change import Change
 from apiglot.changes.notices import DiffNotice
-from apiglot.changes.pages import PageDiff, PageProblem
-from apiglot.changes.reports.content import Report, reaches_threshold
+from apiglot.changes.pages import PageDiff, PageProblem, TranslationChange
+from apiglot.changes.reports.content import NotCompared, Report, reaches_threshold
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.changes.verdicts.acknowledgements import Acknowledged
+from apiglot.diagnostics.finding import create_finding
 
 
 def notice(level="note", reason="not-checked"):
@@ -15,6 +16,19 @@ def notice(level="note", reason="not-checked"):
 
 def removed(level, field="a", **facts):
     return Change(rule="field-removed", level=level, effect="breaking", path=f"A.{field}", field=field, **facts)
+
+
+def omitted(reason):
+    return NotCompared(reason=reason, what="../models/Loaf.yaml", explanation="left out", side="both")
+
+
+def translations(*severities):
+    changes = []
+    for levels in severities:
+        findings = tuple(create_finding("number-different", "uk.po", "Fix it.", severity=level) for level in levels)
+        texts = {"english": "Five.", "before": None, "after": None}
+        changes.append(TranslationChange(locale="uk", state="added", causes=(), findings=findings, **texts))
+    return PageDiff(translations=tuple(changes))
 
 
 def pages(level, reason=""):
@@ -50,6 +64,21 @@ def pages(level, reason=""):
                 "acknowledged": (Acknowledged(change=removed("error"), reason="Old."),),
             },
             "Passed: no errors (2 changes acknowledged)",
+        ),
+        ({"not_compared": (omitted("dangling-ref"),)}, "Passed: no errors, but not everything was checked"),
+        ({"not_compared": (omitted("vendor-extension"),)}, "Passed: no errors"),
+        ({"pages": translations(["warning"], [])}, "Passed: no errors"),
+        (
+            {"pages": translations(["error", "error"], ["warning"], ["warning", "error"])},
+            "Passed: no errors, but apiglot check fails on 2 translations",
+        ),
+        (
+            {
+                "changes": (removed("error"),),
+                "not_compared": (omitted("dangling-ref"),),
+                "pages": translations(["error"]),
+            },
+            "Failed: 1 API error; not everything was checked; apiglot check fails on 1 translation",
         ),
         ({"notices": (notice("error"), notice())}, "Failed: 1 input not checked"),
         ({"notices": (notice("error"),), "fail_on": "none"}, "Passed: --fail-on is none, despite 1 input not checked"),

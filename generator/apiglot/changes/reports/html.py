@@ -33,7 +33,7 @@ from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.page_folds import fold_pages, join_translations
 from apiglot.changes.reports.sentences import describe_entry
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
-from apiglot.changes.reports.verdict import format_verdict
+from apiglot.changes.reports.verdict import format_verdict, list_caveats
 from apiglot.changes.reports.words import compare_words
 from apiglot.output import format_count, reveal_hidden_characters
 from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left
@@ -62,6 +62,7 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         diff=diff,
         summary=page_summary,
         verdict=format_verdict(report),
+        caveats=list_caveats(report, report.notices),
         has_failed=reaches_threshold(report, report.fail_on),
         notice_titles=NOTICE_TITLES,
         totals=format_summary(report),

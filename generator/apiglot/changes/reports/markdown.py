@@ -127,7 +127,7 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     accepted = _list_acknowledgements(report)
     footer = list(_count_notes_without_effect(report))
     pages = report.pages or PageDiff()
-    problems, page_omissions = _convert_lists(list_page_problems(pages))
+    problems, stale_pages, page_omissions = _convert_lists(list_page_problems(pages))
     translations, more_translations, passages = _convert_lists(list_page_details(pages))
     visibility = _convert_lists(list_visibility_changes(pages))
     edits, new_descriptions = _convert_lists(list_unexplained(pages))
@@ -149,7 +149,7 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
     most = None if room.can_hold(*visibility, *news) else _LISTED_MEMBERS
     for part in visibility:
         room.fill_first(part, most)
-    for part in (*news, accepted, removed_types, new_types, edits):
+    for part in (*news, stale_pages, accepted, removed_types, new_types, edits):
         room.fill(part)
     room.share(new_pages)
     room.fill(new_descriptions)
@@ -157,7 +157,7 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
 
     failures = _render_parts(errors, breaks, problems)
     changes = _render_parts(acknowledgement_offer, warnings, *visibility, new_operations, infos, notes)
-    changes += _render_parts(passages, edits, translations, more_translations, removed_types, new_types)
+    changes += _render_parts(passages, edits, translations, more_translations, removed_types, new_types, stale_pages)
     # Advice follows the failures that it is about, and never stands between the verdict and the first change.
     lines = [*head, *failures, *advice, *changes] if failures else [*head, *changes, *advice]
     lines += _render_parts(api_omissions, page_omissions, new_descriptions, messages, accepted, *new_pages)
