@@ -3,11 +3,10 @@
 `diff.find_changes` is the entry point. It walks both models, and each difference gets a rule from rules.yaml.
 
     resources.py      groups, versions and kinds; conversion.py compares the versions of one CRD
-    schemas/          types, fields and constraints; conditions.py joins the changes to `if`, `then` and `else`
+    schemas/          types, fields and constraints
     rest/             operations
     rules.py          loads the rules; change.py, pages.py and notices.py have the records of the results
     naming.py         gives places the names that pages show, and wording.py spells types
-    moved_fields.py   keeps the acknowledgements of fields that earlier releases missed in a union
     verdicts/         corrects a rule's verdict for its context, and applies the project's settings
     counterexamples/  looks for proof of a breaking change
     unreleased.py     finds the changes to fields, versions and operations that are not yet released

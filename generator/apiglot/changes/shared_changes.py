@@ -6,13 +6,11 @@ limit`, as its path, and lists the requests in `operations`.
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, Owner
-from apiglot.changes.rules import generalize_variant
 
 WHOLE_OPERATION = "operation"
 """The path of a change to several operations that is not about one of their parts."""
@@ -64,29 +62,6 @@ def select_operations(change: Change, requests: Collection[str]) -> Change:
         return change
     owners = dict(zip(change.operations, change.owners, strict=True))
     return assign_operations(change, get_part(change), {request: owners[request] for request in requests})
-
-
-def join_split_changes(changes: Iterable[Change]) -> dict[Change, Change]:
-    """Map each change that Apiglot 0.5 merged with others to that merged change. Other changes are left out.
-
-    That release merged the changes to operations that differ only in a deprecation, a tag or `contents`.
-    """
-    groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
-    for change in changes:
-        if change.operations and change.rule not in ("operation-added", "operation-removed"):
-            variant = generalize_variant(change.variant)
-            groups[change.rule, variant, get_part(change), change.base, change.revision].append(change)
-
-    joined: dict[Change, Change] = {}
-    for group in groups.values():
-        if len(group) > 1:
-            owners = {}
-            for change in group:
-                for single in split_by_operation(change):
-                    owners[single.operations[0]] = single.gvk, single.page
-            merged = assign_operations(group[0], get_part(group[0]), owners)
-            joined.update(dict.fromkeys(group, merged))
-    return joined
 
 
 def get_part(change: Change) -> str:

@@ -6,5 +6,5 @@ causes.py            hides the changes that follow from another one
 ownership.py         attributes a change to Kubernetes, with copies.py and marker_history.py
 lifecycle.py         marks deprecated, sunset and unstable parts
 policy.py            lowers or raises levels by the project's settings
-acknowledgements.py  the breaking changes that a project has accepted
+acknowledgements.py  the breaking changes that a project has accepted; released_fingerprints.py keeps old entries valid
 """
