@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from apiglot import Project
 from apiglot.document.localize import Document
 from apiglot.text.blocks import Block, split_first_sentence
 from apiglot.text.inline import plain_text
@@ -26,6 +27,11 @@ def list_first_sentences(document: Document, src_uri: str) -> dict[str, str]:
 
     sentences = {anchor: split_first_sentence(blocks)[0] for anchor, blocks in descriptions.items()}
     return {anchor: plain_text(sentence.text) for anchor, sentence in sentences.items() if sentence}
+
+
+def has_descriptions(project: Project) -> bool:
+    """Return whether the model describes a published field, so that a guard must find a sentence to look for."""
+    return any(field.description for type_ in project.visible.api.definitions() for field in type_.fields)
 
 
 def has_most_words(text: str, sentence: str) -> bool:
