@@ -45,11 +45,11 @@ def flag_row(attribute: str, on: str, off: str) -> Comparison:
     return (attribute,), compare
 
 
-def set_row(attribute: str, rule: str, part: str = "") -> Comparison:
-    """Return a row that reports each added or removed value. `part` extends the path."""
+def set_row(attribute: str, rule: str) -> Comparison:
+    """Return a row that reports each added or removed value."""
 
     def compare(base: Any, revision: Any, location: Location) -> Iterator[Change]:
-        yield from location.extend(part).compare_sets(rule, getattr(base, attribute), getattr(revision, attribute))
+        yield from location.compare_sets(rule, getattr(base, attribute), getattr(revision, attribute))
 
     return (attribute,), compare
 

@@ -137,7 +137,7 @@ class LocaleComparison:
         text_causes = self._record_partials(src_uri, partial_paths)
         markup_causes: list[Cause] = []
         for path in partial_paths:
-            markup_causes += self._blame([reader.partials.get(path) for reader in self.readers])
+            markup_causes += blame_steps(self._steps, [reader.partials.get(path) for reader in self.readers])
 
         # Then the rest of the page. Every step gets the new text of those partials, so that they do not differ again.
         partials = {path: revision.partials[path] for path in partial_paths}
@@ -152,7 +152,7 @@ class LocaleComparison:
             new_html = revision.convert_page(src_uri, new_expanded)
             html_by_step = [old_html, *self._render_intermediate_steps(src_uri, partials, new_html), new_html]
             text_causes += self._record_passages(src_uri, split_versions(html_by_step))
-            markup_causes += self._blame(html_by_step)
+            markup_causes += blame_steps(self._steps, html_by_step)
 
         if text_causes:
             return describe_page(revision, src_uri, "changed", sort_causes(text_causes))
@@ -245,15 +245,12 @@ class LocaleComparison:
         return _Edit(
             before=join_passages([passage for hunk in hunks for passage in hunk.before]),
             after=join_passages([passage for hunk in hunks for passage in hunk.after]),
-            causes=self._blame(passages_by_step),
+            causes=blame_steps(self._steps, passages_by_step),
             partial=_name_partial(path),
         )
 
-    def _blame(self, value_by_step: Sequence[object]) -> tuple[Cause, ...]:
-        return blame_steps(self._steps, value_by_step)
-
     def _describe_added_or_removed(self, src_uri: str) -> PageChange:
-        causes = self._blame([src_uri in pages for pages in self._pages_by_step])
+        causes = blame_steps(self._steps, [src_uri in pages for pages in self._pages_by_step])
         if src_uri in self._new_pages:
             return describe_page(self._revision, src_uri, "added", causes)
         redirect = _find_redirect(self._steps[-1].edition.outline, src_uri)
