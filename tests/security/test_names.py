@@ -47,8 +47,8 @@ def test_every_kind_and_group_has_a_file_of_its_own(paths: dict[str, list[PurePo
         if path.parts[1] not in {"overlay", ".schema", "definitions"} and len(path.parts) == 3
     ]
 
-    # With the hostile kind itself, four versions and two of the custom resource.
-    assert len(KINDS) + len(GROUPS) + 1 + 4 + 2 == len(pages)
+    hostile_kind, its_versions, custom_resource_versions = 1, 4, 2
+    assert len(pages) == len(KINDS) + len(GROUPS) + hostile_kind + its_versions + custom_resource_versions
 
 
 @pytest.mark.parametrize("folder", FOLDERS)

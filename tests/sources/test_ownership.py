@@ -59,8 +59,10 @@ def test_types_that_lead_round_end():
     assert {"Ka": ["Ka"], "B": ["B"], "C": ["C"]} == pages(definitions(Ka="", B="C", C="B"), "Ka")
 
 
-def test_a_type_that_uses_itself_belongs_to_its_user():
-    assert {"Ka": ["Ka", "B"]} == pages(definitions(Ka="B", B="B"), "Ka")
+def test_a_recursive_type_is_on_the_page_of_the_kind_that_uses_it():
+    found = definitions(Kind="Tree", Tree="Tree")
+
+    assert pages(found, "Kind") == {"Kind": ["Kind", "Tree"]}
 
 
 def test_types_of_apimachinery_are_common_whoever_uses_them():

@@ -35,11 +35,35 @@ def test_a_yaml_string_is_replaced(before: str, value: str, after: str) -> None:
     assert rewrite(before, {(0, "a"): value}) == after
 
 
-def test_keys_and_items_are_added_to_yaml() -> None:
+@pytest.mark.parametrize(
+    ("before", "edits", "after"),
+    [
+        ("tags:\n- name: a\n", {(0, "tags", 0, "x"): "1"}, 'tags:\n- name: a\n  x: "1"\n'),
+        ("tags:\n- {name: d}\n", {(0, "tags", 0, "x"): "2"}, 'tags:\n- {name: d, "x": "2"}\n'),
+        ("tags:\n- name: a\n", {(0, "tags", 1): {"name": "e"}}, 'tags:\n- name: a\n- {"name": "e"}\n'),
+        ("tags:\n- name: a\n", {(0, "y"): "3"}, 'tags:\n- name: a\ny: "3"\n'),
+    ],
+)
+def test_a_key_or_an_item_is_added_to_yaml(before: str, edits: dict[Any, Any], after: str) -> None:
+    assert rewrite(before, edits) == after
+
+
+def test_several_additions_to_yaml_keep_their_order() -> None:
     text = "---\n---\ntags:\n- name: a # first\n  b: |\n    c\n- {name: d}\n"
     edits = {(0, "tags", 0, "x"): "1", (0, "tags", 1, "x"): "2", (0, "tags", 2): {"name": "e"}, (0, "y"): "3"}
-    added = '  x: "1"\n- {name: d, "x": "2"}\n- {"name": "e"}\ny: "3"\n'
-    assert rewrite(text, edits) == text.removesuffix("- {name: d}\n") + added
+    assert rewrite(text, edits).split("\n") == [
+        "---",
+        "---",
+        "tags:",
+        "- name: a # first",
+        "  b: |",
+        "    c",
+        '  x: "1"',
+        '- {name: d, "x": "2"}',
+        '- {"name": "e"}',
+        'y: "3"',
+        "",
+    ]
 
 
 def test_an_alias_stays_if_all_its_uses_change() -> None:

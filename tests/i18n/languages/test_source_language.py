@@ -360,7 +360,9 @@ def test_harvest_expects_no_translation_of_english_into_english(project, tmp_pat
 
     summary = json.loads(run(project, "--quiet", "harvest", "--locale", "en", twin, "--format", "json"))["summary"]
 
-    assert (summary["english"], summary["expected"]) == (0, 3)
+    # `name` is in English in both documents. That is right here, so it does not count as untranslated.
+    assert summary["english"] == 0
+    assert summary["expected"] == len(english)
 
 
 def test_a_text_that_is_spelled_like_a_label_is_translated_from_the_source_language():
