@@ -40,6 +40,10 @@ def find_broken(folder: Path, files: dict[str, str]) -> dict[str, str]:
         ("---\ntitle:Fees\n---\n", 1, "front matter"),
         ("---\ntitle: Fees\n\n# Fees\n", 1, "front matter"),
         ("\n---\ntitle: Fees\n---\n", 1, "front matter"),
+        ("<!-- MIT -->\n---\ntitle: Fees\n---\n", 1, "front matter"),
+        ("---\ntitle Fees\ngroups: true\n---\n", 1, "front matter"),
+        ("---\n title: Fees\ngroups: true\n---\n", 1, "front matter"),
+        ("---\ngroups: true\n---\n---\ntitle: Fees\n---\n", 1, "front matter"),
         (f"---\ntitle: Fees\n---\n{INCLUDE}\n{INCLUDE} \n", 5, "include"),
         ("--8<-- “en/_partials/limit.md”\r\n", 1, "include"),
         ("—8<— en/_partials/limit.md\n", 1, "include"),
@@ -52,6 +56,13 @@ def test_raw_text_is_reported_at_its_line(tmp_path: Path, page: str, line: int, 
 
     assert f"docs/en/fees.md:{line}" == place
     assert problem in advice
+
+
+def test_a_conflict_in_a_file_that_is_only_included_is_reported(tmp_path: Path):
+    files = {f"docs/en/{name}.md": '--8<-- "en/note.md"\n' for name in ("fees", "fines")}
+    files |= {"docs/en/note.md": CONFLICT, "mkdocs.yml": f"{BASE}exclude_docs: note.md\n"}
+
+    assert ["docs/en/note.md:1"] == list(find_broken(tmp_path, files))
 
 
 def test_a_page_may_show_markers_and_includes_as_code(tmp_path: Path):
@@ -79,6 +90,9 @@ def test_correct_markdown_is_not_reported(tmp_path: Path):
         "\ufeff--- \r\ntitle: 'Fees: a guide'\r\n---\r\n",
         "---\n\nNote: fees change.\n\n---\n",
         "---\nhttps://example.com/\n",
+        "---\ntitle: Fees\n---\n\n---\n```yaml\nfee: 1\n```\n",
+        f"{{# {INCLUDE} #}}\n",
+        f"# Fees\n\n<script>alert('{UKRAINIAN.strip()}')</script>\n",
         f"{INCLUDE}\r\n\r\n--8<--\r\nen/_partials/limit.md\r\n--8<--\r\n",
         f";{INCLUDE}\n\n;{INCLUDE} \n\n\\{INCLUDE}\n",
         f"{{% if fees %}}{INCLUDE}{{% endif %}}\n",

@@ -184,8 +184,8 @@ def _explain_wrong_type(wanted_types: str, found_type: str, allowed_words: list[
         return f"expected one of {', '.join(allowed_words)}; found {found}"
     if wants_text and found in _QUOTABLE:
         return f"expected {wanted}, found {found}; put it in quotes"
-    if wants_text and found_type == "array":  # `pattern: [a-z]`
-        return f"expected {wanted}, found {found}; if a text starts with [, put the whole text in quotes"
+    if wants_text and (sign := {"array": "[", "null": "#"}.get(found_type)):  # `pattern: [a-z]`, `title: # of items`
+        return f"expected {wanted}, found {found}; if a text starts with {sign}, put the whole text in quotes"
     return f"expected {wanted}, found {found}"
 
 

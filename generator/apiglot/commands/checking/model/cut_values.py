@@ -14,7 +14,7 @@ from apiglot.workspace.state import ProjectState
 _TEXT_KEYS = ("description", "summary", "title", "message", "pattern", "rule")
 _DATA_KEYS = frozenset({"default", "enum", "example", "value"})
 """Below these keys, a `title` is a field of the API's own data."""
-_SENTENCE_END = re.compile(r"""[.!?…。！？؟।][)\]"'”»」）*_]*$""")  # noqa: RUF001 - Chinese and Japanese
+_SENTENCE_END = re.compile(r"""(?<!e\.g)(?<!i\.e)[.!?…。！？؟।][)\]"'”»」）*_]*$""")  # noqa: RUF001 - Chinese
 """The end of `A lamp.` and of `(See "Lamps.")`."""
 _LOST_VALUE = re.compile(r"#[^\s#]")  # `#ff0000`, but not `# none`
 
@@ -44,4 +44,7 @@ def _is_cut(keys: list[str], value: str, comment: str) -> bool:
     # `texts` and `examples` are the sections of an overlay.
     is_data = keys[0] == "examples" or not _DATA_KEYS.isdisjoint(keys)
     is_text = keys[0] == "texts" or (keys[-1] in _TEXT_KEYS and not is_data)
-    return is_text and not _SENTENCE_END.search(value)
+    if keys[-1] == "rule":  # In CEL, `#` can only be part of a string, which the cut leaves open.
+        return is_text and any(value.count(quote) % 2 for quote in "'\"")
+    is_whole_pattern = keys[-1] == "pattern" and value.endswith("$")
+    return is_text and not is_whole_pattern and not _SENTENCE_END.search(value)

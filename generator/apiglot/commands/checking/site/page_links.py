@@ -58,9 +58,9 @@ class LinkReader:
         return PageLinks(targets=_list_targets(_parse(self._without_raw_html.html)), anchors=anchors)
 
     def read_prose(self, text: str) -> str:
-        """Return the text of a hand-written page without its markup, code and comments."""
+        """Return the text of a hand-written page without its markup, code, scripts and comments."""
         tree = _parse(self._markdown.reset().convert(text))
-        return "".join(tree.xpath("//text()[not(ancestor::code or ancestor::pre)]"))
+        return "".join(tree.xpath("//text()[not(ancestor::code | ancestor::pre | ancestor::script | ancestor::style)]"))
 
     @cached_property
     def _markdown(self) -> Markdown:
