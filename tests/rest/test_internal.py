@@ -93,6 +93,8 @@ def open_delivery(folder, union, **more):
         pick_by_mode(MARK | ref("ZqDrone"), keyword="anyOf", target="ZqDrone"),
         pick_by_mode(MARK | {"allOf": [ref("ZqDrone")]}),
         pick_by_mode(ref("Alias")),
+        pick_by_mode(MARK | {"oneOf": [ref("ZqDrone"), STRING]}),
+        pick_by_mode({"oneOf": [MARK | ref("ZqDrone"), STRING]}),
         pick_by_mode(MARK | {"allOf": [ref("ZqDrone"), {"properties": {"zq": STRING}}]}),
     ],
 )
@@ -103,8 +105,10 @@ def test_a_mapping_does_not_publish_the_type_of_a_marked_alternative(tmp_path, u
         assert ("'van'" in text, SECRET.search(text)) == (True, None)
 
 
-def test_the_type_of_a_marked_alternative_stays_for_its_public_uses(tmp_path):
-    project = open_delivery(tmp_path, pick_by_mode(MARK | ref("ZqDrone")), Open=pick_by_mode(ref("ZqDrone")))
+@pytest.mark.parametrize("public", [ref("ZqDrone"), ref("Air")])
+def test_the_type_of_a_marked_alternative_stays_for_its_public_uses(tmp_path, public):
+    more = {"Air": {"oneOf": [ref("ZqDrone"), STRING]}, "Open": pick_by_mode(public, MARK | ref("ZqDrone"))}
+    project = open_delivery(tmp_path, pick_by_mode(MARK | ref("ZqDrone")), **more)
 
     mappings = {
         each.name: dict(each.discriminator.mapping) for each in project.visible.api.definitions() if each.discriminator
