@@ -61,12 +61,12 @@ class TagSplitter:
     """Splits the large tags of one outline."""
 
     def __init__(
-        self, partials: Mapping[str, Details], max_page_size: int, measured: Mapping[str, tuple[OperationSection, ...]]
+        self, partials: Mapping[str, Details], max_page_size: int, sizing: Mapping[str, tuple[OperationSection, ...]]
     ) -> None:
         """Take the shared descriptions of parameters, and the estimated bytes of HTML above which a tag is split."""
         self._sizes = SizeEstimator(partials)
         self._max_page_size = max_page_size
-        self._measured = measured
+        self._sizing_operations = sizing
         """The operations whose size counts in place of a page's own, by its `src_uri`."""
         self._subpages: dict[tuple[str, str], str] = {}
         """The `src_uri` of each moved operation, by its former page and its anchor."""
@@ -86,10 +86,10 @@ class TagSplitter:
         """Return a tag's page and its subpages, if any. Record their URLs in `_subpages` or `redirects`."""
         if not page.operations or not all(section.is_rest for section in page.operations):
             return [page]
-        measured = self._measured.get(page.src_uri, page.operations)
+        operations = self._sizing_operations.get(page.src_uri, page.operations)
         size = FRAME_SIZE + self._sizes.measure_introduction(page)
-        size += sum(map(self._sizes.measure_operation, measured))
-        size -= min(sum(map(measure_records, measured)), _RECORDS_ALLOWANCE)
+        size += sum(map(self._sizes.measure_operation, operations))
+        size -= min(sum(map(measure_records, operations)), _RECORDS_ALLOWANCE)
         slugs = name_operation_pages(section.anchor for section in page.operations)
         src_uris = {anchor: locate_subpage(page.src_uri, slug) for anchor, slug in slugs.items()}
         if size <= self._max_page_size:

@@ -66,7 +66,7 @@ class SiteMap:
         max_page_size: int = MAX_PAGE_SIZE,
         external_urls: Mapping[str, str] | None = None,
         is_compact: bool = False,
-        measured: Api | None = None,
+        sizing_api: Api | None = None,
     ) -> None:
         """Lay out an API.
 
@@ -75,7 +75,7 @@ class SiteMap:
             max_page_size: The estimated bytes of HTML above which a kind is split into subpages.
             external_urls: The URLs of types that are documented elsewhere, by full name.
             is_compact: Whether the inline types of kinds are always called `object`, because fields may share them.
-            measured: `api` before `complete_nested_objects`, whose copies must move no type to another URL.
+            sizing_api: `api` before `complete_nested_objects`, whose copies must move no type to another URL.
         """
         self.is_compact = is_compact
         self.families = group_versions(api)
@@ -88,9 +88,9 @@ class SiteMap:
         """The types whose names have a dot, but no package."""
 
         self.splits = {resource.gvk: split_resource(resource, max_page_size) for resource in api.resources}
-        self.shared_pages = find_shared_pages(measured or api, self._stems)
+        self.shared_pages = find_shared_pages(sizing_api or api, self._stems)
         """The page of each type that has none of its own, by the full name of the type."""
-        self.type_parts = self._split_rest_types(measured or api, max_page_size)
+        self.type_parts = self._split_rest_types(sizing_api or api, max_page_size)
         """The subpages of each page of REST types, by its `src_uri`."""
         self._moved_rest_types = self._locate_moved_rest_types()
 

@@ -39,7 +39,7 @@ def build_website_outline(  # noqa: PLR0913 - the arguments of `build_outline`
     owners: Owners,
     settings: ConfigFile,
     *,
-    whole: Api | None = None,
+    api_with_hidden: Api | None = None,
     hidden: Collection[str] = (),
     subsets: Mapping[str, Subset] | None = None,
     contexts: Contexts | None = None,
@@ -50,7 +50,13 @@ def build_website_outline(  # noqa: PLR0913 - the arguments of `build_outline`
     sizes = (estimate_page_size(resource) for resource in moved.resources if is_built_in_kind(resource))
     limit = max((MAX_PAGE_SIZE, *sizes))
     outline = build_outline(
-        moved, settings, max_page_size=limit, whole=whole, hidden=hidden, subsets=subsets, contexts=contexts
+        moved,
+        settings,
+        max_page_size=limit,
+        api_with_hidden=api_with_hidden,
+        hidden=hidden,
+        subsets=subsets,
+        contexts=contexts,
     )
     descriptions = dict(_find_standard_descriptions(api))
     pages = [_adapt_page(page, descriptions) for page in omit_parameters_page(outline).pages]

@@ -48,7 +48,7 @@ def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
         add_examples(project, api),
         owners,
         project.config,
-        whole=project.unresolved,
+        api_with_hidden=project.unresolved,
         hidden=project.visible.hidden,
         subsets=project.visible.subsets,
         contexts=project.contexts,
