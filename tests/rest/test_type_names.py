@@ -69,7 +69,7 @@ def test_only_a_package_is_left_out(whole, short):
     assert resolve_idioms(api) == api
 
 
-def test_links_inline_types_scalars_and_discriminators_have_the_whole_name():
+def test_links_inline_types_scalars_and_discriminators_have_the_dotted_name():
     document = describe_chats()
 
     chat = render(document, "definitions/chat-jsonld")
@@ -128,7 +128,7 @@ def test_the_site_keeps_the_anchors_of_titles_and_queries_take_both_names(tmp_pa
 
 
 @pytest.mark.slow
-def test_the_diff_has_the_whole_names_and_a_new_label_is_no_change(tmp_path):
+def test_the_diff_has_the_dotted_names_and_a_new_label_is_no_change(tmp_path):
     def describe(target, **more):
         schemas = {name: describe_object() for name in ("Book.JsonPatch", "Chat.jsonld")}
         schemas |= {"Chat.kind": STRING, "User.read": describe_object(to=ref(target))}

@@ -129,10 +129,10 @@ class _BriefBuilder:
         if owns_page:
             badges = {badge.id: badge for badge in (*section.details.badges, *page.badges)}
             section = replace(section, details=replace(section.details, badges=tuple(badges.values())))
-        has_whole_name = owns_page and isinstance(page, DefinitionPage) and bool(page.source_title)
+        has_dotted_name = owns_page and isinstance(page, DefinitionPage) and bool(page.source_title)
         return TypeBrief(
             itself=self._build_brief(section, page),
-            alias=section.definition.rpartition(".")[2] if has_whole_name else "",
+            alias=section.definition.rpartition(".")[2] if has_dotted_name else "",
             fields=tuple(self._build_brief(entry, page) for entry in section.fields),
             uses=tuple(map(self._format_uses, section.uses)),
             notices=_without_state(self._list_notices(page)) if owns_page else (),

@@ -19,7 +19,7 @@ from apiglot.document.anchors import anchor_id
 from apiglot.model.api import CommonDefinition, Definition, Keywords, Resource
 from apiglot.model.order import claim_reachable, is_list, sort_for_reading
 from apiglot.model.types import Json, iter_references
-from apiglot.model.views.whole_names import cut_whole_name
+from apiglot.model.views.dotted_names import cut_dotted_name
 from apiglot.record import Record
 
 MAX_PAGE_SIZE = 760_000
@@ -286,7 +286,7 @@ def _list_branches(
         edges = [(field.name, tuple(iter_references(field.type))) for field in types[head].fields]
         if with_alternatives:
             options = (types[name] for name in iter_references(types[head].type) if name in types)
-            edges += [(cut_whole_name(option.display_name, option), (option.name,)) for option in options]
+            edges += [(cut_dotted_name(option.display_name, option), (option.name,)) for option in options]
         for segment, targets in edges:
             new_targets = tuple(name for name in dict.fromkeys(targets) if name in types and name not in taken)
             # A type that several fields use belongs to the first one's branch.

@@ -10,7 +10,7 @@
     servers.py       the `servers` setting, and the choice between HTTP and HTTPS
     repeats.py       shapes that a kind repeats
     idioms.py        the idioms of REST schemas; named_values.py inlines named scalars
-    whole_names.py   the REST types whose names have a dot, but no package
+    dotted_names.py  the REST types whose names have a dot, but no package
     boilerplate.py   text that readers do not need
     corrections.py   a false statement that earlier releases copied into projects
     syntax.py        marks the descriptions that are CommonMark

@@ -32,8 +32,8 @@ from apiglot.model.inheritance import NarrowedType
 from apiglot.model.order import used_types
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
+from apiglot.model.views.dotted_names import find_dotted_names, label_dotted_names
 from apiglot.model.views.labels import label_alternatives
-from apiglot.model.views.whole_names import find_whole_names, label_whole_names
 from apiglot.text.origins import copy_origins
 
 _Keywords = TypeVar("_Keywords", bound=Keywords)
@@ -65,10 +65,10 @@ def resolve_idioms(api: Api, *, moves_enums: bool = True) -> Api:
             inline_types[definition.name] = definition
 
     create_resolver = partial(_Resolver, inline_types, moves_enums=moves_enums)
-    whole_names = find_whole_names(rest_pages)
+    dotted_names = find_dotted_names(rest_pages)
     resolved_pages = {}
     for page in rest_pages:
-        resolved_pages[id(page)] = label_whole_names(_resolve_page(page, create_resolver), whole_names)
+        resolved_pages[id(page)] = label_dotted_names(_resolve_page(page, create_resolver), dotted_names)
     common = tuple(resolved_pages.get(id(page), page) for page in api.common)
 
     # Only a page drops the types that were merged into it, so this resolver's `merged_types` are not needed.

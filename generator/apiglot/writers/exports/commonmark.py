@@ -411,7 +411,7 @@ class CommonMarkPage(PageMarkdown):
     def page_heading(self, *, whole: bool) -> str:
         """Format the heading of the page. `whole` says whether the file has no other pages."""
         self._open_levels = [] if whole else [1]
-        # The translated title of an API keeps its slug, and so does the whole name of a type.
+        # The translated title of an API keeps its slug, and so does the dotted name of a type.
         former_title = self.html(getattr(self._page, "source_title", ""))
         return self._heading(1 if whole else 2, self.page_title, "" if whole else self.top, former_title)
 

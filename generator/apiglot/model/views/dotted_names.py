@@ -1,4 +1,4 @@
-"""Label a REST type with its whole name, unless the text before its last dot is a package.
+"""Label a REST type with its dotted name, unless the text before its last dot is a package.
 
 Pages show `com.acme.Order` as `Order`. The same cut would turn API Platform's `Chat.jsonld` into `jsonld`, and tsoa's
 `Omit_User.password_` into `password_`. OpenAPI has no packages, so the naming conventions of each producer decide.
@@ -20,7 +20,7 @@ _FIRST_WORD = re.compile(r"[^.-]*")
 """`User` in `User-user`, and `Azure` in `Azure.Core`."""
 
 
-def find_whole_names(pages: Iterable[CommonDefinition]) -> set[str]:
+def find_dotted_names(pages: Iterable[CommonDefinition]) -> set[str]:
     """Return the names with a dot that have no package, among the named types of some REST pages."""
     by_prefix: defaultdict[str, list[Definition]] = defaultdict(list)
     short_names: Counter[str] = Counter()
@@ -66,7 +66,7 @@ def _is_package(prefix: str, members: Sequence[Definition], short_names: Counter
     return has_uppercase_type and has_only_lowercase_scalars
 
 
-def label_whole_names(page: CommonDefinition, names: Collection[str]) -> CommonDefinition:
+def label_dotted_names(page: CommonDefinition, names: Collection[str]) -> CommonDefinition:
     """Return a page on which these types, and the inline types in them, have a `label` that starts with their name."""
     labelled = [definition for definition in page.definitions if definition.name in names and not definition.label]
     if not labelled:
@@ -84,13 +84,13 @@ def label_whole_names(page: CommonDefinition, names: Collection[str]) -> CommonD
     return replace(page, definitions=tuple(definitions))
 
 
-def cut_whole_name(label: str, definition: Definition) -> str:
+def cut_dotted_name(label: str, definition: Definition) -> str:
     """Return a type's label as anchors and URLs have it: `jsonld (card)` for `Chat.jsonld (card)`."""
     return label.removeprefix(_find_prefix(definition))
 
 
 def find_shown_prefix(definition: Definition) -> str:
-    """Return the text that `label_whole_names` has put in front of a type's label: `Chat.`, or else ""."""
+    """Return the text that `label_dotted_names` has put in front of a type's label: `Chat.`, or else ""."""
     prefix = _find_prefix(definition)
     return prefix if definition.label.startswith(prefix) else ""
 
