@@ -13,7 +13,7 @@ import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 from apiglot.text.translated.heading_slugs import create_redoc_slug
-from apiglot.text.translated.inserting import insert_translations, insert_whole
+from apiglot.text.translated.inserting import insert_translations, insert_unsegmented
 from playwright.sync_api import Browser, Page
 
 from tests.browser.chromium import serving
@@ -117,8 +117,8 @@ def test_no_markup_gets_past_redocs_own_parser(browser: Browser, tmp_path: Path)
         texts = tuple(make_translation(chance) for _ in iter_texts(parse_description(description).blocks))
         cases.append((description, texts))
     translated = [insert_translations(*case, "commonmark", ("en", "de")).text for case in cases]
-    wholes = [*MISREAD_CODE, *("\n".join(make_translation(chance) for _ in range(3)) for _ in range(200))]
-    translated += [insert_whole("Text.", text, "commonmark", ("en", "de")).text for text in wholes]
+    unsegmented = [*MISREAD_CODE, *("\n".join(make_translation(chance) for _ in range(3)) for _ in range(200))]
+    translated += [insert_unsegmented("Text.", text, "commonmark", ("en", "de")).text for text in unsegmented]
 
     with open_redoc(browser, tmp_path, json.dumps(describe_fields(translated))) as page:
         assert page.locator("td").filter(has_text="Wort").count() > len(cases) / 2

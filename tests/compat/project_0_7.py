@@ -33,17 +33,17 @@ TEMPLATE_TRANSLATIONS = {
 OTHER_TRANSLATIONS = {"Wood or coal.": "Дрова або вугілля.", "The roof keeps the rain out.": "Дах захищає від дощу."}
 MODEL_WRITTEN = "Імʼя обʼєкта, на який вказує посилання."
 """The built-in translation of another English text, so a page can get it only from the project."""
-WHOLE = "Бере поліно зі стосу, насамперед **сухе**."
+UNSEGMENTED = "Бере поліно зі стосу, насамперед **сухе**."
 ACCEPTED_LABEL = "Responses"
 DOUBTFUL_DRAFT = "Засувка відчинена."
 STAND_IN = "The log is long."
 
 
-def harvest_whole_description(project, run):
+def harvest_unsegmented_description(project, run):
     """Harvest a copy of the document that has one paragraph in place of two."""
     copy = project.parent / "uk.yaml"
     shutil.copy(project / "api.yaml", copy)
-    replace_text(copy, "Takes a log from the pile.\n\n        Dry logs come first.", WHOLE)
+    replace_text(copy, "Takes a log from the pile.\n\n        Dry logs come first.", UNSEGMENTED)
     run("harvest --locale uk ../uk.yaml --source-pages api.yaml --accept")
 
 
@@ -108,7 +108,7 @@ def make_project_of_0_7(project, run):
     for msgid, msgstr in translations.items():
         edit_entry(project, msgid, msgstr)
     record_model_written_entry(project, run)
-    harvest_whole_description(project, run)
+    harvest_unsegmented_description(project, run)
     run(f"update --locale uk --review {ACCEPTED_LABEL}")
     run(f"update --locale uk --accept {ACCEPTED_LABEL}")
     return_draft_without_comments(project, run)

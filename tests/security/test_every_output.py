@@ -133,7 +133,7 @@ def test_the_notice_is_text_too(project):
     assert credit["url"] in description
 
 
-def test_a_whole_description_acts_at_no_place_of_any_output(tmp_path):
+def test_an_unsegmented_description_acts_at_no_place_of_any_output(tmp_path):
     source = describe_fields(["Field text"])
     project, twin = start_project(tmp_path / "project", source), json.dumps(source)
     for place in {*MARKDOWN_PLACES, *PLAIN_PLACES, "Field text"} - {"Tag name"}:

@@ -13,7 +13,7 @@ except that exports describe `apiVersion`, `kind` and `metadata` if the model do
     website/       the page layout of kubernetes.io
     localize.py    translates, with commonmark.py for REST descriptions; alerts.py and mentions.py run afterwards
     locale_translations.py  looks up one text or UI string
-    wholes.py      finds the descriptions that a locale translates as one message
+    unsegmented.py  finds the descriptions that a locale translates as one message
     continuations.py  finds what one wording of a parameter adds to another
     contexts.py    attaches message contexts to the texts of the model
     briefs.py      types and fields for terminals and editors; query.py looks one up

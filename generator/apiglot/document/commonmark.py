@@ -6,7 +6,7 @@ Those are the descriptions of REST APIs, and the few of a Kubernetes API that we
 are CommonMark, and `translate_commonmark` reads markup only in those. It does so after the lookup, which leaves the
 msgids unchanged.
 
-Most descriptions are translated block by block. A "whole" is one that is translated as a single message; see wholes.py.
+Most descriptions are translated block by block. For those that are a single message, see unsegmented.py.
 """
 
 from __future__ import annotations
@@ -103,18 +103,18 @@ def translate_commonmark(
             return locale.translate(source, None)  # Without a link resolver, it is not read as CommonMark.
         return locale.translate(source, resolve, has_images=source.text in outline.illustrated)
 
-    has_whole_translations = bool(locale.wholes.by_opening)
-    if not has_whole_translations:
+    has_unsegmented = bool(locale.unsegmented.by_opening)
+    if not has_unsegmented:
         return _translate_and_mark_quotes(blocks, outline.commonmark, translate, locale)
-    # Each row of a table of values has its own description, which may be translated as a whole.
+    # Each row of a table of values has its own description, which may be translated as one message.
     if len(blocks) == 1 and isinstance(blocks[0], EnumTable):
         table = blocks[0]
         rows = tuple(_translate_row(row, locale, outline, resolve) for row in table.values)
         return (replace(table, values=rows),)
     translated: list[Block] = []
-    for run, whole in locale.wholes.split(blocks):
-        if whole:
-            translated += _read_whole(run, whole, locale, resolve)
+    for run, found in locale.unsegmented.split(blocks):
+        if found:
+            translated += _read_unsegmented(run, found, locale, resolve)
         else:
             translated += _translate_and_mark_quotes(run, outline.commonmark, translate, locale)
     return tuple(translated)
@@ -130,20 +130,20 @@ def _translate_row(row: EnumValue, locale: LocaleTranslations, outline: Outline,
     return EnumValue(value=row.value, name=row.name, blocks=blocks[1:], **first)
 
 
-def _read_whole(
-    blocks: tuple[Block, ...], whole: Localized, locale: LocaleTranslations, resolve: LinkResolver
+def _read_unsegmented(
+    blocks: tuple[Block, ...], found: Localized, locale: LocaleTranslations, resolve: LinkResolver
 ) -> tuple[Block, ...]:
-    """Read the markup in the blocks of a whole translation. Only images from the hosts of its source are shown."""
-    originals = iter_texts(parse_description(CommonMark(whole.source)).blocks) if locale.shows_images else ()
+    """Read the markup of an unsegmented translation. Only images from its source's hosts are shown."""
+    originals = iter_texts(parse_description(CommonMark(found.source)).blocks) if locale.shows_images else ()
     images = SourceImages(url for original in originals for url in list_images(original))
-    context, _ = whole.key
+    context, _ = found.key
 
     def read(node: Text) -> Text:
         is_heading = isinstance(node, Paragraph) and node.level
         text = node.text.strip("# ") if is_heading else node.text
         text = read_inline(settle_unspaced_bold(text), resolve, images)
         text = rewrite_urls(text, locale.url_map)
-        return replace(node, text=text, context=context, msgid=whole.source, state=whole.state, origin=whole.origin)
+        return replace(node, text=text, context=context, msgid=found.source, state=found.state, origin=found.origin)
 
     return _translate_and_mark_quotes(blocks, frozenset(iter_texts(blocks)), read, locale)
 

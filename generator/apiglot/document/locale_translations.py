@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase, Text
-from apiglot.document.wholes import Wholes
+from apiglot.document.unsegmented import UnsegmentedTranslations
 from apiglot.i18n.built_in.labels import find_built_in_label
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.punctuation import find_punctuation
@@ -50,9 +50,9 @@ class LocaleTranslations:
         self._phrases: dict[Phrase, str] = {}
 
     @cached_property
-    def wholes(self) -> Wholes:
+    def unsegmented(self) -> UnsegmentedTranslations:
         """The descriptions that are translated as one message."""
-        return Wholes(self.translations)
+        return UnsegmentedTranslations(self.translations)
 
     def phrase(self, phrase: Phrase | str) -> str:
         """Return a UI string as plain text. A `str` is the same in every language."""

@@ -91,7 +91,9 @@ def _read_common_inputs(document: Document) -> object:
 
 def _read_text(document: Document, text: str, context: str) -> object:
     """Return a text as descriptions and titles show it."""
-    return document.locale.translations.lookup(text, context), document.locale.wholes.by_opening.get((context, text))
+    return document.locale.translations.lookup(text, context), document.locale.unsegmented.by_opening.get(
+        (context, text)
+    )
 
 
 def _record_lookups(outline: Outline, node: object) -> set[MessageKey]:

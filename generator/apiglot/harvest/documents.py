@@ -12,7 +12,7 @@ The result is a candidate for "List all lamps", which is outdated and has "List 
 original, a candidate is unverified. A difference in anything but prose, such as a missing parameter, is drift.
 
 A team's own copy is adopted: it is already published, so its texts are taken as written. Blocks are paired by position,
-and if that fails, the whole description is one message. Of a copy that Apiglot generated, only the manual `Edits` are
+and if that fails, the description is one message. Of a copy that Apiglot generated, only the manual `Edits` are
 taken.
 """
 
@@ -37,8 +37,8 @@ from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import TextPath
-from apiglot.i18n.extraction.wholes import create_whole_key, trim_description
-from apiglot.i18n.po.entries import EXAMPLE, MessageKey, is_whole
+from apiglot.i18n.extraction.unsegmented import create_unsegmented_key, trim_description
+from apiglot.i18n.po.entries import EXAMPLE, MessageKey, is_unsegmented
 from apiglot.i18n.po.headers import primary_language
 from apiglot.i18n.review.drafts import find_errors
 from apiglot.model.api import Api
@@ -47,7 +47,7 @@ from apiglot.sources.prose.places import ProseDocument, ProsePlace, is_localized
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.translated.escaping import unescape_markup
 from apiglot.text.translated.heading_links import HeadingCounterparts
-from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
+from apiglot.text.translated.inserting import Syntax, insert_translations, insert_unsegmented
 
 _NOT_EXPORTED = "it has no message, because pages do not show it and the project has no `source` output"
 _WITHHELD = "its markup cannot be escaped, so the translated document keeps the source text"
@@ -318,8 +318,8 @@ class DocumentHarvester(Harvester):
         """Return whether an export would leave out one of the translations of a place."""
         current = self._registered[path]
         syntax = self._syntaxes[path]
-        if any(is_whole(candidate.key) for candidate in candidates):
-            insertion = insert_whole(current.text, candidates[0].msgstr, syntax, self._languages)
+        if any(is_unsegmented(candidate.key) for candidate in candidates):
+            insertion = insert_unsegmented(current.text, candidates[0].msgstr, syntax, self._languages)
         else:
             msgstrs = {candidate.key: candidate.msgstr for candidate in candidates}
             translations = tuple(msgstrs.get(key) for key in current.blocks)
@@ -358,7 +358,7 @@ class DocumentHarvester(Harvester):
 
     def _undo_export_markup(self, candidate: Candidate, source_text: str) -> Candidate:
         """Undo what an export does to a translation: its escapes, and its links to translated headings."""
-        text = candidate.msgstr if is_whole(candidate.key) else unescape_markup(candidate.msgstr, source_text)
+        text = candidate.msgstr if is_unsegmented(candidate.key) else unescape_markup(candidate.msgstr, source_text)
         _, msgid = candidate.key
         return replace(candidate, msgstr=self._headings.restore(text, msgid))
 
@@ -367,16 +367,16 @@ class DocumentHarvester(Harvester):
         """Whether the current texts are those of a team's own document, which are taken as written."""
         return self._mode is _Mode.CRD_AS_WRITTEN or (self._mode is _Mode.DOCUMENT and not self._edits)
 
-    def _match_whole(self, description: PageText, path: TextPath, /) -> Candidate | None:
+    def _match_unsegmented(self, description: PageText, path: TextPath, /) -> Candidate | None:
         """Return a description as one message if its blocks cannot be paired, or if the catalog already has it so."""
         if self._mode is not _Mode.DOCUMENT:
             return None
         current = self._registered[path]
         first_context, _ = current.blocks[0]
-        key = create_whole_key(current.text, first_context)
+        key = create_unsegmented_key(current.text, first_context)
         doubt = ""
-        is_whole_in_catalog = key in self._reviewed
-        if not is_whole_in_catalog:
+        is_in_catalog = key in self._reviewed
+        if not is_in_catalog:
             if self._edits or self._can_pair(description, path):
                 return None
             if all(block in self._reviewed for block in current.blocks):
@@ -501,7 +501,7 @@ def _verify_exactly(candidates: Iterable[Candidate], original: str) -> Iterator[
     by_fingerprint = {fingerprint(text): text for text in reversed(blocks)}
     for candidate in candidates:
         _, msgid = candidate.key
-        is_loose_match = candidate.verified and msgid not in msgids and not is_whole(candidate.key)
+        is_loose_match = candidate.verified and msgid not in msgids and not is_unsegmented(candidate.key)
         if is_loose_match:
             previous = by_fingerprint.get(fingerprint(msgid)) or " ".join(blocks)
             yield replace(candidate, verified=False, previous=previous)

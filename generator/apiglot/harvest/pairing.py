@@ -9,7 +9,7 @@ from apiglot.harvest.blocks import count_sentences, split_blocks
 from apiglot.harvest.matching import BlockMatch
 from apiglot.i18n.merging.predecessors import pair_blocks
 from apiglot.text.translated.escaping import unescape_markup
-from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
+from apiglot.text.translated.inserting import Syntax, insert_translations, insert_unsegmented
 from apiglot.text.translated.rendered_markup import renders_alike
 
 _NAME = re.compile(r"\w+", re.ASCII)
@@ -33,8 +33,8 @@ def has_same_blocks(source: str, translation: str, syntax: Syntax, languages: tu
     exported = insert_translations(source, tuple(texts), syntax, languages).text
     if renders_alike(exported, translation):
         return True
-    # The export escapes markup that the source lacks. If it does so in one whole message too, blocks lose nothing.
-    return renders_alike(exported, insert_whole(source, translation, syntax, languages).text)
+    # The export escapes markup that the source lacks. If it does so in an unsegmented message too, blocks lose nothing.
+    return renders_alike(exported, insert_unsegmented(source, translation, syntax, languages).text)
 
 
 def suggests_shift(source: str, translation: str) -> bool:

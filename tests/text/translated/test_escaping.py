@@ -9,7 +9,7 @@ import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 from apiglot.text.translated.escaping import unescape_markup
-from apiglot.text.translated.inserting import insert_translations, insert_whole
+from apiglot.text.translated.inserting import insert_translations, insert_unsegmented
 from markdown_it import MarkdownIt
 
 from tests.security.payloads import BROKEN_LINES, HONEST, TEXTS
@@ -149,20 +149,20 @@ def test_random_markup_adds_no_element():
         assert list_elements(insert(description, *texts).text) <= list_elements(description), texts
 
 
-def test_a_whole_description_keeps_its_own_markdown():
+def test_an_unsegmented_description_keeps_its_own_markdown():
     text = (
         "# Titel\n\n*Eins*  \nzwei&nbsp;[drei][r]\n\n3. vier\n\n> fünf\n\n| a | b |\n|--:|---|\n| c | d |\n\n"
         "```xml\n<sitz/>\n```\n\n[r]: /de/hilfe"
     )
 
-    assert insert_whole("Text.", text, "commonmark", ("en", "de")) == (text, ())
+    assert insert_unsegmented("Text.", text, "commonmark", ("en", "de")) == (text, ())
 
 
-def test_a_whole_description_adds_no_script_image_or_unsafe_link():
+def test_an_unsegmented_description_adds_no_script_image_or_unsafe_link():
     chance = random.Random(92)
     texts = ["\n".join(make_translation(chance) for _ in range(3)) for _ in range(400)]
     texts += [payload.text for payload in (*TEXTS, *BROKEN_LINES)]
-    insertions = [insert_whole("Text.", text, "commonmark", ("en", "de")) for text in texts]
+    insertions = [insert_unsegmented("Text.", text, "commonmark", ("en", "de")) for text in texts]
 
     active = ".//script | .//style | .//img | .//b | .//div | .//*[@onclick]"
     active += " | .//a[contains(substring(@href, 1, 11), 'script:')]"

@@ -10,7 +10,7 @@ from urllib.parse import unquote
 from apiglot.document.nodes import DefinitionPage, ParametersPage
 from apiglot.document.usage import map_usage
 from apiglot.i18n.extraction.messages import match_pattern
-from apiglot.i18n.extraction.wholes import create_whole_key
+from apiglot.i18n.extraction.unsegmented import create_unsegmented_key
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.workspace.state import ProjectState
 
@@ -69,9 +69,9 @@ class PageFinder:
         keys = set()
         for (context, text), src_uris in self._usage.items():
             if not src_uris.isdisjoint(pages.src_uris):
-                # Its message can be the text itself, a pattern with placeholders, or a whole description.
+                # Its message can be the text itself, a pattern with placeholders, or an unsegmented description.
                 pattern, _ = match_pattern(text) or (text, {})
-                keys |= {(context, text), (context, pattern), create_whole_key(text, context)}
+                keys |= {(context, text), (context, pattern), create_unsegmented_key(text, context)}
         return keys
 
     @cached_property

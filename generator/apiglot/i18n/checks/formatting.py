@@ -15,7 +15,7 @@ from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits, split_englis
 from apiglot.i18n.checks.uk import fix_spelling
 from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script
 from apiglot.i18n.languages.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
-from apiglot.i18n.po.entries import is_example, is_whole
+from apiglot.i18n.po.entries import is_example, is_unsegmented
 from apiglot.i18n.po.files import PoEntry
 from apiglot.text.inline import MASK
 from apiglot.text.sentences import NEVER_FINAL, SELDOM_FINAL
@@ -183,7 +183,7 @@ def apply_safe_fixes(entry: PoEntry, locale: str) -> PoEntry:
     if entry.plurals:
         forms = (apply_safe_fixes(PoEntry(msgid=entry.msgid_plural, msgstr=form), locale) for form in entry.plurals)
         entry = msgspec.structs.replace(entry, plurals=tuple(form.msgstr for form in forms))
-    if is_whole(entry.key) or is_example(entry.key):
+    if is_unsegmented(entry.key) or is_example(entry.key):
         return entry
     while entry.msgstr:
         msgstr = _fix_whitespace(entry.msgstr, entry.msgid)

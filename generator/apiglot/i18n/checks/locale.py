@@ -32,7 +32,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
-from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Header, MessageKey, PoEntry, is_example, is_whole
+from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Header, MessageKey, PoEntry, is_example, is_unsegmented
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.model.suggestions import find_similar_name
@@ -209,8 +209,8 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
                 "link-different", what="pages ignore this; write one URL that starts with https://, and no spaces"
             )
         return
-    if is_whole(pair.entry.key):
-        yield from _check_whole(pair.entry, context, limits, recall)
+    if is_unsegmented(pair.entry.key):
+        yield from _check_unsegmented(pair.entry, context, limits, recall)
         return
     if pair.entry.msgid in context.commonmark and not pair.ui:
         pair = Pair(pair.entry, is_markdown=True)
@@ -221,8 +221,8 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
         yield from (problem for problem in hits if not CHECKS[problem.check].needs_english)
 
 
-def _check_whole(entry: PoEntry, context: CheckContext, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
-    """Check a whole description as one line. It may add or omit paragraphs, so a difference is only a warning."""
+def _check_unsegmented(entry: PoEntry, context: CheckContext, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
+    """Check an unsegmented message as one line. It may add or omit paragraphs, so a difference is only a warning."""
     line = replace(entry, msgctxt="", msgid=" ".join(entry.msgid.split()), msgstr=" ".join(entry.msgstr.split()))
     for problem in _check_pair(Pair(line, is_markdown=True), context, limits, recall):
         if _is_serious(problem):

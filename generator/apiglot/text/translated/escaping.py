@@ -111,9 +111,9 @@ def escape_description(text: str, source: SourceMarkup, *, trusts_code: bool) ->
     lines = text.split("\n")
     for number, line in enumerate(lines):
         if number not in inert_lines:
-            # A final backslash is a line break, which a whole description may have.
+            # A final backslash is a line break, which an unsegmented description may have.
             body = line.rstrip("\\")
-            escaped = _escape_tokens(body, source, trusts_code=trusts_code, is_whole_description=True)
+            escaped = _escape_tokens(body, source, trusts_code=trusts_code, is_unsegmented=True)
             lines[number] = _DEFINED_TARGET.sub(escape_definition, escaped) + line[len(body) :]
     return "\n".join(lines)
 
@@ -146,13 +146,13 @@ def _is_harmless_as_prose(line: str) -> bool:
     return not _TAG_OR_LINK.search(line) and "]:" not in line
 
 
-def _escape_tokens(text: str, source: SourceMarkup, *, trusts_code: bool, is_whole_description: bool = False) -> str:
+def _escape_tokens(text: str, source: SourceMarkup, *, trusts_code: bool, is_unsegmented: bool = False) -> str:
     parts = []
     position = 0
     while token := _TOKEN.search(text, position):
         parts.append(text[position : token.start()])
-        # A whole description is written as Markdown, so its `&nbsp;` and `~~struck~~` are intended.
-        if is_whole_description and (token["reference"] or token[0] == "~"):
+        # An unsegmented description is written as Markdown, so its `&nbsp;` and `~~struck~~` are intended.
+        if is_unsegmented and (token["reference"] or token[0] == "~"):
             replacement, position = token[0], token.end()
         else:
             replacement, position = _escape_token(token, source, trusts_code=trusts_code)

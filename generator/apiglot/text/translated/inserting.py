@@ -64,8 +64,8 @@ def insert_translations(
     return Insertion(result, tuple(withheld))
 
 
-def insert_whole(description: str, translation: str, syntax: Syntax, languages: tuple[str, str]) -> Insertion:
-    """Return the translation of a whole description, which has its own blocks. See `insert_translations`."""
+def insert_unsegmented(description: str, translation: str, syntax: Syntax, languages: tuple[str, str]) -> Insertion:
+    """Return the translation of an unsegmented description, which has its own blocks. See `insert_translations`."""
     text = normalize_text(translation).rstrip()
     if description.endswith("\n"):
         text += "\n"
@@ -75,7 +75,7 @@ def insert_whole(description: str, translation: str, syntax: Syntax, languages: 
     # Try the version with fewer escapes first.
     for trusts_code in (True, False):
         escaped = escape_description(text, source, trusts_code=trusts_code)
-        is_safe = source.covers_whole(escaped) and (not trusts_code or has_certain_code(escaped))
+        is_safe = source.covers_unsegmented(escaped) and (not trusts_code or has_certain_code(escaped))
         could_show_escapes = syntax != "commonmark" and escaped != text
         if is_safe and not could_show_escapes:
             return Insertion(escaped)

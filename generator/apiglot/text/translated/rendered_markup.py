@@ -27,7 +27,7 @@ _HARMLESS = frozenset({"a", "p", "code", "strong", "br"})
 _BLOCKS = frozenset({"blockquote", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "li", "pre", "table", "tr"})
 _LAYOUT = _BLOCKS | {"del", "em", "ol", "tbody", "td", "th", "thead", "ul"}
 _LAYOUT_ATTRIBUTE = re.compile(r"start=\d+|class=language-[\w+#.-]+|style=text-align: \w+")
-"""These elements and attributes are what Markdown's own syntax gives a whole translation."""
+"""These elements and attributes are what Markdown's own syntax gives an unsegmented translation."""
 _SAFE_LINK = re.compile(r"https?://|mailto:|[\w.~-]*[/#?]|[\w-]+\.\w+\Z", re.IGNORECASE)
 """As on the site: a web or mail address, or a relative path. The word in `items[0](optional)` is none."""
 _WORDED_ATTRIBUTES = frozenset({"alt", "title"})
@@ -141,7 +141,7 @@ class SourceMarkup:
         """Return whether the source shows an image, or another one from its host."""
         return self._normalize(Element("img", (("src", url),))) in self._normalized_elements
 
-    def covers_whole(self, translation: str) -> bool:
+    def covers_unsegmented(self, translation: str) -> bool:
         """Return whether a translation with its own blocks adds only Markdown's layout and safe links."""
         added = set(map(self._normalize, _render_elements(translation))) - self._normalized_elements
         for name, attributes in added:

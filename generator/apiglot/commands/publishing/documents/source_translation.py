@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin, load_attributions
 from apiglot.i18n.catalogs.attribution import Attribution
-from apiglot.i18n.extraction.wholes import create_whole_key
+from apiglot.i18n.extraction.unsegmented import create_unsegmented_key
 from apiglot.i18n.po.headers import primary_language
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.sources.prose.files import Pointer, SourceFile
@@ -37,7 +37,7 @@ from apiglot.text.lines import normalize_text
 from apiglot.text.stand_ins import restore_signs
 from apiglot.text.translated.escaping import escape_markup
 from apiglot.text.translated.heading_links import HeadingCounterparts, list_headings
-from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
+from apiglot.text.translated.inserting import Syntax, insert_translations, insert_unsegmented
 from apiglot.text.translated.rendered_markup import SourceMarkup
 from apiglot.workspace.source_prose import PlacedProse, SourceProse
 from apiglot.workspace.state import ProjectState
@@ -107,23 +107,23 @@ class SourceTranslation:
             return prose.source_text
         if is_localized_path(prose.place, source):
             return localize_path(prose.source_text, source, locale)
-        # A translation of the whole description wins over those of its paragraphs.
-        context, msgid = create_whole_key(prose.source_text, prose.contexts[0] if prose.contexts else "")
-        whole = self._translations.lookup(msgid, context)
+        # An unsegmented translation wins over those of the paragraphs.
+        context, msgid = create_unsegmented_key(prose.source_text, prose.contexts[0] if prose.contexts else "")
+        unsegmented = self._translations.lookup(msgid, context)
         blocks = [self._translations.lookup(text, msgctxt) for msgctxt, text in prose.list_blocks()]
-        if not any(block.origin for block in (whole, *blocks)):
-            whole = self._find_link_title(prose) or whole
-        is_translated_whole = bool(whole.origin)
-        if is_translated_whole:
-            blocks = [whole]
+        if not any(block.origin for block in (unsegmented, *blocks)):
+            unsegmented = self._find_link_title(prose) or unsegmented
+        is_unsegmented = bool(unsegmented.origin)
+        if is_unsegmented:
+            blocks = [unsegmented]
         # None leaves a block as it is.
         replacements = tuple(block.text if block.text != block.source else None for block in blocks)
         if not any(replacements):
             return prose.source_text
 
         languages = primary_language(source), primary_language(locale)
-        if is_translated_whole:
-            insertion = insert_whole(prose.source_text, whole.text, syntax, languages)
+        if is_unsegmented:
+            insertion = insert_unsegmented(prose.source_text, unsegmented.text, syntax, languages)
         else:
             insertion = insert_translations(prose.source_text, replacements, syntax, languages)
         for index, block in enumerate(blocks):

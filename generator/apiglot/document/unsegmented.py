@@ -1,8 +1,8 @@
-"""Find the descriptions on a page that a locale translates as a whole, and the blocks that take their place.
+"""Find the descriptions on a page that a locale translates as one message, and the blocks that take their place.
 
 Usually each paragraph is a message. If an adopted translation has three paragraphs where its source has two, they
-cannot be paired, so the description is one message: a "whole". Pages have only blocks, so this module searches them for
-the run of blocks that equals such a message's source.
+cannot be paired, so the description is one unsegmented message. Pages have only blocks, so this module searches them
+for the run of blocks that equals such a message's source.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from apiglot.document.rest.links import mark_headings
-from apiglot.i18n.po.entries import WHOLE, MessageKey
+from apiglot.i18n.po.entries import UNSEGMENTED, MessageKey
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable
 from apiglot.text.commonmark import CommonMark
@@ -21,8 +21,8 @@ from apiglot.text.description import parse_description
 _Blocks = tuple[Block, ...]
 
 
-class Wholes:
-    """The published translations of whole descriptions in one locale.
+class UnsegmentedTranslations:
+    """The published translations of unsegmented messages in one locale.
 
     Attributes:
         by_opening: The blocks and the translation of each, longest first, by the msgctxt and text of its first block.
@@ -30,18 +30,18 @@ class Wholes:
 
     def __init__(self, translations: Translations) -> None:
         self.by_opening: dict[MessageKey, list[tuple[_Blocks, Localized]]] = {}
-        for whole in sorted(translations.list_wholes(), key=lambda whole: -len(whole.source)):
-            msgctxt, _ = whole.key
-            context = msgctxt.removeprefix(WHOLE).lstrip()
+        for translation in sorted(translations.list_wholes(), key=lambda translation: -len(translation.source)):
+            msgctxt, _ = translation.key
+            context = msgctxt.removeprefix(UNSEGMENTED).lstrip()
             # A msgid does not say which parser reads its description.
-            as_commonmark = parse_description(CommonMark(whole.source)).blocks
-            as_go_comment = parse_description(str(whole.source)).blocks
+            as_commonmark = parse_description(CommonMark(translation.source)).blocks
+            as_go_comment = parse_description(str(translation.source)).blocks
             for blocks in dict.fromkeys((as_commonmark, as_go_comment)):
                 first_text = next(iter_texts(blocks), "")
-                self.by_opening.setdefault((context, first_text), []).append((blocks, whole))
+                self.by_opening.setdefault((context, first_text), []).append((blocks, translation))
 
     def split(self, blocks: _Blocks) -> Iterator[tuple[_Blocks, Localized | None]]:
-        """Yield the blocks of each whole translation, and the source's blocks between them with None.
+        """Yield the blocks of each unsegmented translation, and the source's blocks between them with None.
 
         A page can show a description together with others, or with examples.
         """
@@ -50,18 +50,18 @@ class Wholes:
             if start < done:
                 continue  # The block is part of the previous match.
             if match := self._match(blocks[start:]):
-                source, whole = match
+                source, translation = match
                 yield blocks[done:start], None
-                yield _parse_translation(whole.text, source), whole
+                yield _parse_translation(translation.text, source), translation
                 done = start + len(source)
         yield blocks[done:], None
 
     def _match(self, blocks: _Blocks) -> tuple[_Blocks, Localized] | None:
-        """Return the blocks at the start that are translated as a whole, with that translation."""
-        for source, whole in self.by_opening.get(_find_opening(blocks), ()):
+        """Return the blocks at the start that are translated as one message, with that translation."""
+        for source, translation in self.by_opening.get(_find_opening(blocks), ()):
             start = blocks[: len(source)]
             if source and _list_content(start) == _list_content(source):
-                return start, whole
+                return start, translation
         return None
 
 
