@@ -44,7 +44,7 @@ OLD_PAGE = """\
 INPUTS = {
     "lamp.yaml": LAMP,
     "next/lamp.yaml": LAMP.replace("light.example", "glow.example").replace("The power of", "The strength of"),
-    "twin/lamp.yaml": LAMP.replace("A lamp gives light.", "Лампа дає світло."),
+    "uk/lamp.yaml": LAMP.replace("A lamp gives light.", "Лампа дає світло."),
     "old-api.md": OLD_PAGE,
 }
 WRITERS = {
@@ -58,7 +58,7 @@ WRITERS = {
     ],
     "history": ["history next/lamp.yaml lamp.yaml"],
     "translate": ["translate --domain light --base-url {url} --model small"],
-    "harvest": ["harvest --locale uk twin/lamp.yaml --source-pages lamp.yaml --credit Team --accept"],
+    "harvest": ["harvest --locale uk uk/lamp.yaml --source-pages lamp.yaml --credit Team --accept"],
     "templates": ["templates --copy parts/example.md.j2"],
     "adopt": ["adopt old-api.md"],
 }

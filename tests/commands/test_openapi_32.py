@@ -155,7 +155,7 @@ def test_a_translated_document_goes_through_the_catalogs(run):
     translated = KILNS
     for english, ukrainian in WORDS.items():
         translated = translated.replace(english, ukrainian)
-    # A twin may rename a parent, which no operation names.
+    # A translation may rename a parent, which no operation names.
     Path("uk.yaml").write_text(translated.replace("studio", "майстерня"), encoding="utf-8")
 
     harvest = run("harvest", "--locale", "uk", "uk.yaml", "--source-pages", "en.yaml", "--accept")

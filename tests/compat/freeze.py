@@ -360,10 +360,10 @@ def make_project_of_0_6(project, run):
     for msgid, msgstr in HIVE_TRANSLATIONS.items():
         edit_entry(project, msgid, msgstr)
 
-    source = twin = (project / "api.yaml").read_text()
+    source = translated_source = (project / "api.yaml").read_text()
     for translation in FRAMES.values():
-        twin = twin.replace("The frame.", translation, 1)
-    write(project.parent / "uk.yaml", twin.replace("Queen Age", OPTIONAL_TITLE))
+        translated_source = translated_source.replace("The frame.", translation, 1)
+    write(project.parent / "uk.yaml", translated_source.replace("Queen Age", OPTIONAL_TITLE))
     run("harvest --locale uk ../uk.yaml --source-pages api.yaml --accept")
 
     write(project / "before.yaml", source)

@@ -1,7 +1,7 @@
 """What real pages say of which field, read by other means than the harvest's: plain patterns for the files at hand.
 
 It knows nothing of Apiglot. `rows` gives (type or request, field or parameter, text) of a page, `Document` the English
-of the same place in the OpenAPI document, `twins` both of a custom resource, `letters` what two texts are compared by.
+of the same place in the OpenAPI document, `pair_texts` both of a CRD, `letters` what two texts are compared by.
 """
 
 from __future__ import annotations
@@ -133,20 +133,20 @@ class Document:
         return str(definition.get("description", ""))
 
 
-def twins(definition: Any, twin: Any) -> Iterator[tuple[str, str]]:
+def pair_texts(definition: Any, translation: Any) -> Iterator[tuple[str, str]]:
     """(English, translation) of each description that both trees have in the same place."""
-    if isinstance(definition, dict) and isinstance(twin, dict):
-        if "items" in definition and "properties" in twin:
-            # Twins leave the level of a list's items out, now and then.
+    if isinstance(definition, dict) and isinstance(translation, dict):
+        if "items" in definition and "properties" in translation:
+            # Translations leave the level of a list's items out, now and then.
             definition = definition | definition["items"] | {"description": definition.get("description")}
-        for key in definition.keys() & twin.keys():
+        for key in definition.keys() & translation.keys():
             if key == "description" and isinstance(definition[key], str):
-                yield definition[key], str(twin[key])
+                yield definition[key], str(translation[key])
             else:
-                yield from twins(definition[key], twin[key])
-    elif isinstance(definition, list) and isinstance(twin, list):
-        for one, other in zip(definition, twin, strict=False):
-            yield from twins(one, other)
+                yield from pair_texts(definition[key], translation[key])
+    elif isinstance(definition, list) and isinstance(translation, list):
+        for one, other in zip(definition, translation, strict=False):
+            yield from pair_texts(one, other)
 
 
 def loaded(path: Path) -> Any:

@@ -1,4 +1,4 @@
-"""A translated twin of a custom resource definition is read by its tree."""
+"""A translated custom resource definition is read by its tree."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ SCHEMA = {
         }
     },
 }
-TWIN = """\
+TRANSLATION = """\
 spec:
   versions:
     - name: v1
@@ -50,9 +50,9 @@ spec:
 """
 
 
-def texts(twin: str, file: str, beside: str = "") -> tuple[dict[str, str], str]:
+def texts(translation: str, file: str, beside: str = "") -> tuple[dict[str, str], str]:
     api = result(document(crd_data(SCHEMA))).api
-    found, problem = read_page(twin, file, ApiIndex(api), original=beside)
+    found, problem = read_page(translation, file, ApiIndex(api), original=beside)
     return {place(each): each.text for each in found}, problem
 
 
@@ -69,21 +69,21 @@ EXPECTED = {
 
 
 def test_descriptions_stand_where_the_schema_has_them():
-    assert (EXPECTED, "") == texts(TWIN, "doc-ru-widgets.yaml")
+    assert (EXPECTED, "") == texts(TRANSLATION, "doc-ru-widgets.yaml")
 
 
 def test_the_definition_beside_it_says_which_kind_it_is():
-    assert EXPECTED == texts(TWIN, "renamed.yaml", beside=yaml.safe_dump(crd_data(SCHEMA)))[0]
+    assert EXPECTED == texts(TRANSLATION, "renamed.yaml", beside=yaml.safe_dump(crd_data(SCHEMA)))[0]
 
 
-def test_the_definition_is_found_by_the_name_of_the_twin():
+def test_the_definition_is_found_by_the_name_of_the_translation():
     assert ["widgets.yaml", "widgets.yaml", "widgets.yaml"] == [
         original_file_name(name) for name in ("doc-ru-widgets.yaml", "doc-pt-BR-widgets.yaml", "widgets.yaml")
     ]
 
 
 def test_broken_yaml_is_reported_in_one_line():
-    found, problem = texts(f"{TWIN}\n  - {{", "doc-ru-widgets.yaml")
+    found, problem = texts(f"{TRANSLATION}\n  - {{", "doc-ru-widgets.yaml")
 
     assert {} == found
     assert problem.startswith("line 20: not YAML: ")

@@ -127,16 +127,16 @@ def test_built_in_text_translates_nothing_of_a_rest_api(run: Run) -> None:
 
 
 @pytest.mark.slow
-def test_a_harvested_twin_gains_no_notice(run: Run) -> None:
+def test_a_harvested_translation_gains_no_notice(run: Run) -> None:
     write("en.json", describe_kilns())
     write("de.json", describe_kilns(), **{"Lists the kilns.": "Listet die Öfen auf."})
-    twin = read("de.json")
+    translation = read("de.json")
     start(run)
 
     run("harvest", "--locale", "de", "de.json", "--source-pages", "en.json", "--accept")
     run("generate", "--replace-harvested")
 
-    assert read("de.json") == twin
+    assert read("de.json") == translation
 
 
 @pytest.mark.slow
@@ -240,13 +240,13 @@ def test_harvest_takes_the_generated_titles_that_a_team_translated(run: Run, *, 
     if is_generated:
         run("generate")
     write("uk.json", describe_bikes(), **{"Station Id": "Номер станції", '"Type"': '"Різновид"'})
-    twin = read("uk.json")
+    translation = read("uk.json")
 
     original = () if is_generated else ("--source-pages", "en.json")
     run("harvest", "--locale", "uk", "uk.json", *original, "--accept")
     run("generate", "--replace-harvested")
 
-    assert read("uk.json") == twin
+    assert read("uk.json") == translation
     assert list_msgids("locales/uk/LC_MESSAGES/common.po") & GENERATED == {"Station Id"}
     assert not list_tasks("de") & GENERATED
     run("check", "--only", "catalogs")

@@ -135,10 +135,12 @@ def test_the_notice_is_text_too(project):
 
 def test_an_unsegmented_description_acts_at_no_place_of_any_output(tmp_path):
     source = describe_fields(["Field text"])
-    project, twin = start_project(tmp_path / "project", source), json.dumps(source)
+    project, translation = start_project(tmp_path / "project", source), json.dumps(source)
     for place in {*MARKDOWN_PLACES, *PLAIN_PLACES, "Field text"} - {"Tag name"}:
-        twin = twin.replace(f'"{place}"', json.dumps(f"- один\n- два {ACTING[0]}\n\n[три](javascript:pwned(1))"))
-    write(tmp_path, {"uk.json": twin})
+        translation = translation.replace(
+            f'"{place}"', json.dumps(f"- один\n- два {ACTING[0]}\n\n[три](javascript:pwned(1))")
+        )
+    write(tmp_path, {"uk.json": translation})
     pages = (tmp_path / "uk.json", "--source-pages", project / "api.json")
     run_apiglot("--project", project, "harvest", "--locale", LOCALE, *pages, "--accept")
 

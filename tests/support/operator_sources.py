@@ -1,4 +1,4 @@
-"""Small APIs in the shapes that operators have: embedded Kubernetes types, twin kinds, and Crossplane's repeats."""
+"""Small APIs in the shapes that operators have: embedded Kubernetes types, shared specs, and Crossplane's repeats."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ def wheel(group: str = "studio.pottery.crossplane.io") -> Schema:
     return crd("Wheel", obj("The settings.", forProvider=provider, initProvider=obj(**settings)), group)
 
 
-def twins(spec: str = "CoatingSpec") -> Schema:
+def glazes(spec: str = "CoatingSpec") -> Schema:
     """An OpenAPI document in which Glaze and ClusterGlaze have the same spec, and Pot shares one of its types."""
     package = "org.example.pottery.v1"
 

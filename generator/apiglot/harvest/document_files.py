@@ -61,14 +61,14 @@ def choose_counterpart(document: ProseDocument, others: Sequence[ProseDocument])
     return best
 
 
-def require_original(twin: ProseDocument, originals: Sequence[ProseDocument]) -> ProseDocument | None:
-    """Return the document among `originals` that `twin` was translated from, or None if `originals` is empty.
+def require_original(translated: ProseDocument, originals: Sequence[ProseDocument]) -> ProseDocument | None:
+    """Return the document among `originals` that `translated` was made from, or None if `originals` is empty.
 
     Raises:
         ConfigError: The originals describe another API.
     """
-    original = choose_counterpart(twin, originals)
+    original = choose_counterpart(translated, originals)
     if originals and original is None:
-        message = f"describes another API than {twin.root.file.document.name}; --source-pages needs its original"
+        message = f"describes another API than {translated.root.file.document.name}; --source-pages needs its original"
         raise ConfigError(message, where=originals[0].root.file.document.name)
     return original

@@ -1,4 +1,4 @@
-"""Follow the places of a translated document (the twin) to its original, and on to the project's current source."""
+"""Follow the places of a translated document to its original, and on to the project's current source."""
 
 from __future__ import annotations
 
@@ -21,15 +21,15 @@ def get_position(place: ProsePlace) -> Position:
 
 
 class DocumentPlaces:
-    """The corresponding places of a twin, its original and the current source.
+    """The corresponding places of a translation, its original and the current source.
 
     Attributes:
-        pairing: Pairs the twin with its original or, if that is unknown, with the current source.
+        pairing: Pairs the translation with its original or, if that is unknown, with the current source.
     """
 
     def __init__(
         self,
-        twin: ProseDocument,
+        translated: ProseDocument,
         original: ProseDocument | None,
         current: ProseDocument,
         described: Container[Position],
@@ -38,8 +38,8 @@ class DocumentPlaces:
         """`described` has the positions at which the current source has a text."""
         self.current = current
         self.has_original = original is not None
-        self.pairing = Pairing(original or current, twin)
-        self._twin = twin
+        self.pairing = Pairing(original or current, translated)
+        self._translation = translated
         self._source_locale = source_locale
         self._successors = self._find_successors(original, described) if original else {}
 
@@ -48,12 +48,12 @@ class DocumentPlaces:
         return self._successors.get(get_position(source), []) if self.has_original else [source]
 
     def list_orphans(self) -> list[ProsePlace]:
-        """Return the places that only the twin has."""
+        """Return the places that only the translation has."""
         paired = {get_position(translation) for _, translation in self.pairing.places}
-        return [place for place in self._iter_prose(self._twin) if get_position(place) not in paired]
+        return [place for place in self._iter_prose(self._translation) if get_position(place) not in paired]
 
     def list_missing(self) -> list[ProsePlace]:
-        """Return the places of the current source that the twin lacks."""
+        """Return the places of the current source that the translation lacks."""
         covered: set[Position] = set()
         for source, _ in self.pairing.places:
             covered.update(map(get_position, self.find_current(source)))
@@ -66,7 +66,7 @@ class DocumentPlaces:
         return self._iter_prose(self.current)
 
     def iter_path_drift(self, locale: str) -> Iterator[Drift]:
-        """Yield the wrong paths of pages. Where the source has `/en/api`, a German twin should have `/de/api`."""
+        """Yield the wrong paths of pages. Where the source has `/en/api`, a German one should have `/de/api`."""
         for source, translation in self.pairing.places:
             if not is_localized_path(source, self._source_locale):
                 continue
@@ -75,7 +75,7 @@ class DocumentPlaces:
                 yield Drift(label=source.label, why=f"{translation.text} instead of {expected}")
 
     def pair_headings(self) -> HeadingCounterparts:
-        """Return the headings and tags of the twin, with those of its original as their counterparts."""
+        """Return the headings and tags of the translation, with those of its original as their counterparts."""
         headings = HeadingCounterparts(self.pairing.tag_names)
         for source, translation in self.pairing.places:
             source_tag = find_heading_scope(source)

@@ -4,9 +4,9 @@ A text of the translation is matched to its place in the original, and that plac
 
 Three documents are involved:
 
-    twin       the translated copy               `GET /lamps` has the summary "Lampen auflisten"
-    original   what it was translated from       there, the summary is "List lamps"
-    current    the project's source today        there, it is "List all lamps"
+    translated  the translation                   `GET /lamps` has the summary "Lampen auflisten"
+    original    what it was translated from       there, the summary is "List lamps"
+    current     the project's source today        there, it is "List all lamps"
 
 The result is a candidate for "List all lamps", which is outdated and has "List lamps" as its previous msgid. Without an
 original, a candidate is unverified. A difference in anything but prose, such as a missing parameter, is drift.
@@ -133,7 +133,7 @@ class DocumentHarvester(Harvester):
 
     def add_document(
         self,
-        twin: ProseDocument,
+        translated: ProseDocument,
         original: ProseDocument | None,
         current: ProseDocument,
         current_texts: Mapping[Position, CurrentText],
@@ -142,14 +142,14 @@ class DocumentHarvester(Harvester):
         """Match the texts of a translated document to messages, and record its drift.
 
         Args:
-            twin: The translated document.
+            translated: The translated document.
             original: The document that it was translated from, if that is known.
             current: The project's source.
             current_texts: The texts of that source, by their position.
             edits: For a document that Apiglot generated, the only texts to take.
         """
-        name = twin.root.file.document.name
-        places = DocumentPlaces(twin, original, current, current_texts, self._context.source.locale)
+        name = translated.root.file.document.name
+        places = DocumentPlaces(translated, original, current, current_texts, self._context.source.locale)
         self._edits = edits
         self._headings = places.pair_headings()
 

@@ -110,9 +110,9 @@ def test_moved_project_is_followed(bakery, monkeypatch):
 
 def test_move_that_cannot_be_followed_fails(bakery, monkeypatch):
     top = bakery("project")
-    shutil.copytree(top / "api", top / "twin")
+    shutil.copytree(top / "api", top / "copy")
     commit(top)
-    shutil.rmtree(top / "twin")
+    shutil.rmtree(top / "copy")
     git(top, "mv", "api", "website")
     monkeypatch.chdir(top / "website")
 

@@ -23,10 +23,10 @@ from tests.support.operator_sources import (
     crd,
     embed,
     firing,
+    glazes,
     kiln,
     obj,
     text,
-    twins,
     wheel,
     write_sources,
 )
@@ -290,7 +290,7 @@ def test_a_description_with_its_own_message_context_is_not_merged(tmp_path: Path
 
 
 def test_an_openapi_document_links_the_kubernetes_types_that_it_defines(tmp_path: Path):
-    document = twins()
+    document = glazes()
     name = "io.k8s.api.core.v1.Toleration"
     document["definitions"][name] = obj("A toleration.", key=text("The key."))
     document["definitions"]["org.example.pottery.v1.PotSpec"]["properties"]["heat"] = {"$ref": f"#/definitions/{name}"}

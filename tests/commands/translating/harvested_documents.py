@@ -42,12 +42,12 @@ def harvest(locale):
     return f"harvest --locale {locale} {locale}.json --source-pages en.json --accept"
 
 
-def adopt(run, english, **twins):
+def adopt(run, english, **translations):
     run("init . --locales en,de,fr")
     write(Path(), {"apiglot.yml": Path("apiglot.yml").read_text(encoding="utf-8") + SETTINGS.partition("\n")[2]})
-    for locale, document in {"en": english, **twins}.items():
+    for locale, document in {"en": english, **translations}.items():
         save(f"{locale}.json", document)
-    report = run("import", *map(harvest, twins))
+    report = run("import", *map(harvest, translations))
     run("generate --replace-harvested")
     return report
 

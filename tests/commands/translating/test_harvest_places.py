@@ -48,7 +48,7 @@ def assert_shown(expected, locale="de"):
 
 @pytest.fixture
 def divided(run):
-    """Four places with one text, of which the German twin translates three in two ways, and the French one all."""
+    """Four places with one text, of which the German document translates three in two ways, and the French one all."""
     french = describe(dict.fromkeys("abcd", "Le nom de ce four."), ids=True)
     german = describe({"a": DELETED, "b": FIRED, "c": FIRED, "d": NAME}, ids=True)
     adopt(run, describe(dict.fromkeys("abcd", NAME), ids=True), fr=french, de=german)
@@ -56,11 +56,11 @@ def divided(run):
 
 
 def test_a_translation_does_not_spread_to_the_places_that_stayed_english(run):
-    twin = {"a": "Zu löschender Ofen", **dict.fromkeys("bcd", "Kiln name")}
+    translation = {"a": "Zu löschender Ofen", **dict.fromkeys("bcd", "Kiln name")}
 
-    adopt(run, describe(dict.fromkeys("abcd", "Kiln name")), de=describe(twin))
+    adopt(run, describe(dict.fromkeys("abcd", "Kiln name")), de=describe(translation))
 
-    assert_shown(twin)
+    assert_shown(translation)
 
 
 def test_each_place_keeps_its_translation_and_the_entries_say_why(divided):
@@ -131,12 +131,12 @@ def test_harvesting_again_keeps_a_translators_decisions(divided):
 
 def test_harvesting_again_takes_back_a_translation_that_an_earlier_release_spread(run):
     adopt(run, describe(dict.fromkeys("abc", NAME)), de=describe(dict.fromkeys("abc", DELETED)))
-    twin = {"a": DELETED, "b": FIRED, "c": NAME}
-    save("old/de.json", describe(twin))
+    translation = {"a": DELETED, "b": FIRED, "c": NAME}
+    save("old/de.json", describe(translation))
 
     run("harvest --locale de old/de.json --source-pages en.json --accept", "generate")
 
-    assert_shown(twin)
+    assert_shown(translation)
 
 
 @pytest.mark.parametrize("text", ["format: 2", "format: 1\ncontexts: [{text: Kiln}]"])
@@ -162,28 +162,28 @@ def test_an_edit_of_a_generated_document_changes_only_its_place(run, before):
 
 
 def test_a_project_without_its_sources_keeps_the_places_apart(run, apiglot):
-    twin = {"a": DELETED, "b": FIRED, "c": NAME}
+    translation = {"a": DELETED, "b": FIRED, "c": NAME}
     save("en.json", describe(dict.fromkeys("abc", NAME)))
-    save("de.json", describe(twin))
+    save("de.json", describe(translation))
     write(Path(), {"apiglot.yml": "locales: [en, de]\n"})
     assert apiglot("import", "-", stdin=Path("en.json").read_text(encoding="utf-8")).exit_code == 0
 
     run(harvest("de"))
 
-    assert read_site() == {name: [text] for name, text in twin.items()}
+    assert read_site() == {name: [text] for name, text in translation.items()}
 
 
 @pytest.mark.parametrize("layout", ["full", "compact"])
 def test_the_places_of_a_crd_keep_their_translations(run, layout):
-    twin = {"a": DELETED, "b": FIRED, "c": NAME}
+    translation = {"a": DELETED, "b": FIRED, "c": NAME}
     english = describe_crd(dict.fromkeys("abc", NAME))
     settings = SETTINGS.replace(".json", ".yaml") + f"layout: {layout}\n"
-    files = {"apiglot.yml": settings, "en.yaml": yaml.dump(english), "de.yaml": yaml.dump(describe_crd(twin))}
+    files = {"apiglot.yml": settings, "en.yaml": yaml.dump(english), "de.yaml": yaml.dump(describe_crd(translation))}
     write(Path(), files)
 
     run("import", harvest("de").replace(".json", ".yaml"), "generate --replace-harvested")
 
-    assert read_crd("de.yaml") == twin
+    assert read_crd("de.yaml") == translation
     if layout == "full":
         assert [texts for name, texts in read_site().items() if name.endswith(".name")] == [[DELETED], [FIRED], [NAME]]
 
@@ -207,18 +207,23 @@ def test_the_items_and_the_columns_of_a_crd_are_harvested(run, layout):
         ]
         return crd
 
-    twin, settings = compose(DELETED, FIRED), SETTINGS.replace(".json", ".yaml") + f"layout: {layout}\n"
-    write(Path(), {"apiglot.yml": settings, "en.yaml": yaml.dump(compose(NAME, NAME)), "de.yaml": yaml.dump(twin)})
+    translation, settings = compose(DELETED, FIRED), SETTINGS.replace(".json", ".yaml") + f"layout: {layout}\n"
+    write(
+        Path(), {"apiglot.yml": settings, "en.yaml": yaml.dump(compose(NAME, NAME)), "de.yaml": yaml.dump(translation)}
+    )
 
     run("import", harvest("de").replace(".json", ".yaml"), "generate --replace-harvested")
 
-    assert yaml.safe_load(Path("de.yaml").read_bytes()) == twin
+    assert yaml.safe_load(Path("de.yaml").read_bytes()) == translation
 
 
 def test_a_text_that_had_only_translated_places_waits_for_review_in_a_new_version(run):
     english = describe_crd(dict.fromkeys("ab", NAME))
-    twin = yaml.dump(describe_crd({"a": DELETED, "b": FIRED}))
-    write(Path(), {"apiglot.yml": SETTINGS.replace(".json", ".yaml"), "en.yaml": yaml.dump(english), "de.yaml": twin})
+    translation = yaml.dump(describe_crd({"a": DELETED, "b": FIRED}))
+    write(
+        Path(),
+        {"apiglot.yml": SETTINGS.replace(".json", ".yaml"), "en.yaml": yaml.dump(english), "de.yaml": translation},
+    )
     run("import", harvest("de").replace(".json", ".yaml"), "generate --replace-harvested")
     english["spec"]["versions"][0]["name"] = "v2"
     write(Path(), {"en.yaml": yaml.dump(english)})
@@ -253,8 +258,8 @@ def test_a_version_that_the_copy_lacks_follows_the_same_field_of_another(run):
     english = describe_crd(dict.fromkeys("ab", NAME))
     english["spec"]["versions"].append(json.loads(json.dumps(english["spec"]["versions"][0])))
     english["spec"]["versions"][1] |= {"name": "v1beta1", "storage": False}
-    twin = yaml.dump(describe_crd({"a": DELETED, "b": FIRED}))
-    write(Path(), {"apiglot.yml": "locales: [en, de]\n", "en.yaml": yaml.dump(english), "de.yaml": twin})
+    translation = yaml.dump(describe_crd({"a": DELETED, "b": FIRED}))
+    write(Path(), {"apiglot.yml": "locales: [en, de]\n", "en.yaml": yaml.dump(english), "de.yaml": translation})
 
     run("import en.yaml", harvest("de").replace(".json", ".yaml"))
 
@@ -317,17 +322,17 @@ def test_every_place_has_its_own_translation_or_its_source_text(run, seed):
         return text
 
     english, remaining = compose_api(choose_english), iter(nouns)
-    twin = compose_api(choose_german)
-    expected = json.loads(json.dumps(twin))
-    # The twin lacks an operation and a type, and has an operation and a field of its own.
+    translation = compose_api(choose_german)
+    expected = json.loads(json.dumps(translation))
+    # The translation lacks an operation and a type, and has an operation and a field of its own.
     expected["paths"]["/d"], expected["components"]["schemas"]["D"] = (
         english["paths"]["/d"],
         english["components"]["schemas"]["D"],
     )
-    twin["paths"]["/extra"] = twin["paths"].pop("/d")
-    twin["components"]["schemas"]["A"]["properties"]["extra"] = twin["components"]["schemas"].pop("D")
+    translation["paths"]["/extra"] = translation["paths"].pop("/d")
+    translation["components"]["schemas"]["A"]["properties"]["extra"] = translation["components"]["schemas"].pop("D")
 
-    adopt(run, english, de=twin)
+    adopt(run, english, de=translation)
 
     assert load("de.json") == expected
     site = read_site()
@@ -374,36 +379,38 @@ def test_a_text_that_the_pages_repeat_has_the_translation_of_its_origin(run):
         document = build_document(Project.load(), "de")
         return [text.text for text in document.iter_texts(document.pages)]
 
-    twin = compose_copies(count("Der Name des Ofens {}."))
-    adopt(run, compose_copies(repeat(NAME)), de=twin)
+    translation = compose_copies(count("Der Name des Ofens {}."))
+    adopt(run, compose_copies(repeat(NAME)), de=translation)
     exported, shown = load("de.json"), list_texts()
     Path("second").mkdir()
     with chdir("second"):
-        adopt(run, compose_copies(count("The name of the kiln {}.")), de=twin)
+        adopt(run, compose_copies(count("The name of the kiln {}.")), de=translation)
         assert shown == list_texts()
-    assert exported == twin
+    assert exported == translation
 
 
 def test_the_title_of_a_tag_is_a_place_of_its_own(run):
-    english, twin = describe({"a": "Kilns"}), describe({"a": "Die Öfen"})
-    english["tags"], twin["tags"] = ([{"name": "kilns", "x-displayName": title}] for title in ("Kilns", "Brennöfen"))
+    english, translation = describe({"a": "Kilns"}), describe({"a": "Die Öfen"})
+    english["tags"], translation["tags"] = (
+        [{"name": "kilns", "x-displayName": title}] for title in ("Kilns", "Brennöfen")
+    )
 
-    adopt(run, english, de=twin)
+    adopt(run, english, de=translation)
 
-    assert load("de.json") == twin
+    assert load("de.json") == translation
     assert "Brennöfen" in [page.title for page in build_document(Project.load(), "de").pages]
     run("build")
 
 
 def test_equal_servers_keep_their_translations_on_the_overview(run):
-    english, twin = describe({}), describe({})
-    for document, texts in ((english, (NAME, NAME)), (twin, (DELETED, FIRED))):
+    english, translation = describe({}), describe({})
+    for document, texts in ((english, (NAME, NAME)), (translation, (DELETED, FIRED))):
         document["servers"] = [
             {"url": f"https://{host}.example", "description": text} for host, text in zip("ab", texts, strict=True)
         ]
         document["paths"] = describe({"a": ""})["paths"]
 
-    adopt(run, english, de=twin)
+    adopt(run, english, de=translation)
 
     document = build_document(Project.load(), "de")
     assert {DELETED, FIRED} <= {text.text for text in document.iter_texts(document.pages)}
@@ -461,20 +468,20 @@ def test_a_merge_conflict_in_the_file_of_contexts_says_what_to_do(apiglot):
 def test_one_extra_paragraph_does_not_cost_a_long_introduction(run):
     english = [f"Step {number} heats the kiln a little more." for number in range(70)]
     german = [f"Schritt {number} heizt den Ofen etwas weiter auf." for number in range(70)]
-    twin = describe({"a": FIRED}, "\n\n".join([*german, "Fragen beantwortet die Werkstatt."]))
+    translation = describe({"a": FIRED}, "\n\n".join([*german, "Fragen beantwortet die Werkstatt."]))
 
-    adopt(run, describe({"a": NAME}, "\n\n".join(english)), de=twin)
+    adopt(run, describe({"a": NAME}, "\n\n".join(english)), de=translation)
 
-    assert load("de.json") == twin
+    assert load("de.json") == translation
 
 
 @pytest.mark.parametrize("anchor", ["Ratenbegrenzung", "Rate-limits"])
 def test_a_link_leads_to_the_translated_heading(run, anchor):
     english = {"a": "Read [the limits](#section/Rate-limits) first.", "b": "See [the limits](#section/Rate-limits)."}
     german = english | {"a": f"Lesen Sie zuerst [die Grenzen](#section/{anchor})."}
-    twin = describe(german, "# Ratenbegrenzung\n\nSenden Sie wenige Anfragen.")
+    translation = describe(german, "# Ratenbegrenzung\n\nSenden Sie wenige Anfragen.")
 
-    adopt(run, describe(english, "# Rate limits\n\nSend few requests."), de=twin)
+    adopt(run, describe(english, "# Rate limits\n\nSend few requests."), de=translation)
 
     assert read_export() == {
         "a": "Lesen Sie zuerst [die Grenzen](#section/Ratenbegrenzung).",
@@ -496,20 +503,22 @@ def test_operations_match_without_a_slash_or_by_their_id(run, path, ids):
 
 
 def test_an_operation_with_another_method_matches_by_its_id(run):
-    twin = describe({"a": FIRED}, ids=True)
-    twin["paths"] = {"/other": {"post": twin["paths"]["/a"]["get"]}}
+    translation = describe({"a": FIRED}, ids=True)
+    translation["paths"] = {"/other": {"post": translation["paths"]["/a"]["get"]}}
 
-    report = adopt(run, describe({"a": NAME}, ids=True), de=twin)
+    report = adopt(run, describe({"a": NAME}, ids=True), de=translation)
 
     assert read_export() == {"a": FIRED}
     assert 'GET /a: "POST /other" instead of "GET /a"' in report.stdout
 
 
 def test_an_operation_id_outweighs_a_path_that_another_operation_now_has(run):
-    twin = describe({"a": DELETED, "b": FIRED}, ids=True)
-    twin["paths"] = {"/b": twin["paths"]["/a"], "/c": twin["paths"]["/b"]}
+    translation = describe({"a": DELETED, "b": FIRED}, ids=True)
+    translation["paths"] = {"/b": translation["paths"]["/a"], "/c": translation["paths"]["/b"]}
 
-    adopt(run, describe({"a": "The name of the empty kiln.", "b": "The name of the hot kiln."}, ids=True), de=twin)
+    adopt(
+        run, describe({"a": "The name of the empty kiln.", "b": "The name of the hot kiln."}, ids=True), de=translation
+    )
 
     assert read_export() == {"a": DELETED, "b": FIRED}
 
@@ -522,10 +531,10 @@ def test_a_path_parameter_with_another_name_matches_by_its_position(run):
         item["parameters"] = [{"name": name, "in": "path", "description": text} for name, text in parameters]
         return document
 
-    twin = compose(("halle", "ofen"), (DELETED, FIRED))
-    twin["paths"]["/{halle}/{ofen}"]["parameters"].reverse()
+    translation = compose(("halle", "ofen"), (DELETED, FIRED))
+    translation["paths"]["/{halle}/{ofen}"]["parameters"].reverse()
 
-    report = adopt(run, compose(("hall", "kiln"), (NAME, NAME)), de=twin)
+    report = adopt(run, compose(("hall", "kiln"), (NAME, NAME)), de=translation)
 
     assert load("de.json") == compose(("hall", "kiln"), (DELETED, FIRED))
     assert '"ofen" instead of "kiln"' in report.stdout
@@ -533,9 +542,9 @@ def test_a_path_parameter_with_another_name_matches_by_its_position(run):
 
 @pytest.mark.parametrize("rest", ["", "/operation/a"])
 def test_a_link_to_a_translated_tag_gets_the_name_that_the_tag_keeps(run, rest):
-    twin = describe({"a": f"Lesen Sie zuerst [die Übersicht](#tag/Heisse-Ofen{rest})."}, ids=True)
-    twin["paths"]["/a"]["get"]["tags"] = ["Heiße Öfen"]
+    translation = describe({"a": f"Lesen Sie zuerst [die Übersicht](#tag/Heisse-Ofen{rest})."}, ids=True)
+    translation["paths"]["/a"]["get"]["tags"] = ["Heiße Öfen"]
 
-    adopt(run, describe({"a": f"Read [the overview](#tag/kilns{rest}) first."}, ids=True), de=twin)
+    adopt(run, describe({"a": f"Read [the overview](#tag/kilns{rest}) first."}, ids=True), de=translation)
 
     assert read_export() == {"a": f"Lesen Sie zuerst [die Übersicht](#tag/kilns{rest})."}

@@ -11,7 +11,7 @@ from typing import Any
 import polib
 import pytest
 
-from tests.harvest.localized import Document, letters, loaded, rows, twins
+from tests.harvest.localized import Document, letters, loaded, pair_texts, rows
 from tests.support.command_line import Apiglot
 from tests.support.data_folder import require_data
 
@@ -127,7 +127,7 @@ def test_a_translated_definition_is_taken_by_its_tree(data: Path, apiglot: Apigl
     pairs = [
         (letters(english), letters(translation))
         for path in definitions
-        for english, translation in twins(loaded(path), loaded(path.with_name(f"doc-ru-{path.name}")))
+        for english, translation in pair_texts(loaded(path), loaded(path.with_name(f"doc-ru-{path.name}")))
     ]
     found = list(proposals(project, "ru"))
     assert len(found) > 90

@@ -64,15 +64,17 @@ def rearrange(paragraphs, chance):
 
 
 @pytest.mark.parametrize("seed", range(2))
-def test_the_export_equals_a_rearranged_twin_and_no_outdated_text_is_published(run, seed):
+def test_the_export_equals_a_rearranged_translation_and_no_outdated_text_is_published(run, seed):
     chance = Random(seed)
     steps = {f"op{number}": chance.sample(range(10, 90), chance.randint(3, 6)) for number in range(25)}
     english = {name: "\n\n".join(f"Step {step} heats the kiln." for step in own) for name, own in steps.items()}
-    twin = {name: rearrange([f"Schritt {step} heizt den Ofen." for step in own], chance) for name, own in steps.items()}
+    translation = {
+        name: rearrange([f"Schritt {step} heizt den Ofen." for step in own], chance) for name, own in steps.items()
+    }
 
-    adopt(run, describe(english), de=describe(twin))
+    adopt(run, describe(english), de=describe(translation))
 
-    assert_shown(twin)
+    assert_shown(translation)
     run("check")
 
     changed = {name: chance.choice(own) for name, own in steps.items()}
@@ -137,19 +139,21 @@ def test_each_place_keeps_its_own_version_also_after_another_language(run):
 
 def test_a_crd_is_taken_as_written_too(run):
     english = {"a": SEAT, "b": "Do not open the door.", "c": "The fare."}
-    twin = {"a": GERMAN, "b": "Lassen Sie die Tür zu.", "c": "Der Preis.\n\nFragen beantwortet die Werkstatt."}
-    files = {"en.yaml": yaml.dump(describe_crd(english)), "de.yaml": yaml.dump(describe_crd(twin))}
+    translation = {"a": GERMAN, "b": "Lassen Sie die Tür zu.", "c": "Der Preis.\n\nFragen beantwortet die Werkstatt."}
+    files = {"en.yaml": yaml.dump(describe_crd(english)), "de.yaml": yaml.dump(describe_crd(translation))}
     write(Path(), files | {"apiglot.yml": SETTINGS.replace(".json", ".yaml") + "layout: full\n"})
 
     run("import", harvest("de").replace(".json", ".yaml"), "generate --replace-harvested", "check --only catalogs")
 
-    assert read_crd("de.yaml") == twin
-    assert ["\n\n".join(texts) for name, texts in read_site().items() if name.endswith(".name")] == [*twin.values()]
+    assert read_crd("de.yaml") == translation
+    assert ["\n\n".join(texts) for name, texts in read_site().items() if name.endswith(".name")] == [
+        *translation.values()
+    ]
 
     changed = {"a": SEAT.replace("more", "less")}
     write(Path(), {"en.yaml": yaml.dump(describe_crd(english | changed))})
     run("import --update")
-    assert read_crd("de.yaml") == twin | changed
+    assert read_crd("de.yaml") == translation | changed
 
 
 def test_a_warning_is_listed_and_withholds_nothing(run):

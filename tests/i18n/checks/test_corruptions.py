@@ -72,17 +72,17 @@ def read_corpus(languages, source, locale):
     return [PoEntry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in messages]
 
 
-def iter_twin_texts(english, twin):
+def iter_text_pairs(english, translation):
     """Yield each description and summary of a document with its counterpart in a translated one."""
-    if isinstance(english, list) and isinstance(twin, list):
-        for child, other in zip(english, twin, strict=False):
-            yield from iter_twin_texts(child, other)
-    elif isinstance(english, dict) and isinstance(twin, dict):
+    if isinstance(english, list) and isinstance(translation, list):
+        for child, other in zip(english, translation, strict=False):
+            yield from iter_text_pairs(child, other)
+    elif isinstance(english, dict) and isinstance(translation, dict):
         for key, child in english.items():
-            if key in {"description", "summary"} and isinstance(child, str) and key in twin:
-                yield child, twin[key]
+            if key in {"description", "summary"} and isinstance(child, str) and key in translation:
+                yield child, translation[key]
             else:
-                yield from iter_twin_texts(child, twin.get(key))
+                yield from iter_text_pairs(child, translation.get(key))
 
 
 def list_paragraphs(description):
@@ -93,8 +93,8 @@ def read_dify(data, context):
     """Pair the paragraphs of Dify's documents. `harvest` would hold back those that the checks dislike."""
     documents = (json.loads((data / DIFY / f"{name}.json").read_bytes()) for name in ("en", context.locale))
     translations = {}
-    for english, twin in iter_twin_texts(*documents):
-        msgids, msgstrs = list_paragraphs(english), list_paragraphs(twin)
+    for english, translation in iter_text_pairs(*documents):
+        msgids, msgstrs = list_paragraphs(english), list_paragraphs(translation)
         if len(msgids) == len(msgstrs):
             for msgid, msgstr in zip(msgids, msgstrs, strict=True):
                 translations.setdefault(msgid, msgstr)

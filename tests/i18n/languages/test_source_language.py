@@ -235,12 +235,12 @@ def test_a_command_without_a_project_hints_at_the_source_language(tmp_path):
     "test_harvest_expects_no_translation_of_english_into_english", "test_all_prose_comes_back_and_nothing_else_changes"
 )
 def test_a_translated_document_is_harvested_into_english(tmp_path, data):
-    twins = data / "translated/dify/current"
+    documents = data / "translated/dify/current"
     source = tmp_path / "api.json"
-    source.write_bytes((twins / "ja.json").read_bytes())
+    source.write_bytes((documents / "ja.json").read_bytes())
     invoke("init", tmp_path, source, "--locales", "ja,en", "--no-site")
 
-    run(tmp_path, "harvest", "--locale", "en", twins / "en.json", "--source-pages", twins / "ja.json")
+    run(tmp_path, "harvest", "--locale", "en", documents / "en.json", "--source-pages", documents / "ja.json")
 
     entries = read_entries(tmp_path, "en", "common").values()
     assert sum(entry.state == "draft" for entry in entries) > 0.9 * len(entries)
@@ -356,9 +356,11 @@ def test_embedded_english_does_not_hide_the_hint(tmp_path):
 
 def test_harvest_expects_no_translation_of_english_into_english(project, tmp_path_factory):
     english = {"colour": "The colour.", "delay": "The lamp waits 30 seconds.", "name": EMBEDDED}
-    twin = write_crd(tmp_path_factory.mktemp("twin"), english)
+    translation = write_crd(tmp_path_factory.mktemp("translation"), english)
 
-    summary = json.loads(run(project, "--quiet", "harvest", "--locale", "en", twin, "--format", "json"))["summary"]
+    summary = json.loads(run(project, "--quiet", "harvest", "--locale", "en", translation, "--format", "json"))[
+        "summary"
+    ]
 
     # `name` is in English in both documents. That is right here, so it does not count as untranslated.
     assert summary["english"] == 0

@@ -140,10 +140,10 @@ def test_the_text_of_a_field_that_a_release_took_is_not_sent_to_another():
 
 
 def test_an_address_that_two_types_share_needs_the_full_name():
-    twins = tuple(
+    namesakes = tuple(
         Definition(name=f"{package}.Spec", fields=(Field(name="x", type=parse_type("any")),)) for package in ("a", "b")
     )
-    api = Api(resources=(csi_driver(definitions=twins, operations=()),), common=(quantity(),))
+    api = Api(resources=(csi_driver(definitions=namesakes, operations=()),), common=(quantity(),))
 
     assert "'Spec.x' is ambiguous; use the full name" in refusal(CSI_DRIVER, "texts: {Spec.x: t}", api)
     assert (

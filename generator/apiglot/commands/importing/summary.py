@@ -151,7 +151,7 @@ def describe_missing_types(whole: Api, merged: MergedModel, config: ConfigFile) 
         yield f"not selected: {format_list(types, _NAMED_KINDS)}; to show the fields, add --only {text}"
 
 
-def describe_twins(merged: MergedModel) -> Iterator[str]:
+def describe_numbered_parameters(merged: MergedModel) -> Iterator[str]:
     """Yield a line for each parameter with a key like `limit.2`, because the hand-written one has another schema."""
     handwritten = {parameter.key: parameter for parameter in merged.handwritten.parameters}
     for parameter in merged.imported.parameters:

@@ -2,7 +2,7 @@
 
 updating.py      `update`; reviewing.py does `--review` and `--accept`, with the *selectors.py and sentence_search.py
 catalog_merge.py the merge and the plan of the PO files, which `update`, `harvest` and `translate` share
-harvesting.py    `harvest`; twins.py and edited_documents.py take translated OpenAPI documents and CRDs
+harvesting.py    `harvest`; translated_documents.py and edited_documents.py take OpenAPI documents and CRDs
 separating.py    plans the message contexts that a harvest adds
 drafting.py      `translate`, with the draft_*.py modules
 prioritizing.py  `stats`: coverage and the order of work; backlog.py counts the work that an import leaves

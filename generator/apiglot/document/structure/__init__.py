@@ -1,7 +1,7 @@
 """The pages of the reference and their order. outline.py is the entry point.
 
 sitemap.py     the path of each page and the anchor of each type; type_speller.py displays types with those links
-splitting.py   divides a very large kind into subpages; twins.py copies a shared spec to the page of each kind
+splitting.py   divides a very large kind into subpages; shared_specs.py copies a shared spec to the page of each kind
 section_order.py  sorts the sections of a custom kind depth first
 header.py      the top of a kind's page; manifests.py adds its example
 operations.py  the sections of operations; operation_titles.py names and orders them

@@ -120,7 +120,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
 
 @pytest.fixture
 def team(run: Run) -> Run:
-    """A project beside an English document and its hand-kept Ukrainian twin."""
+    """A project beside an English document and its hand-kept Ukrainian translation."""
     write("en.yaml", ENGLISH)
     write("uk.yaml", translate(ENGLISH))
     write("apiglot.yml", SETTINGS)
@@ -360,11 +360,11 @@ def test_drafts_follow_the_setting_and_come_with_a_notice_and_credits(team: Run)
 
 
 def test_drift_is_reported_and_misaligns_nothing(team: Run) -> None:
-    twin = yaml.safe_load(translate(ENGLISH))
-    operation(twin)["operationId"] = "getLampUk"
-    del operation(twin)["parameters"][0]
-    operation(twin)["parameters"][0]["schema"]["enum"] = ["червоний", "blue"]
-    write("uk.yaml", twin)
+    translation = yaml.safe_load(translate(ENGLISH))
+    operation(translation)["operationId"] = "getLampUk"
+    del operation(translation)["parameters"][0]
+    operation(translation)["parameters"][0]["schema"]["enum"] = ["червоний", "blue"]
+    write("uk.yaml", translation)
 
     (page,) = json.loads(team(*HARVEST, "--format", "json").stdout)["pages"]
 
@@ -399,9 +399,9 @@ def test_alternatives_are_matched_by_their_content(run: Run) -> None:
 
 
 def test_a_reference_to_another_schema_is_drift(team: Run) -> None:
-    twin = yaml.safe_load(translate(ENGLISH).replace("schemas/Lamp", "schemas/Error"))
-    twin["components"]["schemas"]["Error"] = {"title": "Опис помилки"}
-    write("uk.yaml", twin)
+    translation = yaml.safe_load(translate(ENGLISH).replace("schemas/Lamp", "schemas/Error"))
+    translation["components"]["schemas"]["Error"] = {"title": "Опис помилки"}
+    write("uk.yaml", translation)
 
     assert '"#/components/schemas/Error" instead of "#/components/schemas/Lamp"' in team(*HARVEST).output
     assert "Опис помилки" not in str(read_catalogs()["A desk lamp"])
@@ -429,14 +429,14 @@ def write_split(folder: str, text: str) -> None:
     write(f"{folder}/api.json", document)
 
 
-@pytest.mark.parametrize("twin", ["uk", "uk/api.json", "bundled.yaml"])
-def test_a_document_in_several_files_keeps_its_layout(run: Run, twin: str) -> None:
+@pytest.mark.parametrize("translation", ["uk", "uk/api.json", "bundled.yaml"])
+def test_a_document_in_several_files_keeps_its_layout(run: Run, translation: str) -> None:
     write_split("en", ENGLISH)
-    write_split("old" if twin == "bundled.yaml" else "uk", translate(ENGLISH))
+    write_split("old" if translation == "bundled.yaml" else "uk", translate(ENGLISH))
     write("bundled.yaml", translate(ENGLISH))
     write("apiglot.yml", SETTINGS.replace("{locale}.yaml", "{locale}"))
     run("import", "en/api.json")
-    run("harvest", "--locale", "uk", twin, "--source-pages", "en", "--accept")
+    run("harvest", "--locale", "uk", translation, "--source-pages", "en", "--accept")
     run("generate", "--replace-harvested")
 
     assert read("uk/api.json")["info"]["description"] == {"$ref": "intro.md"}

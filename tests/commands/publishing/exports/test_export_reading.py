@@ -14,7 +14,7 @@ from apiglot.document.structure.splitting import MAX_PAGE_SIZE
 
 from tests.commands.publishing.exports.engines import check_links, read
 from tests.support.host_engines import build_sphinx
-from tests.support.operator_sources import Schema, crd, firing, kiln, obj, text, twins, wheel, write_sources
+from tests.support.operator_sources import Schema, crd, firing, glazes, kiln, obj, text, wheel, write_sources
 from tests.support.small_sources import write
 
 LAYOUTS = pytest.mark.parametrize("layout", ["full", "compact"])
@@ -60,20 +60,20 @@ def test_types_and_headings_are_short_and_no_word_is_too_long_to_wrap(tmp_path: 
 
 @LAYOUTS
 @pytest.mark.parametrize("spec", ["CoatingSpec", "GlazeSpec"])
-def test_twin_kinds_both_have_their_spec_and_the_types_that_only_it_uses(tmp_path: Path, layout: str, spec: str):
-    pages = export(tmp_path, [twins(spec)], layout)
+def test_both_kinds_have_their_shared_spec_and_the_types_that_only_it_uses(tmp_path: Path, layout: str, spec: str):
+    pages = export(tmp_path, [glazes(spec)], layout)
 
-    for twin in ("pottery/glaze-v1.md", "pottery/cluster-glaze-v1.md"):
-        assert "The colour of the glaze." in pages[twin]
-        assert "What the bristles are made of." in pages[twin]
-        assert f'<a href="#{spec}">{spec}</a>' in pages[twin]
-        assert (layout == "compact") == ("The size of the grit." in pages[twin])
+    for file in ("pottery/glaze-v1.md", "pottery/cluster-glaze-v1.md"):
+        assert "The colour of the glaze." in pages[file]
+        assert "What the bristles are made of." in pages[file]
+        assert f'<a href="#{spec}">{spec}</a>' in pages[file]
+        assert (layout == "compact") == ("The size of the grit." in pages[file])
     check_links({path: read(text) for path, text in pages.items()})
 
 
 @pytest.mark.parametrize(("layout", "has_pages"), [("full", True), ("compact", False)])
 def test_only_the_full_layout_keeps_the_pages_of_a_shared_spec(tmp_path: Path, layout: str, *, has_pages: bool):
-    pages = export(tmp_path, [twins()], layout, "hugo")
+    pages = export(tmp_path, [glazes()], layout, "hugo")
 
     assert has_pages == any("brush" in path for path in pages)
 
@@ -100,7 +100,7 @@ def test_kinds_of_the_same_name_show_their_group(tmp_path: Path):
 
 @pytest.mark.slow
 def test_sphinx_builds_every_export_without_a_warning_and_every_link_arrives(root: Path, tmp_path: Path):
-    sources = write_sources(tmp_path / "sources", kiln(), wheel(), twins())
+    sources = write_sources(tmp_path / "sources", kiln(), wheel(), glazes())
     write(tmp_path, {".git/HEAD": "", "docs/conf.py": ""})
     projects = {layout: Project.from_sources(sources, settings={"layout": layout}) for layout in ("full", "compact")}
     projects["rest"] = Project.from_sources(root / "tools/example_rest.yaml")
@@ -200,7 +200,7 @@ def test_a_compact_page_has_the_spec_and_its_types_before_the_status(tmp_path: P
 
 
 def test_a_page_copies_shared_types_only_up_to_the_size_ceiling(tmp_path: Path):
-    source = twins()
+    source = glazes()
     types, prefix = source["definitions"], "org.example.pottery.v1."
     for parent, name in (("Clay", "Sand"), ("Sand", "Silt")):
         types[prefix + parent]["properties"]["finer"] = {"$ref": f"#/definitions/{prefix}{name}"}
@@ -223,7 +223,7 @@ def test_a_compact_page_explains_its_stars_and_its_group_has_its_real_name(tmp_p
 
 
 def test_the_page_of_a_type_that_other_kinds_use_keeps_its_url(tmp_path: Path):
-    assert any("clay" in path for path in export(tmp_path, [twins()], "compact"))
+    assert any("clay" in path for path in export(tmp_path, [glazes()], "compact"))
 
 
 def test_a_cell_keeps_the_lists_of_a_go_comment_beside_the_values(tmp_path: Path):

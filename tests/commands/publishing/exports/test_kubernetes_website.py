@@ -108,16 +108,16 @@ def request_after(heading: lxml.html.HtmlElement) -> str:
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-def test_every_english_page_and_heading_has_its_twin(website, locale):
+def test_every_english_page_and_heading_has_its_translation(website, locale):
     assert set() == website.settings["en"].keys() - website.settings[locale].keys()
     for file in website.settings["en"].keys() - {"_index.md"}:  # The site's own index is written by hand.
         english, _ = website.read(website.url("en", file))
         translated, _ = website.read(website.url(locale, file))
-        twins = {heading.get("id"): heading for heading in translated.iter("h2", "h3", "h4")}
+        by_id = {heading.get("id"): heading for heading in translated.iter("h2", "h3", "h4")}
         for heading in english.iter("h2", "h3", "h4"):
-            assert heading.get("id") in twins, file
+            assert heading.get("id") in by_id, file
             if heading.tag != "h2":
-                assert request_after(heading) == request_after(twins[heading.get("id")]), file
+                assert request_after(heading) == request_after(by_id[heading.get("id")]), file
 
 
 @pytest.mark.parametrize("locale", LOCALES)

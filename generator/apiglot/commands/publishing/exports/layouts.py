@@ -5,7 +5,7 @@ from __future__ import annotations
 from apiglot.config import Output
 from apiglot.document.nodes import Outline
 from apiglot.document.structure.shared_parameters import omit_parameters_page
-from apiglot.document.structure.twins import complete_kind_pages, copy_shared_specs
+from apiglot.document.structure.shared_specs import complete_kind_pages, copy_shared_specs
 from apiglot.document.website.names import is_built_in_kind
 from apiglot.document.website.outline import build_website_outline
 from apiglot.document.website.owners import Owners

@@ -1,8 +1,7 @@
 """Find the translated OpenAPI documents among the pages of a harvest, and the source that each belongs to.
 
-`harvest --locale zh zh.json --source-pages en.json` involves three documents. The "twin" is the translated zh.json. Its
-"original" is en.json, from which it was translated. The "current" one is the project's source, which may have changed
-since.
+`harvest --locale zh zh.json --source-pages en.json` involves three documents. The translation is zh.json. Its
+"original" is en.json. The "current" one is the project's source, which may have changed since.
 """
 
 from __future__ import annotations
@@ -26,7 +25,7 @@ from apiglot.workspace.source_prose import PlacedProse, SourceProse, name_docume
 from apiglot.workspace.state import ProjectState
 
 
-class Twins:
+class TranslatedDocuments:
     """The OpenAPI documents of one harvest.
 
     Attributes:
@@ -45,23 +44,25 @@ class Twins:
         self._project = project
         config = project.config
         source_root = (project.root / config.source_root).resolve() if config.source_root else None
-        translated = load_documents(pages, config.limits, config.texts.prose_keys, source_root)
+        loaded = load_documents(pages, config.limits, config.texts.prose_keys, source_root)
         self._edits = EditedDocuments(project, locale, pages)
-        self._edited_twins = self._edits.load()
+        self._edited = self._edits.load()
         # A document can be the original only of another document, not of Markdown pages.
-        original_files = source_pages if translated else ()
+        original_files = source_pages if loaded else ()
         self._originals = load_documents(original_files, config.limits, config.texts.prose_keys, source_root)
-        self.paths = {file.path for document in (*translated, *self._originals) for file in document.list_files()}
+        self.paths = {file.path for document in (*loaded, *self._originals) for file in document.list_files()}
 
         self.paths |= self._edits.edited.keys()
 
-        self._hand_written_twins = [twin for twin in translated if twin.root.file.path not in self._edits.generated]
-        self.edited_names = {twin.root.file.document.name for twin in self._edited_twins}
-        harvested_paths = {twin.root.file.path for twin in (*self._hand_written_twins, *self._edited_twins)}
+        self._hand_written = [
+            translated for translated in loaded if translated.root.file.path not in self._edits.generated
+        ]
+        self.edited_names = {translated.root.file.document.name for translated in self._edited}
+        harvested_paths = {translated.root.file.path for translated in (*self._hand_written, *self._edited)}
         self.generated = [
-            _create_unread_page(twin.root.file.document.name)
-            for twin in translated
-            if twin.root.file.path not in harvested_paths
+            _create_unread_page(translated.root.file.document.name)
+            for translated in loaded
+            if translated.root.file.path not in harvested_paths
         ]
 
         self._sources_by_document: dict[ProseDocument, SourceProse] = {}
@@ -104,18 +105,18 @@ class Twins:
             ConfigError: The originals describe another API, or there is neither an original nor a source.
         """
         pages = []
-        for twin in (*self._hand_written_twins, *self._edited_twins):
-            file = twin.root.file.document
-            edits = self._edits if twin in self._edited_twins else None
-            original = None if twin.root.kind == "crd" else require_original(twin, self._originals)
-            if current := self._find_current(twin, original):
+        for translated in (*self._hand_written, *self._edited):
+            file = translated.root.file.document
+            edits = self._edits if translated in self._edited else None
+            original = None if translated.root.kind == "crd" else require_original(translated, self._originals)
+            if current := self._find_current(translated, original):
                 document, sources = current
                 self._sources_by_document[document] = sources
                 source_texts = {
                     (prose.place.file, prose.place.pointer): _describe(prose, document, sources)
                     for prose in sources.list_prose(document)
                 }
-                harvester.add_document(twin, original, document, source_texts, edits)
+                harvester.add_document(translated, original, document, source_texts, edits)
                 pages.append(HarvestedPage(file.name, [], "", digest=digest_page(file.data), is_reference=True))
             else:
                 harvester.add_page(file.name, [], "it has no operation or schema of this API")
@@ -123,25 +124,25 @@ class Twins:
         return pages
 
     def _find_current(
-        self, twin: ProseDocument, original: ProseDocument | None
+        self, translated: ProseDocument, original: ProseDocument | None
     ) -> tuple[ProseDocument, SourceProse] | None:
         """Return the source that a translation belongs to, with the reader of its texts."""
         languages = self._project.languages
         try:
             # A hand-written API's document has Apiglot's layout, so only its own copies can be paired with it.
-            candidates = languages.list_exported_prose() if twin in self._edited_twins else [languages.source_prose]
+            candidates = languages.list_exported_prose() if translated in self._edited else [languages.source_prose]
         except ConfigError:  # The files of the project's sources are unknown or missing.
             if original is None:
                 message = "needs its original; pass it with --source-pages"
-                raise ConfigError(message, where=twin.root.file.document.name) from None
+                raise ConfigError(message, where=translated.root.file.document.name) from None
             # Whatever the model still has of the original is found by its text.
             return original, SourceProse(self._project, [original.root.file.document])
         readers = {document: sources for sources in candidates for document in sources.documents}
-        if twin.root.kind == "crd":
-            namesakes = (document for document in readers if name_document(document) == name_document(twin))
+        if translated.root.kind == "crd":
+            namesakes = (document for document in readers if name_document(document) == name_document(translated))
             current = next(namesakes, None)
         else:
-            current = choose_counterpart(twin, list(readers))
+            current = choose_counterpart(translated, list(readers))
         return (current, readers[current]) if current else None
 
     def list_referenced_files(self, replaceable: Mapping[str, str]) -> dict[str, str]:
@@ -150,9 +151,9 @@ class Twins:
         An edited file is always among them: what the catalogs could not take is archived when it is replaced.
         """
         names = {digest_page(content): self._edits.generated[file].path for file, content in self._edits.edited.items()}
-        for twin in self._hand_written_twins:
-            if digest_page(twin.root.file.document.data) in replaceable:
-                names |= {digest_page(file.document.data): file.document.name for file in twin.list_files()}
+        for translated in self._hand_written:
+            if digest_page(translated.root.file.document.data) in replaceable:
+                names |= {digest_page(file.document.data): file.document.name for file in translated.list_files()}
         return names
 
 

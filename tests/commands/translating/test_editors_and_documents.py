@@ -88,14 +88,14 @@ def bikes(started, tmp_path):
 
 
 def adopt(project, changes=GERMAN):
-    twin = project / "de.yaml"
-    twin.write_text(replace_all(BIKES, changes), "utf-8")
-    report = run(project, "harvest", "--locale", "de", twin, "--source-pages", project / "en.yaml", "--accept")
+    translation = project / "de.yaml"
+    translation.write_text(replace_all(BIKES, changes), "utf-8")
+    report = run(project, "harvest", "--locale", "de", translation, "--source-pages", project / "en.yaml", "--accept")
     run(project, "generate", "--replace-harvested")
     return report
 
 
-def test_a_twin_returns_with_its_images_and_examples(bikes):
+def test_a_translation_returns_with_its_images_and_examples(bikes):
     report = adopt(bikes)
     run(bikes, "sync")
 
