@@ -110,13 +110,13 @@ def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     _commit(project)
     updated = _commit_two_releases(workspace)
     # The release has breaking changes, and the benchmark takes any exit code but 0 for a failure.
-    gate = ("--format", "github", "--output", f"html={workspace.folder / 'diff.html'}", "--fail-on", "none")
+    options = ("--format", "github", "--output", f"html={workspace.folder / 'diff.html'}", "--fail-on", "none")
     seconds: defaultdict[str, list[float]] = defaultdict(list)
     for number, edit in enumerate(find_edits(project.root, rounds)):
         project.run("generate")
         for each in (project, updated):
             each.remove_build()
-        seconds["release diff"].append(updated.run("diff", "HEAD^1", *gate).cpu_seconds)
+        seconds["release diff"].append(updated.run("diff", "HEAD^1", *options).cpu_seconds)
         seconds["cold check"].append(project.run("check").cpu_seconds)
         project.remove_build()
         seconds["cold"].append(project.run("build").cpu_seconds)

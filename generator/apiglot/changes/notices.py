@@ -1,4 +1,4 @@
-"""Notices: the limits of a comparison and the changes to the gate, which reports show with the verdict."""
+"""Notices: the limits of a comparison and the changes to its policy, which reports show with the verdict."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ API_RULES = "api"
 
 
 class DiffNotice(Record, frozen=True, kw_only=True):
-    """A limit of the comparison, or a change to the gate itself."""
+    """A limit of the comparison, or a change to its policy."""
 
     reason: NoticeReason
     what: str

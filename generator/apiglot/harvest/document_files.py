@@ -13,7 +13,7 @@ from apiglot.sources.prose.files import FileSet, is_openapi
 from apiglot.sources.prose.pairing import count_shared_parts
 from apiglot.sources.prose.places import ProseDocument
 from apiglot.sources.reading.documents import InputFile
-from apiglot.sources.reading.gate import Gate
+from apiglot.sources.reading.path_guard import PathGuard
 
 _SUFFIXES = (".json", ".yaml", ".yml")
 # The key that marks an OpenAPI document: `openapi:` at the top level of YAML, or `"swagger": "2.0"` in JSON.
@@ -43,7 +43,7 @@ def _read_openapi_files(path: Path, limits: Limits, source_root: Path | None) ->
         if file.suffix.lower() not in _SUFFIXES or not file.is_file():
             continue
         name = file.relative_to(path).as_posix() if folder else file.name
-        data = Gate(folder or file, source_root).read(file, limits.size, name)
+        data = PathGuard(folder or file, source_root).read(file, limits.size, name)
         if _VERSION_KEY.search(data.removeprefix(BOM_UTF8)):
             yield InputFile(name=name, source="", data=data, path=file.resolve(), root=source_root or folder)
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from apiglot.errors import ConfigError, SourceError
 from apiglot.files.plan import relative_path
 from apiglot.kubernetes.examples.samples import SampleManifest, parse_samples
-from apiglot.sources.reading.gate import open_gate
+from apiglot.sources.reading.path_guard import create_path_guard
 
 _SUFFIXES = frozenset({".yaml", ".yml", ".json"})
 _MAX_MEBIBYTES = 16
@@ -49,8 +49,8 @@ def read_samples(root: Path, entries: Iterable[str], source_root: str = "") -> S
         for path in find_sample_files(root, entry):
             name = relative_path(path, root)
             try:
-                gate = open_gate(root / entry, root / source_root if source_root else None, name)
-                data = gate.read(path, _MAX_MEBIBYTES * 2**20, name)
+                guard = create_path_guard(root / entry, root / source_root if source_root else None, name)
+                data = guard.read(path, _MAX_MEBIBYTES * 2**20, name)
                 result.by_entry[entry] += parse_samples(_decode(data, name), name)
             except SourceError as error:
                 result.errors[name] = error

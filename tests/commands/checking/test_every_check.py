@@ -58,7 +58,7 @@ TESTED_ELSEWHERE = {
     "type-undefined",
     "type-withheld",
 }
-"""The tests of each feature plant these faults, such as test_adopt.py, test_gate.py and test_provenance.py."""
+"""The tests of each feature plant these faults, such as test_adopt.py, test_pull_requests.py and test_provenance.py."""
 NEIGHBOURS = (
     ("List of nodes.", "Список вузлів."),
     ("list of nodes", "Перелік вузлів"),

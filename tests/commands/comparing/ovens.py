@@ -64,7 +64,7 @@ def start_branch(top: Path) -> None:
     git(top, "switch", "-qc", "topic")
 
 
-def run_gate(*words: object) -> dict[str, Any]:
+def diff_branch(*words: object) -> dict[str, Any]:
     return read_report("main...", *(words or ["crds"]), "--api-only")
 
 

@@ -7,7 +7,7 @@ import json
 import pytest
 
 from tests.commands.comparing.bakery import diff, list_notices, list_rules, read_report
-from tests.commands.comparing.ovens import format_crd, format_rest, format_template, run_gate, start_branch
+from tests.commands.comparing.ovens import diff_branch, format_crd, format_rest, format_template, start_branch
 from tests.commands.comparing.pages.lamps import commit, write
 from tests.support.git_commands import git
 
@@ -38,7 +38,7 @@ def test_ignored_file_that_a_document_refers_to_is_not_checked(empty):
     start_branch(empty)
     write(empty, "api/order.json", json.dumps({"properties": {"size": {"type": "integer"}}}))
 
-    assert UNCHECKED == run_gate("api/shop.json")["verdict"]["text"]
+    assert UNCHECKED == diff_branch("api/shop.json")["verdict"]["text"]
 
 
 @pytest.mark.parametrize(("caller", "passes"), [("", True), ("action", False)])
@@ -48,7 +48,7 @@ def test_untracked_source_is_new_on_a_laptop_and_generated_in_the_action(empty, 
     start_branch(empty)
     write(empty, "crds/oven.yaml", format_crd("heat"))
 
-    assert passes == run_gate()["verdict"]["passed"]
+    assert passes == diff_branch()["verdict"]["passed"]
 
 
 @pytest.mark.parametrize("fields", [("heat",), ("door", "heat")])
@@ -58,7 +58,7 @@ def test_template_on_both_sides_is_not_checked(empty, fields):
     start_branch(empty)
     write(empty, "crds/oven.yaml", format_template(*fields))
 
-    report = run_gate()
+    report = diff_branch()
 
     assert (UNCHECKED, [("not-checked", "crds/oven.yaml")]) == (report["verdict"]["text"], list_notices(report))
 
@@ -67,7 +67,7 @@ def test_broken_file_fails_the_pull_request_that_adds_or_edits_it(empty):
     write(empty, "crds/mixer.yaml", MIXER)
     start_branch(empty)
     write(empty, "crds/oven.yaml", format_crd("door") + "<<<<<<< HEAD\n : [\n")
-    assert UNCHECKED == run_gate()["verdict"]["text"]
+    assert UNCHECKED == diff_branch()["verdict"]["text"]
 
     commit(empty)
     assert 0 == diff("HEAD", "crds", "--api-only").exit_code
@@ -85,7 +85,7 @@ def test_file_outside_a_sparse_checkout_is_not_a_removed_api(empty, source, is_e
     commit(empty)
     git(empty, "sparse-checkout", "set", "--no-cone", "/api/shop.json")
 
-    report = run_gate(source)
+    report = diff_branch(source)
 
     expected = [("not-checked", "api/staff.json")] if is_edited and source == "api" else []
     assert ([], expected, not expected) == (report["changes"], list_notices(report), report["verdict"]["passed"])
@@ -98,7 +98,7 @@ def test_deleted_fixture_is_not_a_removed_api(empty, kind):
     git(empty, "rm", "-rq", "test")
     write(empty, "crds/oven.yaml", format_crd("heat"))
 
-    report = run_gate()
+    report = diff_branch()
 
     assert (True, ["group-added"]) == (report["verdict"]["passed"], list_rules(report))
     assert ("not-checked", "test/oven.yaml") in list_notices(report)
@@ -110,7 +110,7 @@ def test_deleted_neighbour_of_a_named_document_is_only_a_notice(empty):
     start_branch(empty)
     git(empty, "rm", "-q", "api/staff.json")
 
-    report = run_gate("api/shop.json")
+    report = diff_branch("api/shop.json")
 
     assert (True, [("not-checked", "api/staff.json")]) == (report["verdict"]["passed"], list_notices(report))
 
@@ -122,7 +122,7 @@ def test_file_that_moves_into_the_sources_is_compared(empty):
     git(empty, "rm", "-rq", "other")
     write(empty, "crds/ovens.yaml", format_crd("heat"))
 
-    assert ["field-removed"] == list_rules(run_gate())
+    assert ["field-removed"] == list_rules(diff_branch())
 
 
 def test_folder_that_moves_does_not_hide_its_deleted_file(empty):
@@ -132,4 +132,4 @@ def test_folder_that_moves_does_not_hide_its_deleted_file(empty):
     git(empty, "mv", "crds", "bases")
     (empty / "bases/mixer.yaml").unlink()
 
-    assert ["kind-removed"] == list_rules(run_gate("bases"))
+    assert ["kind-removed"] == list_rules(diff_branch("bases"))

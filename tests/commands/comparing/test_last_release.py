@@ -9,11 +9,11 @@ from apiglot import Project
 
 from tests.commands.comparing.bakery import FIELDS, diff, read_report, write_crd
 from tests.commands.comparing.ovens import (
+    diff_branch,
     format_crd,
     format_rest,
     format_template,
     list_breaks,
-    run_gate,
     save_oven,
     start_branch,
 )
@@ -25,7 +25,7 @@ STRICT, LOWERED = [("Oven.spec.dor", "error", "")], [("Oven.spec.dor", "info", "
 
 
 def judge(*words):
-    return list_breaks(run_gate("crds", *words), "unreleased")
+    return list_breaks(diff_branch("crds", *words), "unreleased")
 
 
 @pytest.fixture
@@ -128,11 +128,11 @@ def test_file_that_was_elsewhere_in_the_release_is_released(empty):
     assert STRICT == judge()
 
 
-def test_without_tags_the_gate_is_strict_and_says_why(renamed):
+def test_without_tags_the_diff_is_strict_and_says_why(renamed):
     git(renamed, "tag", "-d", "v1.0.0")
 
     assert STRICT == judge()
-    assert "because no release tag was found. If one release has" in run_gate()["advice"][0]
+    assert "because no release tag was found. If one release has" in diff_branch()["advice"][0]
     assert [("Oven.spec.dor", "info", "main~2")] == judge("--released", "main~2")
 
 
@@ -154,14 +154,14 @@ def test_unreadable_release_lowers_nothing(renamed):
     git(renamed, "tag", "v1.0.1")
     git(renamed, "switch", "-q", "topic")
 
-    assert (STRICT, True) == (judge(), "cannot be read at the last release, `v1.0.1`" in run_gate()["advice"][0])
+    assert (STRICT, True) == (judge(), "cannot be read at the last release, `v1.0.1`" in diff_branch()["advice"][0])
     assert [3, 3] == [diff("main...", "crds", "--released", name).exit_code for name in ("v1.0.1", "v9")]
 
 
 def test_policy_keeps_the_level(renamed):
-    write(renamed, "gate.yml", "diff: {unreleased: error}\n")
+    write(renamed, "diff.yml", "diff: {unreleased: error}\n")
 
-    assert STRICT == judge("--settings", "gate.yml")
+    assert STRICT == judge("--settings", "diff.yml")
 
 
 def test_three_paths_need_no_git(renamed):
@@ -182,7 +182,7 @@ def test_unreleased_operation_and_parameter_can_be_removed(empty):
     write(empty, "api/shop.json", format_rest("shop"))
     (empty / "api/staff.json").unlink()
 
-    marks = {label.split()[-1]: release for label, _, release in list_breaks(run_gate("api"), "unreleased")}
+    marks = {label.split()[-1]: release for label, _, release in list_breaks(diff_branch("api"), "unreleased")}
 
     assert {"/staff": "v1.0.0", "new": "v1.0.0", "old": ""} == marks
 
@@ -203,7 +203,7 @@ def test_type_that_was_renamed_since_the_release_is_released(empty):
     start_branch(empty)
     save("Pastry", "name")
 
-    assert [("Pastry.size", "error")] == list_breaks(run_gate("api"))
+    assert [("Pastry.size", "error")] == list_breaks(diff_branch("api"))
 
 
 def test_project_is_judged_by_its_model_at_the_release(bakery):

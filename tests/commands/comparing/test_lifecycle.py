@@ -11,7 +11,7 @@ from apiglot import Project
 
 from tests.commands.comparing.bakery import diff, list_notices, read_report
 from tests.commands.comparing.farm import check_edit, get, list_errors, save_api, write_api
-from tests.commands.comparing.ovens import format_crd, list_breaks, run_gate, save_oven, start_branch
+from tests.commands.comparing.ovens import diff_branch, format_crd, list_breaks, save_oven, start_branch
 from tests.commands.comparing.pages.lamps import commit, configure, write
 
 pytestmark = pytest.mark.slow
@@ -34,8 +34,8 @@ def with_field(marks):
 
 
 def check_with(top, policy):
-    write(top, "gate.yml", f"diff: {policy}\n")
-    return check_edit("--settings", "gate.yml")
+    write(top, "diff.yml", f"diff: {policy}\n")
+    return check_edit("--settings", "diff.yml")
 
 
 @pytest.mark.parametrize("build", [with_operation, with_parameter, with_field])
@@ -102,9 +102,9 @@ def test_field_of_a_crd_is_deprecated_by_its_description(empty):
     save_oven(empty, "heat", "door", 'fuel: {type: string, description: "Deprecated: use heat."}')
     start_branch(empty)
     save_oven(empty, "heat")
-    write(empty, "gate.yml", "diff: {deprecated: warning}\n")
+    write(empty, "diff.yml", "diff: {deprecated: warning}\n")
 
-    breaks = list_breaks(run_gate("crds", "--settings", "gate.yml"))
+    breaks = list_breaks(diff_branch("crds", "--settings", "diff.yml"))
 
     assert [("Oven.spec.door", "error"), ("Oven.spec.fuel", "warning")] == breaks
 
@@ -124,9 +124,9 @@ def test_only_the_deprecated_version_of_a_kind_may_go(empty, kept, failing):
     write_versions("v1", "v2", "v3")
     start_branch(empty)
     write_versions(*kept)
-    write(empty, "gate.yml", "diff: {deprecated: info}\n")
+    write(empty, "diff.yml", "diff: {deprecated: info}\n")
 
-    changes = run_gate("crds", "--settings", "gate.yml")["changes"]
+    changes = diff_branch("crds", "--settings", "diff.yml")["changes"]
 
     errors = [change["path"] for change in changes if change["level"] == "error"]
     assert [f"bakery.example.org/{version} Oven" for version in failing] == errors
@@ -202,7 +202,7 @@ def test_type_is_unstable_only_if_no_stable_operation_can_have_it(empty):
 
 
 def test_changed_lifecycle_policy_is_a_notice(empty):
-    write(empty, "gate.yml", "diff: {}\n")
+    write(empty, "diff.yml", "diff: {}\n")
     save_api(empty, with_operation({}))
 
     notices = list_notices(check_with(empty, "{deprecated: info, unstable_tags: [beta]}"))

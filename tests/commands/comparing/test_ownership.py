@@ -9,7 +9,7 @@ from apiglot import Project
 from apiglot.kubernetes.stages.tables import load_tables
 
 from tests.commands.comparing.bakery import diff
-from tests.commands.comparing.ovens import format_crd, list_breaks, run_gate, save_oven, start_branch
+from tests.commands.comparing.ovens import diff_branch, format_crd, list_breaks, save_oven, start_branch
 from tests.commands.comparing.pages.lamps import write
 
 pytestmark = pytest.mark.slow
@@ -81,15 +81,15 @@ def test_bump_is_one_warning(empty, container):
 def test_strict_policy_needs_one_acknowledgement_for_this_bump(empty, container):
     bump(container)
     save_oven(empty, *format_fields(container, "heat"))
-    write(empty, "gate.yml", "diff: {embedded: error}\n")
-    words = ("crds", "--settings", "gate.yml", "--ack", "acks.yml")
+    write(empty, "diff.yml", "diff: {embedded: error}\n")
+    words = ("crds", "--settings", "diff.yml", "--ack", "acks.yml")
 
-    assert 1 == paste_offer(empty, "--settings", "gate.yml").count("fingerprint")
-    assert run_gate(*words)["verdict"]["passed"]
+    assert 1 == paste_offer(empty, "--settings", "diff.yml").count("fingerprint")
+    assert diff_branch(*words)["verdict"]["passed"]
 
     reach(container, "env.valueFrom.secretKeyRef.name")["default"] = ""
     save_oven(empty, *format_fields(container, "heat"))
-    assert not run_gate(*words)["verdict"]["passed"]
+    assert not diff_branch(*words)["verdict"]["passed"]
 
 
 @pytest.mark.parametrize(
@@ -109,7 +109,7 @@ def test_change_by_the_author_is_not_grouped(empty, container, field, schema):
     save_oven(empty, *format_fields(container))
 
     errors = {
-        label for label, level, embedded in list_breaks(run_gate(), "embedded") if level == "error" and not embedded
+        label for label, level, embedded in list_breaks(diff_branch(), "embedded") if level == "error" and not embedded
     }
 
     assert {"Oven.spec.heat", f"Oven.spec.main.{field}", f"Oven.spec.sidecar.{field}"} == {
@@ -122,7 +122,7 @@ def test_field_that_the_author_trims_beside_an_update_is_not_grouped(empty, cont
     del container["properties"]["workingDir"]
     save_oven(empty, *format_fields(container, "heat"))
 
-    assert ("Oven.spec.main.workingDir", "error", "") in list_breaks(run_gate(), "embedded")
+    assert ("Oven.spec.main.workingDir", "error", "") in list_breaks(diff_branch(), "embedded")
 
 
 def as_list(schema, key):
@@ -145,7 +145,7 @@ def test_marker_is_the_authors_without_an_update_even_if_the_base_has_none(empty
     reach(container, path).update(patch)
     save_oven(empty, *format_fields(container, "heat"))
 
-    assert {("error", "")} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
+    assert {("error", "")} == {each[1:] for each in list_breaks(diff_branch(), "embedded")}
 
 
 @pytest.mark.parametrize(
@@ -161,7 +161,7 @@ def test_list_key_is_kubernetes_only_in_the_update_that_added_it(empty, releases
     after["properties"]["env"] = as_list(variable, key)
     save_oven(empty, *format_fields(after))
 
-    assert {owner} == {embedded for _, _, embedded in list_breaks(run_gate(), "embedded")}
+    assert {owner} == {embedded for _, _, embedded in list_breaks(diff_branch(), "embedded")}
 
 
 def test_lost_patch_fails_also_beside_an_update(empty):
@@ -171,7 +171,7 @@ def test_lost_patch_fails_also_beside_an_update(empty):
     reach(pod, "hostAliases")["required"] = ["ip"]
     save_oven(empty, f"pod: {json.dumps(pod)}")
 
-    breaks = list_breaks(run_gate(), "embedded")
+    breaks = list_breaks(diff_branch(), "embedded")
 
     assert ("Oven.spec.pod.containers", "error", "") in breaks
     assert ("Oven.spec.pod.hostAliases.ip", "warning", POD) in breaks
@@ -193,7 +193,7 @@ def test_own_list_type_that_an_update_overwrites_is_a_lost_patch(empty, patch):
     after["properties"]["env"] = as_list(variable, "name")
     save_oven(empty, *format_fields(after))
 
-    assert {("error", "")} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
+    assert {("error", "")} == {each[1:] for each in list_breaks(diff_branch(), "embedded")}
 
 
 def test_marker_that_a_patch_release_of_the_base_had_may_be_a_lost_patch(empty):
@@ -203,7 +203,7 @@ def test_marker_that_a_patch_release_of_the_base_had_may_be_a_lost_patch(empty):
     reach(pod, "hostAliases")["required"] = ["ip"]  # Since 1.30.1.
     save_oven(empty, f"pod: {json.dumps(pod)}")
 
-    assert ("Oven.spec.pod.hostAliases.ip", "error", "") in list_breaks(run_gate(), "embedded")
+    assert ("Oven.spec.pod.hostAliases.ip", "error", "") in list_breaks(diff_branch(), "embedded")
 
 
 def test_newly_embedded_type_is_no_evidence_of_an_update(empty):
@@ -213,7 +213,7 @@ def test_newly_embedded_type_is_no_evidence_of_an_update(empty):
     unpatched = {"type": "object", "properties": {"name": name | {"default": ""}}}
     save_with_release(empty, 33, f"secret: {json.dumps(unpatched)}")
 
-    assert [("Oven.spec.secret.name", "error")] == list_breaks(run_gate())
+    assert [("Oven.spec.secret.name", "error")] == list_breaks(diff_branch())
 
 
 @pytest.mark.parametrize("releases", [(30, 30), (31, 33)])
@@ -225,7 +225,7 @@ def test_field_that_kubernetes_removed_in_another_update_is_the_authors(empty, r
     start_branch(empty)
     save_oven(empty, f"pod: {json.dumps(after)}")
 
-    assert [("Oven.spec.pod.resourceClaims.source", "error", "")] == list_breaks(run_gate(), "embedded")
+    assert [("Oven.spec.pod.resourceClaims.source", "error", "")] == list_breaks(diff_branch(), "embedded")
 
 
 def test_markers_of_a_newer_generator_are_explained_and_need_one_entry(empty, container):
@@ -234,13 +234,13 @@ def test_markers_of_a_newer_generator_are_explained_and_need_one_entry(empty, co
     reach(container, "livenessProbe.grpc.service")["default"] = ""
     save_oven(empty, *format_fields(container, "heat"))
 
-    assert "A newer generator, such as controller-gen" in " ".join(run_gate()["advice"])
+    assert "A newer generator, such as controller-gen" in " ".join(diff_branch()["advice"])
     assert 1 == paste_offer(empty).count("fingerprint")
-    assert run_gate("crds", "--ack", "acks.yml")["verdict"]["passed"]
+    assert diff_branch("crds", "--ack", "acks.yml")["verdict"]["passed"]
 
     reach(container, "imagePullPolicy")["default"] = "Always"
     save_oven(empty, *format_fields(container, "heat"))
-    failing = {label for label, _ in list_breaks(run_gate("crds", "--ack", "acks.yml"))}
+    failing = {label for label, _ in list_breaks(diff_branch("crds", "--ack", "acks.yml"))}
     assert {"Oven.spec.main.imagePullPolicy", "Oven.spec.sidecar.imagePullPolicy"} == failing
 
 
@@ -254,7 +254,7 @@ def test_lost_addition_is_the_authors(empty, path, patch):
     start_branch(empty)
     save_oven(empty, *format_fields(copy_type(CONTAINER)))
 
-    assert {""} == {change["embedded"] for change in run_gate()["changes"]}
+    assert {""} == {change["embedded"] for change in diff_branch()["changes"]}
 
 
 def test_removed_default_is_the_authors(empty):
@@ -264,13 +264,13 @@ def test_removed_default_is_the_authors(empty):
     start_branch(empty)
     save_oven(empty, *format_fields(copy_type(CONTAINER)))
 
-    assert {"error"} == {level for _, level in list_breaks(run_gate())}
+    assert {"error"} == {level for _, level in list_breaks(diff_branch())}
 
 
 def test_default_beside_the_embedded_type_is_the_authors(empty, container):
     save_oven(empty, *format_fields(container | {"default": {"name": "a"}}, "heat"))
 
-    assert {"error"} == {level for _, level in list_breaks(run_gate())}
+    assert {"error"} == {level for _, level in list_breaks(diff_branch())}
 
 
 def test_field_that_kubernetes_removed_is_grouped(empty):
@@ -278,7 +278,7 @@ def test_field_that_kubernetes_removed_is_grouped(empty):
     start_branch(empty)
     save_oven(empty, f"pod: {json.dumps(copy_type(POD, 31))}")
 
-    assert [("Oven.spec.pod.resourceClaims.source", "warning", POD)] == list_breaks(run_gate(), "embedded")
+    assert [("Oven.spec.pod.resourceClaims.source", "warning", POD)] == list_breaks(diff_branch(), "embedded")
 
 
 @pytest.mark.parametrize(("description", "owner"), [("", "io.k8s.api.core.v1.Volume"), ("Our own pool.", "")])
@@ -294,7 +294,7 @@ def test_trimmed_copy_gets_the_defaults_of_an_update(empty, description, owner):
     rbd["pool"]["default"], rbd["user"]["default"] = "rbd", "admin"
     save_with_release(empty, 31, f"volumes: {json.dumps({'type': 'array', 'items': volume})}")
 
-    assert [owner, owner] == [embedded for _, _, embedded in list_breaks(run_gate(), "embedded")]
+    assert [owner, owner] == [embedded for _, _, embedded in list_breaks(diff_branch(), "embedded")]
 
 
 def test_field_that_left_with_a_replaced_type_is_grouped(empty):
@@ -305,7 +305,7 @@ def test_field_that_left_with_a_replaced_type_is_grouped(empty):
     start_branch(empty)
     save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': claim}})}")
 
-    assert [("Oven.spec.disk.spec.resources.claims", "warning")] == list_breaks(run_gate())
+    assert [("Oven.spec.disk.spec.resources.claims", "warning")] == list_breaks(diff_branch())
 
 
 @pytest.mark.parametrize(("description", "level"), [("Name of the referent.", "error"), (None, "warning")])
@@ -317,7 +317,7 @@ def test_small_type_is_recognized_by_its_description(empty, description, level):
     bumped = {"type": "object", "properties": {"name": name | {"default": ""}}}
     save_with_release(empty, 31, f"secret: {json.dumps(bumped)}")
 
-    assert [("Oven.spec.secret.name", level)] == list_breaks(run_gate())
+    assert [("Oven.spec.secret.name", level)] == list_breaks(diff_branch())
 
 
 def test_label_selectors_that_become_atomic_without_an_update_are_the_authors(empty):
@@ -330,7 +330,7 @@ def test_label_selectors_that_become_atomic_without_an_update_are_the_authors(em
     selector["x-kubernetes-map-type"] = "atomic"
     save_oven(empty, f"one: {json.dumps(selector)}", f"many: {json.dumps({'type': 'array', 'items': selector})}")
 
-    assert [("error", "")] * 2 == [each[1:] for each in list_breaks(run_gate(), "embedded")]
+    assert [("error", "")] * 2 == [each[1:] for each in list_breaks(diff_branch(), "embedded")]
 
 
 def test_recorded_release_keeps_the_levels_that_readers_need(empty, container):
@@ -356,12 +356,12 @@ def test_subtree_is_acknowledged_for_one_edit(empty):
 
     offer = paste_offer(empty)
     assert (1, True) == (offer.count("fingerprint"), 'subtree: "Oven.spec.gateway"' in offer)
-    assert run_gate("crds", "--ack", "acks.yml")["verdict"]["passed"]
+    assert diff_branch("crds", "--ack", "acks.yml")["verdict"]["passed"]
 
     save_oven(empty, format_gateway(*"fg"))
-    assert [("Oven.spec.heat", "error")] == list_breaks(run_gate("crds", "--ack", "acks.yml"))
+    assert [("Oven.spec.heat", "error")] == list_breaks(diff_branch("crds", "--ack", "acks.yml"))
     save_oven(empty, "heat", format_gateway("g"))
-    assert 6 == len(list_breaks(run_gate("crds", "--ack", "acks.yml")))
+    assert 6 == len(list_breaks(diff_branch("crds", "--ack", "acks.yml")))
 
 
 def test_subtree_without_a_fingerprint_is_told_its_fingerprint(empty):
@@ -371,9 +371,9 @@ def test_subtree_without_a_fingerprint_is_told_its_fingerprint(empty):
     entry = {"subtree": "Oven.spec.gateway", "reason": "A new Gateway API."}
     write(empty, "acks.yml", json.dumps({"acknowledgements": [entry]}))
 
-    report = run_gate("crds", "--ack", "acks.yml")
+    report = diff_branch("crds", "--ack", "acks.yml")
     assert not report["verdict"]["passed"]
 
     entry["fingerprint"] = report["notices"][0]["explanation"].split("`")[1]
     write(empty, "acks.yml", json.dumps({"acknowledgements": [entry]}))
-    assert run_gate("crds", "--ack", "acks.yml")["verdict"]["passed"]
+    assert diff_branch("crds", "--ack", "acks.yml")["verdict"]["passed"]

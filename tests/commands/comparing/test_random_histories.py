@@ -1,4 +1,4 @@
-"""In random histories, the removal of a field that any tag has fails the gate."""
+"""In random histories, the removal of a field that any tag has fails the diff."""
 
 from __future__ import annotations
 

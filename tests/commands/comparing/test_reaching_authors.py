@@ -8,7 +8,7 @@ import pytest
 from apiglot.changes.reports.markdown import NO_NEWS
 
 from tests.commands.comparing.bakery import diff, read_report
-from tests.commands.comparing.ovens import SPEC_LINE, format_crd, format_rest, run_gate, save_oven, start_branch
+from tests.commands.comparing.ovens import SPEC_LINE, diff_branch, format_crd, format_rest, save_oven, start_branch
 from tests.commands.comparing.pages.lamps import commit, write
 
 pytestmark = pytest.mark.slow
@@ -45,7 +45,11 @@ def test_api_without_a_stable_version_is_told_how_to_protect_it(monkeypatch, cal
 
     for form in ("text", "markdown", "github", "html", "json"):
         assert remedy in show(form)
-    assert [] == run_gate("crds", "--stability", "stable")["advice"] == run_gate("crds", "--fail-on", "info")["advice"]
+    assert (
+        []
+        == diff_branch("crds", "--stability", "stable")["advice"]
+        == diff_branch("crds", "--fail-on", "info")["advice"]
+    )
 
 
 @pytest.fixture
@@ -115,7 +119,7 @@ def test_empty_acknowledgement_file_is_valid(removed, content):
 
 
 def test_merged_acknowledgement_makes_no_noise(removed):
-    entry = {"fingerprint": run_gate()["changes"][0]["fingerprint"], "reason": "Never used."}
+    entry = {"fingerprint": diff_branch()["changes"][0]["fingerprint"], "reason": "Never used."}
     write(removed, "acks.yml", json.dumps({"acknowledgements": [entry]}))
     words = ("HEAD", "crds", "--ack", "acks.yml", "--api-only", "--format")
     assert "Never used." in diff(*words, "markdown").stdout

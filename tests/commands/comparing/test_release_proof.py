@@ -395,7 +395,7 @@ def announce(marks):
 
 
 def allow_announced(*settings):
-    return lists("a") | {"gate.yml": f"diff: {{deprecated: info, unstable_tags: [beta], {', '.join(settings)}}}"}
+    return lists("a") | {"diff.yml": f"diff: {{deprecated: info, unstable_tags: [beta], {', '.join(settings)}}}"}
 
 
 @pytest.mark.parametrize("kind", ANNOUNCEMENTS)
@@ -413,7 +413,7 @@ def test_announcement_counts_once_users_have_it(history, judge, kind, case):
     history.add(400, announce({}), "v1.0.0")
     history.add(1, announce(ANNOUNCEMENTS[kind]), *filter(None, [tag]))
 
-    levels, advice = judge(allow_announced(setting), "--settings", "gate.yml", clone=clone)
+    levels, advice = judge(allow_announced(setting), "--settings", "diff.yml", clone=clone)
 
     assert (expected, expected == "error") == (levels, "counts only once it is released" in advice)
 
@@ -422,7 +422,7 @@ def test_sunset_date_of_the_release_counts(history, judge):
     history.add(30, announce({"deprecated": True, "x-sunset": "2999-01-01"}), "v1.0.0")
     history.add(1, announce({"deprecated": True}))
 
-    assert "error" == judge(allow_announced(), "--settings", "gate.yml")[0]
+    assert "error" == judge(allow_announced(), "--settings", "diff.yml")[0]
 
 
 @pytest.mark.parametrize("kind", ANNOUNCEMENTS)
@@ -430,4 +430,4 @@ def test_announcement_needs_no_release_if_its_subject_is_newer(history, judge, k
     history.add(400, lists("a"), "v1.0.0")
     history.add(300, announce(ANNOUNCEMENTS[kind]))
 
-    assert "info" == judge(allow_announced(), "--settings", "gate.yml")[0]
+    assert "info" == judge(allow_announced(), "--settings", "diff.yml")[0]

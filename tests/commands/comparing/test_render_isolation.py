@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from tests.commands.comparing.bakery import diff
-from tests.commands.comparing.ovens import format_crd, list_breaks, run_gate, start_branch
+from tests.commands.comparing.ovens import diff_branch, format_crd, list_breaks, start_branch
 from tests.commands.comparing.pages.lamps import commit, write
 
 pytestmark = pytest.mark.slow
@@ -55,7 +55,7 @@ def install(*words):
 
 
 def explain_refusal(command):
-    report = run_gate("oven.yaml", "--render", command)
+    report = diff_branch("oven.yaml", "--render", command)
     assert "Failed: 1 input not checked" == report["verdict"]["text"]
     return report["notices"][0]["detail"]
 
@@ -70,7 +70,7 @@ def test_the_guides_recipe_renders_an_installed_fastapi_application(empty, root)
     write(empty, "src/farm/main.py", SERVICE + ROUTE.format("fields"))
     install("-e", ".")
 
-    report = run_gate("openapi.json", "--render", recipe)
+    report = diff_branch("openapi.json", "--render", recipe)
 
     assert [("operation-removed", "error")] == [(change["rule"], change["level"]) for change in report["changes"]]
 
@@ -81,7 +81,7 @@ def test_editable_install_of_setuptools_is_redirected(empty, packages, options):
     install("-e", ".", *options)
 
     assert list(packages.glob("__editable__*"))
-    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", SCRIPT))
+    assert DOOR == list_breaks(diff_branch("oven.yaml", "--render", SCRIPT))
 
 
 @pytest.mark.usefixtures("packages")
@@ -99,7 +99,7 @@ def test_absolute_pythonpath_is_redirected_and_keeps_its_sitecustomize(empty, mo
     remove_door(empty)
     monkeypatch.setenv("PYTHONPATH", f"/nowhere{os.pathsep}{empty / 'src'}")
 
-    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", f"python -c is_customized; {SCRIPT}"))
+    assert DOOR == list_breaks(diff_branch("oven.yaml", "--render", f"python -c is_customized; {SCRIPT}"))
 
 
 def test_both_commits_of_a_range_are_redirected(empty, packages):
@@ -116,7 +116,7 @@ def test_installer_may_probe_the_folders_on_the_search_path(empty, packages):
     remove_door(empty)
     write(packages, "farm.pth", str(empty / "src"))
 
-    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", f"python -m pip --isolated show -q pip; {SCRIPT}"))
+    assert DOOR == list_breaks(diff_branch("oven.yaml", "--render", f"python -m pip --isolated show -q pip; {SCRIPT}"))
 
 
 def test_module_that_the_base_lacks_is_not_taken_from_the_checkout(empty, packages):
@@ -150,7 +150,7 @@ def test_options_that_keep_the_redirection_are_allowed(empty, packages):
     remove_door(empty)
     write(packages, "farm.pth", str(empty / "src"))
 
-    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", "python -B scripts/export.py -I > oven.yaml"))
+    assert DOOR == list_breaks(diff_branch("oven.yaml", "--render", "python -B scripts/export.py -I > oven.yaml"))
 
 
 @pytest.fixture
@@ -190,14 +190,14 @@ def link(edited, tmp_path_factory):
 def test_any_variable_is_redirected(edited, link, monkeypatch, value, file):
     monkeypatch.setenv("PLACE", value.format(top=edited, link=link))
 
-    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", f'cat "{file}" > oven.yaml'))
+    assert DOOR == list_breaks(diff_branch("oven.yaml", "--render", f'cat "{file}" > oven.yaml'))
 
 
 def test_path_leads_to_the_commits_scripts_and_to_downloaded_tools(edited, monkeypatch):
     write_program(edited / "tools/tidy", "cat")
     monkeypatch.setenv("PATH", os.pathsep.join([str(edited / "bin"), str(edited / "tools"), os.environ["PATH"]]))
 
-    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", "export-oven | tidy > oven.yaml"))
+    assert DOOR == list_breaks(diff_branch("oven.yaml", "--render", "export-oven | tidy > oven.yaml"))
 
 
 @pytest.mark.parametrize("top", ["{link}", "$ABOVE/checkout", "~/checkout"])

@@ -9,7 +9,7 @@ import shutil
 import pytest
 
 from tests.commands.comparing.bakery import diff, list_notices, read_report
-from tests.commands.comparing.ovens import format_crd, format_template, list_breaks, run_gate, start_branch
+from tests.commands.comparing.ovens import diff_branch, format_crd, format_template, list_breaks, start_branch
 from tests.commands.comparing.pages.lamps import commit, write
 from tests.support.git_commands import git
 
@@ -44,11 +44,11 @@ def test_helm_chart_is_rendered_on_both_sides_and_at_the_release(empty, find_rec
     write(empty, "chart/templates/oven.yaml", format_template("door", "heat", "fan"))
     start_branch(empty)
     words = ("crds.yaml", "--render", find_recipe("helm"))
-    assert [] == run_gate(*words)["changes"]
+    assert [] == diff_branch(*words)["changes"]
 
     write(empty, "chart/templates/oven.yaml", format_template("heat"))
 
-    assert [*DOOR, ("Oven.spec.fan", "info")] == list_breaks(run_gate(*words))
+    assert [*DOOR, ("Oven.spec.fan", "info")] == list_breaks(diff_branch(*words))
     assert " M chart/templates/oven.yaml" == git(empty, "status", "--porcelain").rstrip()
 
 
@@ -88,7 +88,7 @@ def test_script_of_the_repository_generates_the_sources(generated, words):
     if not words:
         write(generated, "mkdocs.yml", "site_name: Bakery\nplugins: [apiglot: {sources: [out]}]\n")
 
-    report = run_gate(*words, "--render", "./generate")
+    report = diff_branch(*words, "--render", "./generate")
 
     assert (DOOR, []) == (list_breaks(report), report["notices"])
 
@@ -97,7 +97,7 @@ def test_script_of_the_repository_generates_the_sources(generated, words):
 def test_command_that_does_not_work_for_the_base_fails_the_run(generated, command):
     write(generated, "local", "")
 
-    report = run_gate("out", "--render", command)
+    report = diff_branch("out", "--render", command)
 
     assert "Failed: 1 input not checked" == report["verdict"]["text"]
     assert ["not-checked"] == [reason for reason, _ in list_notices(report)]
@@ -117,20 +117,20 @@ def test_failure_for_the_base_is_not_hidden_by_the_shell(empty, command):
     write(empty, "local", format_crd("heat"))
     start_branch(empty)
 
-    assert "Failed: 1 input not checked" == run_gate("out.yaml", "--render", command)["verdict"]["text"]
+    assert "Failed: 1 input not checked" == diff_branch("out.yaml", "--render", command)["verdict"]["text"]
 
 
 def test_base_that_renders_no_api_fails_the_run(generated):
     write(generated, "local", "")
     command = "mkdir -p made; echo 'kind: ConfigMap' > made/a.yaml; test ! -f local || cp oven.txt made/oven.yaml"
 
-    assert "Failed: 1 input not checked" == run_gate("made", "--render", command)["verdict"]["text"]
+    assert "Failed: 1 input not checked" == diff_branch("made", "--render", command)["verdict"]["text"]
 
 
 def test_variable_for_the_checkout_leads_to_each_side(generated, monkeypatch):
     monkeypatch.setenv("GITHUB_WORKSPACE", str(generated))
 
-    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", 'cp "$GITHUB_WORKSPACE/oven.txt" oven.yaml'))
+    assert DOOR == list_breaks(diff_branch("oven.yaml", "--render", 'cp "$GITHUB_WORKSPACE/oven.txt" oven.yaml'))
 
 
 def test_command_that_names_the_checkout_is_refused(generated):

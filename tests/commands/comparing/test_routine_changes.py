@@ -1,4 +1,4 @@
-"""A rename hides no break from the gate, and routine changes pass it."""
+"""A rename hides no break from the diff, and routine changes pass it."""
 
 import json
 import re

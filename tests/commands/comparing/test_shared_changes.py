@@ -132,9 +132,9 @@ def test_entry_of_0_5_covers_operations_that_are_now_reported_apart(empty):
     save_api(empty, {"/fields": get(), "/harvests": get(tags=["beta"])})
     write_api(empty, {"/fields": get("204"), "/harvests": get("204", tags=["beta"])})
     write_entries(empty, ENTRY_OF_0_5)
-    write(empty, "gate.yml", "diff: {unstable_tags: [beta]}\n")
+    write(empty, "diff.yml", "diff: {unstable_tags: [beta]}\n")
 
-    assert set() == list_failing("--settings", "gate.yml")
+    assert set() == list_failing("--settings", "diff.yml")
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ import sys
 import pytest
 from apiglot.changes.schemas.strings import measure_pattern
 
-from tests.commands.comparing.ovens import format_crd, format_rest, run_gate, save_oven, start_branch
+from tests.commands.comparing.ovens import diff_branch, format_crd, format_rest, save_oven, start_branch
 from tests.commands.comparing.pages.lamps import write
 
 pytestmark = pytest.mark.slow
@@ -47,7 +47,7 @@ def test_a_tighter_constraint_is_not_checked(empty, run_without_cel, fields):
 
     result = run_without_cel("diff", "main...", "crds", "--api-only")
 
-    assert "Failed: 1 API error" == run_gate()["verdict"]["text"]
+    assert "Failed: 1 API error" == diff_branch()["verdict"]["text"]
     assert (1, "Failed: 1 input not checked") == (result.returncode, result.stdout.splitlines()[0])
     assert CAUSE in result.stdout
 
@@ -63,13 +63,13 @@ def test_a_tighter_pattern_of_a_request_is_not_checked(empty, run_without_cel):
 
     result = run_without_cel("diff", "main...", "api.json", "--api-only")
 
-    assert "Failed: 1 API error" == run_gate("api.json")["verdict"]["text"]
+    assert "Failed: 1 API error" == diff_branch("api.json")["verdict"]["text"]
     assert (1, "Failed: 1 input not checked") == (result.returncode, result.stdout.splitlines()[0])
 
 
 def test_an_acknowledgement_from_another_machine_passes(empty, run_without_cel):
     change_field(empty, *RULE)
-    entries = [{"fingerprint": change["fingerprint"], "reason": "Intended."} for change in run_gate()["changes"]]
+    entries = [{"fingerprint": change["fingerprint"], "reason": "Intended."} for change in diff_branch()["changes"]]
     write(empty, "ack.yml", json.dumps({"acknowledgements": entries}))
 
     assert 0 == run_without_cel("diff", "main...", "crds", "--api-only", "--ack", "ack.yml").returncode

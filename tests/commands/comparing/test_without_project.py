@@ -47,19 +47,19 @@ def test_two_plain_folders_get_the_page_diff(bakery, tmp_path):
 def test_settings_file_holds_the_policy_of_named_sources(bakery):
     top = bakery("folder")
     write_crd(top, "crds/oven.yaml", *FIELDS[:-1])
-    write(top, "gate.yml", "diff: {levels: {field-removed: warning}}\n")
+    write(top, "diff.yml", "diff: {levels: {field-removed: warning}}\n")
 
-    report = read_report("main", "crds", "--settings", "gate.yml")
+    report = read_report("main", "crds", "--settings", "diff.yml")
 
     assert "Passed: 1 breaking change below error level, but the policy changed" == report["verdict"]["text"]
     commit(top)
-    assert [] == read_report("main", "crds", "--settings", "gate.yml")["notices"]
+    assert [] == read_report("main", "crds", "--settings", "diff.yml")["notices"]
 
 
 def test_unknown_rule_is_reported_in_the_settings_file(bakery):
-    write(bakery("folder"), "gate.yml", "diff: {levels: {field-remove: warning}}\n")
+    write(bakery("folder"), "diff.yml", "diff: {levels: {field-remove: warning}}\n")
 
-    assert "apiglot: gate.yml: Unknown rule" in diff("main", "crds", "--settings", "gate.yml").stderr
+    assert "apiglot: diff.yml: Unknown rule" in diff("main", "crds", "--settings", "diff.yml").stderr
 
 
 def test_unknown_rule_is_reported_in_the_configuration_of_the_site(bakery):

@@ -241,7 +241,7 @@ def test_the_diff_is_computed_once(name):
 @pytest.mark.parametrize("name", ["reusable", "action"])
 @pytest.mark.parametrize("way", ["plugin", "sources"])
 @pytest.mark.ci_each_value
-def test_a_repository_without_a_project_gets_the_gate(checkout, tmp_path, root, name, way):
+def test_a_repository_without_a_project_gets_the_diff(checkout, tmp_path, root, name, way):
     folder = checkout / "operator"
     (folder / "my crds").mkdir(parents=True)
     crd = Path(shutil.copy(root / "tests/guest/lights.yaml", folder / "my crds"))

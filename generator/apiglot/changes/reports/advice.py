@@ -1,4 +1,4 @@
-"""Advice on fixing a failed run or a lax gate, worded for the command, the action or the generated workflow.
+"""Advice on fixing a failed run or a lax policy, worded for the command, the action or the generated workflow.
 
 Like the explanation of a notice, advice is Apiglot's own text with `code` in backticks.
 """
@@ -53,7 +53,7 @@ _MIN_SUBTREE_DEPTH = 3
 
 
 def list_advice(report: Report) -> list[str]:
-    """Return the sentences that say why the gate is as lenient or as strict as it is, and how to change that."""
+    """Return the sentences that say why the diff is as lenient or as strict as it is, and how to change that."""
     advice = []
     if report.lacks_stable_version:
         advice.append(advise_on_stability(report))

@@ -28,7 +28,7 @@ from apiglot.i18n.po.entries import MessageKey
 from apiglot.sources.prose.files import FileSet
 from apiglot.sources.prose.places import ProseDocument, ProsePlace
 from apiglot.sources.reading.documents import InputFile
-from apiglot.sources.reading.gate import Gate
+from apiglot.sources.reading.path_guard import PathGuard
 from apiglot.workspace.document_outputs import iter_written_documents
 from apiglot.workspace.state import ProjectState
 from apiglot.workspace.written_prose import FILE_NAME as WRITTEN_NAME
@@ -130,7 +130,7 @@ class EditedDocuments:
         for name in sorted(names):
             path = folder / name
             if path.suffix.lower() in DATA_SUFFIXES and path.is_file():
-                data = Gate(folder).read(path, config.limits.size, name)
+                data = PathGuard(folder).read(path, config.limits.size, name)
                 files.append(InputFile(name=name, source="", data=data, path=path, root=folder))
         file_set = FileSet(files, config.limits)
         return [ProseDocument(root, file_set, config.texts.prose_keys) for root in file_set.roots]

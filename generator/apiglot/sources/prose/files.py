@@ -22,7 +22,7 @@ from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.storage.limits import Limits, LimitUsage
 from apiglot.sources.crds.xrd import is_xrd
 from apiglot.sources.reading.documents import InputFile, parse_values
-from apiglot.sources.reading.gate import Gate
+from apiglot.sources.reading.path_guard import PathGuard
 from apiglot.sources.reading.references import unescape_segment
 from apiglot.text import origins
 
@@ -181,11 +181,11 @@ class FileSet:
             root = referrer.root or referrer.path.parent
             name = os.path.normpath(Path(referrer.name).parent / unquote(relative))
             try:
-                if not Gate(root).admit(path).is_file():
+                if not PathGuard(root).admit(path).is_file():
                     return None
             except (SourceError, OSError, ValueError):
                 return None
-            data = Gate(root).read(path, self._limits.size, name)
+            data = PathGuard(root).read(path, self._limits.size, name)
             document = replace(referrer, name=name, data=data, path=path, root=root)
             self._files[path] = SourceFile(document, self._limits, yaml_1_2=_uses_yaml_1_2(start))
         return self._files[path]

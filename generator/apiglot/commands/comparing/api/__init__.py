@@ -1,6 +1,6 @@
-"""The API comparison: its report, its gate, and the history of releases. compare.py is the entry point.
+"""The API comparison: its report, its verdict, and the history of releases. compare.py is the entry point.
 
-gate.py           the notices of a comparison; untried.py reports the verdicts that lacked the CEL library
+notices.py        the notices of a comparison; untried.py reports the verdicts that lacked the CEL library
 last_release.py   marks the changes to unreleased parts; release_apis.py reads a release
 announcements.py  marks the changes that a release announced; deprecation_dates.py finds the first such release
 locations.py      the file and line of a change in the model or in source documents

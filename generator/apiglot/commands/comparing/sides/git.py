@@ -21,7 +21,7 @@ from typing import NamedTuple
 
 from apiglot.errors import ConfigError
 from apiglot.git_process import format_full_fetch, run_git
-from apiglot.sources.reading.gate import Gate, OutsideRootError
+from apiglot.sources.reading.path_guard import OutsideRootError, PathGuard
 
 # The modes of entries in a git tree.
 _EXECUTABLE = "100755"
@@ -103,12 +103,12 @@ class GitRevision:
         """Return the links at or below the given paths that leave the folders, as they were in the commit."""
         # This folder does not exist, so the links of the working tree play no part.
         root = Path("/", self._commit, *self._root.resolve().parts[1:])
-        gate = Gate(*(root / folder for folder in folders or self._folders))
+        guard = PathGuard(*(root / folder for folder in folders or self._folders))
         refused = {}
         for name in self.list_files(*paths):
             if self._entries[name].mode == _LINK:
                 try:
-                    gate.admit(root / self.follow_links(name), f"{self._name}:{name}")
+                    guard.admit(root / self.follow_links(name), f"{self._name}:{name}")
                 except OutsideRootError as error:
                     refused[name] = error
         return refused

@@ -113,7 +113,7 @@ def open_revision(folder: Path, name: str | None, command: str) -> Tree:
 
 
 def create_unrendered_side(name: str, error: RenderFailedError) -> Side:
-    """Return a base that fails the run. A command that never works there would otherwise switch the gate off."""
+    """Return a base that fails the run. A command that never works there would otherwise switch the diff off."""
     explanation = "the command must also work in a clean copy of this commit, without ignored files"
     return Side(name=name, api=Api(), notices=(report_unchecked_api(name, explanation, error.message),))
 

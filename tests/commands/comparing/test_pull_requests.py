@@ -1,4 +1,4 @@
-"""The gate is never silently off: a changed source is noticed, and a branch answers only for its own changes."""
+"""The diff is never silently off: a changed source is noticed, and a branch answers only for its own changes."""
 
 import json
 import shutil

@@ -7,7 +7,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.notices import API_RULES, DiffNotice, report_base_fault, report_unchecked_api
 from apiglot.changes.reports.content import Report
 from apiglot.changes.verdicts.acknowledgements import Ack, fingerprint_subtree
-from apiglot.commands.comparing.api.gate import (
+from apiglot.commands.comparing.api.notices import (
     keep_api_notices,
     lacks_stable_version,
     list_notices,
@@ -160,7 +160,7 @@ def test_an_unused_entry_of_a_subtree_with_failing_changes_is_told_its_fingerpri
     ],
     ids=str,
 )
-def test_a_gate_that_no_removed_field_could_fail_is_recognized(versions, stability, fail_on, expected):
+def test_a_diff_that_no_removed_field_could_fail_is_recognized(versions, stability, fail_on, expected):
     assert lacks_stable_version(map(of_field, versions), Diff(stability=stability), fail_on) == expected
 
 

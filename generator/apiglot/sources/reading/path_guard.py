@@ -20,7 +20,7 @@ class OutsideRootError(SourceError):
     """A link or a reference leaves the folder of its source."""
 
 
-class Gate:
+class PathGuard:
     """Admits the files inside some folders, and a file descriptor that the user named.
 
     Attributes:
@@ -65,8 +65,8 @@ class Gate:
             raise SourceError(f"cannot be read: {error.strerror}; check the path", where=where) from None
 
 
-def open_gate(pattern: Path, source_root: Path | None, where: str) -> Gate:
-    """Return the gate for a file, folder or glob that the user named.
+def create_path_guard(pattern: Path, source_root: Path | None, where: str) -> PathGuard:
+    """Return the guard for a file, folder or glob that the user named.
 
     It admits the named file, the named folder, or the part of a glob before its first wildcard. A link in the name
     itself must stay inside its git repository or, without one, its own folder.
@@ -81,7 +81,7 @@ def open_gate(pattern: Path, source_root: Path | None, where: str) -> Gate:
     """
     named = pattern.absolute()
     if named.as_posix().startswith(_DESCRIPTORS):
-        return Gate(descriptor=named)
+        return PathGuard(descriptor=named)
     may_be_glob = not os.path.lexists(named)
     if may_be_glob:
         literal_parts = takewhile(lambda part: glob.escape(part) == part, pattern.parts)
@@ -94,10 +94,10 @@ def open_gate(pattern: Path, source_root: Path | None, where: str) -> Gate:
         repository = next((parent for parent in (folder, *folder.parents) if (parent / ".git").exists()), None)
         # Other links above the source, such as /home, belong to the machine and not to a pull request.
         if link == named or repository or _is_in_working_directory(folder):
-            Gate(repository or folder, source_root).admit(link, where)  # Raises if the link leads outside.
-            if not Gate(folder, source_root).contains(link):
+            PathGuard(repository or folder, source_root).admit(link, where)  # Raises if the link leads outside.
+            if not PathGuard(folder, source_root).contains(link):
                 is_redirected = True
-    return Gate(named, source_root, is_redirected=is_redirected)
+    return PathGuard(named, source_root, is_redirected=is_redirected)
 
 
 def _is_in_working_directory(folder: Path) -> bool:
