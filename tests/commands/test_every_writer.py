@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.cli import main
-from apiglot.files.ownership import read_record
+from apiglot.files.ownership import read_file_list
 
 from tests.commands.invoking import invoke
 from tests.i18n.chat_server import serve_chat
@@ -77,7 +77,7 @@ SCRATCH_WRITERS = {
     "commands/starting/planning.py": "the cache and the empty folders of a project that could not be created",
     "commands/translating/merge_driver.py": "the temporary file that git passes for the result",
     "commands/comparing/sides/": "temporary copies of revisions",
-    "site/": "staging folders; assembly/staging.py publishes them by the site's record",
+    "site/": "staging folders; assembly/staging.py publishes them by the site's file list",
 }
 """The only modules that may call the file system to overwrite or remove something."""
 
@@ -106,7 +106,7 @@ def find_touched_paths(project, command):
     before, after = read_files(project), read_files(trial)
 
     # A file that the last build listed is no foreign one, but an edit of a disposable output.
-    built = {f"site/{path}" for path in read_record(project / "site", "site") or ()}
+    built = {f"site/{path}" for path in read_file_list(project / "site", "site") or ()}
 
     by_kind = {}
     for path in sorted((before.keys() | after.keys()) - built):

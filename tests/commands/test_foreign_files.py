@@ -35,7 +35,7 @@ def assert_intact(root, files):
     assert {name: (root / name).read_text() for name in files if (root / name).exists()} == files
 
 
-def remove_records(root):
+def remove_file_lists(root):
     """Make output look like that of an earlier release, or of a copy that left out hidden files."""
     for path in list(root.rglob(".apiglot-*")):
         path.unlink()
@@ -50,9 +50,9 @@ def test_a_site_does_not_replace_the_users_home_page(run, tmp_path):
 
 
 @pytest.mark.slow
-def test_the_llms_txt_at_the_root_is_updated_even_without_a_record(run, tmp_path):
+def test_the_llms_txt_at_the_root_is_updated_even_without_a_file_list(run, tmp_path):
     run("build crds --site pub --title Old")
-    remove_records(tmp_path / "pub")
+    remove_file_lists(tmp_path / "pub")
 
     run("build crds --site pub --title New")
 
@@ -60,16 +60,16 @@ def test_the_llms_txt_at_the_root_is_updated_even_without_a_record(run, tmp_path
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("has_record", [True, False])
-def test_a_site_is_updated_between_other_files(run, tmp_path, has_record):
+@pytest.mark.parametrize("has_file_list", [True, False])
+def test_a_site_is_updated_between_other_files(run, tmp_path, has_file_list):
     site = write(tmp_path / "pub", WEB_ROOT)
     (site / "latest").symlink_to("v1.0")
     run("build crds --site pub")
     inside = {"en/notes.html": "mine", "en/reference/air/Thumbs.db": "", "notes.txt": "mine"}
     write(site, inside)
     (tmp_path / "crds/fan.yaml").unlink()
-    if not has_record:
-        remove_records(site)
+    if not has_file_list:
+        remove_file_lists(site)
 
     run("build crds --site pub")
 
@@ -92,13 +92,13 @@ def test_a_file_in_a_skipped_locale_is_not_adopted(run, project):
     assert_intact(project, {"site/uk/mine.txt": "mine"})
 
 
-@pytest.mark.parametrize("has_record", [True, False])
+@pytest.mark.parametrize("has_file_list", [True, False])
 @pytest.mark.parametrize("form", ["markdown", "hugo", "markdown --by group"])
-def test_an_export_leaves_another_export_in_a_subfolder(run, tmp_path, form, has_record):
+def test_an_export_leaves_another_export_in_a_subfolder(run, tmp_path, form, has_file_list):
     run(f"generate crds --format {form} --output docs")
     run(f"generate crds/fan.yaml --format {form} --output docs/fans")
-    if not has_record:
-        remove_records(tmp_path)
+    if not has_file_list:
+        remove_file_lists(tmp_path)
     before = snapshot(tmp_path / "docs/fans")
 
     run(f"generate crds/lamp.yaml --format {form} --output docs")
@@ -107,13 +107,13 @@ def test_an_export_leaves_another_export_in_a_subfolder(run, tmp_path, form, has
     assert not list((tmp_path / "docs").glob("air*"))
 
 
-@pytest.mark.parametrize("has_record", [True, False])
+@pytest.mark.parametrize("has_file_list", [True, False])
 @pytest.mark.parametrize("folder", [".", "docs"])
-def test_an_export_leaves_the_pages_of_the_site(run, project, folder, has_record):
+def test_an_export_leaves_the_pages_of_the_site(run, project, folder, has_file_list):
     run("import ../crds", cwd=project)
     run("generate", cwd=project)
-    if not has_record:
-        remove_records(project)
+    if not has_file_list:
+        remove_file_lists(project)
     before = snapshot(project / "docs")
 
     run(f"generate --locale en --format markdown --output {folder}", cwd=project)
@@ -121,15 +121,15 @@ def test_an_export_leaves_the_pages_of_the_site(run, project, folder, has_record
     assert snapshot(project / "docs").items() >= before.items()
 
 
-@pytest.mark.parametrize("has_record", [True, False])
-def test_stale_pages_partials_and_schemas_are_removed_and_the_users_are_kept(run, project, tmp_path, has_record):
+@pytest.mark.parametrize("has_file_list", [True, False])
+def test_stale_pages_partials_and_schemas_are_removed_and_the_users_are_kept(run, project, tmp_path, has_file_list):
     write(tmp_path, {"shop.json": rest_document("/a")})
     for command in ("import ../crds --source api", "generate", "schemas schemas"):
         run(command, cwd=project)
     own = {"docs/en/_partials/mine.md": ":   Mine.", "docs/en/reference/mine.md": "Mine.", "schemas/en/my.json": SCHEMA}
     write(project, own)
-    if not has_record:
-        remove_records(project)
+    if not has_file_list:
+        remove_file_lists(project)
 
     for command in ("import ../shop.json --source api", "generate", "schemas schemas"):
         run(command, cwd=project)
@@ -174,10 +174,10 @@ def test_update_keeps_the_catalogs_of_another_program(run, project):
     assert_intact(project, own)
 
 
-def test_a_clone_without_the_records_is_up_to_date(run, project):
+def test_a_clone_without_the_file_lists_is_up_to_date(run, project):
     for command in ("import ../crds", "update", "generate"):
         run(command, cwd=project)
-    remove_records(project)
+    remove_file_lists(project)
 
     run("check --only pages", cwd=project)
 
@@ -227,9 +227,9 @@ def test_scattered_files_survive_any_sequence_of_commands(run, project, tmp_path
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["404.html", "en/reference/air/fan-v1/index.html"])
-def test_a_site_without_a_record_does_not_prove_every_file_in_its_folders(run, tmp_path, path):
+def test_a_site_without_a_file_list_does_not_prove_every_file_in_its_folders(run, tmp_path, path):
     run("build crds/lamp.yaml --site pub")
-    remove_records(tmp_path / "pub")
+    remove_file_lists(tmp_path / "pub")
     write(tmp_path / "pub", {path: "mine"})
 
     assert f"{path}: already exists" in run("build crds --site pub", exit_code=3).stderr

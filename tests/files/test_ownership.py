@@ -1,8 +1,8 @@
-"""A writer replaces and removes only the files in its record."""
+"""A writer replaces and removes only the files in its file list."""
 
 import pytest
 from apiglot.errors import FileChangedError, OutputError
-from apiglot.files.ownership import plan_output, read_record
+from apiglot.files.ownership import plan_output, read_file_list
 from apiglot.files.plan import File, Plan, plan_files, plan_new_files, retry_if_changed
 from apiglot.files.writing import apply_plan
 
@@ -28,7 +28,7 @@ def test_only_recorded_files_are_removed(tmp_path):
     publish(tmp_path, {"a": "2"})
 
     assert {path.name for path in tmp_path.iterdir()} == {".apiglot-schemas", "a", "mine"}
-    assert read_record(tmp_path, "schemas") == {"a"}
+    assert read_file_list(tmp_path, "schemas") == {"a"}
 
 
 def test_a_removed_path_is_free_for_the_user(tmp_path):
@@ -62,14 +62,14 @@ def test_a_file_behind_a_linked_folder_is_not_overwritten(tmp_path):
         plan(tmp_path, {"link/a": "1"})
 
 
-def test_a_missing_record_is_no_change_and_is_written(tmp_path):
+def test_a_missing_file_list_is_no_change_and_is_written(tmp_path):
     write(tmp_path, {"a": "1"})
 
     found = plan(tmp_path, {"a": "1"})
     apply_plan(found, tmp_path)
 
     assert not found
-    assert read_record(tmp_path, "schemas") == {"a"}
+    assert read_file_list(tmp_path, "schemas") == {"a"}
 
 
 def test_a_recorded_file_without_its_marker_belongs_to_the_user(tmp_path):
@@ -80,7 +80,7 @@ def test_a_recorded_file_without_its_marker_belongs_to_the_user(tmp_path):
 
 
 @pytest.mark.parametrize(("first", "second"), [("", "inner"), ("inner", "")])
-def test_a_writer_does_not_take_the_files_of_a_record_above_or_below(tmp_path, first, second):
+def test_a_writer_does_not_take_the_files_of_a_file_list_above_or_below(tmp_path, first, second):
     publish(tmp_path, {"inner/a": "1"}, folder=first)
 
     with pytest.raises(OutputError, match="another output"):
@@ -88,19 +88,19 @@ def test_a_writer_does_not_take_the_files_of_a_record_above_or_below(tmp_path, f
     assert not plan(tmp_path, {}, folder=second, recognize=lambda: ["inner/a"])
 
 
-def test_a_record_survives_a_merge_conflict_and_crlf_but_cannot_leave_its_folder(tmp_path):
+def test_a_file_list_survives_a_merge_conflict_and_crlf_but_cannot_leave_its_folder(tmp_path):
     publish(tmp_path, {"a": "1"})
-    record = tmp_path / ".apiglot-schemas"
+    file_list = tmp_path / ".apiglot-schemas"
     lines = b"<<<<<<< HEAD\n./b\n=======\n./c\n>>>>>>> other\n./../outside\n.//etc/passwd\n"
-    record.write_bytes((record.read_bytes() + lines).replace(b"\n", b"\r\n"))
+    file_list.write_bytes((file_list.read_bytes() + lines).replace(b"\n", b"\r\n"))
 
-    assert read_record(tmp_path, "schemas") == {"a", "b", "c"}
+    assert read_file_list(tmp_path, "schemas") == {"a", "b", "c"}
 
 
-def test_a_record_in_a_newer_format_asks_for_an_upgrade(tmp_path):
+def test_a_file_list_in_a_newer_format_asks_for_an_upgrade(tmp_path):
     publish(tmp_path, {"a": "1"})
-    record = tmp_path / ".apiglot-schemas"
-    record.write_text(record.read_text().replace("Format 1", "Format 2"))
+    file_list = tmp_path / ".apiglot-schemas"
+    file_list.write_text(file_list.read_text().replace("Format 1", "Format 2"))
 
     with pytest.raises(OutputError, match="upgrade Apiglot"):
         plan(tmp_path, {})
@@ -119,7 +119,7 @@ def test_a_plan_changes_nothing_if_one_of_its_files_was_saved_meanwhile(tmp_path
     assert snapshot(tmp_path) == expected
 
 
-def test_a_file_that_appears_meanwhile_does_not_enter_the_record(tmp_path):
+def test_a_file_that_appears_meanwhile_does_not_enter_the_file_list(tmp_path):
     publish(tmp_path, {"a": "1"})
     found = plan(tmp_path, {"a": "1", "b": "1"})
     write(tmp_path, {"b": "mine"})
@@ -127,7 +127,7 @@ def test_a_file_that_appears_meanwhile_does_not_enter_the_record(tmp_path):
     with pytest.raises(FileChangedError):
         apply_plan(found, tmp_path)
 
-    assert read_record(tmp_path, "schemas") == {"a"}
+    assert read_file_list(tmp_path, "schemas") == {"a"}
 
 
 def test_a_plan_can_be_applied_twice(tmp_path):
@@ -194,13 +194,13 @@ def test_a_listed_page_that_lost_its_signature_is_not_removed(tmp_path):
     assert snapshot(tmp_path) == before
 
 
-def test_a_file_that_was_given_up_only_leaves_the_record(tmp_path):
+def test_a_file_that_was_given_up_only_leaves_the_file_list(tmp_path):
     publish(tmp_path, {"a": "1", "b": "1"})
 
     publish(tmp_path, {"b": "1"}, given_up=["a"])
 
     assert (tmp_path / "a").read_text() == "1"
-    assert read_record(tmp_path, "schemas") == {"b"}
+    assert read_file_list(tmp_path, "schemas") == {"b"}
 
 
 def test_an_unlisted_file_that_may_be_a_copy_is_reported_and_not_removed(tmp_path):

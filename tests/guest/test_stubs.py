@@ -47,8 +47,10 @@ def test_it_removes_obsolete_stubs_and_keeps_what_users_wrote(site):
 
 def test_it_removes_an_obsolete_stub_that_its_list_lacks_but_not_a_copy(site):
     stubs()
-    record, stub = site / "docs/.apiglot-stubs", site / "docs/api/lights/sunset-timer-v1.md"
-    record.write_text("".join(line for line in record.read_text().splitlines(keepends=True) if "sunset" not in line))
+    file_list, stub = site / "docs/.apiglot-stubs", site / "docs/api/lights/sunset-timer-v1.md"
+    file_list.write_text(
+        "".join(line for line in file_list.read_text().splitlines(keepends=True) if "sunset" not in line)
+    )
     first_kind = CRDS.read_text(encoding="utf-8").partition("\n---")[0]
     write_files(site, {"docs/api/timer.md": stub.read_text(), "crds/a.yaml": first_kind})
 

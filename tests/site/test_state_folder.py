@@ -12,7 +12,7 @@ from tests.support.installed_commands import ROOT
 
 pytestmark = pytest.mark.slow
 
-RECORD = "# Apiglot replaces and removes only the files in this list. Do not edit it. Format 1\n./.env\n"
+FILE_LIST = "# Apiglot replaces and removes only the files in this list. Do not edit it. Format 1\n./.env\n"
 PAGE = "reference/light/lamp-v1.md"
 
 
@@ -41,7 +41,7 @@ def project(tmp_path):
 )
 def test_a_build_refuses_a_link_and_changes_nothing_behind_it(project, tmp_path, link, target):
     write_files(tmp_path, {"outside/en": "mine", "outside/former/index.html": "mine"})
-    write_files(project, {".env": "mine", ".apiglot-progress": RECORD})
+    write_files(project, {".env": "mine", ".apiglot-progress": FILE_LIST})
     before = contents(tmp_path / "outside")
     (project / link).parent.mkdir(parents=True, exist_ok=True)
     (project / link).symlink_to(tmp_path / target)

@@ -73,7 +73,7 @@ class Output:
         assert result.exit_code == 0, result.output
 
     def list_files(self, project: Path, locale: str) -> list[Path]:
-        """Return the files at the output's path, without hidden ones such as the record of ownership."""
+        """Return the files at the output's path, without hidden ones such as the file list."""
         path = project / self.path.format(locale=locale)
         found = [path] if path.is_file() else sorted(path.rglob("*"))
         return [file for file in found if file.is_file() and "/." not in file.as_posix().removeprefix(path.as_posix())]

@@ -151,7 +151,7 @@ def test_the_loop_ends_without_a_conflict(weblate, project):
     run(project, "check")
 
 
-def test_the_record_of_an_entry_survives_weblate(weblate, project):
+def test_the_provenance_of_an_entry_survives_weblate(weblate, project):
     delay, plug = TEXTS["delay"], "The plug of the cord."
     translate(weblate, "uk", delay, "Вузол чекає 30 секунд.")
     synchronize(weblate, project)

@@ -5,7 +5,7 @@ from typing import get_args
 
 import pytest
 from apiglot.config import By, FormatName
-from apiglot.files.ownership import Writer, record_name
+from apiglot.files.ownership import Writer, file_list_name
 
 from tests.support.command_line import run_apiglot
 from tests.support.outputs import EXPORTS, OUTPUTS
@@ -38,7 +38,7 @@ def test_the_command_writes_files_at_the_listed_path(project, output):
     output.produce(project)
 
     assert output.list_files(project, "uk")
-    assert list(project.rglob(record_name(output.writer)))
+    assert list(project.rglob(file_list_name(output.writer)))
 
 
 @pytest.mark.slow

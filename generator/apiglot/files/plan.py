@@ -58,11 +58,11 @@ class Plan(Record, frozen=True, kw_only=True):
     read: tuple[tuple[str, bytes | None], ...] = ()
     """The content that the plan expects at a path that it changes, or None for no file. Others are not checked."""
     first: tuple[File, ...] = ()
-    """Ownership records to write before the changes. They list the old and the new files, in case of a crash."""
+    """File lists to write before the changes. They have the old and the new files, in case of a crash."""
     last: tuple[File, ...] = ()
-    """Records to write afterwards; an empty one is removed. Records do not count as changes."""
+    """File lists to write afterwards; an empty one is removed. They do not count as changes."""
     unlisted: tuple[str, ...] = ()
-    """Generated files that are missing from their folder's record. The plan adds them to it."""
+    """Generated files that are missing from their folder's file list. The plan adds them to it."""
     strays: tuple[str, ...] = ()
     """Unlisted files that say that they are generated, but may be the user's copies. The plan leaves them alone."""
     warnings: tuple[str, ...] = ()

@@ -48,8 +48,8 @@ def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None
     """
     top = Path(os.path.realpath(root / folder))
     try:
-        has_changes_or_records = bool(plan or plan.first)
-        if has_changes_or_records:
+        has_changes_or_file_lists = bool(plan or plan.first)
+        if has_changes_or_file_lists:
             # A new project does not have the folder yet.
             top.mkdir(parents=True, exist_ok=True)
     except OSError as error:
@@ -132,10 +132,10 @@ def _change_files(plan: Plan, top: Path, journal: Journal) -> None:
     # The copies of PO files may have kept a folder from being empty.
     remove_empty_folders(top, plan.removed)
 
-    for record in plan.last:
-        if record.content:
-            writer.write(record)
-    writer.remove([record.path for record in plan.last if not record.content])
+    for file_list in plan.last:
+        if file_list.content:
+            writer.write(file_list)
+    writer.remove([file_list.path for file_list in plan.last if not file_list.content])
 
 
 class _Writer:

@@ -13,5 +13,5 @@
     migrations/   reads the catalogs of earlier releases
 
 A translation counts as reviewed only if someone wrote or approved it, in the project or in a shared catalog. Built-in
-text never does. Only an entry's record or the archive can restore a review; a text of unknown origin stays fuzzy.
+text never does. Only an entry's provenance or the archive can restore a review; a text of unknown origin stays fuzzy.
 """

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from apiglot.errors import OutputError
 from apiglot.files.journal import TEMPORARY_SUFFIX
-from apiglot.files.ownership import read_record, record_name
+from apiglot.files.ownership import file_list_name, read_file_list
 from apiglot.site.locale.adapters.private_api import filter_watch
 
 if TYPE_CHECKING:
@@ -43,9 +43,9 @@ def ignore_generated_files(server: LiveReloadServer, docs: Path) -> None:
 
 def _list_generated_files(docs: Path) -> set[Path]:
     files = set()
-    for record in docs.rglob(record_name("pages")):
-        files.add(record)
+    for file_list in docs.rglob(file_list_name("pages")):
+        files.add(file_list)
         # The build reports an unreadable record.
         with suppress(OutputError):
-            files.update(record.parent / path for path in read_record(record.parent, "pages") or ())
+            files.update(file_list.parent / path for path in read_file_list(file_list.parent, "pages") or ())
     return files

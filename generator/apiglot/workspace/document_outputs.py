@@ -9,19 +9,19 @@ from pathlib import Path
 from typing import NamedTuple
 
 from apiglot.config import Output
-from apiglot.files.ownership import read_record
+from apiglot.files.ownership import read_file_list
 from apiglot.workspace.state import ProjectState
 
 _LOCALE = r"[A-Za-z]{2,3}(?:[-_][A-Za-z0-9]{2,8})*"  # `de`, `pt-BR` or `zh_Hant`
 
 
 class WrittenDocument(NamedTuple):
-    """A file in the record of an output."""
+    """A path in an output's file list."""
 
     output: Output
     locale: str
     folder: str
-    """The folder of the record, as the setting spells it."""
+    """The folder of the file list, as the setting spells it."""
     name: str
 
 
@@ -32,7 +32,7 @@ def iter_written_documents(project: ProjectState) -> Iterator[WrittenDocument]:
             continue
         for path, locale in _find_localized_paths(project.root, output.folder):
             folder = path.parent if output.is_file else path
-            for name in sorted(read_record(project.root / folder, "source") or ()):
+            for name in sorted(read_file_list(project.root / folder, "source") or ()):
                 if name == path.name or not output.is_file:
                     yield WrittenDocument(output, locale, folder.as_posix(), name)
 

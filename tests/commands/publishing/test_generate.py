@@ -42,8 +42,8 @@ def test_a_fresh_project_is_up_to_date(imported: Path, apiglot: Apiglot):
 def leave_orphan(path: Path) -> None:
     """Add a page that an earlier run wrote for a kind that is gone."""
     path.with_name("gone-v1.md").write_bytes(path.read_bytes())
-    with (path.parents[1] / ".apiglot-pages").open("a") as record:
-        record.write(f"./{path.parent.name}/gone-v1.md\n")
+    with (path.parents[1] / ".apiglot-pages").open("a") as file_list:
+        file_list.write(f"./{path.parent.name}/gone-v1.md\n")
 
 
 @pytest.mark.parametrize(

@@ -67,10 +67,10 @@ def test_an_imported_kind_beside_it_stays_compact(project):
     assert (project / "docs/uk/reference/pottery/kiln-v1.md").is_file()
 
 
-@pytest.mark.parametrize("has_record", [True, False])
-def test_review_names_the_catalog_and_an_own_partial_but_no_generated_one(project, apiglot, has_record):
+@pytest.mark.parametrize("has_file_list", [True, False])
+def test_review_names_the_catalog_and_an_own_partial_but_no_generated_one(project, apiglot, has_file_list):
     write_files(project, {"docs/uk/_partials/ours.md": TRANSLATION})
-    if not has_record:
+    if not has_file_list:
         (project / "docs/uk/_partials/.apiglot-pages").unlink()
 
     output = apiglot("--project", project, "update", "--locale", "uk", "--review", TRANSLATION).output

@@ -6,7 +6,7 @@ import shutil
 import pytest
 import yaml
 from apiglot import Project
-from apiglot.files.ownership import read_record
+from apiglot.files.ownership import read_file_list
 
 from tests.commands.publishing.exports.small_apis import describe_api
 from tests.support.installed_commands import ROOT
@@ -107,7 +107,7 @@ def test_check_reports_an_unlisted_page_and_generate_lists_it(project):
     Project.load(project).generate()
 
     assert set() == list_findings(project)
-    assert all("wheel/wheel-v1.md" in read_record(project / folder, writer) for folder, writer in FOLDERS.items())
+    assert all("wheel/wheel-v1.md" in read_file_list(project / folder, writer) for folder, writer in FOLDERS.items())
 
 
 @pytest.mark.parametrize(
@@ -244,8 +244,10 @@ def test_a_page_at_the_path_that_an_older_release_gave_its_tag_is_removed(projec
 def test_an_unlisted_schema_of_a_removed_kind_is_removed(project):
     folder = project / "schemas"
     Project.load(project).write_schemas(folder)
-    record = folder / "en/.apiglot-schemas"
-    record.write_text("".join(line for line in record.read_text().splitlines(keepends=True) if "wheel" not in line))
+    file_list = folder / "en/.apiglot-schemas"
+    file_list.write_text(
+        "".join(line for line in file_list.read_text().splitlines(keepends=True) if "wheel" not in line)
+    )
     import_kind(project, "Lathe")
 
     Project.load(project).write_schemas(folder)

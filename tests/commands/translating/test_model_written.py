@@ -168,8 +168,8 @@ def test_an_outdated_entry_is_left_out_and_listed_before_the_unreviewed_ones(kit
 )
 def test_an_entry_of_format_7_keeps_its_state(kitchen, flags, text, expected):
     (stored,) = polib.pofile(str(kitchen / CATALOG))
-    record = "Written for English {}; text {}, model-written.".format(*re.findall(r":(\w{8})", stored.tcomment))
-    changes = {stored.tcomment: record, "#, fuzzy\n": flags, UKRAINIAN: text}
+    provenance = "Written for English {}; text {}, model-written.".format(*re.findall(r":(\w{8})", stored.tcomment))
+    changes = {stored.tcomment: provenance, "#, fuzzy\n": flags, UKRAINIAN: text}
     for old, new in (*changes.items(), (f"Format: {FORMAT}", "Format: 7")):
         edit(kitchen / CATALOG, old, new)
     (kitchen / "locales/uk/model-written.txt").unlink()

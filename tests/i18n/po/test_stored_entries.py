@@ -58,7 +58,7 @@ def test_a_draft_of_format_8_gets_one_status_line_and_loses_its_marks(old, new):
 
 
 @pytest.mark.parametrize(("old", "new", "remarks"), [(" [", "\n[", ()), ("]", "] Ask the baker.", ("Ask the baker.",))])
-def test_a_record_survives_an_edit_of_its_line(old, new, remarks):
+def test_provenance_survives_an_edit_of_its_line(old, new, remarks):
     stored = store(OUTDATED_ENTRY)
 
     found = interpret_entry(replace(stored, notes=stored.notes.replace(old, new)))
@@ -83,7 +83,7 @@ def test_a_text_below_another_msgid_is_outdated():
     assert (found.msgstr, found.state, found.notes) == (GERMAN, "outdated", MAYBE_OUTDATED)
 
 
-def test_a_misplaced_text_loses_the_record_that_could_restore_its_review():
+def test_a_misplaced_text_loses_the_provenance_that_could_restore_its_review():
     assert read_provenance(interpret_entry(replace(store(OUTDATED_ENTRY), msgid="The door stays warm."))) is None
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import ConfigError, OutputError, RenderError
-from apiglot.files.ownership import format_record
+from apiglot.files.ownership import format_file_list
 from apiglot.site.assembly.build import build_site, merge_warnings
 from apiglot.site.records import BuildReport, BuildWarning, Site
 
@@ -92,7 +92,7 @@ def test_missing_page_of_a_locale_finds_its_style_sheets(built: tuple[Site, Buil
 def test_broken_page_leaves_the_former_site_and_is_named(tmp_path: Path):
     site = new_project(tmp_path)
     former = {"en/404.html": "former", "index.html": "former"}
-    write_files(site.site_dir, {**former, ".apiglot-site": format_record(former).decode()})
+    write_files(site.site_dir, {**former, ".apiglot-site": format_file_list(former).decode()})
     before = contents(site.site_dir)
     write_files(tmp_path / "docs/uk", BROKEN)
 
@@ -154,7 +154,7 @@ def test_two_builds_give_the_same_bytes(built: tuple[Site, BuildReport], tmp_pat
 def test_killed_build_leaves_the_former_site_and_the_next_one_tidies_up(tmp_path: Path):
     site = new_project(tmp_path)
     former = {"en/404.html": "former", "index.html": "former"}
-    write_files(site.site_dir, {**former, ".apiglot-site": format_record(former).decode()})
+    write_files(site.site_dir, {**former, ".apiglot-site": format_file_list(former).decode()})
     before = contents(site.site_dir)
     with subprocess.Popen([sys.executable, "-c", BUILD, str(tmp_path)], stdout=subprocess.PIPE) as process:
         assert process.stdout

@@ -53,8 +53,8 @@ def test_a_kept_locale_is_described_by_its_own_site_and_not_by_the_last_build(si
     assert sitemap == (site.site_dir / "sitemap.xml").read_bytes()
 
 
-def test_a_kept_locale_of_a_site_without_a_record_can_be_replaced_later(site):
-    # Without a record, only a page's reference proves that a build copied the image.
+def test_a_kept_locale_of_a_site_without_a_file_list_can_be_replaced_later(site):
+    # Without a file list, only a page's reference proves that a build copied the image.
     write_files(site.project, {"docs/en/logo.svg": "old", "docs/en/brand.md": "# Brand\n\n![Logo](logo.svg)\n"})
     build_site(site)
     before = contents(site.site_dir / "en")
@@ -72,9 +72,9 @@ def test_a_kept_locale_of_a_site_without_a_record_can_be_replaced_later(site):
 def test_a_locale_that_the_list_lacks_stays_on_offer_and_loses_its_removed_pages(site):
     write_files(site.project, {"docs/en/old.md": "# Old\n"})
     build_site(site)
-    record = site.site_dir / ".apiglot-site"
-    lines = record.read_text().splitlines(keepends=True)
-    record.write_text("".join(line for line in lines if not line.startswith("./en/")))
+    file_list = site.site_dir / ".apiglot-site"
+    lines = file_list.read_text().splitlines(keepends=True)
+    file_list.write_text("".join(line for line in lines if not line.startswith("./en/")))
     root_files = [site.site_dir / name for name in ("index.html", "content-security-policy.txt")]
     before = [path.read_bytes() for path in root_files]
 

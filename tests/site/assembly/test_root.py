@@ -137,7 +137,7 @@ def test_a_policy_copied_from_an_earlier_release_allows_the_inline_scripts(tmp_p
     }
 
 
-def test_a_root_without_directory_urls_is_recognized_without_a_record(tmp_path: Path):
+def test_a_root_without_directory_urls_is_recognized_without_a_file_list(tmp_path: Path):
     written(tmp_path, replace(locale("en"), has_directory_urls=False))
     files = SiteFiles(tmp_path, ())
 

@@ -6,22 +6,22 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import OutputError
-from apiglot.files.ownership import format_record
+from apiglot.files.ownership import format_file_list
 from apiglot.site.assembly.staging import publish, staging
 
 from tests.site.projects import contents, write_files
 
 FORMER = {"index.html": "former", "en/404.html": "former"}
-RECORD = ".apiglot-site"
+FILE_LIST = ".apiglot-site"
 
 
 def test_published_site_replaces_the_former_one(tmp_path: Path):
-    write_files(tmp_path / "site", {**FORMER, RECORD: format_record(FORMER).decode()})
+    write_files(tmp_path / "site", {**FORMER, FILE_LIST: format_file_list(FORMER).decode()})
     with staging(tmp_path, tmp_path / "site") as folder:
         write_files(folder / "site", {"index.html": "new"})
         publish(folder / "site", tmp_path / "site")
 
-    assert {"index.html": b"new", RECORD: format_record(["index.html"])} == contents(tmp_path / "site")
+    assert {"index.html": b"new", FILE_LIST: format_file_list(["index.html"])} == contents(tmp_path / "site")
 
 
 def test_first_site_is_published_where_none_stood(tmp_path: Path):
@@ -29,7 +29,7 @@ def test_first_site_is_published_where_none_stood(tmp_path: Path):
         write_files(folder / "site", {"index.html": "new"})
         publish(folder / "site", tmp_path / "site")
 
-    assert {"index.html": b"new", RECORD: format_record(["index.html"])} == contents(tmp_path / "site")
+    assert {"index.html": b"new", FILE_LIST: format_file_list(["index.html"])} == contents(tmp_path / "site")
 
 
 def test_former_site_goes_back_after_a_run_that_was_killed_between_two_renames(tmp_path: Path):
@@ -89,7 +89,7 @@ def test_file_in_the_place_of_the_site_is_named(tmp_path: Path):
 @pytest.mark.parametrize(("mine", "new"), [("CNAME", "CNAME"), ("en", "en/index.html"), ("en/a/mine.txt", "en/a")])
 def test_a_file_in_the_way_stops_the_build_before_it_changes_anything(tmp_path: Path, mine: str, new: str):
     write_files(
-        tmp_path / "site", {mine: "mine", "index.html": "former", RECORD: format_record(["index.html"]).decode()}
+        tmp_path / "site", {mine: "mine", "index.html": "former", FILE_LIST: format_file_list(["index.html"]).decode()}
     )
     before = contents(tmp_path / "site")
 

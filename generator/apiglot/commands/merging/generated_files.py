@@ -1,6 +1,6 @@
 """Remove the conflicts from files that hold nobody's work: pages, exports, schemas and lists.
 
-A "record" is the list of the files that Apiglot generated in a folder. Each "writer", such as the export, has its own.
+A "file list" names the files that Apiglot generated in a folder. Each "writer", such as the export, has its own.
 """
 
 from __future__ import annotations
@@ -10,8 +10,8 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path, PurePosixPath
 
 from apiglot.files.conflicts import Conflict, split_sides
-from apiglot.files.ownership import Writer, format_record, is_generated_page, read_record, record_name
-from apiglot.files.ownership.records import Records
+from apiglot.files.ownership import Writer, file_list_name, format_file_list, is_generated_page, read_file_list
+from apiglot.files.ownership.file_lists import FileLists
 from apiglot.files.ownership.signatures import is_signed
 from apiglot.files.plan import is_inner_path, relative_path
 from apiglot.git_process import read_git_output
@@ -32,42 +32,42 @@ def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) 
     their checksums keep their markers, because `generate` looks for edits on both sides of those.
     """
     root = project.root.resolve()
-    listings = Records()
+    listings = FileLists()
     output_folders = tuple(_list_output_folders(project))
     locales = relative_path(root / project.config.paths.locales, root)
     files: dict[str, bytes] = {}
-    records: dict[tuple[str, Writer], set[str]] = {}
+    file_lists: dict[tuple[str, Writer], set[str]] = {}
 
-    def rewrite_record(folder: str, writer: Writer, *added_paths: str) -> None:
-        """Plan to write a record again. One with markers lists the files of both sides."""
-        listed = set(read_record(root / folder, writer) or ())
-        records.setdefault((folder, writer), listed).update(added_paths)
+    def rewrite_file_list(folder: str, writer: Writer, *added_paths: str) -> None:
+        """Plan to write a file list again. One with markers lists the files of both sides."""
+        listed = set(read_file_list(root / folder, writer) or ())
+        file_lists.setdefault((folder, writer), listed).update(added_paths)
 
     for conflict in conflicts:
         folder, name = posixpath.split(conflict.path)
         is_output = any(is_inner_path(posixpath.relpath(conflict.path, output)) for output in output_folders)
         if not conflict.marker_line:
-            # One side deleted the file, and its line in the record. Only a listed file can be removed.
+            # One side deleted the file, and its line in the file list. Only a listed file can be removed.
             is_deleted_output = is_output and len(conflict.sides) == 1
             listing = _find_former_listing(root, conflict.path) if is_deleted_output else None
             if listing:
-                record_folder, writer, listed_path = listing
-                rewrite_record(record_folder, writer, listed_path)
+                file_list_folder, writer, listed_path = listing
+                rewrite_file_list(file_list_folder, writer, listed_path)
         elif name in _LISTS and posixpath.dirname(folder) == locales:
             files[conflict.path] = _unite_lines(conflict.content)
-        elif is_output and (record_writer := _find_writer_of_record(name)):
-            rewrite_record(folder, record_writer)
+        elif is_output and (file_list_writer := _find_writer_of_file_list(name)):
+            rewrite_file_list(folder, file_list_writer)
         elif is_output and _is_generated(root, conflict, listings):
             files[conflict.path] = conflict.sides[0]
 
-    for (folder, writer), paths in records.items():
-        files[posixpath.join(folder, record_name(writer))] = format_record(paths)
+    for (folder, writer), paths in file_lists.items():
+        files[posixpath.join(folder, file_list_name(writer))] = format_file_list(paths)
     return files
 
 
-def _find_writer_of_record(file_name: str) -> Writer | None:
-    """Return the writer whose record has a file name, or None if the file is not a record."""
-    return next((writer for writer in _WRITERS if record_name(writer) == file_name), None)
+def _find_writer_of_file_list(file_name: str) -> Writer | None:
+    """Return the writer whose file list has a name, or None for any other file."""
+    return next((writer for writer in _WRITERS if file_list_name(writer) == file_name), None)
 
 
 def _list_output_folders(project: ProjectState) -> Iterator[str]:
@@ -82,7 +82,7 @@ def _list_output_folders(project: ProjectState) -> Iterator[str]:
         yield relative_path(root / folder, root)
 
 
-def _is_generated(root: Path, conflict: Conflict, listings: Records) -> bool:
+def _is_generated(root: Path, conflict: Conflict, listings: FileLists) -> bool:
     """Return whether both sides of a file are a generated page, a partial or a schema of the model."""
     file = (root / conflict.path).resolve()
     if file.parent.name == FOLDER:
@@ -92,16 +92,16 @@ def _is_generated(root: Path, conflict: Conflict, listings: Records) -> bool:
 
 
 def _find_former_listing(root: Path, path: str) -> tuple[str, Writer, str] | None:
-    """Return the folder and the writer of the record that had a file in some commit, and its path in that record."""
+    """Return the folder and the writer of the file list that had a file in some commit, and its path in that list."""
     for parent in PurePosixPath(path).parents:
         folder = "" if parent.name == "" else str(parent)
         listed_path = str(PurePosixPath(path).relative_to(parent))
         for writer in _WRITERS:
-            record = posixpath.join(folder, record_name(writer))
-            if not (root / record).is_file():
+            file_list = posixpath.join(folder, file_list_name(writer))
+            if not (root / file_list).is_file():
                 continue
             # `-S` finds a commit that added or removed the file's line.
-            if read_git_output(root, "log", "--all", "-1", "--format=%h", f"-S./{listed_path}\n", "--", record):
+            if read_git_output(root, "log", "--all", "-1", "--format=%h", f"-S./{listed_path}\n", "--", file_list):
                 return folder, writer, listed_path
     return None
 

@@ -19,8 +19,8 @@ from apiglot.commands.publishing.documents.former_built_in import list_former_bu
 from apiglot.commands.publishing.documents.source_rendering import SourceRenderer
 from apiglot.commands.publishing.documents.source_translation import list_possible_notices
 from apiglot.errors import ConfigError, SourceError
-from apiglot.files.ownership import read_record
-from apiglot.files.ownership.records import Listing, Records
+from apiglot.files.ownership import read_file_list
+from apiglot.files.ownership.file_lists import FileLists, Listing
 from apiglot.files.plan import read_files, relative_path
 from apiglot.harvest.documents import CurrentText
 from apiglot.harvest.results import Candidate
@@ -118,7 +118,7 @@ class EditedDocuments:
             candidates = self._load_files(listing.folder, [listing.path])
             if not candidates:
                 # A referenced file is read through the document that refers to it.
-                candidates = self._load_files(listing.folder, read_record(listing.folder, "source") or ())
+                candidates = self._load_files(listing.folder, read_file_list(listing.folder, "source") or ())
             for document in candidates:
                 if any(member.path == file for member in document.list_files()):
                     documents.setdefault((document.root.file.path, document.root.pointer), document)
@@ -185,11 +185,11 @@ class EditedDocuments:
 
 
 def _find_generated_files(pages: Sequence[Path]) -> Iterator[tuple[Path, Listing]]:
-    records = Records()
+    file_lists = FileLists()
     for page in pages:
         files = sorted(page.resolve().rglob("*")) if page.is_dir() else [page.resolve()]
         for file in files:
-            for listing in records.find_listings(file):
+            for listing in file_lists.find_listings(file):
                 if listing.writer == "source" and file.is_file():
                     yield file, listing
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from apiglot.errors import ConfigError
-from apiglot.files.ownership import is_generated_page, read_record
+from apiglot.files.ownership import is_generated_page, read_file_list
 from apiglot.files.ownership.references import find_included_partials
 from apiglot.files.plan import read_tree
 from apiglot.i18n.po.entries import MessageKey
@@ -133,7 +133,7 @@ def iter_page_passages(project: ProjectState, locale: str) -> Iterator[Searchabl
 def _list_generated_partials(docs: Path, locale: str) -> set[str]:
     """Return the generated partials, relative to `docs`. Unlike a page, a partial has no room for a marker."""
     folder = f"{locale}/{PARTIALS}"
-    listed = read_record(docs / folder, "pages")
+    listed = read_file_list(docs / folder, "pages")
     if listed is None:
         return find_included_partials(docs, locale)
     return {f"{folder}/{path}" for path in listed}

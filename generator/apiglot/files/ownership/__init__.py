@@ -4,19 +4,19 @@ A name, a folder or a missing header is no proof. proof.py lists the proofs, and
 applies any plan, so a command cannot forget the rule. A command may be stricter, or explain a refusal better.
 
 For a new kind of file, add its signature to signatures.py. If the format has no room for one, plan the file with
-`plan_output`, which lists it in the record of its folder.
+`plan_output`, which adds it to the file list of its folder.
 """
 
+from apiglot.files.ownership.file_lists import Writer, file_list_name, format_file_list, read_file_list
 from apiglot.files.ownership.outputs import plan_output, plan_single_file
-from apiglot.files.ownership.records import Writer, format_record, read_record, record_name
 from apiglot.files.ownership.signatures import is_generated_page
 
 __all__ = [
     "Writer",
-    "format_record",
+    "file_list_name",
+    "format_file_list",
     "is_generated_page",
     "plan_output",
     "plan_single_file",
-    "read_record",
-    "record_name",
+    "read_file_list",
 ]

@@ -1,9 +1,9 @@
-"""Plan the files of an output folder together with their record, the manifest of what Apiglot wrote there.
+"""Plan the files of an output folder together with their file list.
 
-If the record lists `a.md` and `b.md`, and only `a.md` is desired, the plan removes `b.md`. The user's `c.md` stays.
+If the list has `a.md` and `b.md`, and only `a.md` is desired, the plan removes `b.md`. The user's `c.md` stays.
 
-Releases before 0.3.0 kept no record. For a folder without one, the writer finds its earlier output by its content. A
-record can also be incomplete, after a merge or a run of such a release. A file that it lacks is removed only if both
+Releases before 0.3.0 kept no list. For a folder without one, the writer finds its earlier output by its content. A
+list can also be incomplete, after a merge or a run of such a release. A file that it lacks is removed only if both
 its content and its path show that it is the writer's.
 """
 
@@ -16,7 +16,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.files.ownership.records import Records, Writer, format_record, read_record, record_name
+from apiglot.files.ownership.file_lists import FileLists, Writer, file_list_name, format_file_list, read_file_list
 from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.files.plan import File, Plan, list_paths, plan_files, read_files, refuse_to_overwrite
 
@@ -37,28 +37,28 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
 
     Args:
         root: The directory to which all paths are relative, in the arguments and in the plan.
-        folder: The folder that holds the files and their record; "" is `root` itself.
+        folder: The folder that holds the files and their file list; "" is `root` itself.
         writer: The kind of output.
         desired: The content of each file.
-        recognize: Finds the writer's files by their content. They are all removed if the folder has no record.
+        recognize: Finds the writer's files by their content. They are all removed if the folder has no file list.
         has_marker: For files that say that they are generated. A file without the marker is the user's, even if it is
             recorded. One with the marker may be replaced, even if it is not. Default: a file may be replaced if it is
             recorded or recognized.
         find_unlisted: Finds the files, other than the given ones, that look like the writer's, and says for each
             whether that is certain. Those are removed; the others are `Plan.strays`. Default: none are looked for.
         taken_in: The hand-edited files that `harvest` has read, which may be replaced.
-        given_up: The recorded files that have become the user's. They only leave the record.
+        given_up: The recorded files that have become the user's. They only leave the file list.
 
     Raises:
         OutputError: A desired file would overwrite a file of the user or of another writer.
     """
     prefix = f"{folder}/" if folder else ""
     recognize = cache(recognize)
-    record = read_record(root / folder, writer)
-    recorded = {prefix + path for path in record or ()}
+    file_list = read_file_list(root / folder, writer)
+    recorded = {prefix + path for path in file_list or ()}
 
     # Stale files are earlier output that is no longer desired.
-    earlier_output = set(recognize()) if record is None else recorded
+    earlier_output = set(recognize()) if file_list is None else recorded
     stale = earlier_output - desired.keys()
     lookalikes = find_unlisted(stale | desired.keys()) if find_unlisted else {}
     stale |= {path for path, is_certain in lookalikes.items() if is_certain}
@@ -66,7 +66,7 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     case_renames = set(_find_case_renames(root, desired, stale))
     existing = read_files(root, stale | (desired.keys() - case_renames))
     # The folders of two outputs can be nested, and neither may take the other's files.
-    of_other_outputs = _find_in_any_record(root, existing.keys() - recorded)
+    of_other_outputs = _find_in_any_file_list(root, existing.keys() - recorded)
     refuse_to_overwrite(
         of_other_outputs & desired.keys(), "belongs to another output of Apiglot; choose another folder"
     )
@@ -86,13 +86,13 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     if writer != "progress":  # `Plan.outputs` get a backup if they were edited, but statistics are disposable.
         touched_paths = tuple(path for path, _ in plan.read)
         plan = replace(plan, outputs=touched_paths)
-    if record is not None:
+    if file_list is not None:
         unlisted = [path for path in desired if path in existing and path not in recorded]
         plan = replace(plan, unlisted=tuple(sorted(unlisted)))
-    strays -= _find_in_any_record(root, strays)
+    strays -= _find_in_any_file_list(root, strays)
     plan = replace(plan, strays=tuple(sorted(strays)))
-    record_is_current = recorded == desired.keys() and not plan.removed
-    return plan if record_is_current else _plan_record(plan, prefix, writer, desired.keys())
+    file_list_is_current = recorded == desired.keys() and not plan.removed
+    return plan if file_list_is_current else _plan_file_list(plan, prefix, writer, desired.keys())
 
 
 def plan_single_file(
@@ -100,10 +100,10 @@ def plan_single_file(
 ) -> Plan:
     """Plan a page whose name the user chose. Nothing is removed, because other commands can write to its folder too.
 
-    The record keeps an export to the same folder from taking the page for one of its own.
+    The file list keeps an export to the same folder from taking the page for one of its own.
 
     Args:
-        folder: The folder that holds the page and the record.
+        folder: The folder that holds the page and the file list.
         name: The name of the page.
         content: Its content.
         siblings: The other such pages that this command writes to the folder. Each plan records them all.
@@ -112,10 +112,10 @@ def plan_single_file(
     Raises:
         OutputError: The page would overwrite a file of the user or of another writer.
     """
-    recorded = read_record(folder, "single-file") or frozenset()
+    recorded = read_file_list(folder, "single-file") or frozenset()
     existing = read_files(folder, {name, *recorded})
     if name in existing:
-        writers = {listing.writer for listing in Records().find_listings(folder.resolve() / name)}
+        writers = {listing.writer for listing in FileLists().find_listings(folder.resolve() / name)}
         # A forwarding page only stands in for the old page, whose place the export now takes.
         if writers - {"forwarding"} and name not in recorded:
             refuse_to_overwrite([name], "belongs to another output of Apiglot; choose another name")
@@ -124,21 +124,21 @@ def plan_single_file(
         refuse_to_overwrite([name])
     plan = replace(plan, outputs=tuple(path for path, _ in plan.read))
     listed = {name, *siblings, *(path for path, page in existing.items() if is_generated_page(page))}
-    return plan if listed == recorded else _plan_record(plan, "", "single-file", listed)
+    return plan if listed == recorded else _plan_file_list(plan, "", "single-file", listed)
 
 
-def _plan_record(plan: Plan, prefix: str, writer: Writer, desired: Collection[str]) -> Plan:
-    """Add the update of a folder's record to a plan. `prefix` is the folder with its slash."""
+def _plan_file_list(plan: Plan, prefix: str, writer: Writer, desired: Collection[str]) -> Plan:
+    """Add the update of a folder's file list to a plan. `prefix` is the folder with its slash."""
 
-    def build_record(paths: Collection[str]) -> File:
-        # An empty file in `Plan.last` removes the record.
-        content = format_record(path.removeprefix(prefix) for path in paths) if paths else b""
-        return File(path=prefix + record_name(writer), content=content)
+    def build_file_list(paths: Collection[str]) -> File:
+        # An empty file in `Plan.last` removes the file list.
+        content = format_file_list(path.removeprefix(prefix) for path in paths) if paths else b""
+        return File(path=prefix + file_list_name(writer), content=content)
 
-    # The record lists the removed files until they are gone, so that they are still known as Apiglot's after a crash.
-    plan = replace(plan, first=(build_record([*desired, *plan.removed]),))
+    # The list has the removed files until they are gone, so that they are still known as Apiglot's after a crash.
+    plan = replace(plan, first=(build_file_list([*desired, *plan.removed]),))
     if plan.removed or not desired:
-        plan = replace(plan, last=(build_record(desired),))
+        plan = replace(plan, last=(build_file_list(desired),))
     return plan
 
 
@@ -157,8 +157,8 @@ def _find_case_renames(root: Path, desired: Iterable[str], stale: Iterable[str])
                 yield path
 
 
-def _find_in_any_record(root: Path, paths: Iterable[str]) -> set[str]:
-    """Return those of the paths that a record lists, in any folder above them."""
+def _find_in_any_file_list(root: Path, paths: Iterable[str]) -> set[str]:
+    """Return those of the paths that a file list has, in any folder above them."""
     top = root.resolve()
-    records = Records()
-    return {path for path in paths if any(records.find_listings(top / path))}
+    file_lists = FileLists()
+    return {path for path in paths if any(file_lists.find_listings(top / path))}

@@ -1,7 +1,7 @@
 """What counts as proof that a file may be replaced or removed.
 
 1. Its content has a signature of Apiglot.
-2. The record of its folder lists it, if files of its kind have no signature. A translated document must also have been
+2. It is in its folder's file list, if files of its kind have no signature. A translated document must also have been
    compared with its checksums, and so needs proof 4.
 3. A signed file refers to it.
 4. Nothing is lost: it is blank, its new version has all its lines, or Apiglot has stored its content (`Plan.taken_in`).
@@ -15,7 +15,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.errors import FileChangedError, OutputError
-from apiglot.files.ownership.records import Listing, Records
+from apiglot.files.ownership.file_lists import FileLists, Listing
 from apiglot.files.ownership.references import find_included_partials, find_schemas
 from apiglot.files.ownership.signatures import is_signed
 from apiglot.files.plan import Plan, read_files, refuse_to_overwrite
@@ -56,9 +56,9 @@ def require_proof(plan: Plan, top: Path) -> Plan:
             unproven.append(path)
         expected[path] = content
     refuse_to_overwrite(unproven)
-    # A plan can write a record twice, before and after its changes, so no content is expected of it.
-    records = {file.path for file in (*plan.first, *plan.last)}
-    read = tuple((path, content) for path, content in expected.items() if path not in records)
+    # A plan can write a file list twice, before and after its changes, so no content is expected of it.
+    file_lists = {file.path for file in (*plan.first, *plan.last)}
+    read = tuple((path, content) for path, content in expected.items() if path not in file_lists)
     return replace(plan, read=read)
 
 
@@ -67,7 +67,7 @@ class _Proof:
 
     def __init__(self, top: Path) -> None:
         self._top = top
-        self._records = Records()
+        self._file_lists = FileLists()
         self._find_partials = cache(find_included_partials)
         self._find_schemas = cache(find_schemas)
 
@@ -76,7 +76,7 @@ class _Proof:
         file = self._top / path
         if is_signed(file.as_posix(), content):
             return True
-        if listings := list(self._records.find_listings(file)):
+        if listings := list(self._file_lists.find_listings(file)):
             return any(map(_needs_no_signature, listings))
         return self._is_referenced(file)
 
@@ -92,7 +92,7 @@ class _Proof:
 
 
 def _needs_no_signature(listing: Listing) -> bool:
-    """Return whether a line in a record is proof enough. A page without its signature is the user's, even if listed."""
+    """Return whether a line in a list is proof enough. A page without its signature is the user's, even if listed."""
     return listing.writer in ("schemas", "progress") or listing.folder.name == "_partials"
 
 

@@ -1,4 +1,4 @@
-"""Find the unsigned files that a signed one refers to. Before 0.3.0, no record listed them."""
+"""Find the unsigned files that a signed one refers to. Before 0.3.0, no file list had them."""
 
 from __future__ import annotations
 

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
-from apiglot.files.ownership.records import Records
+from apiglot.files.ownership.file_lists import FileLists
 from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.matching import fingerprint
 from apiglot.harvest.pages.layouts import original_file_name, read_page
@@ -92,7 +92,7 @@ def _identify(page: HarvestedPage, file: Path) -> HarvestedPage:
     # A `doc-ru-` file is only a part of a CRD, so no export takes its place.
     is_whole_crd = file.suffix in (".yaml", ".yml") and not _is_partial_crd(file)
     if is_whole_crd and page.texts:
-        is_exported = any(listing.writer == "source" for listing in Records().find_listings(file.resolve()))
+        is_exported = any(listing.writer == "source" for listing in FileLists().find_listings(file.resolve()))
         if is_exported:
             return page._replace(generated_file=file.resolve())
         return page._replace(digest=digest_page(file.read_bytes()), is_reference=True)

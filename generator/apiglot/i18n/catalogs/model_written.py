@@ -81,7 +81,7 @@ def restore_model_written(catalog: Catalog, listing: bytes, *, is_rebuilt: bool)
 
 
 def _has_provenance_comments(catalog: Catalog) -> bool:
-    """Return whether any entry still records its author. If so, a person deleted the other records, and not a tool."""
+    """Return whether any entry still records its author. If so, a person deleted the others' provenance, not a tool."""
     return any(entry.has_note(WRITTEN_FOR) for entry in catalog.entries)
 
 

@@ -25,7 +25,7 @@ def is_repository_copy(folder: Path) -> bool:
 
 
 def migrate_repository_copy(catalogs: Catalogs, folder: Path) -> Catalogs:
-    """Return the catalogs of a locales folder, with a record on each entry that still has Apiglot's text."""
+    """Return the catalogs of a locales folder, with provenance on each entry that still has Apiglot's text."""
     if not is_repository_copy(folder):
         return catalogs
     return replace(catalogs, catalogs=tuple(map(_record_authors, catalogs.catalogs)))

@@ -24,7 +24,7 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.merging.provenance import carry_record
+from apiglot.i18n.merging.provenance import carry_provenance
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.i18n.po.plurals import plural_rule
@@ -85,7 +85,7 @@ def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None 
             only_plural_changed = new is not None and new is old and rewording.plural != new.msgid_plural
             needed = new is None or only_plural_changed
             if old and old.msgstr and needed:
-                added.setdefault(key, carry_record(old, _reword(old, rewording, catalog)))
+                added.setdefault(key, carry_provenance(old, _reword(old, rewording, catalog)))
     if not added:
         return catalog
     kept = (entry for entry in catalog.entries if entry.obsolete or entry.key not in added)

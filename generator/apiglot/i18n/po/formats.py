@@ -22,7 +22,7 @@
    There are no stand-ins: an untranslated entry is empty, and can have continuation lines and a reference to them.
    A msgctxt that starts with `example at` marks a string in an example.
 9. There are no continuation lines, and no references to them. Status lines have new words, and stay after approval.
-   The record of a fuzzy text is a tag on its status line. `model-written.txt` also keeps the approved entries.
+   The provenance of a fuzzy text is a tag on its status line. `model-written.txt` also keeps the approved entries.
    Only known boilerplate is cut from the description of an operation or of metadata.
 
 Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid

@@ -6,7 +6,7 @@
 2. Move the files one by one, if it also has the user's files, such as `.git`, or cannot be renamed.
 3. Copy the files into it first, if it is on another file system.
 
-The "record" is the manifest of the files that a build wrote; see site_files.py.
+The file list names the files that a build wrote; see site_files.py.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from pathlib import Path, PurePosixPath
 
 from apiglot.errors import OutputError
 from apiglot.files.locking import lock_project
-from apiglot.files.ownership import format_record, read_record, record_name
+from apiglot.files.ownership import file_list_name, format_file_list, read_file_list
 from apiglot.files.plan import convert_os_error, is_leftover, read_files, refuse_to_overwrite
 from apiglot.files.state_folder import locate_state
 from apiglot.files.writing import remove_empty_folders
@@ -31,7 +31,7 @@ from apiglot.site.assembly.precompressed import report_outdated_copies
 from apiglot.site.assembly.site_files import LLMS, SiteFiles, check_site_folder, list_entries
 
 _PREVIOUS = "former"
-_RECORD = record_name("site")
+_FILE_LIST = file_list_name("site")
 _IMMOVABLE = frozenset({errno.EBUSY, errno.EXDEV, errno.EACCES, errno.EROFS})
 """The errors of renaming a folder that is a mount point, is in a container's image, or has a read-only parent."""
 
@@ -96,17 +96,17 @@ def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
     Raises:
         OutputError: The site would overwrite a file that no build wrote. Nothing was changed.
     """
-    new = {path for path, is_folder in list_entries(staged) if path != _RECORD and not is_folder}
+    new = {path for path, is_folder in list_entries(staged) if path != _FILE_LIST and not is_folder}
     # MkDocs copies a Thumbs.db from the docs folder.
     for path in list(filter(is_leftover, new)):
         (staged / path).unlink()
         new.remove(path)
     old = SiteFiles(site_dir, (entry.name for entry in staged.iterdir()))
-    if _has_foreign_record(site_dir):
-        refuse_to_overwrite([str(site_dir / _RECORD)])
-    users_files = old.present - old.own - {_RECORD}
+    if _has_foreign_file_list(site_dir):
+        refuse_to_overwrite([str(site_dir / _FILE_LIST)])
+    users_files = old.present - old.own - {_FILE_LIST}
     if not users_files:
-        (staged / _RECORD).write_bytes(format_record(new))
+        (staged / _FILE_LIST).write_bytes(format_file_list(new))
         if _try_swap(staged, site_dir):
             return ()
     # The user's own versions of these two files stay, and are no conflict.
@@ -126,11 +126,11 @@ def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
     return notices
 
 
-def _has_foreign_record(site_dir: Path) -> bool:
-    """Return whether a file has the record's name, but other content."""
-    if read_record(site_dir, "site") is not None:
+def _has_foreign_file_list(site_dir: Path) -> bool:
+    """Return whether a file has the file list's name, but other content."""
+    if read_file_list(site_dir, "site") is not None:
         return False
-    content = read_files(site_dir, [_RECORD]).get(_RECORD, b"")
+    content = read_files(site_dir, [_FILE_LIST]).get(_FILE_LIST, b"")
     return bool(content.strip())
 
 
@@ -158,14 +158,14 @@ def _find_conflicts(staged: Path, site_dir: Path, new: set[str], old: SiteFiles)
 def _move_files(staged: Path, site_dir: Path, new: set[str], stale: frozenset[str]) -> None:
     """Update a folder that cannot be swapped, or that has other files, which must never pass through a temporary one.
 
-    Each file is replaced atomically. If the process is killed, the record lets the next build finish the job.
+    Each file is replaced atomically. If the process is killed, the file list lets the next build finish the job.
     """
 
-    def write_record(paths: set[str]) -> None:
-        (staged / _RECORD).write_bytes(format_record(paths))
-        (staged / _RECORD).replace(site_dir / _RECORD)
+    def write_file_list(paths: set[str]) -> None:
+        (staged / _FILE_LIST).write_bytes(format_file_list(paths))
+        (staged / _FILE_LIST).replace(site_dir / _FILE_LIST)
 
-    write_record(new | stale)
+    write_file_list(new | stale)
     for path in stale:
         (site_dir / path).unlink(missing_ok=True)
     remove_empty_folders(site_dir, stale)
@@ -173,7 +173,7 @@ def _move_files(staged: Path, site_dir: Path, new: set[str], stale: frozenset[st
     for path in sorted(new, key=lambda path: (path.endswith(".html"), path)):
         (site_dir / path).parent.mkdir(parents=True, exist_ok=True)
         (staged / path).replace(site_dir / path)
-    write_record(new)
+    write_file_list(new)
 
 
 def _copy_then_move_files(staged: Path, site_dir: Path, new: set[str], stale: frozenset[str]) -> None:

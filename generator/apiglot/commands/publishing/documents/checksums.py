@@ -102,7 +102,7 @@ def _iter_scalars(value: Any, keys: tuple[str, ...]) -> Iterator[tuple[tuple[str
 
 
 def name_checksums(path: str) -> str:
-    """Return the path of a document's checksums. Both are relative to the folder of its record."""
+    """Return the path of a document's checksums. Both are relative to the folder of its file list."""
     return f".apiglot-checksums/{path}.txt"
 
 

@@ -1,6 +1,6 @@
 """Decide what a `source` output does with the files that are in its folder. An edit is never lost.
 
-The folder's record lists the files that Apiglot wrote, and evidence.py tells who wrote each passage of one.
+The folder's file list names the files that Apiglot wrote, and evidence.py tells who wrote each passage of one.
 
     The existing file                     Result
     has only generated text               replaced
@@ -22,9 +22,9 @@ from msgspec.structs import replace
 
 from apiglot.commands.publishing.documents import checksums
 from apiglot.commands.publishing.documents.evidence import Evidence, find_deleted_passages, weigh_passages
-from apiglot.files.ownership import plan_output, read_record
+from apiglot.files.ownership import plan_output, read_file_list
+from apiglot.files.ownership.file_lists import Listing
 from apiglot.files.ownership.last_written import name_version
-from apiglot.files.ownership.records import Listing
 from apiglot.files.plan import File, Plan, list_paths, read_files, refuse_to_overwrite, relative_path
 from apiglot.files.state_folder import REPLACED_DIR
 from apiglot.git_process import is_shallow_clone, read_committed_file
@@ -39,7 +39,7 @@ class DocumentFolder:
     """One folder of translated documents. Call `write`, `keep` or `remove` for each file, and then `plan`.
 
     Attributes:
-        recorded: The files that its record lists.
+        recorded: The files in its file list.
         replacements: The replaced files whose own text must be archived, each with its locale.
     """
 
@@ -47,7 +47,7 @@ class DocumentFolder:
         self._project = project
         self._folder = folder
         self._root = project.root / folder
-        self.recorded = read_record(self._root, "source") or frozenset()
+        self.recorded = read_file_list(self._root, "source") or frozenset()
         self.replacements: list[tuple[str, ReplacedDocument]] = []
         self._desired: dict[str, bytes] = {}
         self._kept: dict[str, bytes] = {}

@@ -21,8 +21,8 @@ from apiglot.commands.publishing.documents import checksums
 from apiglot.commands.publishing.documents.checksums import EditableText
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import find_marker_line
+from apiglot.files.ownership.file_lists import Listing
 from apiglot.files.ownership.last_written import recall_document
-from apiglot.files.ownership.records import Listing
 from apiglot.files.plan import read_files
 from apiglot.git_process import is_shallow_clone, read_committed_file, read_git_output
 from apiglot.i18n.po.files import read_po
@@ -160,7 +160,7 @@ class _DocumentHistory:
         # Git changes committed checksums without touching an ignored document, so they may describe another version.
         are_checksums_committed_alone = bool(ever_committed) and not versions.committed
         has_own_checksums = bool(recorded) and not are_checksums_committed_alone
-        self._has_own_record = bool(versions.last_written) or has_own_checksums
+        self._has_own_evidence = bool(versions.last_written) or has_own_checksums
 
         # The baseline is the generated version that the document started from.
         is_only_on_this_machine = versions.last_written and not versions.committed
@@ -189,7 +189,7 @@ class _DocumentHistory:
         A text that differs from both the checksums and the commit is an edit. A committed text whose inputs have
         changed too is not proven to be one: it may have been generated, and committed without its checksums.
         """
-        if not self._has_own_record:
+        if not self._has_own_evidence:
             return False
         if not self._is_committed(passage):
             return True

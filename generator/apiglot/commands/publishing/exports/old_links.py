@@ -23,8 +23,8 @@ from apiglot.commands.publishing.exports.hand_edited import KEEP_FRONT_MATTER, f
 from apiglot.commands.publishing.exports.layouts import lay_out_export
 from apiglot.config import Output
 from apiglot.document.structure.forwarding import ForwardingPage, build_forwarding_pages
-from apiglot.files.ownership import is_generated_page, plan_output, read_record
-from apiglot.files.ownership.records import record_name
+from apiglot.files.ownership import is_generated_page, plan_output, read_file_list
+from apiglot.files.ownership.file_lists import file_list_name
 from apiglot.files.plan import Plan, locate_errors_in, read_files, refuse_to_overwrite, relative_path
 from apiglot.workspace.docs_folders import find_docs_folder, is_in_sphinx_site
 from apiglot.workspace.documents import build_document
@@ -191,7 +191,7 @@ def _group_exports(
             if locale not in locales and not has_own_folder:
                 continue
             docs = find_docs_folder(root / find_destination(root, output, locale).folder, project)
-            if project.adoption.pages or read_record(docs, "forwarding"):
+            if project.adoption.pages or read_file_list(docs, "forwarding"):
                 exports[docs].append(_Export(project, output, locale, root))
     return exports
 
@@ -222,7 +222,7 @@ def _is_index_of_other_export(url: Path, export: _Export) -> bool:
 def _is_other_named_file(page: ForwardingPage, export: _Export) -> bool:
     """Return whether an old page is now the single file of another command, as when each API group has its own."""
     file = export.docs / page.src_uri
-    if page.src_uri == export.named_file or file.name not in (read_record(file.parent, "single-file") or ()):
+    if page.src_uri == export.named_file or file.name not in (read_file_list(file.parent, "single-file") or ()):
         return False
     content = read_files(file.parent, [file.name]).get(file.name, b"")
     return is_generated_page(content) and not is_forwarding_page(content)
@@ -238,8 +238,8 @@ def _read_nearer_forwarding(page: ForwardingPage, export: _Export) -> str:
     # For the page `docs/de/api.md` and an export in `docs/kinds`, any export below `docs/de` is nearer.
     shared_depth = _measure_nearness(file, export.folder)
     nearer_folder = Path(*file.parts[: shared_depth + 1])
-    for record in chain(*(nearer_folder.rglob(record_name(writer)) for writer in ("export", "single-file"))):
-        link = Path(os.path.relpath(record.parent, file.parent)).as_posix()
+    for file_list in chain(*(nearer_folder.rglob(file_list_name(writer)) for writer in ("export", "single-file"))):
+        link = Path(os.path.relpath(file_list.parent, file.parent)).as_posix()
         is_in_that_export = link == "."
         # The page links to that export in Markdown, as in `(kinds/...)`, or in a quoted string.
         if is_in_that_export or f"({link}/" in content or f'"{link}/' in content:

@@ -1,6 +1,6 @@
-"""The record of the files that Apiglot wrote to an output folder.
+"""The list of the files that Apiglot wrote to an output folder.
 
-Each writer keeps a list of its files in the folder, such as `.apiglot-pages`, and replaces or removes only those. The
+Each writer keeps a file list in the folder, such as `.apiglot-pages`, and replaces or removes only those. The
 list is committed, ignored and copied together with the files. It has one path per line and no digests, so it changes
 only when a file is added or removed, and git can merge it.
 """
@@ -22,25 +22,25 @@ _HEADER = f"# Apiglot replaces and removes only the files in this list. Do not e
 _FORMAT = re.compile(r"^# Apiglot .* Format (\d{1,9})$", re.MULTILINE)
 
 
-def record_name(writer: Writer) -> str:
-    """Return the file name of a writer's record."""
+def file_list_name(writer: Writer) -> str:
+    """Return the file name of a writer's file list."""
     return f".apiglot-{writer}"
 
 
-def format_record(paths: Iterable[str]) -> bytes:
-    """Return the content of a record that lists paths, which are relative to its folder."""
+def format_file_list(paths: Iterable[str]) -> bytes:
+    """Return the content of a file list. The paths are relative to its folder."""
     return os.fsencode(_HEADER + "".join(f"./{path}\n" for path in sorted(paths) if "\n" not in path))
 
 
-def read_record(folder: Path, writer: Writer) -> frozenset[str] | None:
-    """Return the paths that a writer recorded in a folder, or None if there is no record.
+def read_file_list(folder: Path, writer: Writer) -> frozenset[str] | None:
+    """Return the paths that a writer recorded in a folder, or None if it has no file list.
 
     Other lines are skipped, so the conflict markers of a merge leave the files of both branches.
 
     Raises:
-        OutputError: The record cannot be read, or has a newer format.
+        OutputError: The file list cannot be read, or has a newer format.
     """
-    name = record_name(writer)
+    name = file_list_name(writer)
     text = os.fsdecode(read_files(folder, [name]).get(name, b"")).replace("\r\n", "\n")
     header = _FORMAT.search(text)
     if header is None:
@@ -52,15 +52,15 @@ def read_record(folder: Path, writer: Writer) -> frozenset[str] | None:
 
 
 class Listing(NamedTuple):
-    """A line of a record."""
+    """A line of a file list."""
 
     writer: Writer
     folder: Path
     path: str
 
 
-class Records:
-    """The records on disk, each read once."""
+class FileLists:
+    """The file lists on disk, each read once."""
 
     def __init__(self) -> None:
         self._by_folder: dict[Path, dict[Writer, frozenset[str]]] = {}
@@ -75,6 +75,6 @@ class Records:
 
     def _read(self, folder: Path) -> dict[Writer, frozenset[str]]:
         if folder not in self._by_folder:
-            writers = [writer for writer in get_args(Writer) if os.access(folder / record_name(writer), os.R_OK)]
-            self._by_folder[folder] = {writer: read_record(folder, writer) or frozenset() for writer in writers}
+            writers = [writer for writer in get_args(Writer) if os.access(folder / file_list_name(writer), os.R_OK)]
+            self._by_folder[folder] = {writer: read_file_list(folder, writer) or frozenset() for writer in writers}
         return self._by_folder[folder]

@@ -1,4 +1,4 @@
-"""The site of 0.2.0 has no record of its files, and a later build must still replace its scripts."""
+"""The site of 0.2.0 has no file list, and a later build must still replace its scripts."""
 
 import pytest
 from apiglot.site.assembly.site_files import SiteFiles
