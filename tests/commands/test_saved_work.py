@@ -16,7 +16,7 @@ from apiglot.i18n.po import entries
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.updating import WIDTH, Wrapping
 from apiglot.project import commands
-from apiglot.text import stand_ins
+from apiglot.text import sentinels
 from apiglot.text.sentences import split_sentences
 
 from tests.commands.loaded_modules import list_loaded_modules
@@ -165,6 +165,6 @@ def test_a_local_digit_or_sign_is_converted_alone(text, expected):
     assert to_ascii_digits(text) == expected
 
 
-def test_each_stand_in_is_restored_alone():
-    for code in stand_ins._AS_TYPED:  # noqa: SLF001
-        assert stand_ins.restore_signs(chr(code)).isascii()
+def test_each_sentinel_is_restored_alone():
+    for code in sentinels._AS_TYPED:  # noqa: SLF001
+        assert sentinels.restore_signs(chr(code)).isascii()

@@ -36,7 +36,7 @@ MODEL_WRITTEN = "Імʼя обʼєкта, на який вказує посил�
 UNSEGMENTED = "Бере поліно зі стосу, насамперед **сухе**."
 ACCEPTED_LABEL = "Responses"
 DOUBTFUL_DRAFT = "Засувка відчинена."
-STAND_IN = "The log is long."
+FILLER = "The log is long."
 
 
 def harvest_unsegmented_description(project, run):
@@ -75,10 +75,10 @@ def return_draft_without_comments(project, run):
 
 
 def change_source(project, run):
-    """Reword an untranslated message, which gets a stand-in, and acknowledge a break inside a renamed type."""
+    """Reword an untranslated message, which gets a filler, and acknowledge a break inside a renamed type."""
     source = project / "api.yaml"
     shutil.copy(source, project / "before.yaml")
-    replace_text(source, "The log is short.", STAND_IN)
+    replace_text(source, "The log is short.", FILLER)
     replace_text(source, "      required: [bark]\n", "")
     replace_text(source, "        bark: {type: string}\n", "")
     replace_text(source, "schemas/Log", "schemas/Billet")

@@ -1,4 +1,4 @@
-"""A project with the API console, and a stand-in for its script."""
+"""A project with the API console, and a substitute for its script."""
 
 from apiglot.project import Project
 

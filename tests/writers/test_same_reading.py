@@ -11,7 +11,7 @@ from apiglot import Project
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.po.files import format_po, read_po
-from apiglot.text import stand_ins
+from apiglot.text import sentinels
 from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
@@ -52,7 +52,7 @@ def compare(project, document, output, expect):
     """Return the msgids that were compared, and what the output has lost of each."""
     compared, losses = set(), {}
     for node, shown in iter_output(project, document, output):
-        assert not re.search(stand_ins.ANY, shown.text)
+        assert not re.search(sentinels.ANY, shown.text)
         for text in set(document.iter_texts(node)):
             if text.state == "translated" and (expected := expect(text.msgid, text.context)):
                 compared.add(text.msgid)

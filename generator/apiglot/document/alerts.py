@@ -17,7 +17,7 @@ from apiglot.document import phrases
 from apiglot.document.nodes import Phrase
 from apiglot.text.blocks import Block, Fold, ListBlock, Paragraph, Quote
 from apiglot.text.inline import plain_text
-from apiglot.text.stand_ins import make_literal
+from apiglot.text.sentinels import make_literal
 
 _ALERT = re.compile(rf"> ?\[!({'|'.join(phrases.ALERTS)})\](?: |$)", re.IGNORECASE)
 """The start of `> [!TIP] Book early.`, for the five kinds that GitHub has."""

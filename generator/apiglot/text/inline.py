@@ -7,7 +7,7 @@ plain text. Markup stays in the msgid, so that translators can place it.
 [('strong', 'Not'), ('text', ' 2*3*4 or '), ('code', 'id')]
 
 The tokenizer is one regular expression, `_MARKUP`, with an alternative for each kind of markup. A settled mark is a `*`
-or `_` that an earlier step has found to be emphasis, and replaced with a sentinel character of stand_ins.py.
+or `_` that an earlier step has found to be emphasis, and replaced with a sentinel character of sentinels.py.
 """
 
 from __future__ import annotations
@@ -18,9 +18,9 @@ from functools import lru_cache
 from typing import Literal
 
 from apiglot.record import Record
-from apiglot.text import stand_ins
+from apiglot.text import sentinels
 from apiglot.text.html_tags import strip_harmless_tags
-from apiglot.text.stand_ins import (
+from apiglot.text.sentinels import (
     CLOSING,
     CLOSING_STAR,
     CLOSING_UNDERSCORE,
@@ -155,7 +155,7 @@ _HINTS = re.compile(
     r"|^#"  # A heading.
     r"|\\[*_<>#|`\[\]~]"  # An escaped sign.
     r"|\]\["  # `[Role][google.iam.v1.Role]`
-    rf"|{stand_ins.ANY}"
+    rf"|{sentinels.ANY}"
 )
 _CODE_OR_URL = re.compile(
     r"(?<!`)(?P<fence>`+)(?!`).{1,1000}?(?<!`)(?P=fence)(?!`)"  # Code in backticks.

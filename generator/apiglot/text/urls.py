@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection
 
-from apiglot.text.stand_ins import URL_END
+from apiglot.text.sentinels import URL_END
 
 UNSPACED = "\u0e00-\u0e7f\u3005\u3040-\u30ff\u3400-\u9fff\uac00-\ud7a3"
 """Thai, Japanese, Chinese and Korean letters, which may touch a URL or a mark: `cronを参照`, `_안내서_를`."""

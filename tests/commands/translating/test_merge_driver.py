@@ -1,15 +1,15 @@
-"""The merge driver reads PO files as every command does: stand-ins and copies of the English are nobody's work."""
+"""The merge driver reads PO files as every command does: fillers and copies of the English are nobody's work."""
 
 import pytest
 from apiglot.commands.translating.merge_driver import merge_files
 from apiglot.i18n.merging.provenance import mark_outdated, record_machine_draft
-from apiglot.i18n.po.entries import STAND_IN, Catalog, PoEntry
+from apiglot.i18n.po.entries import FILLER, Catalog, PoEntry
 from apiglot.i18n.po.files import format_po, read_po
 from msgspec.structs import replace
 
 EMPTY = PoEntry(msgid="The lamp is on.")
 COPY = EMPTY.as_source_copy()
-PLACEHOLDER = COPY.as_fuzzy().with_notes(STAND_IN)
+PLACEHOLDER = COPY.as_fuzzy().with_notes(FILLER)
 REVIEWED = replace(EMPTY, msgstr="Die Lampe ist an.")
 DRAFT = record_machine_draft(replace(EMPTY, msgstr="Das Licht ist an.").as_fuzzy())
 OUTDATED = replace(mark_outdated(PoEntry(msgid="The lamp is off.", msgstr="Die Lampe ist aus.")), msgid=EMPTY.msgid)
@@ -18,10 +18,10 @@ TYPED_OVER = replace(PLACEHOLDER, msgstr="Die Lampe leuchtet")
 KEPT_IN_ENGLISH = COPY.with_notes("apiglot-ignore: text-untranslated")
 
 CASES = {
-    "a draft of a stand-in": (PLACEHOLDER, DRAFT, PLACEHOLDER, DRAFT),
-    "a new stand-in": (None, DRAFT, PLACEHOLDER, DRAFT),
-    "an untouched stand-in": (PLACEHOLDER, PLACEHOLDER, PLACEHOLDER, PLACEHOLDER.without_text()),
-    "a text in place of a stand-in": (PLACEHOLDER, DRAFT, TYPED_OVER, TYPED_OVER),
+    "a draft of a filler": (PLACEHOLDER, DRAFT, PLACEHOLDER, DRAFT),
+    "a new filler": (None, DRAFT, PLACEHOLDER, DRAFT),
+    "an untouched filler": (PLACEHOLDER, PLACEHOLDER, PLACEHOLDER, PLACEHOLDER.without_text()),
+    "a text in place of a filler": (PLACEHOLDER, DRAFT, TYPED_OVER, TYPED_OVER),
     "a copy and a draft": (EMPTY, DRAFT, COPY, DRAFT),
     "a copy and a translation": (EMPTY, REVIEWED, COPY, REVIEWED),
     "a translation and a copy": (EMPTY, COPY, REVIEWED, REVIEWED),

@@ -221,7 +221,7 @@ def test_a_deleted_catalog_is_merged_but_another_conflict_leaves_the_branch_alon
     assert repository.read_tip() == tip
 
 
-def test_a_platforms_copies_and_a_stand_in_on_main_replace_nothing_on_the_branch(repository):
+def test_a_platforms_copies_and_a_filler_on_main_replace_nothing_on_the_branch(repository):
     repository.run_workflow()
     origin = read_german(repository.check_out_branch())[BERTH].notes
     repository.review(BERTH, msgstr="Der Anleger der Fähre.", flags=())

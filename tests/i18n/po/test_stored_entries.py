@@ -3,10 +3,10 @@
 import pytest
 from apiglot.i18n.merging.provenance import mark_outdated, read_provenance
 from apiglot.i18n.po.entries import (
+    FILLER,
     MAYBE_OUTDATED,
     MERGE_GUARD,
     OUTDATED,
-    STAND_IN,
     Catalog,
     PoEntry,
 )
@@ -91,16 +91,16 @@ def test_an_empty_entry_below_another_msgid_is_just_untranslated():
     assert interpret_entry(replace(store(OPEN), msgid=LOCKED.msgid)) == LOCKED
 
 
-STAND_IN_ENTRY = store(LOCKED).as_source_copy().as_fuzzy().with_notes(STAND_IN)
+FILLER_ENTRY = store(LOCKED).as_source_copy().as_fuzzy().with_notes(FILLER)
 
 
-@pytest.mark.parametrize("notes", [STAND_IN, ""])
-def test_a_stand_in_of_format_7_becomes_an_empty_entry(notes):
-    stand_in = replace(STAND_IN_ENTRY, notes=notes)
+@pytest.mark.parametrize("notes", [FILLER, ""])
+def test_a_filler_of_format_7_becomes_an_empty_entry(notes):
+    filler = replace(FILLER_ENTRY, notes=notes)
 
-    migrated = store(LOCKED, before=stand_in)
+    migrated = store(LOCKED, before=filler)
 
-    assert interpret_entry(stand_in) == LOCKED
+    assert interpret_entry(filler) == LOCKED
     assert migrated == store(LOCKED)
 
 
@@ -109,14 +109,14 @@ def test_a_deleted_translation_does_not_come_back():
 
 
 @pytest.mark.parametrize(("flags", "state"), [(("fuzzy",), "outdated"), ((), "translated")])
-def test_a_text_that_replaces_a_stand_in_counts_once_the_flag_is_removed(flags, state):
-    found = interpret_entry(replace(STAND_IN_ENTRY, msgstr=GERMAN, flags=flags))
+def test_a_text_that_replaces_a_filler_counts_once_the_flag_is_removed(flags, state):
+    found = interpret_entry(replace(FILLER_ENTRY, msgstr=GERMAN, flags=flags))
 
     assert (found.msgstr, found.state) == (GERMAN, state)
-    assert not found.has_note(STAND_IN)
+    assert not found.has_note(FILLER)
 
 
-def test_a_draft_that_repeats_the_english_and_has_a_comment_is_no_stand_in():
+def test_a_draft_that_repeats_the_english_and_has_a_comment_is_no_filler():
     draft = OPEN.as_source_copy().as_fuzzy().with_notes("The same in German?")
 
     assert interpret_entry(store(draft)) == draft

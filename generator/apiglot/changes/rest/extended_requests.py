@@ -31,18 +31,18 @@ def excuse_kept_guarantees(changes: list[Change], models: ModelPair) -> Iterator
     base, revision = models.base, models.revision
     risky = {(change.type, change.field) for change in changes if change.effect != "compatible"}
     shared = {(change.type, change.field) for change in changes if change.direction == "both"} & risky
-    stand_ins = _find_stand_ins(base) if shared else {}
+    substitutes = _find_substitutes(base) if shared else {}
 
-    def is_kept(name: str, stand_in: str, field: str) -> bool:
-        old, new = (_index_fields(stand_in, index).get(field) for index in (base, revision))
-        if old is None or new is None or (stand_in, field) in risky:
+    def is_kept(name: str, substitute: str, field: str) -> bool:
+        old, new = (_index_fields(substitute, index).get(field) for index in (base, revision))
+        if old is None or new is None or (substitute, field) in risky:
             return False
         before, after = (_index_fields(name, index).get(field) for index in (base, revision))
         return before is None or _has_edited_keywords(old, before, after)
 
     excused = set()
     for name, field in shared:
-        if name in stand_ins and all(is_kept(name, stand_in, field) for stand_in in stand_ins[name]):
+        if name in substitutes and all(is_kept(name, substitute, field) for substitute in substitutes[name]):
             excused.add((name, field))
 
     yield from (change for change in changes if (change.type, change.field) not in excused)
@@ -51,28 +51,28 @@ def excuse_kept_guarantees(changes: list[Change], models: ModelPair) -> Iterator
         yield from (change for change in as_request if (name, change.field) in excused)
 
 
-def _find_stand_ins(index: Index) -> dict[str, set[str]]:
+def _find_substitutes(index: Index) -> dict[str, set[str]]:
     """Map each type to those that responses have in its place, including itself if they have it directly.
 
-    `Ticket` stands in for `TicketRequest`. If both declare the object `seat`, `Ticket.seat` does for
+    `Ticket` substitutes for `TicketRequest`. If both declare the object `seat`, `Ticket.seat` does for
     `TicketRequest.seat`.
     """
     inherited = index.sent_types.names - index.find_received_values()
     pending = [(name, name) for name in index.received_types.names - inherited]
     seen = set(pending)
-    stand_ins = defaultdict(set)
+    substitutes = defaultdict(set)
     while pending:
-        name, stand_in = pending.pop()
+        name, substitute = pending.pop()
         if name not in index.definitions:
             continue
-        restated = _index_fields(stand_in, index)
+        restated = _index_fields(substitute, index)
         for owner in index.subtypes.list_lineage(name):
-            stand_ins[owner.name].add(stand_in)
+            substitutes[owner.name].add(substitute)
             for field in owner.fields:
                 pairs = set(_pair_types(field, restated.get(field.name))) - seen
                 seen |= pairs
                 pending += pairs
-    return stand_ins
+    return substitutes
 
 
 def _pair_types(field: Field, restated: Field | None) -> Iterator[tuple[str, str]]:

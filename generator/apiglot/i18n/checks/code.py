@@ -25,7 +25,7 @@ from apiglot.text.urls import has_unclear_end
 
 _TOOL_MARKER = re.compile(
     r"[\[(<{]{1,2}(?:mt|gt|ai|auto)[\])>}]{1,2}|\bmt:"  # a label: [mt], (auto)
-    r"|(?<!_)_{2,}[a-z]{2,}_?\d*_{2,}|\bx?ph\d+x?\b|[⟦⟧]|\[\[\d+\]\]"  # a stand-in for protected text: __code_1__, ph1
+    r"|(?<!_)_{2,}[a-z]{2,}_?\d*_{2,}|\bx?ph\d+x?\b|[⟦⟧]|\[\[\d+\]\]"  # a mask for protected text: __code_1__, ph1
     r"|&(?:quot|amp|lt|gt|#39|nbsp);"  # an HTML entity
     r"|(?:машинн\w+|автоматичн\w+) переклад\w*|(?:기계|자동) ?번역|machine[- ]translat\w+"  # a disclaimer
 )

@@ -21,7 +21,7 @@ _WORDINGS = {
     "Outdated? This may be a translation of a different source text.": entries.MAYBE_OUTDATED,
     "Doubtful: some sentences are still in English.": entries.INCOMPLETE,
     "Doubtful: some sentences are not translated yet.": entries.INCOMPLETE,
-    "Not translated yet: replace the text, and remove the fuzzy flag.": entries.STAND_IN,
+    "Not translated yet: replace the text, and remove the fuzzy flag.": entries.FILLER,
     "Written for source ": entries.WRITTEN_FOR,
 }
 _START = re.compile(f"^(?:{'|'.join(map(re.escape, _WORDINGS))})", re.MULTILINE)

@@ -14,12 +14,12 @@
 7. An entry without the fuzzy flag can record that its text is model-written. A `ui.po` keeps a label whose text equals
    the built-in one. `ui.pot` leaves out the unused built-in labels that no locale translates.
    `model-written.txt` in the folder of a locale lists its model-written entries.
-   No stand-in is `...`.
+   No filler is `...`.
    A fuzzy entry can have the note `COMMENTS_LOST`.
    A msgctxt that starts with `whole description` marks a description that is one message, in Markdown.
 8. Every entry without the fuzzy flag is approved. A model-written one is a draft with the note `MODEL_WRITTEN`, and
    `model-written.txt` lists only such drafts.
-   There are no stand-ins: an untranslated entry is empty, and can have continuation lines and a reference to them.
+   There are no fillers: an untranslated entry is empty, and can have continuation lines and a reference to them.
    A msgctxt that starts with `example at` marks a string in an example.
 9. There are no continuation lines, and no references to them. Status lines have new words, and stay after approval.
    The provenance of a fuzzy text is a tag on its status line. `model-written.txt` also keeps the approved entries.

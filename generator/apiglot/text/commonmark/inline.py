@@ -1,9 +1,9 @@
 """Read one text of a CommonMark description, in any language, as the inline content of its block.
 
-The result has only the markup that `parse_spans` cannot misread, and stand-ins for the signs that are literal.
+The result has only the markup that `parse_spans` cannot misread, and sentinels for the signs that are literal.
 
-This is a normalization: pyromark parses the text, and it is written again in one spelling. Stand-ins are the sentinel
-characters of text/stand_ins.py.
+This is a normalization: pyromark parses the text, and it is written again in one spelling. For the sentinel characters,
+see text/sentinels.py.
 
 >>> read_inline('<a href="https://example.com">Set <code>id</code></a> &amp; go')
 '[Set `id`](https://example.com) & go'
@@ -24,7 +24,7 @@ from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, HtmlTag, list_closed_el
 from apiglot.text.html_tags import strip_harmless_tags
 from apiglot.text.inline import IMAGE_URL, PAGE_SCHEME, iter_nested_spans, mail_link, page_target
 from apiglot.text.lines import normalize_text
-from apiglot.text.stand_ins import (
+from apiglot.text.sentinels import (
     CLOSING,
     CLOSING_STAR,
     CLOSING_UNDERSCORE,

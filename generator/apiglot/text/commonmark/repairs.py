@@ -25,7 +25,7 @@ from apiglot.text.commonmark.slips import (
 )
 from apiglot.text.go.code import is_prose
 from apiglot.text.lines import MARKER, mark_fenced_lines, normalize_text
-from apiglot.text.stand_ins import make_literal
+from apiglot.text.sentinels import make_literal
 
 _PROTECTED = str.maketrans({make_literal(sign): sign for sign in ">[|"})
 # The `>` of `> 0 turns it on` or `- >= 5`, but not of the quoted list `> 1. Renew`.

@@ -14,7 +14,7 @@ from apiglot.text.commonmark.events import iter_events
 from apiglot.text.go.code import find_fenced_code
 from apiglot.text.inline import mask_code_and_urls
 from apiglot.text.lines import FENCE
-from apiglot.text.stand_ins import make_literal
+from apiglot.text.sentinels import make_literal
 
 Edit = tuple[int, int, str]
 """The start and the end of a range, and its new text."""

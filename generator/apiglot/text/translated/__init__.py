@@ -11,6 +11,6 @@
 heading_links.py makes links follow translated headings, by the rules in heading_slugs.py.
 
 The source text decides presentation. Link titles, emphasis and the end of a summary follow the msgid, because word
-order differs between languages. `read_translation` records its decisions in noncharacters (text/stand_ins.py), so pass
+order differs between languages. `read_translation` records its decisions in noncharacters (text/sentinels.py), so pass
 every localized text through `parse_spans`.
 """

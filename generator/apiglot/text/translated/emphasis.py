@@ -5,7 +5,7 @@ because its page shows how many of these signs are literal.
 
 So `*prod*` in a translation of "It matches *prod*." stays a pattern with two wildcards, and `_안내서_를` in one of "The
 **guide**." is emphasis, although a particle touches it. To settle a mark is to record that decision, by replacing it
-with a sentinel character of text/stand_ins.py.
+with a sentinel character of text/sentinels.py.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from apiglot.text.inline import MASK, iter_nested_spans, mask_code_and_urls, show_prose
-from apiglot.text.stand_ins import make_closing, make_literal, make_opening
+from apiglot.text.sentinels import make_closing, make_literal, make_opening
 from apiglot.text.urls import UNSPACED
 
 _LOOSE_MARK = re.compile(rf"\*|(?<![^\W_{UNSPACED}])_|_(?![^\W_{UNSPACED}])")
@@ -70,7 +70,7 @@ def protect_quoted_marks(text: str) -> str:
 
 
 def settle_marks(translation: str, source: str, *, is_markdown: bool = False) -> str:
-    """Replace the asterisks and underscores of a translation with stand-ins that record what they mean.
+    """Replace the asterisks and underscores of a translation with sentinels that record what they mean.
 
     Args:
         translation: The msgstr.

@@ -11,7 +11,7 @@ from functools import lru_cache
 
 from apiglot.text.commonmark.inline import LinkResolver, keep_target, list_images, read_inline
 from apiglot.text.inline import ESCAPED, list_urls, mask_code_and_urls, resolves_escapes, show_prose
-from apiglot.text.stand_ins import make_literal
+from apiglot.text.sentinels import make_literal
 from apiglot.text.translated.emphasis import settle_marks, settle_unspaced_bold
 from apiglot.text.translated.images import SourceImages
 from apiglot.text.urls import end_known_urls

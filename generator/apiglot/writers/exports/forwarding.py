@@ -118,8 +118,8 @@ def render_export_forwarding(  # noqa: PLR0913 - the last three are optional
         RenderError: The template fails.
     """
     # `md` needs a page, but only its location matters here: links are relative to it.
-    stand_in = replace(document.pages[0], src_uri=_OLD_PAGE)
-    md = FORMATS[name].page(stand_in, {**locations, _OLD_PAGE: ExportLocation(file=carrier or page.src_uri)}, document)
+    old_page = replace(document.pages[0], src_uri=_OLD_PAGE)
+    md = FORMATS[name].page(old_page, {**locations, _OLD_PAGE: ExportLocation(file=carrier or page.src_uri)}, document)
     # An export by group, or in a single file, has no index.
     start_page = INDEX if INDEX in locations else next(iter(locations))
 

@@ -28,13 +28,13 @@ _NEEDED_BY_OTHERS = (_HEADER, "parameters.yaml")
 
 
 def parse_sound_files(
-    files: Mapping[str, bytes], stand_ins: Mapping[str, bytes], parse: Callable[[Mapping[str, bytes]], _T], folder: str
+    files: Mapping[str, bytes], fallbacks: Mapping[str, bytes], parse: Callable[[Mapping[str, bytes]], _T], folder: str
 ) -> tuple[_T, Faults]:
     """Parse a model, replacing or dropping one faulty file at a time until the rest is valid.
 
     Args:
         files: The base's model files, by path.
-        stand_ins: The revision's model files, which replace faulty ones.
+        fallbacks: The revision's model files, which replace faulty ones.
         parse: Raises an error whose location is a file's path below `folder`.
         folder: The prefix of those locations.
 
@@ -42,7 +42,7 @@ def parse_sound_files(
         ModelError: The model has a newer format, which an upgrade fixes.
     """
     files = dict(files)
-    unused_stand_ins = dict(stand_ins)
+    unused_fallbacks = dict(fallbacks)
     faults: Faults = {}
     while True:
         try:
@@ -51,7 +51,7 @@ def parse_sound_files(
             if _has_newer_format(files):
                 raise
             # If one of these is missing, the error names a file that needs it, which is not at fault.
-            missing = [path for path in _NEEDED_BY_OTHERS if path in unused_stand_ins and not _has_stem(files, path)]
+            missing = [path for path in _NEEDED_BY_OTHERS if path in unused_fallbacks and not _has_stem(files, path)]
             if missing:
                 blamed, message = [missing[0]], MISSING
             else:
@@ -64,8 +64,8 @@ def parse_sound_files(
         # A file is replaced once, and dropped if it fails again.
         for path in blamed:
             faults.setdefault(path, message)
-            if path in unused_stand_ins:
-                files[path] = unused_stand_ins.pop(path)
+            if path in unused_fallbacks:
+                files[path] = unused_fallbacks.pop(path)
             else:
                 del files[path]
 

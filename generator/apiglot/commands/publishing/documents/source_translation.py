@@ -34,7 +34,7 @@ from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.description import parse_description
 from apiglot.text.lines import normalize_text
-from apiglot.text.stand_ins import restore_signs
+from apiglot.text.sentinels import restore_signs
 from apiglot.text.translated.escaping import escape_markup
 from apiglot.text.translated.heading_links import HeadingCounterparts, list_headings
 from apiglot.text.translated.inserting import Syntax, insert_translations, insert_unsegmented

@@ -26,7 +26,7 @@ CLOSING_STAR, CLOSING_UNDERSCORE = tuple(CLOSING)
 ANY = "[\ufdd0-\ufde8]"
 """A regular expression for one of these characters."""
 
-_STAND_IN = re.compile(ANY)
+_SENTINEL = re.compile(ANY)
 _AS_LITERAL = str.maketrans(_SIGNS, _LITERAL)
 _AS_OPENING = str.maketrans("*_", OPENING)
 _AS_CLOSING = str.maketrans("*_", CLOSING)
@@ -35,7 +35,7 @@ _AS_TYPED_IN_PLACE = _AS_TYPED | {ord(URL_END): ord(URL_END)}
 
 
 def make_literal(text: str) -> str:
-    """Replace the markup characters of a text with stand-ins, so that they are shown literally in any context."""
+    """Replace the markup characters of a text with sentinels, so that they are shown literally in any context."""
     return text.translate(_AS_LITERAL)
 
 
@@ -51,6 +51,6 @@ def make_closing(mark: str) -> str:
 
 def restore_signs(text: str, *, keep_positions: bool = False) -> str:
     """Return a text with the signs that were typed. With `keep_positions`, `URL_END` stays in it."""
-    if text.isascii() or not _STAND_IN.search(text):
+    if text.isascii() or not _SENTINEL.search(text):
         return text
     return text.translate(_AS_TYPED_IN_PLACE if keep_positions else _AS_TYPED)
