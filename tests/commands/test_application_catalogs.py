@@ -192,7 +192,7 @@ def test_a_translation_that_only_a_copy_has_is_reported(run, tmp_path):
     assert snapshot(tmp_path / "locales") == before
 
 
-def test_a_late_catalog_of_a_renamed_group_is_merged(run, tmp_path):
+def test_a_stale_catalog_of_a_renamed_group_is_merged(run, tmp_path):
     run(INIT)
     text = (tmp_path / CATALOGS / "light.po").read_text(encoding="utf-8")
     write(tmp_path, {"lamp.yaml": LAMP.replace("light.example", "air.example")})

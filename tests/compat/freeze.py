@@ -273,12 +273,12 @@ def make_waiting_project(project, run):
     run("harvest --locale uk pages/uk --source-pages pages/en")
     edit_entry(project, "The flue opens at dawn.", "Димохід відчиняється на світанку.", fuzzy=True)
 
-    # A late file with another translation becomes an alternative in a comment. Since 0.6.0, it needs a name that
+    # A stale file with another translation becomes an alternative in a comment. Since 0.6.0, it needs a name that
     # Apiglot itself gives to a file.
-    late = polib.pofile(str(project / "locales/uk/LC_MESSAGES/pottery.po"), wrapwidth=0)
-    late[:] = [late.find("The shelf holds the cups.")]
-    late[0].msgstr = ALTERNATIVE
-    late.save(str(project / "locales/uk/LC_MESSAGES/pottery.before-00000000.po"))
+    stale = polib.pofile(str(project / "locales/uk/LC_MESSAGES/pottery.po"), wrapwidth=0)
+    stale[:] = [stale.find("The shelf holds the cups.")]
+    stale[0].msgstr = ALTERNATIVE
+    stale.save(str(project / "locales/uk/LC_MESSAGES/pottery.before-00000000.po"))
 
     crd = (project / "kiln.yaml").read_text().replace("runs slowly", "runs quietly")
     write(project / "kiln.yaml", crd)

@@ -5,8 +5,8 @@ import re
 from subprocess import CalledProcessError
 
 import pytest
+from apiglot.i18n.merging.prefilled import is_prefilled
 from apiglot.i18n.merging.provenance import mark_outdated, read_provenance, record_model_written, record_text
-from apiglot.i18n.merging.supplied import is_supplied
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_entry, read_po
 from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
@@ -60,7 +60,7 @@ def test_an_entry_becomes_what_it_would_have_been_with_the_right_media_type(stat
 
     assert migrated == interpret_entry(store(list_states(correct(OLD), correct(OURS))[state]))
     assert (migrated.state, migrated.is_published) == (old.state, old.is_published)
-    assert (is_supplied(migrated), bool(read_provenance(migrated))) == (is_supplied(old), bool(read_provenance(old)))
+    assert (is_prefilled(migrated), bool(read_provenance(migrated))) == (is_prefilled(old), bool(read_provenance(old)))
 
 
 def test_a_translation_that_was_right_already_is_not_changed():
@@ -78,7 +78,7 @@ def test_only_the_built_in_paragraph_is_corrected_however_it_is_wrapped():
 def read_entries(path):
     entries = map(interpret_entry, read_po(path.read_bytes(), path.name, "common").entries)
     # An update refreshes an unedited copy of the built-in translation.
-    return [("" if is_supplied(each) else each.msgstr, each.state) for each in entries if each.msgid == correct(OLD)]
+    return [("" if is_prefilled(each) else each.msgstr, each.state) for each in entries if each.msgid == correct(OLD)]
 
 
 @pytest.mark.slow
@@ -138,13 +138,13 @@ def test_the_upgrade_keeps_a_translation_published_and_its_pull_request_passes(p
 
 
 @pytest.mark.slow
-def test_a_late_file_is_corrected(project):
+def test_a_stale_file_is_corrected(project):
     translate(project, PoEntry(msgid=OLD, msgstr=OURS))
-    late_file = (project / CATALOG).read_bytes()
+    stale_file = (project / CATALOG).read_bytes()
     write(project / CATALOG, read_file(f"{FROZEN}/{CATALOG}"))
     run(project, "sync")
 
-    (project / CATALOG).write_bytes(late_file)
+    (project / CATALOG).write_bytes(stale_file)
     run(project, "sync")
 
     assert_published(project)

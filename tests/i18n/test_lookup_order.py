@@ -3,7 +3,7 @@
 import pytest
 from apiglot.i18n.catalogs.shared import SharedTranslations
 from apiglot.i18n.languages.source_language import SourceLanguage
-from apiglot.i18n.merging.supplied import checksum_text
+from apiglot.i18n.merging.prefilled import checksum_text
 from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, SENTENCE_DRAFT, Catalog, PoEntry
 from apiglot.i18n.review.built_in_review import make_copy
 from apiglot.i18n.translations import Translations

@@ -296,8 +296,8 @@ class Walk:
         branch = self.chance.choice(sorted(self.branches))
         self.branches.remove(branch)
         files = self.git("diff", "--name-only", "--diff-filter=AM", f"main...{branch}", "--", "*.po").stdout.split()
-        way = self.chance.choice(["merge", "rebase", "late file"])
-        if way == "late file":
+        way = self.chance.choice(["merge", "rebase", "stale file"])
+        if way == "stale file":
             self.git("checkout", branch, "--", *files, check=False) if files else None
         elif not self.merge_cleanly(branch, way):
             way = "conflict"

@@ -183,7 +183,7 @@ def test_an_entry_of_format_7_keeps_its_state(kitchen, flags, text, expected):
 
 
 @pytest.mark.parametrize(("number", "origin"), [(6, "built-in"), (7, "built-in"), (FORMAT, "project")])
-def test_a_missing_flag_approves_nothing_in_a_late_file_of_an_earlier_format(kitchen, number, origin):
+def test_a_missing_flag_approves_nothing_in_a_stale_file_of_an_earlier_format(kitchen, number, origin):
     file = kitchen / CATALOG
     file.write_text(re.sub(r"(?m)^#.*\n", "", file.read_text(encoding="utf-8")), encoding="utf-8")
     edit(file, f"Format: {FORMAT}", f"Format: {number}")

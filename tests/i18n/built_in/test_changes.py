@@ -90,10 +90,10 @@ def test_no_entry_is_filled_if_built_in_translations_are_off(project):
 
 
 def test_the_old_translation_outlasts_a_file_that_is_returned_late(project, built_in):
-    late = po_file(project, "uk").read_bytes()
+    stale = po_file(project, "uk").read_bytes()
     change_english(project, CHANGED)
 
-    po_file(project, "uk").write_bytes(late)
+    po_file(project, "uk").write_bytes(stale)
     run(project, "update")
 
     entry = read_entries(project, "uk")[CHANGED]

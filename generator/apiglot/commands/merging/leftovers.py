@@ -11,7 +11,7 @@ from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, find_conflicts
 from apiglot.files.plan import is_inner_path, read_tree, relative_path
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.merging.supplied import has_own_text
+from apiglot.i18n.merging.prefilled import has_own_text
 from apiglot.i18n.po.entries import Catalog
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.stored_entries import interpret_entry

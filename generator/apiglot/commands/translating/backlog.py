@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.merging.supplied import has_own_text
+from apiglot.i18n.merging.prefilled import has_own_text
 from apiglot.i18n.review.coverage import measure_messages
 from apiglot.i18n.translations import Translations
 from apiglot.output import format_count, format_file_counts

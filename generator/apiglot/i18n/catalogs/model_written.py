@@ -14,8 +14,8 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from apiglot.files.plan import read_files
+from apiglot.i18n.merging.prefilled import checksum_text
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft, record_model_written
-from apiglot.i18n.merging.supplied import checksum_text
 from apiglot.i18n.migrations.media_type import migrate_media_type
 from apiglot.i18n.po.entries import MODEL_WRITTEN, WRITTEN_FOR, Catalog, PoEntry
 from apiglot.i18n.po.formats import predates_fuzzy_model_text
@@ -66,7 +66,7 @@ def restore_model_written(catalog: Catalog, listing: bytes, *, is_rebuilt: bool)
         drafts_look_approved = is_format_7_list or _predates_fuzzy_drafts(catalog, checksums)
 
     def restore(entry: PoEntry) -> PoEntry:
-        # A late file can have the old media type, after an update has listed the corrected entry.
+        # A stale file can have the old media type, after an update has listed the corrected entry.
         if entry.has_status or checksums.isdisjoint(map(_checksum_draft, (entry, migrate_media_type(entry)))):
             return entry
         # In format 7, the fuzzy flag meant that a reviewer had withdrawn the text, so such a draft stays unpublished.

@@ -12,7 +12,7 @@ from functools import lru_cache
 
 from apiglot.i18n.checks.hits import Hit, hit, shorten_quote
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.merging.supplied import is_unedited_copy
+from apiglot.i18n.merging.prefilled import is_unedited_copy
 
 _NEGATION = re.compile(
     r"\b(?:not|no|never|cannot|without|unless|neither|nor|none)\b"

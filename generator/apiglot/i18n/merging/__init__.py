@@ -2,17 +2,17 @@
 
 merge.py is the entry point, and decides which translation a changed message starts with. It uses these modules:
 
-    predecessors.py     the message that a new one replaced; late_files.py does that for a file that arrived late
+    predecessors.py     the message that a new one replaced; stale_po_files.py does that for an out-of-date file
     rewordings.py       the previous wording of a title in `nav`, or of an override's string
     inheritance.py      the translation that a new message gets from the one that it replaced
     cosmetic.py         changes of the source text that need no new translation; addresses.py follows links
     sentence_drafts.py  drafts from sentences that other messages have translated
     proposals.py        translations from another project or from harvested pages
-    provenance.py       who wrote a fuzzy entry, and for which source text; supplied.py marks the text that Apiglot gave
+    provenance.py       who wrote a fuzzy entry, and for which source text; prefilled.py marks Apiglot's texts
     archive.py          the translations of messages that are no longer used
     unused_labels.py    sets aside the labels that the site does not show
 
-Predecessors are matched by field path, because similar text can have the opposite meaning. Only late files and the
+Predecessors are matched by field path, because similar text can have the opposite meaning. Only stale files and the
 site's own texts, which have no paths, fall back on similarity, and such entries become outdated. The mark
 `apiglot-awaits-review` is stored in the archive because translation platforms drop comments.
 

@@ -1,14 +1,14 @@
 """Correct the media type in the translations of the built-in `fieldManager`, and keep their review state.
 
 model/views/corrections.py corrects the English wherever a project has it, so the old msgid is never in use. It
-identifies the entry in every format, also in a late file, in one side of a merge and in a shared catalog.
+identifies the entry in every format, also in a stale file, in one side of a merge and in a shared catalog.
 """
 
 from __future__ import annotations
 
 from msgspec.structs import replace
 
-from apiglot.i18n.merging.supplied import checksum_text
+from apiglot.i18n.merging.prefilled import checksum_text
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.model.views.corrections import FALSE_MEDIA_TYPE, complete_media_type, correct_paragraph
 

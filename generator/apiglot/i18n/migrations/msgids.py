@@ -183,8 +183,8 @@ def _migrate_pending(
     migrated: list[MigratedEntry] = []
     for description in select_pending(descriptions, index.entries):
         entries = carry_translations([description], index.entries)
-        is_late = not all(any(key in pot.by_key for pot in pots) for key in description.old)
-        migrated += _skip_partly_translated(entries) if is_late else entries
+        is_stale = not all(any(key in pot.by_key for pot in pots) for key in description.old)
+        migrated += _skip_partly_translated(entries) if is_stale else entries
     return index.add_to_files(migrated)
 
 

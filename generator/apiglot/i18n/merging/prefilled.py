@@ -1,6 +1,6 @@
 """Tell the text that Apiglot put into an entry from a translator's work.
 
-Apiglot supplies copies of built-in translations and drafts from known sentences. Each is a fuzzy entry whose note has a
+Apiglot prefills copies of built-in translations and drafts from known sentences. Each is a fuzzy entry whose note has a
 checksum of its text. Until someone edits or approves it, it is nobody's work: it is replaced, not archived.
 """
 
@@ -30,16 +30,16 @@ def _is_unedited(entry: PoEntry, prefix: str) -> bool:
     return entry.fuzzy and entry.has_note(prefix) and entry.has_note(prefix + checksum_text(*entry.forms))
 
 
-def is_supplied(entry: PoEntry) -> bool:
+def is_prefilled(entry: PoEntry) -> bool:
     """Return whether an entry has only the text that Apiglot put there."""
     return is_unedited_copy(entry) or is_unedited_sentence_draft(entry)
 
 
 def has_own_text(entry: PoEntry) -> bool:
     """Return whether an entry has a text that must not be overwritten."""
-    return entry.has_text and not is_supplied(entry)
+    return entry.has_text and not is_prefilled(entry)
 
 
-def clear_supplied(entry: PoEntry) -> PoEntry:
+def clear_prefilled(entry: PoEntry) -> PoEntry:
     """Return an entry without the text that Apiglot put there. The translators' comments and texts stay."""
-    return entry.without_text() if is_supplied(entry) else entry
+    return entry.without_text() if is_prefilled(entry) else entry

@@ -34,7 +34,7 @@ def return_late(tmp_path, before, after, *, edit=str, version="v1"):
     [str, lambda text: HEADER.sub("", text), lambda text: re.sub(r"(?m)^#.*\n", "", text)],
     ids=["current", "without the format", "without comments"],
 )
-def test_a_late_file_gives_outdated_entries_and_publishes_nothing(tmp_path, edit):
+def test_a_stale_file_gives_outdated_entries_and_publishes_nothing(tmp_path, edit):
     after = {"heat": f"{HEAT} Defaults to 900.", "width": "The width of the lowest shelf."}
 
     project = return_late(tmp_path, {"heat": HEAT, "width": WIDTH}, after, edit=edit)
@@ -57,7 +57,7 @@ def test_a_rewritten_description_is_found_by_its_field_in_a_new_version(tmp_path
     assert [entries[text].previous for text in after.values()] == [HEAT, WIDTH]
 
 
-def test_a_cosmetic_change_keeps_a_late_translation(tmp_path):
+def test_a_cosmetic_change_keeps_a_stale_translation(tmp_path):
     project = return_late(tmp_path, {"heat": HEAT}, {"heat": HEAT.lower()})
 
     assert GERMAN[HEAT] in render_page(project, "de")

@@ -1,4 +1,4 @@
-"""Match the entries of an out-of-date PO file to the current messages, as `msgmerge` does with fuzzy matching.
+"""Match the entries of a stale PO file to the current messages, as `msgmerge` does with fuzzy matching.
 
 A translator takes a copy of a PO file, and returns it after the source text has changed and `update` has run:
 
@@ -21,8 +21,8 @@ from collections.abc import Set as AbstractSet
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.merging.predecessors import Predecessor, find_closest, pair_blocks
+from apiglot.i18n.merging.prefilled import has_own_text
 from apiglot.i18n.merging.rewordings import pair_rewordings
-from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.po.entries import HINTS, Catalog, MessageKey, PoEntry, is_site_text
 
 # The parts of a comment such as `storage/v1 CSIDriver.spec (CSIDriverSpec), paragraph 2`.
@@ -36,7 +36,7 @@ _Match = tuple[MessageKey, Predecessor]
 """A current message, and the entry that it replaced."""
 
 
-def find_late_predecessors(
+def find_stale_predecessors(
     catalogs: Sequence[Catalog], messages: Sequence[Message], known: AbstractSet[MessageKey]
 ) -> dict[MessageKey, list[Predecessor]]:
     """Map messages to the entries that they replaced, in the PO files that are older than the POT files.
@@ -66,7 +66,7 @@ def find_late_predecessors(
         if not missing and not obsolete:
             continue
 
-        matches = list(_match_late_file(catalog, descriptions, missing))
+        matches = list(_match_stale_file(catalog, descriptions, missing))
         if not missing and not matches:
             # The file has every new entry, and old ones as well.
             matches = list(_match_combined_file(catalog, descriptions, obsolete))
@@ -89,8 +89,8 @@ def _match_site_texts(
     """Yield the predecessors of the titles in `nav` and the strings of overrides that a file has not translated."""
     texts = {message.key: message for message in messages if is_site_text(message.key)}
     obsolete = [entry for key, entry in catalog.by_key.items() if key not in known and key not in texts]
-    is_late = any(key in known and key not in catalog.by_key for key in texts)
-    if not is_late:
+    is_stale = any(key in known and key not in catalog.by_key for key in texts)
+    if not is_stale:
         # A platform's export can keep the entries that an earlier update has already archived.
         obsolete = [entry for entry in obsolete if (entry.key, entry.forms) not in archived]
     translated = {key for key, entry in catalog.by_key.items() if key in texts and has_own_text(entry)}
@@ -106,7 +106,7 @@ def _iter_archived_translations(catalogs: Iterable[Catalog]) -> Iterator[tuple[M
                 yield entry.key, entry.forms
 
 
-def _match_late_file(catalog: Catalog, messages: Sequence[Message], missing: Sequence[MessageKey]) -> Iterator[_Match]:
+def _match_stale_file(catalog: Catalog, messages: Sequence[Message], missing: Sequence[MessageKey]) -> Iterator[_Match]:
     """Yield the predecessors of the messages that a file lacks. The `missing` ones belong in that file."""
     new_messages = [message for message in messages if message.key not in catalog.by_key]
     field_names = _index_field_names(new_messages)
