@@ -92,6 +92,8 @@ def test_correct_markdown_is_not_reported(tmp_path: Path):
         "---\nhttps://example.com/\n",
         "---\ntitle: Fees\n---\n\n---\n```yaml\nfee: 1\n```\n",
         f"{{# {INCLUDE} #}}\n",
+        "<!-- MIT -->\n# Fees\n\n```\n<!-- fees.md -->\n---\ntitle: Fees\n---\n```\n",
+        '```\n--8<-- "en/draft.md"\n```\n',
         f"# Fees\n\n<script>alert('{UKRAINIAN.strip()}')</script>\n",
         f"{INCLUDE}\r\n\r\n--8<--\r\nen/_partials/limit.md\r\n--8<--\r\n",
         f";{INCLUDE}\n\n;{INCLUDE} \n\n\\{INCLUDE}\n",

@@ -17,7 +17,7 @@ from apiglot.writers.pages.snippets import PARTIALS
 _CHECK = "page-broken"
 _CONFLICT = re.compile(r"^(?:<{7,}|>{7,}) ", re.MULTILINE)
 """`<<<<<<< HEAD` or `>>>>>>> main`. Git's other markers are also a heading's underline and a row of a table."""
-_FRONT_MATTER = re.compile(r"(?s:\s*<!--.*?-->)?\s*-{3,} *\n(?:\n+|(?:[\w #].*\n)*?) ?[a-z][\w-]*:(?!//)")
+_FRONT_MATTER = re.compile(r"(?>\s*<!--(?s:.*?)-->)?\s*-{3,} *\n(?:\n+|(?:[\w #].*\n)*?) ?[a-z][\w-]*:(?!//)")
 """`---` and `title:`, even after a comment. After a thematic break, a page has `Note:`, a URL or a fence instead."""
 _PARTIAL_INCLUDE = re.compile(rf"(?<![-;\\])[-\u2013—]+8<[-\u2013—]*(?=\s*\S*{PARTIALS}/)(?!.*[%#]}})")
 """The marker of `--8<-- “en/_partials/limit.md”`, unless it is escaped, or in a Jinja block of the macros plugin."""
@@ -25,13 +25,16 @@ _PARTIAL_INCLUDE = re.compile(rf"(?<![-;\\])[-\u2013—]+8<[-\u2013—]*(?=\s*\S
 
 def check_written_pages(files: LocaleFiles, source_locale: str) -> Iterator[Finding]:
     """Report conflict markers, front matter and includes that are shown as text, and a page in another script."""
-    pages = {f"{files.locale}/{src_uri}" for src_uri in list_written_pages(files.folder)}
-    included = {name for path in pages for name in iter_included_paths(files.read_text(path)) if name.endswith(".md")}
-    for path in sorted(pages | included):
-        yield from check_conflict_markers(files.locate(path), files.read_text(path))
-
-    for path in sorted(pages):
+    for src_uri in list_written_pages(files.folder):
+        path = f"{files.locale}/{src_uri}"
         where, page = files.locate(path), files.read_text(path)
+        yield from check_conflict_markers(where, page)
+        for name in iter_included_paths(page):
+            conflicts = list(check_conflict_markers(files.locate(name), files.read_text(name)))
+            # A page about git can include a conflict as code.
+            if conflicts and _find_in_prose(re.compile(re.escape(name)), page):
+                yield from conflicts
+
         body, _ = get_data(f"{page}\n")  # A section's index can end with its front matter, and has no text to lose.
         if _FRONT_MATTER.match(body):
             advice = "write valid YAML between two `---` lines at the very top, and quote a text that has a colon"
