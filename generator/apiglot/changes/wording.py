@@ -158,7 +158,7 @@ def _is_inline(definition: Definition) -> bool:
 
 def _format_definition(definition: Definition, definitions: Definitions) -> str:
     if not _is_inline(definition):
-        return definition.name if definition.shows_whole_name else definition.short_name
+        return definition.name if definition.shows_dotted_name else definition.short_name
     if definition.enum:
         return format_list([value.text for value in definition.enum], _MAX_LISTED_VALUES)
     if definition.fields:

@@ -30,7 +30,7 @@ class UnsegmentedTranslations:
 
     def __init__(self, translations: Translations) -> None:
         self.by_opening: dict[MessageKey, list[tuple[_Blocks, Localized]]] = {}
-        for translation in sorted(translations.list_wholes(), key=lambda translation: -len(translation.source)):
+        for translation in sorted(translations.list_unsegmented(), key=lambda translation: -len(translation.source)):
             msgctxt, _ = translation.key
             context = msgctxt.removeprefix(UNSEGMENTED).lstrip()
             # A msgid does not say which parser reads its description.

@@ -84,7 +84,7 @@ class SiteMap:
         self._rest_types = {
             definition.name: definition for page in find_rest_pages(api) for definition in page.definitions
         }
-        self.dotted_names = frozenset(name for name, type_ in self._rest_types.items() if type_.shows_whole_name)
+        self.dotted_names = frozenset(name for name, type_ in self._rest_types.items() if type_.shows_dotted_name)
         """The types whose names have a dot, but no package."""
 
         self.splits = {resource.gvk: split_resource(resource, max_page_size) for resource in api.resources}
