@@ -54,8 +54,8 @@ def test_the_result_of_a_handwritten_page_names_its_section(open_home, locale, s
 
     titles = [next(row.title for row in answer.groups[0] if "#" not in row.url) for answer in answers]
     assert list(map(unescape, titles)) == [
-        f"{section} › Brooding",
-        f"{section} › Brooding",
+        f"Brooding · {section}",
+        f"Brooding · {section}",
         section,
         "Contact",
         "Duck v1",
