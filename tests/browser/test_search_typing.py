@@ -48,9 +48,14 @@ def describe_ship(url, api_version, fields, lists=(), **more):
 @pytest.fixture(scope="module")
 def search(browser, tmp_path_factory):
     pages = [
-        describe_ship(SHIP, "sea.example.com/v2", FIELDS, {"List": "GET /", "List All Namespaces": "GET /all"}),
+        describe_ship(
+            SHIP,
+            "sea.example.com/v2",
+            FIELDS,
+            {"List": "GET /fleet/of/all", "List All Namespaces": "GET /every/fleet/of/all"},
+        ),
         describe_ship(OLD_SHIP, "sea.example.com/v1", ["kind"], older=True),
-        describe_ship(STARSHIP, "space.example.com/v1", ["kind", "namespace"], {"List": "GET /"}),
+        describe_ship(STARSHIP, "space.example.com/v1", ["kind", "namespace"], {"List": "GET /fleet/of/all"}),
     ]
     with open_search(browser, tmp_path_factory.mktemp("typing"), pages, GLOSSARY) as ask:
         yield ask
