@@ -40,9 +40,10 @@ def check_written_pages(files: LocaleFiles, source_locale: str) -> Iterator[Find
             advice = "write valid YAML between two `---` lines at the very top, and quote a text that has a colon"
             yield create_finding(_CHECK, where, f"the front matter is shown as text; {advice}", line=1)
 
-        for line in _find_in_prose(_PARTIAL_INCLUDE, INCLUDE.sub("", page)):
-            advice = 'write `--8<-- "path"` alone on its line, with straight quotes and no space after them'
-            yield create_finding(_CHECK, where, f"this include is shown as text; {advice}", line=line)
+        if "8<" in page:
+            for line in _find_in_prose(_PARTIAL_INCLUDE, INCLUDE.sub("", page)):
+                advice = 'write `--8<-- "path"` alone on its line, with straight quotes and no space after them'
+                yield create_finding(_CHECK, where, f"this include is shown as text; {advice}", line=line)
 
         # A conversion is slow, so it is not for a page that only quotes a few foreign words.
         prose = LinkReader().read_prose(body) if name_foreign_script(body, files.locale, source_locale, 1 / 20) else ""
@@ -54,7 +55,8 @@ def check_written_pages(files: LocaleFiles, source_locale: str) -> Iterator[Find
 
 def check_conflict_markers(where: str, text: str) -> Iterator[Finding]:
     """Report the first conflict marker of a page or a template."""
-    if lines := _find_in_prose(_CONFLICT, text):
+    has_marker = "<<<<<<< " in text or ">>>>>>> " in text  # This is much faster than a search for `^`.
+    if has_marker and (lines := _find_in_prose(_CONFLICT, text)):
         yield create_finding(_CHECK, where, "has a merge conflict; resolve it, and delete its markers", line=lines[0])
 
 
