@@ -99,10 +99,10 @@ class SourcePaths:
     @cached_property
     def _shown_paths(self) -> Mapping[Origin, list[TextPath]]:
         """The model paths of each place, including those on pages. A REST parameter has one for each operation."""
-        project, whole = self._project, self._positions.api
-        public = project.withhold_internal(whole).api
+        project, api = self._project, self._positions.api
+        public = project.withhold_internal(api).api
         shown = abridge_model(public, project.config, project.edited_types).api
-        return index_paths(self._positions, (whole, shown), project.imported, by_use=True)
+        return index_paths(self._positions, (api, shown), project.imported, by_use=True)
 
     @cached_property
     def _stored_paths(self) -> Mapping[Origin, list[TextPath]]:

@@ -79,11 +79,11 @@ def _describe_undefined_schemes(api: Api) -> Iterator[str]:
             )
 
 
-def _warn_of_incomplete_operations(whole: Api, public: Api) -> Iterator[str]:
-    if requests := list_incomplete_operations(whole, public):
+def _warn_of_incomplete_operations(api: Api, public: Api) -> Iterator[str]:
+    if requests := list_incomplete_operations(api, public):
         remedy = "remove the mark if clients need that part"
         # Suggest the setting only if it would help.
-        if list_incomplete_operations(whole, withhold_internal(whole, show="used-types").api) != requests:
+        if list_incomplete_operations(api, withhold_internal(api, show="used-types").api) != requests:
             remedy = "to publish the marked types that public operations use, set `show_internal: used-types`"
         yield f"x-internal withholds a body or a required field of {format_list(requests, 10)}; {remedy}"
 
