@@ -6,10 +6,10 @@ import os
 import re
 import tempfile
 from pathlib import Path
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from apiglot.files.plan import read_if_present
-from apiglot.git_process import read_blobs, read_git_output, run_git
+from apiglot.git_process import read_blobs, read_committed_file, read_git_output, run_git
 
 _OPENING = re.compile(rb"^<{7,}(?: .*)?\r?$", re.MULTILINE)
 """The attribute `conflict-marker-size` makes markers longer."""
@@ -141,6 +141,31 @@ def split_sides(content: bytes) -> tuple[bytes, bytes]:
             if section in {"common", "theirs"}:
                 theirs.append(line)
     return b"".join(ours), b"".join(theirs)
+
+
+def judge_edits(folder: Path, conflict: Conflict) -> Literal["edited", "unedited", "unknown"]:
+    """Return whether someone has edited a file with markers, or resolved some of its conflicts."""
+    if conflict.has_typed_lines:
+        return "edited"
+    recorded, replayed = read_line_merges(folder, conflict)
+    if _split_lines(conflict.content) in (_split_lines(recorded), _split_lines(replayed)):
+        return "unedited"
+    # An autostash, a commit of the markers and a git before 2.34 leave no record.
+    return "edited" if find_marker_line(recorded) else "unknown"
+
+
+def _split_lines(content: bytes) -> list[list[bytes]]:
+    """Return the lines of both sides, which depend neither on the conflict style nor on line endings."""
+    return [side.splitlines() for side in split_sides(content)]
+
+
+def read_line_merges(folder: Path, conflict: Conflict) -> tuple[bytes, bytes]:
+    """Return a file as the merge recorded it, or nothing, and as `git checkout --merge` writes it.
+
+    The two can align the lines differently.
+    """
+    recorded = read_committed_file(folder / conflict.path, "AUTO_MERGE")
+    return recorded, merge_lines(conflict.base or b"", conflict.ours or b"", conflict.theirs or b"")
 
 
 def merge_lines(base: bytes, ours: bytes, theirs: bytes) -> bytes:

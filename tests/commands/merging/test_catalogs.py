@@ -109,16 +109,14 @@ def test_two_texts_for_one_entry_stop_the_merge_until_a_person_has_chosen(team):
     assert (entries[DEPTH].msgstr, entries[DEPTH].translated) == ("Die Tiefe in Metern, rechts.", True)
 
 
-def test_work_in_a_file_that_still_has_markers_is_kept(team):
+def test_a_file_in_which_only_one_of_gits_conflicts_is_resolved_is_left_alone(team):
     translate_differently(team)
     keep_their_first_entry(team)
-    team.substitute(SEA, GERMAN[LIGHT], "Die Farbe bei Nacht.")
+    files = team.read_files()
 
-    team.run("sync", status=3)
+    assert f"`git checkout --merge {SEA}`" in team.run("sync", status=3)
 
-    assert "Metern, links." not in team.read(SEA)
-    assert "Die Farbe bei Nacht." in team.read(SEA)
-    assert team.read(SEA).count("<<<<<<<") == 1
+    assert team.read_files() == files
 
 
 @pytest.mark.parametrize("way", ["merge", "rebase"])
@@ -136,6 +134,76 @@ def test_a_translation_follows_the_text_that_the_other_side_reworded(team, way, 
     entry = team.list_entries()[reworded]
     assert (entry.msgstr.rstrip("."), entry.state) == ("Der neue Wortlaut", state)
     assert team.list_entries(archived=True)[msgid].msgstr == "Der neue Wortlaut."
+
+
+def change_depth(team, change):
+    """Change the source of the field `depth` in several steps. Return its description."""
+    description = DEPTH
+    for step in change.split():
+        if step == "rename":
+            team.reword("  depth:", "  anchorDepth:")
+        elif step == "remove":
+            team.add_kind("Buoy", "sea", light=LIGHT)
+        else:
+            description = DEPTH.rstrip(".") if step == "respell" else DEPTH.replace("metres", "feet")
+            team.reword(DEPTH, description)
+        team.run("sync")
+    return description
+
+
+def comment_on(team, msgid):
+    before = next(text for text in team.read(SEA).split("\n\n") if f'msgid "{msgid}"' in text)
+    team.substitute(SEA, before, f"# Which one?\n{before}")
+
+
+@pytest.mark.parametrize("change", ["rename", "respell", "respell rename", "reword rename"])
+@pytest.mark.parametrize("msgstr", ["Die Ankertiefe.", ""], ids=["correction", "deletion"])
+@pytest.mark.parametrize("comment", ["", "Which one?"])
+@pytest.mark.ci_cases(comment=["Which one?"])
+def test_a_correction_or_deletion_survives_a_change_of_its_field(team, change, msgstr, comment):
+    descriptions = []
+
+    def edit():
+        team.translate(DEPTH, msgstr)
+        if comment:
+            comment_on(team, DEPTH)
+
+    team.diverge(lambda: descriptions.append(change_depth(team, change)), edit)
+    team.finish()
+
+    entry = team.list_entries()[descriptions[0]]
+    assert (entry.msgstr, entry.translated) == (msgstr, bool(msgstr) and "reword" not in change)
+    assert comment in team.read(SEA) + team.read("locales/de/LC_MESSAGES/archive.po")
+
+
+@pytest.mark.parametrize("opening", ["`depth` is", "`depth`:"])
+def test_a_correction_survives_backticks_around_the_name_of_its_field(team, opening):
+    old, new = f"{opening.replace('`', '')} the draught.", f"{opening} the draught."
+    team.reword(DEPTH, f'"{old}"')
+    team.run("sync")
+    team.translate(old, "depth ist falsch.")
+    team.save()
+    team.diverge(lambda: team.reword(old, new), lambda: team.translate(old, "depth ist der Tiefgang."))
+
+    team.finish()
+
+    entry = team.list_entries()[new]
+    assert (entry.msgstr, entry.translated) == ("`depth` ist der Tiefgang.", True)
+
+
+@pytest.mark.parametrize("change", ["reword", "remove"])
+def test_a_comment_on_an_untranslated_entry_survives_a_change_of_its_field(team, change):
+    team.translate(DEPTH, "")
+    team.save()
+
+    def change_field():
+        team.reword("type: string", "type: boolean")
+        change_depth(team, change)
+
+    assert f"api/{SEA}" in team.diverge(change_field, lambda: comment_on(team, DEPTH))
+    team.finish()
+
+    assert "Which one?" in team.read(SEA) + team.read("locales/de/LC_MESSAGES/archive.po")
 
 
 def test_a_correction_follows_a_message_to_another_catalog(team):

@@ -1,6 +1,7 @@
 """A loss is never silent, a reviewer can read what is new, and ordinary work raises no alarm."""
 
 import json
+import re
 import shutil
 
 import pytest
@@ -152,6 +153,20 @@ def test_taking_one_side_of_a_disagreement_prints_no_warning(team):
     team.diverge(lambda: team.translate(DEPTH, "Links."), lambda: team.translate(DEPTH, "Rechts."))
     assert "generated again" not in team.run("sync", status=3)
     team.git(f"checkout --theirs api/{SEA}")
+
+    assert list_warnings(team.finish()) == []
+
+
+def test_choosing_between_two_texts_of_a_moved_message_prints_no_warning(team):
+    def move_and_correct():
+        team.add_kind("Well", "land", depth=DEPTH)
+        team.run("sync")
+        team.translate(DEPTH, "Links.")
+
+    team.diverge(move_and_correct, lambda: team.translate(DEPTH, "Rechts."))
+    team.run("sync", status=3)
+    common = SEA.replace("sea", "common")
+    write(team.folder, {common: re.sub(r"(?s)<<<<<<<.*?\n|=======.*>>>>>>>.*?\n", "", team.read(common))})
 
     assert list_warnings(team.finish()) == []
 

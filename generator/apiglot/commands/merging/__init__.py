@@ -2,7 +2,7 @@
 
     planning.py         the entry point: sorts the conflicts by who wrote the file
     catalogs.py         merges PO and POT files by entry; displaced_entries.py follows an entry that left its file
-    catalog_sides.py    reads the versions of a catalog, and what a person has already typed between its markers
+    catalog_sides.py    reads the versions of a catalog
     glossaries.py       unites the terms that each side put into an empty glossary
     model_files.py      merges imported files and their records by value; values.py merges plain data
     generated_files.py  pages, exports and the lists of files

@@ -8,6 +8,7 @@ markers, for a person to choose.
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
@@ -16,10 +17,10 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.commands.merging.catalog_sides import SideReader, Sides
-from apiglot.commands.merging.displaced_entries import Rivals, replace_entries, update_displaced_entries
+from apiglot.commands.merging.catalog_sides import Sides, read_sides
+from apiglot.commands.merging.displaced_entries import Rivals, update_displaced_entries
 from apiglot.errors import CatalogError, DuplicateMessageError
-from apiglot.files.conflicts import Conflict
+from apiglot.files.conflicts import Conflict, judge_edits
 from apiglot.files.ownership.signatures import is_signed_catalog
 from apiglot.files.plan import read_files, read_tree, relative_path
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, restore_authors
@@ -48,17 +49,20 @@ class MergedCatalogs(NamedTuple):
     """The content that it replaces."""
     disagreements: list[tuple[str, int]]
     """The file and the line of each entry that has two texts."""
+    unproven: list[str]
+    """The merged files that someone may have edited between git's markers."""
 
 
 def merge_catalog_files(project: ProjectState, conflicts: Sequence[Conflict]) -> MergedCatalogs:
     """Merge the catalogs among some conflicts. Other catalogs change too if an entry has moved to them.
 
     Raises:
-        CatalogError: A version of a catalog cannot be read.
+        CatalogError: A version of a catalog cannot be read, or someone has edited one that still has git's markers.
     """
     folder = relative_path(project.root / project.config.paths.locales, project.root)
     layout = replace(project.languages.layout, folder=folder)
-    result = MergedCatalogs({}, {}, [])
+    result = MergedCatalogs({}, {}, [], [])
+    edited = []
     for conflict in conflicts:
         is_pot = conflict.path == layout.pot_path(_name_domain(conflict.path))
         if is_pot and conflict.marker_line and any(map(is_signed_catalog, conflict.sides)):
@@ -70,11 +74,28 @@ def merge_catalog_files(project: ProjectState, conflicts: Sequence[Conflict]) ->
             merge = _LocaleMerge(project, layout, locale, result.files)
             result.files.update(merge.merge(po_files))
             result.read.update(merge.contents)
+            verdicts = {path: judge_edits(project.root, conflict) for path, conflict in merge.marked.items()}
+            edited += [path for path in verdicts if verdicts[path] == "edited"]
+            result.unproven.extend(path for path in verdicts if verdicts[path] == "unknown")
+    if edited:
+        raise _report_edited_files(edited)
+
     for path, content in sorted(result.files.items()):
         for marker in _OPEN_DISAGREEMENT.finditer(content):
             line = content.count(b"\n", 0, marker.start()) + 1
             result.disagreements.append((path, line))
     return result
+
+
+def _report_edited_files(paths: Sequence[str]) -> CatalogError:
+    """Git's conflicts cut through entries, so a person's edits cannot be told from lines that git has misplaced."""
+    first, *others = paths
+    more = f" (also {', '.join(others)})" if others else ""
+    advice = (
+        f"note your edits, because `git checkout --merge {shlex.join(paths)}` discards them; "
+        "run that and `apiglot sync`, and then make them again"
+    )
+    return CatalogError(f"was edited while it has git's conflict markers{more}; {advice}", where=first)
 
 
 def report_disagreements(places: Sequence[tuple[str, int]]) -> CatalogError | None:
@@ -107,8 +128,7 @@ def join_duplicates(stored: Catalogs) -> dict[str, bytes]:
 def _merge_pot(conflict: Conflict) -> bytes:
     """Return a POT file with the messages and paths of both sides, which tell the update what a new text replaced."""
     empty = Catalog(domain=_name_domain(conflict.path), where=conflict.path)
-    reader = SideReader(conflict, empty, lambda stored: stored)
-    base, ours, theirs = reader.read_sides()
+    base, ours, theirs = read_sides(conflict, empty, lambda stored: stored)
 
     def list_paths(version: Catalog, entry: PoEntry) -> tuple[str, ...]:
         return version.by_key[entry.key].references if entry.key in version.by_key else ()
@@ -128,6 +148,7 @@ class _LocaleMerge:
 
     Attributes:
         contents: The files in the work tree, by path.
+        marked: The files with git's markers that `merge` has replaced, by path.
     """
 
     def __init__(self, project: ProjectState, layout: Layout, locale: str, merged_pots: Mapping[str, bytes]) -> None:
@@ -137,6 +158,7 @@ class _LocaleMerge:
         self._merged_pots = merged_pots
         self._archive_path = layout.po_path(locale, ARCHIVE)
         self.contents = read_tree(self._root, str(PurePosixPath(self._archive_path).parent), suffixes=(".po",))
+        self.marked: dict[str, Conflict] = {}
         self._catalogs: dict[str, Catalog] = {}
         """The locale's catalogs as merged so far, by path."""
         self._rivals: dict[str, Rivals] = {}
@@ -162,12 +184,12 @@ class _LocaleMerge:
             sides_by_path[conflict.path] = self._add_merged_file(conflict)
         changed_paths = self._apply_displaced_entries(sides_by_path)
 
-        marked = {conflict.path: conflict for conflict in pending if conflict.marker_line}
+        self.marked = {conflict.path: conflict for conflict in pending if conflict.marker_line}
         for path, catalog in self._catalogs.items():
             rivals = self._rivals.get(path, {})
-            if path in marked:
+            if path in self.marked:
                 # A file with markers cannot be parsed, so one of its sides supplies the layout.
-                theirs_or_ours = marked[path].sides[-1]
+                theirs_or_ours = self.marked[path].sides[-1]
                 files[path] = _format_catalog(catalog, theirs_or_ours, rivals)
             elif path in changed_paths or rivals:
                 files[path] = _format_catalog(catalog, self.contents[path], rivals)
@@ -200,21 +222,15 @@ class _LocaleMerge:
     def _add_merged_file(self, conflict: Conflict) -> Sides:
         """Merge one file into `_catalogs` and `_rivals`, and return its three versions."""
         empty = Catalog(domain=_name_domain(conflict.path), locale=self._locale, where=conflict.path)
-        reader = SideReader(conflict, empty, self._interpret)
-        sides = reader.read_sides()
+        sides = read_sides(conflict, empty, self._interpret)
         if not conflict.marker_line:
             # One side deleted the file. The update moves or archives the texts that the other side has.
             self._catalogs[conflict.path] = sides.theirs if conflict.ours is None else sides.ours
             return sides
 
+        self._catalogs[conflict.path] = merge_versions(*sides)
         # In the archive, the second text becomes a comment: no page shows either.
-        rivals = {} if conflict.path == self._archive_path else dict(_find_rivals(sides))
-        # A person may already have chosen one of two rivals in the work tree, or typed a new text for any entry.
-        edited, side_choices = reader.find_hand_work(sides)
-        chosen_rivals = {key: side_choices[key] for key in rivals.keys() & side_choices.keys()}
-        by_hand = chosen_rivals | edited
-        self._catalogs[conflict.path] = replace_entries(merge_versions(*sides), by_hand)
-        self._rivals[conflict.path] = {key: pair for key, pair in rivals.items() if key not in by_hand}
+        self._rivals[conflict.path] = {} if conflict.path == self._archive_path else dict(_find_rivals(sides))
         return sides
 
     def _interpret(self, stored: Catalog) -> Catalog:

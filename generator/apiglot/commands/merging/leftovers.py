@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Container, Iterator
 from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
-from apiglot.commands.merging.catalog_sides import SideReader, Sides
+from apiglot.commands.merging.catalog_sides import read_sides
+from apiglot.commands.merging.displaced_entries import is_copy
 from apiglot.errors import CatalogError
-from apiglot.files.conflicts import Conflict, find_conflicts
+from apiglot.files.conflicts import Conflict, find_conflicts, read_line_merges, split_sides
 from apiglot.files.plan import is_inner_path, read_tree, relative_path
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.prefilled import has_own_text
 from apiglot.i18n.po.entries import Catalog
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.stored_entries import interpret_entry
-from apiglot.i18n.po.three_way import describe_work
+from apiglot.i18n.po.three_way import describe_work, survives_alone
 from apiglot.output import format_count, format_list
 from apiglot.workspace.state import ProjectState
 
@@ -52,45 +54,48 @@ def describe_dropped_sides(project: ProjectState, resolved: Container[str]) -> I
 
 
 def _count_dropped_translations(root: Path, conflict: Conflict) -> int:
-    """Return the number of the other side's new translations that are lost, or 0 unless the file equals one side."""
+    """Return the number of the other side's new translations that are lost, or 0 unless one side was taken."""
     if conflict.ours is None or conflict.theirs is None:
         return 0
+    # An editor takes one side of each conflict, and keeps the lines that git has merged.
+    our_halves, their_halves = zip(*map(split_sides, read_line_merges(root, conflict)), strict=True)
     lines = conflict.content.splitlines()
-    keeps_ours = lines == conflict.ours.splitlines()
-    if not keeps_ours and lines != conflict.theirs.splitlines():
+    keeps_ours = lines in map(bytes.splitlines, (conflict.ours, *our_halves))
+    if not keeps_ours and lines not in map(bytes.splitlines, (conflict.theirs, *their_halves)):
         return 0
+    empty = Catalog(domain=PurePosixPath(conflict.path).stem, where=conflict.path)
     try:
-        base, ours, theirs = _read_sides(conflict)
+        base, ours, theirs = read_sides(conflict, empty, lambda stored: stored.mapped(interpret_entry))
     except CatalogError:
         return 0
 
     kept, dropped = (ours, theirs) if keeps_ours else (theirs, ours)
-    remaining_texts = _collect_texts(root, str(PurePosixPath(conflict.path).parent))
+    # The file itself comes last, and so wins over the copies that a merge tool leaves beside it.
+    catalogs = sorted(_read_catalogs(root, posixpath.dirname(conflict.path)), key=lambda po: po.where == conflict.path)
+    remaining_texts = {entry.forms for catalog in catalogs for entry in catalog.entries}
+    current = {entry.key: entry for catalog in catalogs if catalog.domain != ARCHIVE for entry in catalog.entries}
+    replaced = [old for key, old in base.by_key.items() if key not in dropped.by_key]
     count = 0
     for key, entry in dropped.by_key.items():
         old = base.by_key.get(key)
         is_unchanged = old is not None and (old.forms, old.fuzzy) == (entry.forms, entry.fuzzy)
         if is_unchanged or not has_own_text(entry) or entry.state == "outdated":
             continue
-        if key in kept.by_key:
+        if rival := kept.by_key.get(key, current.get(key)):
             # If both sides worked on the entry, taking one is a person's choice.
-            is_lost = describe_work(kept.by_key[key]) == describe_work(old)
+            is_uncontested = describe_work(rival) == describe_work(old)
+            is_lost = is_uncontested and describe_work(current.get(key)) != describe_work(entry)
         else:
-            is_lost = entry.forms not in remaining_texts
+            # A merge by entry drops a text that was only carried over, if the other side has corrected it.
+            is_gone = survives_alone(old, entry) and entry.forms not in remaining_texts
+            is_lost = is_gone and not any(is_copy(entry, original) for original in replaced)
         if is_lost:
             count += 1
     return count
 
 
-def _read_sides(conflict: Conflict) -> Sides:
-    empty = Catalog(domain=PurePosixPath(conflict.path).stem, where=conflict.path)
-    return SideReader(conflict, empty, lambda stored: stored.mapped(interpret_entry)).read_sides()
-
-
-def _collect_texts(root: Path, folder: str) -> set[tuple[str, ...]]:
-    """Return the translations in a locale's PO files. A merge can have moved an entry to another one."""
-    texts: set[tuple[str, ...]] = set()
+def _read_catalogs(root: Path, folder: str) -> Iterator[Catalog]:
+    """Yield the readable PO files of a locale. A merge can have moved an entry to another one."""
     for path, content in read_tree(root, folder, suffixes=(".po",)).items():
         with suppress(CatalogError):
-            texts.update(entry.forms for entry in read_po(content, path, PurePosixPath(path).stem).entries)
-    return texts
+            yield read_po(content, path, PurePosixPath(path).stem).mapped(interpret_entry)

@@ -17,6 +17,7 @@ import msgspec
 
 from apiglot.config import FILE_NAME
 from apiglot.errors import OutputError
+from apiglot.files.conflicts import find_marker_line
 from apiglot.files.ownership.edit_evidence import Replacement, judge_replacements, strip_markup
 from apiglot.files.plan import Plan, convert_os_error, relative_path
 from apiglot.files.state_folder import CACHE_DIR, REPLACED_DIR, locate_state, write_cache_file, write_replaced_files
@@ -107,7 +108,9 @@ class _History:
 def _copy_versions(plan: Plan, unrecognized: Mapping[str, Replacement], project: Path, top: Path) -> list[ReplacedEdit]:
     copies, edits = {}, []
     for path, verdict in judge_replacements(top, unrecognized).items():
-        if verdict == "unedited":
+        # A catalog with markers is among the outputs only if an edit, such as a removed flag, could go unnoticed.
+        is_unproven_merge = path in plan.taken_in and find_marker_line(unrecognized[path].old)
+        if verdict == "unedited" and not is_unproven_merge:
             continue
         project_path = relative_path(top / path, project.resolve())
         # An output can be outside the project, or on another Windows drive. Its copy must stay in the state folder.
