@@ -93,8 +93,17 @@ def test_a_note_that_opens_a_file_without_a_header_is_the_first_message_s():
 def test_an_escape_of_gettext_is_read_and_written():
     text = HEADER + 'msgid "A\\a\\q\\\\a"\nmsgstr ""\n'
 
-    assert "A\aq\\a" == read(text).entries[0].msgid
-    assert 'msgid "A\\aq\\\\a"' in format_po(read(text))
+    assert "A\a\\q\\a" == read(text).entries[0].msgid
+    assert 'msgid "A\\a\\\\q\\\\a"' in format_po(read(text))
+
+
+@pytest.mark.parametrize("text", [r"DOMAIN\user", r"`^\d+\.\w$`", r"C:\Users\Олена", r"\x and \8"])
+def test_a_backslash_that_starts_no_escape_is_kept(text):
+    assert text == read(f'{HEADER}msgid "A"\nmsgstr "{text}"\n').entries[0].msgstr
+
+
+def test_a_quotation_mark_or_backtick_may_be_escaped_like_a_quote():
+    assert "п'ять «`a`»" == read(HEADER + 'msgid "A"\n' + r'msgstr "п\'ять \«\`a\`\»"').entries[0].msgstr
 
 
 def test_a_line_separator_inside_a_text_breaks_nothing():

@@ -31,3 +31,12 @@ def test_a_wrapped_string_reads_back_unchanged(text):
 
     (entry,) = read_po(written.encode(), "", "").entries
     assert (text, text) == (entry.msgstr, entry.previous)
+
+
+def test_entries_can_share_a_wrapped_context():
+    wrapping = Wrapping(f'msgctxt ""\n"Two "\n"lines."\n{WRAPPED}')
+    entries = [PoEntry(msgctxt="Two lines.", msgid=msgid) for msgid in ("A", "B")]
+
+    written = "\n".join(format_entry(entry, wrapping.format_string) for entry in entries)
+
+    assert [entry.key for entry in entries] == [entry.key for entry in read_po(written.encode(), "", "").entries]

@@ -179,7 +179,7 @@ class Wrapping:
     def format_string(self, keyword: str, text: str) -> list[str]:
         """Return the lines that a string has in the file. A new string is wrapped if most of the others are."""
         if lines := self._lines.get((keyword, text)):
-            return lines
+            return list(lines)  # The caller appends to it.
         return _wrap(keyword, text) if self._is_wrapped else format_string(keyword, text)
 
 
