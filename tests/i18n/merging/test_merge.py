@@ -210,6 +210,27 @@ def test_a_translation_does_not_follow_to_another_group_type_or_field(place):
     assert entry(updated(before, message("The whole size.", place)), "The whole size.").msgstr == ""
 
 
+@pytest.mark.parametrize(
+    ("old", "new", "msgstr", "expected"),
+    [
+        ("10 Mb", "10 MB", "10 Мбіт", ("10 Мбіт", "outdated")),
+        ("5 mW", "5 MW", "5 мВт", ("5 мВт", "outdated")),
+        ("1.5Gb", "1.5GB", "1.5 Гбіт", ("1.5 Гбіт", "outdated")),
+        ("a 10-Mb file", "a 10-MB file", "файл на 10 Мбіт", ("файл на 10 Мбіт", "outdated")),
+        ("10 Mb", "10 MB", "10 Mb на под", ("10 MB на под", "translated")),
+        ("500m", "500M", "500m на под", ("500M на под", "translated")),
+        ("10 Mb per Pod", "10 Mb per pod", "10 Мбіт на под", ("10 Мбіт на под", "translated")),
+        ("the v1 Limit", "the v1 limit", "межа v1", ("межа v1", "translated")),
+    ],
+)
+def test_a_unit_that_changes_its_case_is_respelled_or_outdated(old, new, msgstr, expected):
+    state = translated(started(message(f"Up to {old}.", "x.A:1")), {f"Up to {old}.": msgstr})
+
+    found = entry(updated(state, message(f"Up to {new}.", "x.A:1")), f"Up to {new}.")
+
+    assert expected == (found.msgstr, found.state)
+
+
 def test_an_identifier_is_respelled_in_the_translation():
     state = translated(
         started(message("Of FSType and ReadOnly.", "x.A:1")), {"Of FSType and ReadOnly.": "FSType та ReadOnly."}
