@@ -353,6 +353,25 @@ def test_a_correction_that_stays_fuzzy_gets_a_comment(team):
     assert NO_NEWS not in comment
 
 
+@pytest.mark.parametrize("was_outdated", [False, True])
+def test_a_correction_of_the_earlier_english_is_not_offered_for_approval(team, was_outdated):
+    english = "The fuse is often replaced for free." if was_outdated else FUSE
+    team.save({FUSE: FREE})
+    team.reword(FUSE, english)
+    team.branch("correction")
+    team.save({english: "Die Sicherung wird oft kostenlos ersetzt."}, fuzzy=was_outdated)
+    team.git("checkout -q main")
+    team.reword(english, NO_FUSE)
+    team.branch("unlock")
+    with pytest.raises(subprocess.CalledProcessError):
+        team.git("merge correction")
+    run(team.project, "sync")
+    team.commit()
+
+    assert "wird oft kostenlos" in read_entries(team.project, "de")[NO_FUSE].msgstr
+    assert "remove the fuzzy flag" not in run(team.project, "diff", "main")
+
+
 def test_the_recipes_for_github_pages_and_gitlab_check_a_merge(team, tmp_path, monkeypatch):
     guides = Path(__file__).parents[3] / "docs/en/guides"
     recipes = re.findall(
