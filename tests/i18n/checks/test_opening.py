@@ -73,3 +73,19 @@ def test_a_pattern_may_drop_its_own_name_but_not_that_of_its_items():
     assert check(english, "Список обʼєктів {item}.", flags=(PLACEHOLDER_FLAG,)) == []
     assert check(english, "{kind} — це список обʼєктів {item}.", flags=(PLACEHOLDER_FLAG,)) == []
     assert check(english, "Список обʼєктів.", flags=(PLACEHOLDER_FLAG,)) == ["placeholder-missing"]
+
+
+@pytest.mark.parametrize(
+    ("english", "text", "expected"),
+    [
+        ("A kiln fires pots.", "Горно випалює горщики.", ["term-forbidden"]),
+        ("Kiln is the kiln in use.", "Горно, яке працює.", ["term-forbidden"]),
+        ("A kiln fires pots.", "Піч випалює горщики.", []),
+        ("A kiln fires pots.", "Випалює горщики.", []),
+    ],
+)
+def test_a_forbidden_translation_of_the_opening_is_reported_once(english, text, expected):
+    glossary = parse_glossary("en,term,forbidden\nkiln,піч,горн\n")
+    context = CheckContext(locale="uk", glossary=glossary, paths={("", english): ("example.v1.Kiln:1",)})
+
+    assert expected == [finding.check for finding in check_translation(PoEntry(msgid=english, msgstr=text), context)]

@@ -21,7 +21,7 @@ from apiglot.i18n.checks.meaning.words import check_meaning
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_placeholders
 from apiglot.i18n.checks.raw_markup import check_raw_markup
-from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms
+from apiglot.i18n.checks.terms import TermIndex, check_forbidden_terms, check_terms
 from apiglot.i18n.checks.uk import check_spelling
 from apiglot.i18n.po.entries import PoEntry
 
@@ -45,6 +45,12 @@ def check_text(pair: Pair, shortened: Pair, context: CheckContext, alignment: Al
     """Run every check of one translation. `shortened` is the result of `drop_unrepeated_opening`."""
     for check in _COMMON_CHECKS:
         yield from check(shortened, context)
+    if shortened is not pair:
+        # The opening may have been translated with a forbidden word, rather than dropped.
+        checked_terms = context.index(TermIndex).terms(shortened.entry.msgid)
+        for problem in check_terms(pair, context):
+            if problem.check == "term-forbidden" and problem.term not in checked_terms:
+                yield problem
     for check in (*_WHOLE_TEXT_CHECKS, *_LANGUAGE_CHECKS.get(context.language, ())):
         yield from check(pair, context)
     yield from check_claims(shortened, context, alignment)
