@@ -55,7 +55,7 @@ def project(weblate, remote, tmp_path_factory):
         push=remote,
         branch="main",
         file_format="po",
-        file_format_params={"po_line_wrap": 65535},  # "Only wrap lines at newlines", without which `check` fails.
+        file_format_params={"po_line_wrap": -1},  # "No line wrapping". With the default, `check` fails.
         filemask="locales/*/LC_MESSAGES/light.po",
         new_base="locales/light.pot",
         push_on_commit=False,
@@ -241,7 +241,7 @@ def test_the_default_wrapping_fails_check_until_its_advice_is_followed(weblate, 
     report = run(project, "check", code=1)
 
     assert "error catalog-wrapped (1)" in report
-    weblate("PATCH", COMPONENT, file_format_params={"po_line_wrap": 65535})
+    weblate("PATCH", COMPONENT, file_format_params={"po_line_wrap": -1})
     subprocess.run(re.search("`(msgcat .*)`", report)[1].split(), cwd=project, check=True)
     run_workflow(project)
     synchronize(weblate, project)

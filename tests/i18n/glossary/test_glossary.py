@@ -132,3 +132,14 @@ def test_the_export_has_one_entry_per_translation():
     assert ["R&D", "R&D"] == root.xpath("//langSet[@xml:lang='en']//term/text()")
     assert ["а", "б"] == root.xpath("//langSet[@xml:lang='uk']//term/text()")
     assert "<x>" == root.findtext(".//descrip")
+
+
+def test_a_term_keeps_its_id_in_the_export_when_a_row_is_added():
+    def export_ids(rows):
+        root = etree.fromstring(export_tbx(parse_glossary(f"en,term\n{rows}"), "uk").encode())
+        return {entry.get("id"): entry.xpath(".//term/text()") for entry in root.iter("termEntry")}
+
+    before, after = export_ids("node,вузол;нода\n"), export_ids("kiln,піч\nnode,вузол;нода\n")
+
+    assert (len(before), len(after)) == (2, 3)
+    assert before.items() <= after.items()

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.source_language import SourceLanguage
+from apiglot.i18n.merging.prefilled import checksum_text
 
 
 def export_tbx(glossary: Glossary, locale: str, source: SourceLanguage | None = None) -> str:
@@ -21,8 +23,11 @@ def export_tbx(glossary: Glossary, locale: str, source: SourceLanguage | None = 
     SubElement(description, "p").text = "Exported by Apiglot from glossary.csv"
     body = SubElement(SubElement(root, "text"), "body")
     notes = {(row.en, translation): row.note for row in glossary.terms for translation in row.terms}
-    for number, ((source_term, translation), note) in enumerate(notes.items(), 1):
-        entry = SubElement(body, "termEntry", id=f"term-{number}")
+    counts: Counter[str] = Counter()
+    for (source_term, translation), note in notes.items():
+        # Weblate identifies a term by its id, which therefore depends neither on other terms nor on the language.
+        counts[source_term] += 1
+        entry = SubElement(body, "termEntry", id=f"term-{checksum_text(source_term)}-{counts[source_term]}")
         if note:
             SubElement(entry, "descrip", type="definition").text = note
         # An English glossary translates the project's own terms. Any other can also have those of English texts.
