@@ -39,7 +39,7 @@ clean: ## remove the environment, the site, the test data and every cache
 	rm -rf $(VENV) build dist site .apiglot/cache .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache
 
 .DEFAULT_GOAL := help
-.PHONY: help setup site serve test test-extended test-all test-weblate test-quick fuzz check docs golden bench canary wheel lock audit clean
+.PHONY: help setup site serve test test-extended test-all test-weblate test-quick fuzz check docs golden bench wheel lock audit clean
 .DELETE_ON_ERROR:
 
 # Lists each target that has a `##` comment, under the `##@` heading above it.
@@ -111,11 +111,6 @@ test-model: setup build/model/small.gguf ## run `apiglot translate` against a sm
 ROUNDS ?= 3
 fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI
 	@APIGLOT_FUZZ=$(ROUNDS) $(BIN)/python -m pytest tests/security $(ARGS)
-
-canary: setup $(TOOLS)/.ready ## build with the newest Zensical and list the pages that differ
-	@$(TOOLS)/bin/python $(PIP) install --upgrade zensical
-	@echo "Zensical $$($(TOOLS)/bin/zensical --version)"
-	@$(BIN)/python -m bench.canary $(TOOLS)/bin/zensical $(ARGS)
 
 DATA ?= $(or $(APIGLOT_DATA),build/data)
 bench: setup ## measure speed and page sizes; select rows with ARGS="peer whole"

@@ -1,1 +1,1 @@
-"""The benchmark (`make bench`) and the Zensical canary (`make canary`). See MEASUREMENTS.md."""
+"""The benchmark (`make bench`). See MEASUREMENTS.md."""
