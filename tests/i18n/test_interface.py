@@ -81,6 +81,6 @@ def test_a_text_of_the_api_that_is_a_word_as_well_is_translated_once():
     joined = replace(word, comment="Also a text of the API: GET /disks")
     text = replace(text, comment="GET /disks")
 
-    assert (own, other) == combine_messages([other], [own, word], package=[shipped])
-    assert (own, joined, other) == combine_messages([text, other], [own, word], package=[shipped])
+    assert (own, other) == combine_messages([other], [own, word], built_in_strings=[shipped])
+    assert (own, joined, other) == combine_messages([text, other], [own, word], built_in_strings=[shipped])
     assert (joined, other) == combine_messages([text, other], [word])

@@ -37,21 +37,24 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     """
     if base == revision:
         return
+    # Bring both models into one form, so that only differences in meaning remain.
     base, revision = blank_unread_defaults(base, revision)
     base = resolve_idioms(base, moves_enums=False)
     revision = resolve_idioms(revision, moves_enums=False)
     inheritance = Inheritance(align_alternatives(base, revision), revision)
     models = ModelPair(*inheritance.resolve())
+    of_types = excuse_kept_guarantees(list(_compare_all_definitions(models)), models)
     differences = [
         *compare_resources(models),
         *compare_conversions(models),
-        *inheritance.drop_copies(excuse_kept_guarantees(list(_compare_all_definitions(models)), models)),
+        *inheritance.drop_copies(of_types),
         *compare_unreferenced_subtypes(models),
         *compare_operations(models),
         *_compare_introductions(models),
     ]
     differences = [change for change in differences if not _adds_unread_sunset(change, models)]
 
+    # Prepare the report: hide what follows from another change, and use the names that pages show.
     namer = Namer(models)
     changes = []
     for change in hide_implied_changes(differences, models):

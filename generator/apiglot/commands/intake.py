@@ -71,7 +71,7 @@ def run_intake(project: ProjectState, writers: Writers, *, is_import_required: b
         update = update_after_import(project, writers.write_catalogs, migrates_model=not is_model_written)
         generated = _generate_after_update(project, writers)
     except ApiglotError as error:
-        # The command that the error recommends may need the model that is about to be undone.
+        # If the error advises a command, that may need the imported model, but the caller now undoes the import.
         if imported and imported.plan and "`apiglot " in error.message:
             error.message = (
                 f"{error.message.rstrip('.')}. The import was undone, so first run `apiglot import` without --update"
@@ -86,7 +86,8 @@ def _update_before_import(writers: Writers) -> Update:
     """Update the catalogs, but keep the model's format number: it decides what `--discard-edits` replaces."""
     from apiglot.commands.translating.updating import UpdateOptions
 
-    update = writers.write_catalogs(UpdateOptions(offer=True, draft=True, mark_labels=True), migrates_model=False)
+    options = UpdateOptions(counts_proposals=True, draft=True, mark_labels=True)
+    update = writers.write_catalogs(options, migrates_model=False)
     writers.forget_model()
     return update
 
@@ -132,6 +133,6 @@ def _needs_update_first(project: ProjectState) -> bool:
     pots = project.languages.catalogs.readable().pots
     if not project.languages.targets or not project.imported.sources:
         return False
-    # Format 3 changed the msgids of quoted text.
+    # True without POT files, or with those of catalog formats 1 and 2, whose block quotes had other msgids.
     has_pot_since_format_3 = any(map(has_joined_quotes, pots))
     return not has_pot_since_format_3

@@ -142,8 +142,7 @@ class _NewKeys:
         self._known_names: set[str] = set()
         """The names of the stored parameters, without the hand-written ones that this import does not use."""
         self._reusable_keys = find_rest_keys(current) - kept_keys - handwritten_keys
-        """The keys of the stored REST parameters that only other sources have, or that lose their operations. Only an
-        identical parameter can take one."""
+        """Stored REST keys that no operation of this import keeps. Only an identical parameter can take one."""
         self._reusable_key_by_parameter: dict[Parameter, str] = {}
         self._stored_keys = {parameter.key for parameter in current.parameters} - handwritten_keys
         for parameter in current.parameters:

@@ -69,7 +69,7 @@ def _explain_unused_in_operation(key: str, operation: Operation) -> str:
 
 
 def _is_overridden_by_content(key: str, operation: Operation) -> bool:
-    """Return whether `consumes` or `produces` lists a media type that the payloads do not show."""
+    """Return whether the `content` of the body or responses omits a media type of `consumes` or `produces`."""
     shown: set[str] = set()
     if key == "produces":
         for response in operation.responses:

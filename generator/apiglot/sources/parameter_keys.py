@@ -52,7 +52,7 @@ def propose_keys(
 
     Args:
         parsed_operations: The operations of the OpenAPI documents, after `classify_operation`.
-        crd_keys: The keys that the CRDs of the import use. They share them with Kubernetes, but not with a REST API.
+        crd_keys: The keys that the imported CRDs use. A Kubernetes parameter may take one; a REST one may not.
     """
     users: defaultdict[Parameter, list[Operation]] = defaultdict(list)
     components: dict[Parameter, str] = {}

@@ -132,7 +132,7 @@ def test_a_projects_own_sets_groups_and_parameters_win():
         ("change: {read: {parameter_groups: [lst]}}", "did you mean list?"),
         ("change: {read: {when: Namespaced}}", "did you mean namespaced?"),
         ("change: {read: {body: {type: Lmap}}}", "did you mean Lamp?"),
-        ("change: {create: {id: x}, read: {id: x}}", "x is also the operation 'create'"),
+        ("change: {create: {id: x}, read: {id: x}}", "the operation 'create' also has x"),
         ("all: {descripton: x}", "did you mean description?"),
         ("add: {read: {}}", "move it to `change`"),
         ("add: {blink: {id: blink, path: /blink}}", "'method' is missing"),

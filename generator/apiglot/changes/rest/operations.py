@@ -143,7 +143,7 @@ def _compare_parameters(
 ) -> Iterator[Change]:
     old = _index_parameters(base, models.base, unread)
     new = _index_parameters(revision, models.revision, unread)
-    # The receiver of a webhook has other guarantees to lose, such as that of a required member.
+    # A webhook's query objects stay whole, because its receiver may rely on a required member.
     if old != new and not base.webhook:
         yield from _spread_query_objects(old, new, location, models)
     for key, parameter in (old | new).items():
@@ -159,7 +159,7 @@ def _compare_parameters(
 def _spread_query_objects(
     old: dict[ParameterKey, Parameter], new: dict[ParameterKey, Parameter], location: Location, models: ModelPair
 ) -> list[Change]:
-    """Replace in place each object that groups parameters of the other side with its members.
+    """If one side groups `page` and `size` in an object, put those two in its place in `old` or `new`.
 
     Returns:
         A note for each such object, and the changes that its own rules make.

@@ -12,7 +12,7 @@ merge.py is the entry point, and decides which translation a changed message sta
     archive.py          the translations of messages that are no longer used
     unused_labels.py    sets aside the labels that the site does not show
 
-Predecessors are matched by field path, because similar text can have the opposite meaning. Only stale files and the
+Predecessors are matched by field path, because similar text can have the opposite meaning. Only old PO files and the
 site's own texts, which have no paths, fall back on similarity, and such entries become outdated. The mark
 `apiglot-awaits-review` is stored in the archive because translation platforms drop comments.
 

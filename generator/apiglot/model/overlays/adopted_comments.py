@@ -57,7 +57,7 @@ def add_comments(api: Api, adoption: Adoption, reworded: Container[Subject] = ()
 
 
 def find_missing_paragraphs(adopted: AdoptedType, resolver: FieldPathResolver) -> list[str]:
-    """Return the paragraphs of a type's comment that the model lacks at any of the type's places.
+    """Return the paragraphs of a Go type's comment that at least one field of that type lacks.
 
     They are then added at all places, so that the compact layout still finds the same shape there.
     """

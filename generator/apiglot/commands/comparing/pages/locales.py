@@ -5,8 +5,8 @@ paragraph gets the cause of the steps that added or removed it. A page whose HTM
 "restyled".
 
 A partial is the file of a shared parameter. A new translation of `fieldManager` is reported once, with all pages that
-include it. A parameter has up to three partials: the collapsible one, an expanded copy in the folder `OPEN`, and its
-first sentence in the folder `FIRST`.
+include it. A parameter has up to three partials: collapsible (`dryRun.md`), expanded (`open/dryRun.md`) and its first
+sentence (`first/dryRun.md`).
 """
 
 from __future__ import annotations

@@ -82,7 +82,7 @@ def _is_environment(folder: Path) -> bool:
 
 
 class _Guard:
-    """An import finder that redirects the results of the others, and a log of what could not be redirected."""
+    """An import hook that loads modules from the commit's copy instead of the checkout, and logs its failures."""
 
     def __init__(self, checkout: Checkout, log: Path) -> None:
         self._checkout = checkout
