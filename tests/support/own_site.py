@@ -34,6 +34,11 @@ def make_site_yours(project: Path) -> None:
     settings = yaml.safe_load((project / "apiglot.yml").read_text(encoding="utf-8"))
     _, *targets = settings["locales"]
     titles = {"en": settings["title"]} | {locale["code"]: locale["title"] for locale in targets}
+    remove_guides_from_home_pages(project, titles)
+
+
+def remove_guides_from_home_pages(project: Path, titles: dict[str, str]) -> None:
+    """Delete the last section of each home page, give it a title, and record the checksum of the English."""
     for locale, title in titles.items():
         home = project / "docs" / locale / "index.md"
         without_guides, _, _ = home.read_text(encoding="utf-8").rpartition("\n## ")
