@@ -226,7 +226,7 @@ io.k8s.apimachinery.pkg.apis.meta.v1.APIResource/storageVersionHash:
 io.k8s.apimachinery.pkg.apis.meta.v1.APIResource/verbs:
 - 7345e38f907791c9 103: 지원되는 쿠버네티스 동사의 목록이다(get, list, watch, create, update, patch, delete, deletecollection, proxy 포함).
 io.k8s.apimachinery.pkg.apis.meta.v1.APIResource/version:
-- 46d5ae78ebb50b6a 41A48A98: '리소스의 선호 버전이다. 비어 있으면 이 리소스를 담은 목록의 버전을 뜻한다. 하위 리소스에서는 값이 다를 수 있다(예: 코어 리소스 그룹의 v1beta1 버전에 속하면서 값은 v1인 경우).'
+- 46d5ae78ebb50b6a 41A48A98: '리소스의 선호 버전이다. 비어 있으면 이 리소스를 담은 목록의 버전을 뜻한다. 하위 리소스에서는 값이 다를 수 있다(예: 상위 리소스가 속한 그룹의 v1beta1 버전에 속하면서 값은 v1인 경우).'
 io.k8s.apimachinery.pkg.apis.meta.v1.APIResourceList:
 - ccea97fda9211f01 AAAA7A12AAAA107: APIResource 목록이며, 특정 그룹과 버전에서 지원되는 리소스의 이름과 네임스페이스 범위 여부를 노출하는 데 사용된다.
 io.k8s.apimachinery.pkg.apis.meta.v1.APIResourceList/groupVersion:

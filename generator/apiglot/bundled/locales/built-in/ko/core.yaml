@@ -774,7 +774,7 @@ io.k8s.api.core.v1.EnvVar/name:
 - f4bdcd1ad6125a18 A27: 환경 변수의 이름이다.
   768f2fb30d8cab1a b1ace7479ff9856d A6AAAAAAAAAAA: C_IDENTIFIER여야 한다.
 io.k8s.api.core.v1.EnvVar/value:
-- e393ca331fbfa5fa A17AAAAAAA103: 변수 참조 $(VAR_NAME)은 컨테이너에서 먼저 정의한 환경 변수와 모든 서비스 환경 변수의 값으로 치환된다.
+- e393ca331fbfa5fa A17AAAAAAA103: 변수 참조 $(VAR_NAME)은 컨테이너에서 먼저 정의한 환경 변수나 서비스 환경 변수의 값으로 치환된다.
   f7a402d3b1e8063e 20a433a2d5d47eb8 A69: 변수를 찾을 수 없으면 입력 문자열의 참조는 그대로 남는다.
   b62d9217313b7a40 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: $$는 $ 하나로 바뀌므로 $(VAR_NAME) 구문을 이스케이프할 수 있다(즉, "$$(VAR_NAME)"은 문자열 리터럴 "$(VAR_NAME)"이 된다).
   4156eeb8faeaca2e 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
@@ -2295,7 +2295,7 @@ io.k8s.api.core.v1.PodSpec/dnsPolicy:
   9092b8cf4bdca7ca 080c3625cb96666b A13A6A4A3A3A2A6A4A8A3: 허용 값은 'ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'이다.
   848a635c9da3326b 7a605040390ff2c4 AAA17AAAA42AAAA5: DNSConfig에 지정한 DNS 파라미터는 DNSPolicy로 선택한 정책과 병합된다.
   4bf9bdc3290e72bf f86e8fe63f58ffd5 A5AAA23A22AAA18A6A4A3A3A2: hostNetwork를 사용하면서 DNS 옵션도 설정하려면 DNS 정책을 'ClusterFirstWithHostNet'으로 명시해야 한다.
-- b058d43938728c42 35AAA15A72AAA8: hostNetwork가 true가 아니면 파드는 클러스터 DNS를 먼저 사용하고, 이를 사용할 수 없을 때는 Kubelet이 정한 기본 DNS 설정을 사용한다.
+- b058d43938728c42 35AAA15A72AAA8: 파드는 hostNetwork가 true가 아니고 클러스터 DNS를 사용할 수 있으면 이를 먼저 사용하고, 그다음 대안으로 Kubelet이 정한 기본 DNS 설정을 사용한다.
 - 2439fef776d98b4d 35AAA65AAA8: 파드는 클러스터 DNS를 사용할 수 있으면 이를 먼저 사용하고, 그다음 대안으로 Kubelet이 정한 기본 DNS 설정을 사용한다.
 - 6eafd92771048b98 59AAA8: 파드는 Kubelet이 정한 기본 DNS 설정을 사용한다.
 - 225ed23fd6c76c3c 33AAA8: 파드는 빈 DNS 설정을 사용한다.
@@ -3626,7 +3626,7 @@ io.k8s.api.core.v1.Volume/image:
   75b701174ac62ae3 b999df47e57b9488 A172: 이 볼륨으로 마운트할 수 있는 오브젝트의 타입은 호스트 머신의 컨테이너 런타임 구현체가 정의하며, 최소한 컨테이너 image 필드가 지원하는 유효한 타입을 모두 포함해야 한다.
   22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: OCI 오브젝트는 컨테이너 이미지처럼 매니페스트 레이어가 병합된 후 단일 디렉터리(spec.containers[*].volumeMounts.mountPath)에 마운트된다.
   772aca22cdd4fea2 fe17ae10b7c92dfe A31: 볼륨은 읽기 전용(ro)으로 마운트된다.
-  0c66dbf27bc47b17 ef2eae93d7db52d2 A60A18: 1.33 이전에는 컨테이너의 하위 경로 마운트(spec.containers[*].volumeMounts.subpath)가 지원되지 않는다.
+  0c66dbf27bc47b17 ef2eae93d7db52d2 A60A18: 1.33 미만 버전에서는 컨테이너의 하위 경로 마운트(spec.containers[*].volumeMounts.subpath)가 지원되지 않는다.
   3d2609b3620a652b 24a76364e66e4f70 A19A8A4A5A32: spec.securityContext.fsGroupChangePolicy 필드는 이 볼륨 타입에 아무 효과가 없다.
 - 473c44c9adcbbf51 A117: 파드를 삭제하고 다시 생성하면 볼륨이 참조하는 대상을 다시 확인하므로 새 원격 콘텐츠를 사용할 수 있게 된다.
   5d1d13afdbd02927 dddef7858eb734ae A104: 파드 시작 중에 이미지를 찾거나 가져오지 못하면 컨테이너가 시작되지 않으며 상당한 지연이 생길 수 있다.
@@ -3634,7 +3634,7 @@ io.k8s.api.core.v1.Volume/image:
   75b701174ac62ae3 b999df47e57b9488 A172: 이 볼륨으로 마운트할 수 있는 오브젝트의 타입은 호스트 머신의 컨테이너 런타임 구현체가 정의하며, 최소한 컨테이너 image 필드가 지원하는 유효한 타입을 모두 포함해야 한다.
   22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: OCI 오브젝트는 컨테이너 이미지처럼 매니페스트 레이어가 병합된 후 단일 디렉터리(spec.containers[*].volumeMounts.mountPath)에 마운트된다.
   a787a5f5e9c3830c 41d50fa0205ed09b A58: 볼륨은 읽기 전용(ro)이며 파일을 실행할 수 없는(noexec) 상태로 마운트된다.
-  5641e3b0defb2478 ef2eae93d7db52d2 A60A18: 1.33 이전에는 컨테이너의 하위 경로 마운트(spec.containers[*].volumeMounts.subpath)가 지원되지 않는다.
+  5641e3b0defb2478 ef2eae93d7db52d2 A60A18: 1.33 미만 버전에서는 컨테이너의 하위 경로 마운트(spec.containers[*].volumeMounts.subpath)가 지원되지 않는다.
   3e4803386b5e285f 24a76364e66e4f70 A19A8A4A5A32: spec.securityContext.fsGroupChangePolicy 필드는 이 볼륨 타입에 아무 효과가 없다.
 - 473c44c9adcbbf51 A117: 파드를 삭제하고 다시 생성하면 볼륨이 참조하는 대상을 다시 확인하므로 새 원격 콘텐츠를 사용할 수 있게 된다.
   5d1d13afdbd02927 dddef7858eb734ae A104: 파드 시작 중에 이미지를 찾거나 가져오지 못하면 컨테이너가 시작되지 않으며 상당한 지연이 생길 수 있다.

@@ -120,7 +120,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupSpec/priority:
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/priorityClassName:
 - 58e6d1d41b3f47b3 A7A4A69: 이 파드그룹을 스케줄링할 때 고려할 우선순위를 정의한다.
   ea622c57c58bdb04 deca199fac7ada98 A52A2A4A7: 컨트롤러가 PodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.
-  96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 복사하지 않은 경우에는 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
+  96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 그 밖에는 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
   2f963e1f848f3f5c 3bfe55e6fd18bc28 A38: 기본 클래스도 없으면 파드그룹의 우선순위는 0이 된다).
   7fb5bd6d90a2250a b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
   db53650cdc9545e1 491d218cd2c8d22b A30A7A4A29: 이 필드는 WorkloadAwarePreemption 기능 게이트가 활성화된 경우에만 사용할 수 있다.
@@ -411,7 +411,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupSpec/priority:
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/priorityClassName:
 - 58e6d1d41b3f47b3 8A4A69: 이 파드그룹을 스케줄링할 때 고려할 우선순위를 정의한다.
   ea622c57c58bdb04 deca199fac7ada98 A52A2A4A7: 컨트롤러가 PodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.
-  96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 복사하지 않은 경우에는 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
+  96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 그 밖에는 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
   2f963e1f848f3f5c 3bfe55e6fd18bc28 A38: 기본 클래스도 없으면 파드그룹의 우선순위는 0이 된다).
   7fb5bd6d90a2250a b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/resourceClaims:

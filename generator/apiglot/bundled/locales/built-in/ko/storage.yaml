@@ -157,7 +157,7 @@ io.k8s.api.storage.v1.CSINodeStatus/storageHealth:
 - 15f3650eeb6a8b4d 7A36AAA26: 노드에 등록된 CSI 드라이버의 백엔드 헬스 보고 내용을 담는다.
 io.k8s.api.storage.v1.CSIStorageCapacity:
 - bf996c17568601c4 AAAA6A27AAAA2A11: CSI스토리지커패시티(CSIStorageCapacity)는 CSI GetCapacity를 한 번 호출한 결과를 저장한다.
-  ad1989dc70579475 89878efcdb1557e8 A8A6A65: 특정 토폴로지 세그먼트에서 사용할 수 있는 스토리지클래스별 용량을 나타낸다.
+  ad1989dc70579475 89878efcdb1557e8 A8A6A65: 지정된 스토리지클래스가 특정 토폴로지 세그먼트에서 사용할 수 있는 용량을 나타낸다.
   aa9ef3c0c92b2f96 4c52facb178bea69 A48A9A6: 새 퍼시스턴트볼륨을 어디에 생성할지 결정할 때 사용할 수 있다.
 - a0ff656d8a61e5c6 A33: 예를 들어 다음과 같은 내용을 표현할 수 있다.
 - 43e0f4b94f3aa8d5 A6A15A1A41: '"topology.kubernetes.io/zone=us-east1"에서 스토리지클래스 "standard"의 가용 용량은 "1234 GiB"이다.'

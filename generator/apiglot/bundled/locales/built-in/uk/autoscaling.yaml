@@ -152,7 +152,7 @@ io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/reason:
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/status:
 - 2a70e2b2ce46fea0 31A3A4A6: Статус умови (True, False, Unknown)
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/type:
-- 872749f023886a26 32: Описує поточний стан
+- 872749f023886a26 32: Описує поточну умову
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerList:
 - 1a9f80e1abffaf3c A9A2A9A42: Список горизонтальних автомасштабувальників подів.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerList/items:

@@ -2004,7 +2004,7 @@ io.k8s.api.core.v1.PodAffinity/preferredDuringSchedulingIgnoredDuringExecution:
 io.k8s.api.core.v1.PodAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - a65d35106c0bfb24 A104: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
   5871bba135844de1 46fd25f53df57531 A164: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення мітки пода), система згодом може спробувати виселити под із вузла, але це не гарантовано.
-  9883b4cc66d73786 f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі умови селектора.
+  9883b4cc66d73786 f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі ці умови (анти)спорідненості.
 io.k8s.api.core.v1.PodAffinityTerm:
 - 989a0c5a0a1817bb A43A175A56: Визначає набір подів (тих, що відповідають labelSelector у заданих просторах імен), разом із якими цей под слід розміщувати (спорідненість) або не слід (антиспорідненість). Поди вважаються розміщеними разом, якщо мітка з ключем <topologyKey> має однакове значення на вузлі цього пода й на вузлі хоча б одного пода з набору
 io.k8s.api.core.v1.PodAffinityTerm/labelSelector:
@@ -2060,7 +2060,7 @@ io.k8s.api.core.v1.PodAntiAffinity/preferredDuringSchedulingIgnoredDuringExecuti
 io.k8s.api.core.v1.PodAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - 976bfce5e458e607 A108: Якщо вимоги антиспорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
   fc22d6128c572920 561904f65797fc0f A168: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення мітки пода), система згодом може спробувати виселити под із вузла, але це не гарантовано.
-  27d47ab0a8e6f2da f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі умови селектора.
+  27d47ab0a8e6f2da f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі ці умови (анти)спорідненості.
 io.k8s.api.core.v1.PodCertificateProjection:
 - cadbe782150231a7 A2A10A31A29: Надає приватний ключ і сертифікат X.509 у файловій системі пода.
 io.k8s.api.core.v1.PodCertificateProjection/certificateChainPath:
@@ -2846,7 +2846,7 @@ io.k8s.api.core.v1.ReplicationControllerSpec/replicas:
   506396ffff13dbe2 0b370f0837de1e0a A9: Стандартно — 1.
   2cfd19128bb6dbc1 753b5d4c264e7272 A105: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#what-is-a-replicationcontroller'
 io.k8s.api.core.v1.ReplicationControllerSpec/selector:
-- c916edce833ea4bd A46A12: Запит, що відбирає поди за мітками; їхня кількість має відповідати значенню Replicas.
+- c916edce833ea4bd A46A12: Запит, що відбирає поди за мітками; кількість цих подів має відповідати значенню Replicas.
   684bc6da43749b1a bbdac7bfc9965cb9 A1A50A10: Якщо селектор порожній, стандартно використовуються мітки з шаблону пода.
   41b3f2e29edfb52a ed5a7b0b6bb76b6a A104A10: Ключі та значення міток, які повинен мати под, щоб ним керував цей контролер реплікації; якщо поле порожнє, стандартно використовуються мітки з шаблону пода.
   afa4126317a06c1a 29fd5591c690d415 A82: 'Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'

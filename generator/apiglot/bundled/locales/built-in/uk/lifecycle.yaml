@@ -9,7 +9,7 @@ io.k8s.api.lifecycle.v1alpha1.Eviction:
   2d2c03311a4a22d9 2c4b5c3d8725fd8c A6A7A25A36A45: Коли буде вилучено всі обʼєкти EvictionRequest, що відповідають .spec.target цього Eviction, збирач сміття згодом видалить і сам обʼєкт Eviction.
 - c771a6155215fe3c A31A24A15A9: Якщо ціль — под, .status.targetResponders заповнюється з поля .spec.evictionResponders цього пода.
 - a4013b38730167df A144A7AAA27: 'Якщо інших обробників немає, а ціль — под, спрацює останній, стандартний обробник imperative-eviction.k8s.io/evictor із пріоритетом 100: він виселить под через імперативний API Eviction (підресурс pods/<name>/eviction).'
-- cded4b53afd71491 A105A19A9: Обробникам слід стежити за .status і обмінюватися через нього даними, а коли в .status.targetResponders для них вказано state == Active — допомагати виселити ціль.
+- cded4b53afd71491 A105A19A9: Коли обробники бачать, що в .status.targetResponders для них вказано state == Active, їм слід стежити за .status і обмінюватися через нього даними, щоб допомогти виселити ціль.
   13a0b10c9f539cad 5947675607f4d436 A8A128: Далі кожному обробнику слід періодично оновлювати структуру ResponderStatus у .status.responders, повідомляючи про перебіг або завершення виселення.
   5c6b4fd229a752f5 3b6e2cc8c00f7620 A26A53A7AAA75: Якщо .status.responders[].heartbeatTime не оновлено протягом строку, який API Eviction відводить на сигнал активності (наразі 20 хвилин), виселення передається наступному обробнику з нижчим пріоритетом.
 io.k8s.api.lifecycle.v1alpha1.Eviction/metadata:
@@ -172,7 +172,7 @@ io.k8s.api.lifecycle.v1alpha1.ResponderStatus/message:
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/name:
 - 37b4c5e053f998e8 48A7: Ідентифікує обробник виселення, який реагує на Eviction.
 - 8e086771809ebc59 A45: Має бути допустимим ключем із доменним префіксом (наприклад, "acme.io/foo").
-  88dab1a7bee4c694 289ff1e96a5495eb A23A40: Це поле ініціалізує Kubernetes; значення має бути унікальним для кожного обробника.
+  88dab1a7bee4c694 289ff1e96a5495eb A23A40: Kubernetes ініціалізує це поле; значення має бути унікальним для кожного обробника.
   b1b11ba16cd3bce8 7d4dd646b1f8e531 A18: Обовʼязкове поле.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/startTime:
 - f67a772c3cb5c095 5A99: Час, коли цей обробник було призначено активним і з якого він має почати опрацьовувати запит на виселення.
