@@ -642,9 +642,9 @@ operations/getServiceAccountIssuerOpenIDConfiguration:
 operations/getServiceAccountIssuerOpenIDKeyset:
 - c363d6efdd443bb9 23A3AAAAAAA2A2A37: 서비스어카운트 발급자의 OpenID JSON Web Key Set(토큰 검증용 공개 키 포함)을 조회한다.
 operations/watchCoreV1ConfigMapListForAllNamespaces:
-- 87bc57cf926680cd 55: '사용 중단: 대신 목록 작업에 ''watch'' 파라미터를 사용한다.'
+- 87bc57cf926680cd 55: '사용 중단: 대신 목록 조회 작업에 ''watch'' 파라미터를 사용한다.'
 operations/watchCoreV1NamespacedConfigMap:
-- 3f6545b4a33a04db 88A16: '사용 중단: 대신 목록 작업에 ''watch'' 파라미터를 사용하고, ''fieldSelector'' 파라미터로 항목 하나만 남도록 필터링한다.'
+- 3f6545b4a33a04db 88A16: '사용 중단: 대신 목록 조회 작업에 ''watch'' 파라미터를 사용하고, ''fieldSelector'' 파라미터로 항목 하나만 남도록 필터링한다.'
 parameters/allowWatchBookmarks:
 - 45917d4b02412bb7 5A4A35AAAAAAAA: 타입이 "BOOKMARK"인 감시 이벤트를 요청할지 지정한다.
   a130d7792069bc35 fdf63bebe753f9ee A91: 북마크를 구현하지 않은 서버는 이 플래그를 무시할 수 있으며, 북마크 전송은 서버가 결정한다.

@@ -192,7 +192,7 @@ io.k8s.api.storage.v1.CSIStorageCapacity/nodeTopology:
 io.k8s.api.storage.v1.CSIStorageCapacity/storageClassName:
 - 1a79f35ad945639e 7A4A25A6A36: 보고된 용량이 적용되는 스토리지클래스의 이름이다.
   62f73eb136554815 7c65cdd6daede134 A40A6A18AAA9: 스토리지클래스 오브젝트의 이름에 적용되는 요구 사항(비어 있지 않음, DNS 서브도메인)을 충족해야 한다.
-  2a5c572976107678 28ff4a8f8189613c A28AAAA6A53: 그 오브젝트가 더 이상 존재하지 않으면 CSI스토리지커패시티 오브젝트는 쓸모가 없어지며, 생성한 쪽에서 제거해야 한다.
+  2a5c572976107678 28ff4a8f8189613c A28AAAA6A53: 그 오브젝트가 더 이상 존재하지 않으면 CSI스토리지커패시티 오브젝트는 쓸모가 없어지며, 생성한 주체가 제거해야 한다.
   74544837406dad1c b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.storage.v1.CSIStorageCapacityList/items:
 - 1a3367ec464a3f52 27: '{kind} 오브젝트 목록이다.'

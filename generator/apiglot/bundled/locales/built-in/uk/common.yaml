@@ -249,7 +249,7 @@ io.k8s.apimachinery.pkg.apis.meta.v1.Condition/lastTransitionTime:
   215c5ce05f53be2c db8a32e33723820f A44: Це має бути момент, коли змінилася сама умова.
   801a3ab264239618 cfa34ec2b09ab325 A38AAA24: Якщо він невідомий, можна використати час зміни поля API.
 io.k8s.apimachinery.pkg.apis.meta.v1.Condition/message:
-- fd6babc6a30dfda0 65: Повідомлення з подробицями про зміну статусу у формі, зрозумілій людині.
+- fd6babc6a30dfda0 65: Зрозуміле людині повідомлення з подробицями про зміну статусу.
   9f7319cef2fcd1a0 3e513c27b858517d A21: Воно може бути порожнім рядком.
 io.k8s.apimachinery.pkg.apis.meta.v1.Condition/reason:
 - d8aad65135017f54 86: Програмний ідентифікатор причини останньої зміни статусу умови.

@@ -187,7 +187,7 @@ io.k8s.api.storage.v1.CSIStorageCapacity/maximumVolumeSize:
 - bde7cf4b32a834dd A17AAA36A5A5A82A2A7A6: Починаючи зі специфікації CSI 1.4.0, це значення визначено як найбільший розмір, який можна вказати в полі CreateVolumeRequest.capacity_range.required_bytes, щоб створити том із тими самими параметрами, що й у GetCapacityRequest.
   94dc47e721952062 c8fa9e9580518bb0 A25A9AAA2A7A11A21: В API Kubernetes йому відповідає значення ResourceRequirements.Requests у заявці на том.
 io.k8s.api.storage.v1.CSIStorageCapacity/metadata:
-- 0fb412e354579e14 A28: Імʼя не несе особливого змісту.
+- 0fb412e354579e14 A28: Імʼя саме по собі нічого не означає.
   5b7249280805a29b 5d0e66ac5d9136c4 A8AAA30: Воно має бути піддоменом DNS (крапки дозволено, до 253 символів).
   68d60833ade75d84 ab5ebb301c78c24a A39AAA108AAA10: Щоб уникнути конфліктів з іншими драйверами CSI у кластері, рекомендовано використовувати csisc-<uuid>, згенероване імʼя або імʼя у зворотному доменному записі, що закінчується унікальним імʼям драйвера CSI.
 - 25e32f3608f72608 A19: Це обʼєкти рівня простору імен.
