@@ -13,8 +13,9 @@ definitions:
     description: The API version of the referent.
   - name: blockOwnerDeletion
     type: boolean
+    # Upstream names the `delete` permission and 422. A default server checks nothing, and `delete` does not satisfy the plugin.
     description: |-
-      If this field is `true` AND the owner has the `foregroundDeletion` finalizer, this reference must be removed before the owner can be deleted from the key-value store. To set this field, a user needs the `delete` permission for the owner. Without it, the server returns 422 (Unprocessable Entity).
+      If this field is `true` AND the owner has the `foregroundDeletion` finalizer, this reference must be removed before the owner can be deleted from the key-value store. If the admission plugin `OwnerReferencesPermissionEnforcement` is enabled, a user who sets this field to `true` needs the `update` permission for the `finalizers` subresource of the owner. Without that permission, the server returns 403 (Forbidden).
 
       Defaults to `false`.
 

@@ -69,12 +69,13 @@ definitions:
   - name: object
     type: io.k8s.apimachinery.pkg.runtime.RawExtension
     required: true
+    # Upstream omits bookmarks here. The server marks the one after the initial events with `k8s.io/initial-events-end`.
     description: |-
       The object that the event concerns. It depends on the type of the event:
 
       - `ADDED` or `MODIFIED`: the new state of the object.
       - `DELETED`: the state that the object had immediately before it was deleted.
-      - `BOOKMARK`: an object of the watched type in which only `metadata.resourceVersion` is set.
+      - `BOOKMARK`: an object of the watched type in which only `metadata.resourceVersion` is set. With `sendInitialEvents`, the bookmark after the initial events also has an annotation.
       - `ERROR`: a Status is recommended. Other types may be suitable, depending on the context.
   - name: type
     type: string

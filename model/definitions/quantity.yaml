@@ -2,6 +2,7 @@
 definitions:
 - name: io.k8s.apimachinery.pkg.api.resource.Quantity
   type: string
+  # Upstream lacks `n` and `u`, and names 3 decimal places and a cap for every suffix. A server returns 0.1m as 100u, and keeps 100E.
   description: |-
     A Quantity is a number in fixed-point representation. A Quantity supports convenient marshaling and unmarshaling in JSON and YAML, and has the accessors `String()` and `AsInt64()`.
 
@@ -16,7 +17,7 @@ definitions:
     <signedNumber>    ::= <number> | <sign><number>
     <suffix>          ::= <binarySI> | <decimalExponent> | <decimalSI>
     <binarySI>        ::= Ki | Mi | Gi | Ti | Pi | Ei
-    <decimalSI>       ::= m | "" | k | M | G | T | P | E
+    <decimalSI>       ::= n | u | m | "" | k | M | G | T | P | E
     <decimalExponent> ::= "e" <signedNumber> | "E" <signedNumber>
     ```
 
@@ -26,7 +27,7 @@ definitions:
     - For the prefixes in `<binarySI>`, see http://physics.nist.gov/cuu/Units/binary.html.
     - `1Ki` is 1024, but `1k` is 1000.
 
-    With any of the three exponent forms, the magnitude of a quantity may be 2^63-1 at most, and a quantity may have 3 decimal places at most. Larger numbers are capped, and more precise numbers are rounded up. For example, `0.1m` is rounded up to `1m`. These limits may be extended in the future if larger or smaller quantities are required.
+    A quantity may have 9 decimal places at most, and more precise numbers are rounded up. For example, `0.1n` is rounded up to `1n`. Some fields are rounded further: in the resource requests of a container, `0.1m` becomes `1m`. With a suffix from `<binarySI>`, the magnitude is capped at 2^63-1.
 
     A Quantity that is parsed from a string keeps the type of its suffix and uses this type again when it is serialized.
 
