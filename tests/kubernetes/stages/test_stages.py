@@ -26,7 +26,7 @@ STALE = {
     "PodSpec.resources": ALPHA.format("PodLevelResources"),
 }
 OUTDATED = "The stage or gate in the description is out of date"
-ON_FROM = "In Kubernetes: on by default from 1.{}".format
+ON_FROM = "In Kubernetes: available by default from 1.{}".format
 STOP_SIGNALS_OFF = "Feature gate: ContainerStopSignals (off by default in Kubernetes 1.36)"
 
 
@@ -202,7 +202,7 @@ def test_unknown_release_may_be_older_than_a_graduation(tmp_path):
     badges, constraints = shown(opened(tmp_path, document), "PodSecurityContext", "supplementalGroupsPolicy")
 
     assert "alpha according to the description" in badges
-    assert "In Kubernetes: added in 1.31, on by default from 1.33, stable from 1.35" in constraints
+    assert "In Kubernetes: added in 1.31, available by default from 1.33, stable from 1.35" in constraints
 
 
 @pytest.mark.parametrize("release", [33, 36])
@@ -211,7 +211,7 @@ def test_embedded_type_gets_dated_history(tmp_path, release):
 
     assert (
         [],
-        ["In Kubernetes: added in 1.31, on by default from 1.33, stable from 1.35", OUTDATED],
+        ["In Kubernetes: added in 1.31, available by default from 1.33, stable from 1.35", OUTDATED],
     ) == shown(project, "Widget.spec.pod.securityContext", "supplementalGroupsPolicy")
     assert (
         ["off by default as of Kubernetes 1.37"],

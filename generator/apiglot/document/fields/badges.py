@@ -177,14 +177,14 @@ def _describe_disabled_gate(badge: BadgeFact, gate: str) -> Phrase:
 
 
 def _describe_history(history: StageHistory) -> Phrase:
-    """Return a sentence such as "In Kubernetes: added in 1.27, on by default from 1.29, stable from 1.33"."""
+    """Return a sentence such as "In Kubernetes: added in 1.27, available by default from 1.29, stable from 1.33"."""
     milestones = {
         "added": history.added,
         "on": history.on_from,
         "stable": history.stable_from,
         "off": history.off_as_of,
     }
-    # Once a field is stable, "on by default" is worth naming only as a step between the other two.
+    # Once a field is stable, "available by default" is worth naming only as a step between the other two.
     has_three_steps = 0 < history.added < history.on_from < history.stable_from
     if history.stable_from and not has_three_steps:
         del milestones["on"]

@@ -16,3 +16,10 @@
 # Beside "beta", the old wording read as "beta since".
 - old: "since {release}"
   new: "added in {release}"
+# Beside "default `false`", the old wordings read as if the field itself were switched on.
+- old: "In Kubernetes: on by default from {on}"
+  new: "In Kubernetes: available by default from {on}"
+- old: "In Kubernetes: added in {added}, on by default from {on}"
+  new: "In Kubernetes: added in {added}, available by default from {on}"
+- old: "In Kubernetes: added in {added}, on by default from {on}, stable from {stable}"
+  new: "In Kubernetes: added in {added}, available by default from {on}, stable from {stable}"
