@@ -115,6 +115,7 @@ def test_correct_markdown_is_not_reported(tmp_path: Path):
         ("en, uk", ENGLISH, ""),
         ("en, uk", f"{ENGLISH * 2}\n한국어, 日本語\n\n```\n{KOREAN * 9}```\n", ""),
         ("en", f"{ENGLISH}\n{UKRAINIAN}", ""),
+        ("en", "| storage class | клас сховища | 스토리지 클래스 |\n" * 3, ""),
         ("en", "# Київ\n", ""),
         ("en, ja", JAPANESE + CHINESE, ""),
         ("en, sr", "Naknada zavisi od težine i veličine paketa.\n", ""),

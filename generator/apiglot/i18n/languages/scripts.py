@@ -30,7 +30,7 @@ def name_script(script: str) -> str:
 
 
 def name_foreign_script(page: str, locale: str, source_locale: str, share: float) -> str:
-    """Name a script that is not the locale's, if such scripts have at least a share of a page's letters.
+    """Name a script that is not the locale's, if it has at least a share of a page's letters.
 
     A page can be untranslated, so Latin and the script of the source language always pass.
     """
@@ -40,7 +40,8 @@ def name_foreign_script(page: str, locale: str, source_locale: str, share: float
         return ""
     letters: Counter[str] = Counter()
     for letter, count in Counter(filter(str.isalpha, page)).items():
+        name = name_script(script_of(letter)) if script_of(letter) in foreign else ""  # Japanese has three scripts.
         # A Chinese, Japanese or Korean character is a syllable, which takes about three letters.
-        letters[script_of(letter)] += 3 * count if unicodedata.east_asian_width(letter) == "W" else count
-    is_enough = sum(letters[script] for script in foreign) >= max(_MIN_PAGE_LETTERS, share * letters.total())
-    return name_script(max(sorted(foreign), key=letters.__getitem__)) if is_enough else ""
+        letters[name] += 3 * count if unicodedata.east_asian_width(letter) == "W" else count
+    largest = max(sorted(map(name_script, foreign)), key=letters.__getitem__)
+    return largest if letters[largest] >= max(_MIN_PAGE_LETTERS, share * letters.total()) else ""
