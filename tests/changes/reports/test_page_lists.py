@@ -5,6 +5,7 @@ from apiglot.changes.pages import PageDiff, PageProblem, TranslationChange, Word
 from apiglot.changes.reports.content import Report
 from apiglot.changes.reports.markdown import render_markdown
 from apiglot.changes.reports.text import render_text
+from apiglot.diagnostics.finding import create_finding
 
 
 def create_report(**content):
@@ -39,3 +40,15 @@ def test_no_unrevised_translation_is_only_counted():
     assert text.count("[-off-]") == render_markdown(report).count("<del>off</del>") == 12
     assert text.count("translation not edited") == 12
     assert "and 12 more" in text
+
+
+def test_unrevised_translations_do_not_push_one_with_a_warning_out_of_sight():
+    unrevised = [approve(f"Color {n}", previous_english=f"Colour {n}", is_unrevised=True) for n in range(10)]
+    warned = approve("It never leaves.", findings=(create_finding("negation-missing", "uk.po", "Negate it."),))
+    report = create_report(translations=(*unrevised, warned))
+
+    text = "".join(part.text for line in render_text(report) for part in line)
+    (fold,) = (fold for fold in render_markdown(report).split("<details") if "negation-missing" in fold)
+
+    assert "negation-missing" in text
+    assert fold.startswith(" open")
