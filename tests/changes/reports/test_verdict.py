@@ -4,7 +4,7 @@ import pytest
 from apiglot.changes.change import Change
 from apiglot.changes.notices import DiffNotice
 from apiglot.changes.pages import PageDiff, PageProblem, TranslationChange
-from apiglot.changes.reports.content import NotCompared, Report, reaches_threshold
+from apiglot.changes.reports.content import NotCompared, Report, format_summary, reaches_threshold
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.changes.verdicts.acknowledgements import Acknowledged
 from apiglot.diagnostics.finding import create_finding
@@ -109,3 +109,12 @@ def test_notices_of_one_reason_do_not_crowd_out_those_of_another():
     notices = [*[notice()] * 6, notice(reason="policy-changed")]
 
     assert [each.what for each in shorten_notices(notices)][-2:] == ["1 more", "api.yaml"]
+
+
+@pytest.mark.parametrize("content", [{}, {"is_api_only": True}, {"pages": pages("error", "Moved.")}])
+def test_the_summary_does_not_deny_an_acknowledged_change(content):
+    acknowledged = (Acknowledged(change=removed("error"), reason="Old."),)
+
+    summary = format_summary(Report(base="main", revision="model", acknowledged=acknowledged, **content))
+
+    assert summary.startswith("only acknowledged API changes")
