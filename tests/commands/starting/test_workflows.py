@@ -439,6 +439,27 @@ def test_a_diff_that_could_not_run_replaces_the_comment(tmp_path):
     assert (tmp_path / "body.md").read_text().startswith(f"{MARKER}\n### Failed: the diff could not run\n")
 
 
+@pytest.mark.parametrize(
+    ("result", "verdict", "heading"),
+    [
+        ("success", "Passed: no errors", "Passed: no errors"),
+        ("failure", "Passed: no errors", "Failed: another step of the check job"),
+        ("cancelled", "Passed: no errors", "Failed: another step of the check job"),
+        ("failure", "Failed: 1 API error", "Failed: 1 API error"),
+    ],
+)
+def test_the_heading_of_the_comment_agrees_with_the_check_job(tmp_path, result, verdict, heading):
+    write_files(tmp_path, {"comment/comment.md": f"{MARKER}\n### {verdict}\n\nThe report.\n"})
+
+    run("gh() { :; }\n" + step("comment", "Create or update the comment"), tmp_path, SUFFIX="", RESULT=result)
+
+    body = (tmp_path / "body.md").read_text()
+    assert "${{ needs.check.result }}" == workflow("docs.yml")["jobs"]["comment"]["env"]["RESULT"]
+    assert body.startswith(f"{MARKER}\n### {heading}\n")
+    assert body.endswith(f"{verdict.partition(':')[2]}\n\nThe report.\n")
+    assert ("Passed" in body) == (result == "success")
+
+
 def test_each_call_has_a_comment_of_its_own(tmp_path):
     (tmp_path / "comment").mkdir()
     (tmp_path / "comment/comment.md").write_text("<!-- apiglot diff -->\n### Passed\n")
