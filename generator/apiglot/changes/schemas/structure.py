@@ -9,7 +9,7 @@ reverse is `narrowed`.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import chain
+from itertools import chain, product
 from typing import Any
 
 from msgspec.structs import replace
@@ -25,10 +25,11 @@ from apiglot.changes.schemas.matching import AlternativeMatch, becomes_choice
 from apiglot.changes.schemas.nodes import INTEGER_LIMITS, SchemaNode
 from apiglot.changes.schemas.raw_rules import doubt_unproven_breaks
 from apiglot.changes.schemas.summaries import summarize_differences
-from apiglot.changes.schemas.unions import extends_own_union, is_split, list_field_owners
+from apiglot.changes.schemas.unions import extends_own_union, index_inherited_unions, is_split, list_field_owners
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
 from apiglot.changes.wording import format_type, reword_types
 from apiglot.model.api import Definition, Field, Keywords
+from apiglot.model.inheritance import list_parents
 from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.schema.formats import matches_format
 from apiglot.text.inference import infer_status
@@ -76,6 +77,8 @@ def compare_definitions(
         )
         yield from comparer.compare_values(base, revision, location, rows)
     yield from comparer.compare_fields(field_names, location)
+    if list_parents(base) != list_parents(revision):  # An edited parent reports its own changes.
+        yield from comparer.compare_later_unions(location)
 
 
 def _with_own_texts(keywords: Keywords, definition: Definition) -> Keywords:
@@ -134,6 +137,26 @@ class SchemaComparer:
             texts = [change for change in changes[0] if change.rule in TEXT_RULES]
             return [text for text in texts if all(text in others for others in changes)]
         return list({change.fingerprint: change for change in chain(*changes)}.values())
+
+    def compare_later_unions(self, location: Location) -> Iterator[Change]:
+        """Report the unions that come or go after a first parent, as in `allOf: [Base, CardOrCash]`.
+
+        A schema has only the alternatives of its first parent, so no rule can judge these.
+        """
+        old, new = location.context.old, location.context.new
+        old_unions, new_unions = index_inherited_unions(old), index_inherited_unions(new)
+        lost = old_unions.keys() - new_unions.keys() - set(old.names)
+        added = new_unions.keys() - old_unions.keys() - set(new.names)
+        for before, after in product(sorted(lost), sorted(added)):
+            pair = location.with_schemas(old_unions[before], new_unions[after])
+            is_renamed = not self.compare_structure(pair) and not any(compare_discriminators(pair))
+            if is_renamed:
+                lost.discard(before)
+                added.discard(after)
+        if lost or added:
+            yield location.extend(" bases").create_change(
+                "unclassified", *(", ".join(sorted(names)) for names in (lost, added))
+            )
 
     def compare_values(
         self, base: Any, revision: Any, location: Location, rows: tuple[Comparison, ...]
@@ -235,7 +258,11 @@ class SchemaComparer:
         if key not in self._changes_by_pair:
             self._changes_by_pair[key] = []  # A recursive type finds this when it reaches itself.
             self._depth += 1
-            self._changes_by_pair[key] = self._compare_resolved_types(location)
+            changes = self._compare_resolved_types(location)
+            # `compare_definitions` covers a type that keeps its name. A new union is compared by its alternatives.
+            if old.names[:1] != new.names[:1] and type(old.type) is type(new.type):
+                changes = [*changes, *self.compare_later_unions(location)]
+            self._changes_by_pair[key] = changes
             self._depth -= 1
         return self._changes_by_pair[key]
 

@@ -6,6 +6,7 @@ If `Pet` becomes `oneOf: [Cat, Dog]`, and both have `name`, the union still has 
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
@@ -13,10 +14,13 @@ from msgspec.structs import asdict, replace
 
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.model.api import Definition, Field
+from apiglot.model.inheritance import list_ancestors
 from apiglot.model.types import Array, IntOrString, Json, Object, OneOf, Ref, Scalar, Type
 
 FieldValue = Json | None
 """None stands for an optional field that is left out, which often selects the default subtype."""
+_FURTHER_CHOICE = re.compile(r"\.choice\d+_*$")
+"""A parent such as `Booking.choice2` only presents a raw rule, which is compared."""
 
 
 class Alternative(NamedTuple):
@@ -138,3 +142,15 @@ def extends_own_union(option: SchemaNode) -> bool:
     """Return whether a type inherits a union that lists it, as Cat does if it extends `Pet: oneOf: [Cat, Dog]`."""
     subtypes = option.names[:-1]  # The last name is that of the union.
     return isinstance(option.type, OneOf) and any(Ref(name) in option.type.options for name in subtypes)
+
+
+def index_inherited_unions(node: SchemaNode) -> dict[str, SchemaNode]:
+    """Return the named unions that a type stands for or extends, through any of its parents."""
+    if not node.names:
+        return {}
+    ancestors = list_ancestors(node.definitions[node.names[0]], node.definitions)
+    unions = {}
+    for name in (*node.names, *(ancestor.name for ancestor in ancestors)):
+        if isinstance(node.definitions[name].type, OneOf) and not _FURTHER_CHOICE.search(name):
+            unions[name] = SchemaNode(Ref(name), None, node.definitions)
+    return unions
