@@ -21,6 +21,7 @@ from apiglot.changes.rest.body_encodings import EncodingComparer
 from apiglot.changes.rest.media_types import (
     compare_response_media_types,
     knows_each_response,
+    match_media_types,
     media_type_row,
     pair_by_media_type,
     spell_out_media_types,
@@ -37,7 +38,7 @@ from apiglot.changes.schemas.structure import FIELD, SchemaComparer
 from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
 from apiglot.model.api import Body, Field, Keywords, Operation, Parameter, Response
-from apiglot.model.types import Array, Map, Object, OneOf, Type, unquote_scalar
+from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Type, unquote_scalar
 
 _Input = Parameter | Body | Field
 
@@ -247,9 +248,24 @@ def _compare_responses(base: Operation, revision: Operation, location: Location,
             yield location.compare_optional("response", code, None, variant="success" if loses_success else "")
         else:
             response_location = location.extend(f" response {code}")
-            for suffix, before, after in pair_by_media_type(old[code], new[code]):
-                yield from _compare_schemas(before, after, response_location.extend(suffix), models)
+            yield from _compare_response_bodies(old[code], new[code], response_location, models)
             yield from _compare_headers(old[code], new[code], response_location.extend(" header "), models)
+
+
+def _compare_response_bodies(
+    base: Response, revision: Response, owner: Location, models: ModelPair
+) -> Iterator[Change]:
+    # Swagger 2 has no media types per response.
+    keeps_media_type = any(match_media_types(base, revision)) if base.content else bool(revision.content)
+    for suffix, old, new in pair_by_media_type(base, revision):
+        location = owner.extend(suffix)
+        was_file = old.type and SchemaNode(old.type, None, models.base.definitions).format == "binary"
+        # OpenAPI 3.1 describes a file by its media type alone: `image/png: {}`.
+        if was_file and keeps_media_type and new.type in (None, AnyType()):
+            yield location.create_change("type-changed", old.type, new.type or "", variant="same-shape")
+            yield from _compare_schemas(old, replace(new, type=old.type), location, models)
+        else:
+            yield from _compare_schemas(old, new, location, models)
 
 
 def _compare_headers(base: Response, revision: Response, location: Location, models: ModelPair) -> Iterator[Change]:
