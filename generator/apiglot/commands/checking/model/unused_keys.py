@@ -76,7 +76,7 @@ def _check_record(
         elif key == "bases" and isinstance(record, Definition):
             yield from _check_bases(entry, record, definitions)
         else:
-            for child_entry, child in _pair_children(entry, getattr(record, key, None)):
+            for child_entry, child in pair_children(entry, getattr(record, key, None)):
                 yield from _check_record(child_entry, child, definitions, in_kind=in_kind)
                 if key == "headers" and isinstance(child, Field):
                     yield from _check_header(child_entry, child)
@@ -139,7 +139,7 @@ def _check_header(written: WrittenEntry, header: Field) -> Iterator[_Unused]:
         yield written.get("enum"), "of a header takes plain values; give their meanings under `values`"
 
 
-def _pair_children(entry: WrittenEntry, value: Any) -> Iterator[tuple[WrittenEntry, Record]]:
+def pair_children(entry: WrittenEntry, value: Any) -> Iterator[tuple[WrittenEntry, Record]]:
     """Yield each mapping under a key with its record. A shared file's imported entries have none here."""
     if isinstance(entry.value, dict) and isinstance(value, Record):
         yield entry, value
