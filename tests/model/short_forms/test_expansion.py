@@ -160,6 +160,7 @@ def test_a_mistake_in_a_set_names_the_authors_line(line, advice):
         ("integer", "interger", ":14.*did you mean integer"),
         ("name: Lamp\n", "name: Lmap\n", ":8.*must be the kind"),
         ("'[]string'", "'string[]'", r":15.*write a list as '\[]string'"),
+        ("'[]string'", "int32", r":15.*integer\(int32\)"),
         ("'[]string'", "array", ":15.*write a list with the type of its items"),
         ("'[]string'", "array, items: {type: string}", ":15.*goes into that of the list"),
         ("- name: LampSpec\n", "- name: LampSpec\n  required: [watts]\n", ":13.*`required: true` on each"),

@@ -79,7 +79,7 @@ def _advise_on_type(name: str, known: list[str], *, in_kubernetes: bool) -> str:
     spelling = suggest_spelling(name, [*known, *SCALARS, "object", "any", "int-or-string"]) if is_word else ""
     if spelling:
         return spelling
-    advice = "; use string, integer, number, boolean, '[]string' or the name of a definition"
+    advice = "; use string, integer, integer(int32), number, boolean, '[]string' or the name of a definition"
     if in_kubernetes and name[0].isupper():
         return f"{advice}. A type of Kubernetes needs its full name, as in io.k8s.api.core.v1.PodSpec"
     return advice
