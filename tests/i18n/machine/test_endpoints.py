@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import socket
 import time
 
 import pytest
@@ -175,3 +176,13 @@ def test_every_reason_is_printed_when_the_run_stops(ferry, server):
     output = translate(ferry, server, "--retries", "0", "--concurrency", "1", code=3)
 
     assert output.count("no draft for") == 5
+
+
+def test_a_failed_connection_names_its_cause(ferry, server):
+    def connect(url):
+        return run_in_thread(ferry, "translate", "--model", "tiny", "--retries", "0", "--base-url", url, code=3)
+
+    with socket.socket() as silent:
+        silent.bind(("127.0.0.1", 0))
+        assert "ConnectionRefusedError" in connect(f"http://127.0.0.1:{silent.getsockname()[1]}/v1")
+    assert "SSL" in connect(server.url.replace("http:", "https:"))
