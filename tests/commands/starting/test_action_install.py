@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import subprocess
+import sys
 import sysconfig
 import venv
 from zipfile import ZipFile
@@ -25,12 +26,12 @@ def write_wheel(folder, name, version, code, *, requires=""):
     path = folder / f"{name}-{version}-py3-none-any.whl"
     metadata = f"{name}-{version}.dist-info"
     with ZipFile(path, "w") as wheel:
-        wheel.writestr(f"{name}.py", code)
+        wheel.writestr("theme.py" if name.startswith("mkdocs_") else f"{name}.py", code)
         wheel.writestr(f"{metadata}/METADATA", f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n{requires}")
         wheel.writestr(f"{metadata}/WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n")
         if name == "tool":
             wheel.writestr(f"{metadata}/entry_points.txt", "[console_scripts]\napiglot = tool:main")
-        wheel.writestr(f"{metadata}/RECORD", "")
+        wheel.writestr(f"{metadata}/RECORD", "".join(f"{file},,\n" for file in wheel.namelist()))
     return path
 
 
@@ -71,3 +72,23 @@ def test_later_steps_get_the_command_and_keep_their_python_and_packages(steps, t
     assert ["apiglot", "2 plugin", str(tmp_path / "job/bin/python")] == later.splitlines()
     assert "VERSION = 1" == (packages / "shared.py").read_text()
     assert [] == list(tmp_path.glob("job/lib/*/site-packages/*"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("theme", ["material", "materialx"])
+def test_material_does_not_hide_the_jobs_materialx(steps, tmp_path, theme):
+    packages = tmp_path / sysconfig.get_path("purelib", "posix_user", {"userbase": "user"})
+    if theme == "materialx":
+        with ZipFile(write_wheel(tmp_path, "mkdocs_materialx", "1", "NAME = 'materialx'")) as wheel:
+            wheel.extractall(packages)
+    write_wheel(tmp_path, "mkdocs_material", "1", "NAME = 'material'")
+    program = "import theme\ndef main(): print(theme.NAME)\n"
+    package = write_wheel(tmp_path, "tool", "1", program, requires="Requires-Dist: mkdocs-material\n")
+    job = os.environ | {"PYTHON": sys.executable, "PYTHONUSERBASE": str(tmp_path / "user"), "PACKAGE": str(package)}
+    job |= {"RUNNER_TEMP": str(tmp_path), "RUNNER_OS": "Linux", "GITHUB_PATH": str(tmp_path / "path")}
+    job |= {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(tmp_path)}
+
+    subprocess.run(["bash", "-e", "-o", "pipefail", "-c", steps[1]["run"]], cwd=tmp_path, env=job, check=True)
+
+    (added,) = (tmp_path / "path").read_text().splitlines()
+    assert f"{theme}\n" == subprocess.check_output([f"{added}/apiglot"], env=job, text=True)
