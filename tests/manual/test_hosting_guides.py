@@ -108,6 +108,14 @@ def test_the_workflow_for_pages_uploads_hidden_files():
     assert upload["with"]["include-hidden-files"] is True
 
 
+def test_a_failed_deployment_to_pages_can_be_run_again():
+    """deploy-pages refuses a name that two attempts have uploaded."""
+    *_, upload, deploy = yaml.safe_load(find_block("publishing", "deploy-pages"))["jobs"]["deploy"]["steps"]
+
+    assert "github.run_attempt" in upload["with"]["name"]
+    assert upload["with"]["name"] == deploy["with"]["artifact_name"]
+
+
 @pytest.mark.parametrize(("page", "text"), [("404.html", b"OUR-404"), ("index.html", b"OUR-TAG")])
 def test_theme_overrides_change_a_language_but_not_the_root(site, page, text):
     assert text in (site / "en" / page).read_bytes()
