@@ -220,6 +220,8 @@ def test_a_translation_does_not_follow_to_another_group_type_or_field(place):
         ("10 Mb", "10 MB", "10 Mb на под", ("10 MB на под", "translated")),
         ("500m", "500M", "500m на под", ("500M на под", "translated")),
         ("10 Mb per Pod", "10 Mb per pod", "10 Мбіт на под", ("10 Мбіт на под", "translated")),
+        ("10 Mbps", "10 MBps", "10 Мбіт/с", ("10 Мбіт/с", "outdated")),
+        ("3 Replicas", "3 replicas", "3 репліки", ("3 репліки", "translated")),
         ("the v1 Limit", "the v1 limit", "межа v1", ("межа v1", "translated")),
     ],
 )
