@@ -75,6 +75,11 @@ def read_committed_file(file: Path, commit: str) -> bytes:
     return read_git_output(file.parent, "cat-file", "blob", f"{commit}:./{file.name}") if commit else b""
 
 
+def merge_trees(folder: Path, ours: str, theirs: str) -> str:
+    """Return the tree that merging two commits gives, with conflict markers, or "" if git cannot. It needs git 2.38."""
+    return run_git(folder, "merge-tree", "--write-tree", ours, theirs).stdout.partition(b"\n")[0].decode()
+
+
 def list_committed_files(folder: Path) -> set[Path]:
     """Return the files below a folder that the current commit has."""
     return _list_files(folder, "ls-tree", "-r", "-z", "--name-only", "HEAD")

@@ -144,19 +144,21 @@ def change_depth(team, change):
             team.reword("  depth:", "  anchorDepth:")
         elif step == "remove":
             team.add_kind("Buoy", "sea", light=LIGHT)
+        elif step == "comment":
+            comment_on(team, description, "Checked.")
         else:
-            description = DEPTH.rstrip(".") if step == "respell" else DEPTH.replace("metres", "feet")
+            description = DEPTH.rstrip(".") if step == "respell" else DEEPER
             team.reword(DEPTH, description)
         team.run("sync")
     return description
 
 
-def comment_on(team, msgid):
+def comment_on(team, msgid, comment="Which one?"):
     before = next(text for text in team.read(SEA).split("\n\n") if f'msgid "{msgid}"' in text)
-    team.substitute(SEA, before, f"# Which one?\n{before}")
+    team.substitute(SEA, before, f"# {comment}\n{before}")
 
 
-@pytest.mark.parametrize("change", ["rename", "respell", "respell rename", "reword rename"])
+@pytest.mark.parametrize("change", ["rename", "respell", "respell rename", "respell comment", "reword rename"])
 @pytest.mark.parametrize("msgstr", ["Die Ankertiefe.", ""], ids=["correction", "deletion"])
 @pytest.mark.parametrize("comment", ["", "Which one?"])
 @pytest.mark.ci_cases(comment=["Which one?"])
@@ -173,7 +175,21 @@ def test_a_correction_or_deletion_survives_a_change_of_its_field(team, change, m
 
     entry = team.list_entries()[descriptions[0]]
     assert (entry.msgstr, entry.translated) == (msgstr, bool(msgstr) and "reword" not in change)
+    assert ("Checked." in entry.notes) == ("comment" in change)
     assert comment in team.read(SEA) + team.read("locales/de/LC_MESSAGES/archive.po")
+
+
+def test_a_correction_follows_a_field_that_its_own_side_renamed(team):
+    def rename_and_correct():
+        change_depth(team, "rename")
+        team.translate(DEPTH, "Die Ankertiefe.")
+
+    team.diverge(lambda: change_depth(team, "reword"), rename_and_correct)
+    team.git("checkout --theirs api/crds/buoy.yaml")
+    team.reword(DEPTH, DEEPER)
+    team.finish()
+
+    assert team.list_entries()[DEEPER].msgstr == "Die Ankertiefe."
 
 
 @pytest.mark.parametrize("opening", ["`depth` is", "`depth`:"])

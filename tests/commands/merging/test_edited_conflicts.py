@@ -140,11 +140,13 @@ def test_a_conflict_of_an_autostash_is_merged(boat, tmp_path):
     assert_corrected(team)
 
 
-@pytest.mark.parametrize("is_checked_out_again", [False, True])
-def test_accepting_our_side_of_every_conflict_prints_a_warning(team, is_checked_out_again):
-    if is_checked_out_again:
+@pytest.mark.parametrize("moment", ["during the merge", "after git checkout --merge", "after the commit"])
+def test_accepting_our_side_of_every_conflict_prints_a_warning(team, moment):
+    if "checkout" in moment:
         team.git(f"checkout --merge {GERMAN}")
     write(team.folder, {GERMAN: CONFLICT.sub(r"\g<ours>", team.read(GERMAN))})
+    if "commit" in moment:
+        team.commit()
 
     (warning,) = team.run("--quiet sync").splitlines()
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Container, Iterator
 from contextlib import suppress
+from functools import cache, partial
 from pathlib import Path, PurePosixPath
 
 from apiglot.commands.merging.catalog_sides import read_sides
@@ -12,6 +13,7 @@ from apiglot.commands.merging.displaced_entries import is_copy
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, find_conflicts, read_line_merges, split_sides
 from apiglot.files.plan import is_inner_path, read_tree, relative_path
+from apiglot.git_process import merge_trees, read_committed_file
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.prefilled import has_own_text
 from apiglot.i18n.po.entries import Catalog
@@ -39,13 +41,14 @@ def describe_dropped_sides(project: ProjectState, resolved: Container[str]) -> I
     The files that Apiglot has just `resolved` are skipped: a merge by entry can equal one side and yet lose nothing.
     """
     locales = relative_path(project.root / project.config.paths.locales, project.root)
+    find_tree = cache(partial(merge_trees, project.root, "HEAD^1", "HEAD^2"))
     for conflict in find_conflicts(project.root, with_resolved=True):
         file = PurePosixPath(conflict.path)
         is_catalog = file.is_relative_to(locales) and file.suffix == ".po" and file.stem != ARCHIVE
         if (
             is_catalog
             and conflict.path not in resolved
-            and (count := _count_dropped_translations(project.root, conflict))
+            and (count := _count_dropped_translations(project.root, conflict, find_tree()))
         ):
             yield (
                 f"{file} is the version of one side, without {format_count(count, 'translation')} of the other; "
@@ -53,12 +56,16 @@ def describe_dropped_sides(project: ProjectState, resolved: Container[str]) -> I
             )
 
 
-def _count_dropped_translations(root: Path, conflict: Conflict) -> int:
-    """Return the number of the other side's new translations that are lost, or 0 unless one side was taken."""
+def _count_dropped_translations(root: Path, conflict: Conflict, last_merge: str) -> int:
+    """Return the number of the other side's new translations that are lost, or 0 unless one side was taken.
+
+    `last_merge` is git's result for the parents of HEAD. It replaces the record of the merge, which a commit deletes.
+    """
     if conflict.ours is None or conflict.theirs is None:
         return 0
     # An editor takes one side of each conflict, and keeps the lines that git has merged.
-    our_halves, their_halves = zip(*map(split_sides, read_line_merges(root, conflict)), strict=True)
+    line_merges = (*read_line_merges(root, conflict), read_committed_file(root / conflict.path, last_merge))
+    our_halves, their_halves = zip(*map(split_sides, line_merges), strict=True)
     lines = conflict.content.splitlines()
     keeps_ours = lines in map(bytes.splitlines, (conflict.ours, *our_halves))
     if not keeps_ours and lines not in map(bytes.splitlines, (conflict.theirs, *their_halves)):

@@ -16,7 +16,14 @@ from typing import NamedTuple
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import merge_lines
 from apiglot.files.plan import read_if_present
-from apiglot.git_process import find_incoming_commit, read_blobs, read_committed_file, read_git_output, run_git
+from apiglot.git_process import (
+    find_incoming_commit,
+    merge_trees,
+    read_blobs,
+    read_committed_file,
+    read_git_output,
+    run_git,
+)
 from apiglot.i18n.po.entries import Catalog
 from apiglot.i18n.po.files import read_po_with_duplicates
 from apiglot.i18n.po.stored_entries import interpret_entry
@@ -138,9 +145,8 @@ def replay_merge(root: Path, merge: Merge, path: str) -> list[bytes]:
         return []
     versions = [read_committed_file(root / path, commit) for commit in (base, merge.ours, merge.theirs)]
     results = [merge_lines(*versions)]
-    # A whole merge also follows renames, and can align the lines differently. `--write-tree` needs git 2.38.
-    if output := run_git(root, "merge-tree", "--write-tree", merge.ours, merge.theirs).stdout.split():
-        merged_tree = output[0].decode()
+    # A whole merge also follows renames, and can align the lines differently.
+    if merged_tree := merge_trees(root, merge.ours, merge.theirs):
         results.append(read_committed_file(root / path, merged_tree))
     return results
 
