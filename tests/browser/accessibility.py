@@ -13,8 +13,6 @@ TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
 
 def barriers(page: Page, within: str = "html", rules: tuple[str, ...] = ()) -> list[str]:
     """What axe-core finds on the page as it is shown now, or in a part of it; by all rules unless some are named."""
-    # axe measures all of it; what has not come into view yet has no place of its own.
-    page.add_style_tag(content="article * { content-visibility: visible !important }")
     page.evaluate(AXE_SCRIPT)
     options = {"runOnly": rules or TAGS, "resultTypes": ["violations"]}
     # The whole result also lists what passed, which is slow to transfer.

@@ -214,9 +214,8 @@ def test_the_switch_for_originals_has_a_plus_where_it_has_no_words(opened: Opene
 def test_the_guides_two_columns_break_names_and_types_only_between_words(opened: Opener):
     shown = opened().open(f"en/{LONG_NAME}")
     shown.add_style_tag(content=read_steps("columns")[0].text)
-    # A list that is collapsed or off screen has no lines yet.
+    # A list that is collapsed has no lines yet.
     shown.evaluate(UNFOLD)
-    shown.add_style_tag(content="article * { content-visibility: visible !important }")
     name, description = (shown.locator(f"#LimitResponse-type{part}").bounding_box() for part in ("", " + dd"))
     wrapped = [
         lines for code in shown.locator("dt[id]:not(.param) code").all() if len(lines := code.evaluate(LINES)) > 1
@@ -230,7 +229,6 @@ def test_the_guides_two_columns_break_names_and_types_only_between_words(opened:
 def test_the_guides_two_columns_cut_no_formula(opened: Opener):
     shown = opened(viewport={"width": 1024, "height": 760}).open(f"en/{LONG_NAME}")
     shown.add_style_tag(content=read_steps("columns")[0].text)
-    shown.add_style_tag(content="article * { content-visibility: visible !important }")
     formulas = shown.locator("dt[id]:not(.param) + dd pre > code:visible")
 
     assert {0} == set(formulas.evaluate_all("all => all.map(code => code.scrollWidth - code.clientWidth)"))

@@ -1,19 +1,44 @@
-"""Pod's page appears in batches. Anchors, find-in-page, printing and reading without JavaScript are not affected."""
+"""A long page appears in batches. Anchors, find-in-page, printing and reading without JavaScript are not affected."""
 
 import pytest
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
+from tests.browser.rest_sites import serving_document
+from tests.sources.build import crd_data
 from tests.support.real_sites import built
 
 POD = "en/reference/core/pod-v1/"
 HIDDEN = ".batch:not(.shown)"
+FOLLOW_LINK = """async (link) => {
+  link.click();
+  for (let frame = 0; frame < 8; frame += 1) await new Promise(requestAnimationFrame);
+  const heading = document.querySelector(":target");
+  return Math.round(heading.getBoundingClientRect().top - parseFloat(getComputedStyle(heading).scrollMarginTop));
+}"""
+"""Returns how far below its place the heading lands."""
 
 
 @pytest.fixture(scope="module")
 def workloads(data, once):
     with serving(built(once, data, "workloads") / "site") as address:
         yield address
+
+
+def test_links_land_on_their_heading_without_scroll_anchoring(tabs, tmp_path):
+    text = {"type": "string", "description": "It is pruned in winter and picked in autumn. " * 6}
+    rows = {f"row{row}": {"properties": {f"tree{row}x{tree}": text for tree in range(12)}} for row in range(30)}
+    crd = crd_data({"type": "object", "properties": {"spec": {"properties": rows}}})
+
+    with serving_document(crd, tmp_path) as address, tabs.lent(address) as tab:
+        page = tab.open("en/reference/example/widget-v1/")
+        expect(page.locator(".batch.shown").nth(2)).to_be_attached()
+        expect(page.locator(HIDDEN)).to_have_count(0)
+        # Chromium makes up for text that changes its height above the heading. WebKit does not.
+        page.add_style_tag(content="* { overflow-anchor: none }")
+        links = [page.locator(f".md-sidebar--secondary a[href$='row{row}']") for row in (20, 5, 12)]
+
+        assert [link.evaluate(FOLLOW_LINK) for link in links] == pytest.approx([0, 0, 0], abs=1)
 
 
 @pytest.mark.parametrize("anchor", ["Container-restartPolicy", "SecretVolumeSource", "read-log-query-follow"])
