@@ -12,7 +12,7 @@ from apiglot.cli import main
 from click.testing import CliRunner
 from playwright.sync_api import expect
 
-from tests.browser.chromium import serving
+from tests.browser.chromium import Tab, serving
 from tests.browser.screens import PHONE, list_unseen_drawer_stops
 from tests.browser.search_box import ready, results
 from tests.guest.hosts import run, write_files
@@ -225,3 +225,30 @@ def test_other_languages_and_markdown_get_no_markup(laundry):
 def test_the_drawer_is_shown_while_it_has_the_keyboard_focus(tabs, laundry_address):
     with tabs.lent(laundry_address, viewport=PHONE, reduced_motion="reduce") as tab:
         assert [] == list_unseen_drawer_stops(tab.open(f"he/{WIDGET}"))
+
+
+WITHOUT_NEWER_FEATURES = """
+delete Array.prototype.toSorted;
+for (const { prototype } of [Element, Document]) {
+  for (const name of ["matches", "closest", "querySelector", "querySelectorAll"]) {
+    const method = prototype[name];
+    if (method) prototype[name] = function (css) { return method.call(this, css.replaceAll(":dir(", ":unknown(")); };
+  }
+}"""
+"""Chrome 109, the last for Windows 7, has no `toSorted`, and throws on a selector with `:dir()`."""
+
+
+@pytest.mark.parametrize(("locale", "forward"), [("en", "ArrowRight"), ("he", "ArrowLeft")])
+def test_the_tree_and_the_tabs_work_in_an_older_chrome(browser, laundry_address, locale, forward):
+    with browser.new_page() as page:
+        page.add_init_script(WITHOUT_NEWER_FEATURES)
+        tab = Tab(page, laundry_address)
+
+        tab.open(f"{locale}/{WIDGET}", "networkidle").locator("[data-path='spec.step']").press(forward)
+        expect(page.locator("[data-path='spec.step.wait']")).to_be_visible()
+        page.locator(".fields input").fill("limit")
+        assert list_misplaced(page.locator(".found .says").first, ["-1"]) == []
+
+        tab.open(f"{locale}/reference/operations/washes/", "networkidle").get_by_role("tab", name="curl").press(forward)
+        expect(page.get_by_role("tab", name="Python")).to_be_focused()
+        assert tab.troubles == []

@@ -11,6 +11,9 @@ if (!window.apiglotDirection) {
   /** Stands for an element that no value can cross. */
   const BARRIER = "\ufffc";
 
+  // Chrome before 120 has no selector for the direction.
+  const isRightToLeft = (element) => element?.closest("[dir]")?.dir === "rtl";
+
   /** Returns the values in a text, the last one first. */
   function findValues(text) {
     if (!RIGHT_TO_LEFT_LETTER.test(text) && LATIN_SENTENCE.test(text)) return [];
@@ -59,9 +62,9 @@ if (!window.apiglotDirection) {
     const isOurs = root.closest(".apiglot") || (root.closest(".md-search-result") && document.querySelector("article.apiglot"));
     if (!isOurs || !root.isConnected) return;
     // A preview is outside the part of the page that it belongs to.
-    if (root.matches(".preview") && document.querySelector("[aria-describedby=preview]:dir(rtl)")) root.dir = "rtl";
+    if (root.matches(".preview") && isRightToLeft(document.querySelector("[aria-describedby=preview]"))) root.dir = "rtl";
     for (const each of [root, ...root.querySelectorAll(":not(mark)")]) {
-      if (each.closest(LEFT_ALONE) || !each.matches(":dir(rtl)")) continue;
+      if (each.closest(LEFT_ALONE) || !isRightToLeft(each)) continue;
       if (each.matches("option")) isolateInLabel(each);
       else isolateValues(each);
     }
@@ -75,9 +78,9 @@ if (!window.apiglotDirection) {
 
   function start() {
     observer.disconnect();
-    const scopes = document.querySelectorAll(".apiglot:dir(rtl)");
+    const scopes = [...document.querySelectorAll(".apiglot")].filter(isRightToLeft);
     scopes.forEach(isolateBelow);
-    if (scopes.length || document.body.matches(":dir(rtl)")) observer.observe(document.body, { childList: true, subtree: true });
+    if (scopes.length || isRightToLeft(document.body)) observer.observe(document.body, { childList: true, subtree: true });
   }
 
   // With instant navigation, a theme runs this script again for each page.

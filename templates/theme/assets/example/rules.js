@@ -93,7 +93,7 @@
     /** Returns the entries that would each satisfy a clause. New fields come first, starting with the example's. */
     #listRepairs(choice, clause) {
       const rank = ({ field, value }) => (value === undefined ? Number(!this.#samples.has(field)) : 2);
-      const conditions = conditionsOf(clause).toSorted((a, b) => rank(a) - rank(b));
+      const conditions = [...conditionsOf(clause)].sort((a, b) => rank(a) - rank(b));
       return conditions.flatMap(({ field: name, value, negated }) => {
         const field = this.#fields.get(name);
         const isExcluded = (other) => areExclusive(field, this.#fields.get(other));

@@ -73,7 +73,7 @@
     }
 
     #onKey(event, index) {
-      const step = this.list.matches(":dir(rtl)") ? -1 : 1;
+      const step = getComputedStyle(this.list).direction === "rtl" ? -1 : 1;
       const next = { ArrowRight: index + step, ArrowLeft: index - step, Home: 0, End: -1 }[event.key];
       if (next === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
       event.preventDefault();

@@ -7,7 +7,7 @@
 
   /** Returns the action of each key. An action returns the row to move to, if that is another one. */
   function createActions(rows) {
-    const isRightToLeft = rows.list.matches(":dir(rtl)");
+    const isRightToLeft = getComputedStyle(rows.list).direction === "rtl";
     const [inward, outward] = isRightToLeft ? ["ArrowLeft", "ArrowRight"] : ["ArrowRight", "ArrowLeft"];
     const isExpanded = (row) => row.ariaExpanded === "true";
     const toggle = (row) => rows.toggle(row);
@@ -50,12 +50,11 @@
   }
 
   function listenToKeys(rows, moveTo) {
-    const actions = createActions(rows);
     const typeAhead = createTypeAhead(rows);
     rows.list.addEventListener("keydown", (event) => {
       const row = event.target;
       if (event.key === "/") refocusAfterSearch(row);
-      const action = NAME_CHARACTER.test(event.key) ? typeAhead : actions[event.key];
+      const action = NAME_CHARACTER.test(event.key) ? typeAhead : createActions(rows)[event.key];
       if (!row.node || !action || event.ctrlKey || event.altKey || event.metaKey) return;
       consume(event);
       moveTo(action(row, event) ?? row);

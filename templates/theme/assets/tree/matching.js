@@ -44,7 +44,7 @@
 
   function sortByRank(nodes, words = []) {
     const ranks = new Map(nodes.map((node) => [node, rank(node, words)]));
-    return nodes.toSorted((a, b) => ranks.get(a) - ranks.get(b));
+    return [...nodes].sort((a, b) => ranks.get(a) - ranks.get(b));
   }
 
   /** Sorts nodes as a manifest has them: each field before its children. */
