@@ -1,5 +1,7 @@
 """The field trees of REST operations in a browser."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -10,7 +12,12 @@ from tests.rest.subtypes import describe_tools
 
 PAGE = "en/reference/operations/pets/"
 SCHEMAS = {
-    "Pet": {"properties": {"name": {"type": "string", "description": "Its name."}, "owner": ref("Owner")}},
+    "Pet": {
+        "properties": {
+            "name": {"type": "string", "description": "Its name.\n\nKeep it short.", "example": "Rex"},
+            "owner": ref("Owner"),
+        }
+    },
     "Owner": {
         "properties": {
             "since": {"type": "string", "readOnly": True},
@@ -54,6 +61,15 @@ def test_a_nested_field_shows_its_whole_description(page):
     expand(page, "request", "owner")
 
     expect(page.locator(".request [data-path='owner.pin'] > .text")).to_contain_text("Keep them secret.")
+
+
+@pytest.mark.parametrize("side", ["request", "response"])
+def test_a_row_has_all_its_text_as_its_accessible_name(page, side):
+    expand(page, side, "name")
+    expand(page, "request", "owner")
+
+    expect(page.locator(f".{side} [data-path=name]")).to_have_accessible_name(re.compile(r"^name .*it short\..*Rex"))
+    expect(page.locator("[data-path='owner.pin']")).to_have_accessible_name(re.compile("^pin .*Keep them secret"))
 
 
 def test_the_filter_finds_a_field_of_an_alternative_and_its_link_opens_it(page, address):
