@@ -18,6 +18,9 @@ PAGES = {
     "docs/uk/howto/index.md": "# Догляд\n",
     "docs/en/howto/indoors/brooding.md": "# Brooding\n\n## Lamps\n\nKeep them warm.\n",
     "docs/en/contact.md": "# Contact\n",
+    "docs/en/examples.md": "# Examples\n\nComplete farms.\n",
+    "docs/uk/examples.md": "# Приклади\n\nГотові ферми.\n",
+    "docs/en/install.md": "# Installing\n\nApply the YAML files.\n",
 }
 
 
@@ -39,6 +42,22 @@ def open_home(browser, tmp_path_factory):
 )
 def test_a_kind_and_the_word_example_open_its_example(open_home, locale, queries):
     assert {answer.url for answer in ask_worker(open_home(locale), queries)} == {"reference/farm/hen-v1/#example"}
+
+
+@pytest.mark.parametrize(
+    ("locale", "query", "url"),
+    [("en", "yaml", "install/"), ("en", "where to download the yaml", "install/"), ("uk", "приклади", "examples/")],
+)
+def test_a_query_for_examples_without_a_kind_opens_the_guide(open_home, locale, query, url):
+    assert ask_worker(open_home(locale), [query])[0].url == url
+
+
+@pytest.mark.parametrize("query", ["example", "examples", "yaml examples", "more examples"])
+def test_a_query_without_a_kind_lists_no_kinds_example(open_home, query):
+    urls = [row.url for row in ask_worker(open_home("en"), [query])[0].rows]
+
+    assert urls
+    assert not any(url.endswith("#example") for url in urls)
 
 
 def test_an_example_does_not_compete_with_fields_or_a_group(open_home):

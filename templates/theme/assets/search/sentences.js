@@ -127,7 +127,7 @@ globalThis.SentenceSearch = (() => {
     search(text) {
       const terms = this.finder.find(text, (word) => this.#inferEnglish(word));
       const kinds = this.#findNamedKinds(terms);
-      const offered = this.#score(text, terms, kinds).filter(({ entry }) => !entry.isCopy || kinds.includes(entry.page));
+      const offered = this.#score(text, terms, kinds).filter(({ entry }) => !(entry.isCopy || entry.isExample) || kinds.includes(entry.page));
       const hits = Scorer.keepBest(offered, MOST_RESULTS);
       return { groups: this.#groupByPage(hits, kinds), terms };
     }
