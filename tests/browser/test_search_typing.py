@@ -134,6 +134,12 @@ def test_unknown_words_and_punctuation_find_nothing(search, query):
         ("kubectl describe ships.space.example.com argo -A", f"{STARSHIP}#read"),
         ("kubectl delete shp example", f"{SHIP}#delete"),
         ("kubectl describe shp example-ship", f"{SHIP}#read"),
+        ("kubectl describe ship ship-example", f"{SHIP}#read"),
+        ("kubectl describe ship ship-yaml", f"{SHIP}#read"),
+        ("kubectl get ship -n <namespace> <name>", f"{SHIP}#read"),
+        ("kubectl -n <my.namespace> get ship/<name> > ship.yaml", f"{SHIP}#read"),
+        ("kubectl get ship --context=<контекст> <ship|boat>", f"{SHIP}#read"),
+        ("kubectl get ship -n <your namespace> > ships.txt", f"{SHIP}#list"),
         # These name something below the kind.
         ("kubectl get ship stays", f"{SHIP}#path=dock"),
         ("kubectl get ship anchor-chain", f"{SHIP}#path=anchorChain"),
