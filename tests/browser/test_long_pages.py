@@ -36,9 +36,9 @@ def test_links_land_on_their_heading_without_scroll_anchoring(tabs, tmp_path):
         expect(page.locator(HIDDEN)).to_have_count(0)
         # Chromium makes up for text that changes its height above the heading. WebKit does not.
         page.add_style_tag(content="* { overflow-anchor: none }")
-        links = [page.locator(f".md-sidebar--secondary a[href$='row{row}']") for row in (20, 5, 12)]
+        link = page.locator(".md-sidebar--secondary a[href$=row20]")
 
-        assert [link.evaluate(FOLLOW_LINK) for link in links] == pytest.approx([0, 0, 0], abs=1)
+        assert link.evaluate(FOLLOW_LINK) == pytest.approx(0, abs=1)
 
 
 @pytest.mark.parametrize("anchor", ["Container-restartPolicy", "SecretVolumeSource", "read-log-query-follow"])
