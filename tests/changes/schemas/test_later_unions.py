@@ -95,6 +95,16 @@ def test_a_type_that_becomes_an_alternative_keeps_its_later_union():
     assert list_unclassified(import_model(schemas, "Order"), widened) == []
 
 
+@pytest.mark.parametrize(
+    "order", [extend("CardOrCash", "Base"), {"allOf": [ref("Base"), list_schemas()["CardOrCash"]]}]
+)
+def test_a_response_may_move_or_inline_its_later_union(order):
+    base = import_order("Base CardOrCash", direction="response")
+    revision = import_model(list_schemas() | {"Order": order}, response="Order")
+
+    assert [change for change in list_findings(base, revision) if change.level == "error"] == []
+
+
 def test_a_second_inline_choice_is_left_to_its_raw_rule():
     first, second = ({"oneOf": [ref(option) for option in UNIONS[name]]} for name in ("CardOrCash", "CardOrGift"))
     base = import_model(list_schemas() | {"Order": {"allOf": [ref("Base"), first]}}, "Order")

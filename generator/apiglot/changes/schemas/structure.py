@@ -144,7 +144,9 @@ class SchemaComparer:
         A schema has only the alternatives of its first parent, so no rule can judge these.
         """
         old, new = location.context.old, location.context.new
-        old_unions, new_unions = index_inherited_unions(old), index_inherited_unions(new)
+        if type(old.type) is not type(new.type):  # A type that becomes a union is compared by its alternatives.
+            return
+        old_unions, new_unions = index_inherited_unions(old, new), index_inherited_unions(new, old)
         lost = old_unions.keys() - new_unions.keys() - set(old.names)
         added = new_unions.keys() - old_unions.keys() - set(new.names)
         for before, after in product(sorted(lost), sorted(added)):
@@ -259,8 +261,8 @@ class SchemaComparer:
             self._changes_by_pair[key] = []  # A recursive type finds this when it reaches itself.
             self._depth += 1
             changes = self._compare_resolved_types(location)
-            # `compare_definitions` covers a type that keeps its name. A new union is compared by its alternatives.
-            if old.names[:1] != new.names[:1] and type(old.type) is type(new.type):
+            # `compare_definitions` covers a type that keeps its name.
+            if old.names[:1] != new.names[:1]:
                 changes = [*changes, *self.compare_later_unions(location)]
             self._changes_by_pair[key] = changes
             self._depth -= 1

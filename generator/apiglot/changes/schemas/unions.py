@@ -144,13 +144,16 @@ def extends_own_union(option: SchemaNode) -> bool:
     return isinstance(option.type, OneOf) and any(Ref(name) in option.type.options for name in subtypes)
 
 
-def index_inherited_unions(node: SchemaNode) -> dict[str, SchemaNode]:
-    """Return the named unions that a type stands for or extends, through any of its parents."""
+def index_inherited_unions(node: SchemaNode, other: SchemaNode) -> dict[str, SchemaNode]:
+    """Return the named unions that a type stands for or extends, except those with `other` as an alternative."""
     if not node.names:
         return {}
     ancestors = list_ancestors(node.definitions[node.names[0]], node.definitions)
     unions = {}
     for name in (*node.names, *(ancestor.name for ancestor in ancestors)):
-        if isinstance(node.definitions[name].type, OneOf) and not _FURTHER_CHOICE.search(name):
+        union = node.definitions[name].type
+        if not isinstance(union, OneOf) or _FURTHER_CHOICE.search(name):
+            continue
+        if not any(Ref(option) in union.options for option in other.names):
             unions[name] = SchemaNode(Ref(name), None, node.definitions)
     return unions
