@@ -38,6 +38,7 @@ def check(folder: Path, files: dict[str, str]) -> list[tuple[str, int]]:
         ("Press the ` key.\n\nThen type `x`.", False),
         ("The ``first'' and the ``", False),
         ("Run `x`:\n\n```\necho `date` `\n```", False),
+        ("Run `x`:\n\n> ```\n> echo `date` `\n> ```", False),
     ],
 )
 def test_only_an_unpaired_backtick_beside_code_is_reported(tmp_path: Path, description: str, *, is_reported: bool):
@@ -52,6 +53,7 @@ def test_only_an_unpaired_backtick_beside_code_is_reported(tmp_path: Path, descr
         (PAGE, f"{FIELD}    enum:\n    - value: a\n      description: {SLIP}\n", 20),
         (PAGE, f"{FIELD}    enum: [a]\n    values:\n    - value: a\n      description: {SLIP}\n", 21),
         ("discovery.yaml", f"operations:\n- description: {SLIP}\n  id: a\n  method: GET\n  path: /a\n", 2),
+        ("discovery.yaml", f"operations:\n- summary: {SLIP}\n  id: a\n  method: GET\n  path: /a\n", 2),
         ("operations.yaml", f"sets:\n  mine: {{extends: standard, all: {{description: {SLIP}}}}}\n", 2),
         ("parameters.yaml", f"parameters:\n- {{key: a, name: a, in: query, type: string, description: {SLIP}}}", 2),
         (f"overlay/{PAGE}", f"texts:\n  LampSpec.watts: {SLIP}\n", 2),

@@ -12,6 +12,7 @@ from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.files import OPERATION_SETS, index_files
 from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.text.blocks import iter_texts
+from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
 from apiglot.text.inline import mask_code_and_urls
 from apiglot.workspace.state import ProjectState
@@ -26,10 +27,15 @@ _UNESCAPED = re.compile(r"(?<!\\)`")
 def check_backticks(project: ProjectState, files: list[WrittenFile]) -> Iterator[Finding]:
     """Report the hand-written descriptions, including those of overlays. Imported ones follow their source."""
     for entry in _iter_written_descriptions(project, files):
-        if "`" in entry.value and any(map(_has_unpaired_backtick, iter_texts(parse_description(entry.value).blocks))):
+        # Kinds have Go comments and REST APIs have CommonMark, whose code blocks differ. Both readings must agree.
+        if "`" in entry.value and all(map(_is_garbled, (entry.value, CommonMark(entry.value)))):
             message = "a backtick of this description has no pair; add it, or write a literal one as `` ` ``"
             line = YamlLines(entry.text).find_nearest(entry.pointer)
             yield create_finding("model-invalid", entry.where, message, line=line)
+
+
+def _is_garbled(description: str) -> bool:
+    return any(map(_has_unpaired_backtick, iter_texts(parse_description(description).blocks)))
 
 
 def _has_unpaired_backtick(text: str) -> bool:
@@ -56,13 +62,13 @@ def _iter_written_descriptions(project: ProjectState, files: list[WrittenFile]) 
 
 
 def _iter_descriptions(entry: WrittenEntry) -> Iterator[WrittenEntry]:
-    """Yield each `description` at any depth."""
+    """Yield each `description` and `summary` at any depth."""
     if isinstance(entry.value, list):
         for item in entry.as_items():
             yield from _iter_descriptions(item)
     elif isinstance(entry.value, dict):
         for key, child in entry.as_mapping().items():
-            if key == "description" and isinstance(child.value, str):
+            if key in {"description", "summary"} and isinstance(child.value, str):
                 yield child
             elif key not in _DATA_KEYS:
                 yield from _iter_descriptions(child)

@@ -17,8 +17,6 @@ _DATA_KEYS = frozenset({"default", "enum", "example", "value"})
 _SENTENCE_END = re.compile(r"""(?<!e\.g)(?<!i\.e)[.!?…。！？؟।][)\]"'”»」）*_]*$""")  # noqa: RUF001 - Chinese
 """The end of `A lamp.` and of `(See "Lamps.")`."""
 _LOST_VALUE = re.compile(r"#[^\s#]")  # `#ff0000`, but not `# none`
-_IN_PHRASE = re.compile(r"(?:^The|\bthe|\ban?) #| # (?:\d|(?:of|and|or|to|is)\b)")
-"""A sign that belongs to the words around it: `The # sign`, `Order # 12` and `Total # of items`."""
 
 
 def check_cut_values(project: ProjectState, files: list[WrittenFile]) -> Iterator[Finding]:
@@ -48,10 +46,8 @@ def _is_cut(keys: list[str], value: str, comment: str) -> bool:
     is_text = keys[0] == "texts" or (keys[-1] in _TEXT_KEYS and not is_data)
     if keys[-1] == "rule":  # In CEL, `#` can only be part of a string, which the cut leaves open.
         return is_text and any(value.count(quote) % 2 for quote in "'\"")
-    if not is_text or _SENTENCE_END.search(value):
-        return False
     if keys[-1] == "pattern":
-        return not value.endswith("$")
-    # A title needs no full stop, and a capital starts a new thought, as in `A lamp # Ask Ann`.
-    can_end_here = keys[-1] in ("title", "summary") or comment[2:3].isupper()
-    return not (can_end_here and comment.startswith("# ")) or bool(_IN_PHRASE.search(f"{value} {comment}"))
+        return is_text and not value.endswith("$") and not _SENTENCE_END.search(value)
+    # A title needs no full stop. `# Ask Ann` starts a new thought, but `# of items` goes on.
+    is_remark = comment.startswith("# ") and comment[2:3].isupper()
+    return is_text and not is_remark and not _SENTENCE_END.search(value)
