@@ -113,6 +113,9 @@ def test_the_content_alone_gives_the_same_reference_and_takes_corrections(tmp_pa
         shutil.copy(ROOT / name, clone / name)
     maintainer = Reader(clone, in_process=True)
     maintainer.commit()
+    old = git(clone, "rev-parse", "HEAD").strip()
+    maintainer.run("git switch -qc edits\necho '# An edit before the move.' >> model/parameters.yaml")
+    maintainer.commit()
     copy_content, take_corrections = read_steps("content-only")
 
     owner = Reader(tmp_path, in_process=True)
@@ -129,11 +132,13 @@ def test_the_content_alone_gives_the_same_reference_and_takes_corrections(tmp_pa
     assert read_tree(clone, *generated) == read_tree(content, *generated) != {}
     assert [] == list(content.glob("site/*/guides"))
 
+    git(clone, "switch", "-q", "main")
     model = clone / "model/parameters.yaml"
     model.write_text(model.read_text(encoding="utf-8").replace("Restricts the", "Limits the"), "utf-8")
     maintainer.run("apiglot sync")
     maintainer.commit()
-    owner.run(take_corrections.text.replace("OLD NEW", "HEAD~ HEAD") + "apiglot sync\n")
+    new = git(clone, "rev-parse", "HEAD").strip()
+    owner.run(take_corrections.text.replace("OLD", old).replace("NEW", new) + "apiglot sync\n")
 
     assert git(content, "status", "--porcelain", "model")
     assert read_tree(clone, *generated) == read_tree(content, *generated)
