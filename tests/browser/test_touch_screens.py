@@ -35,6 +35,20 @@ def test_the_fields_of_a_rest_site_are_large_enough(tabs, tmp_path):
         assert list_small_fields(tab.open_missing("en/gone/")) == []
 
 
+def test_the_larger_menu_leaves_room_for_the_filter_of_a_body(tabs, tmp_path):
+    seat = {"properties": {"deck": {"type": "string"}}}
+    schema = {"required": ["seat0"], "properties": {f"seat{number}": seat for number in range(30)}}
+    body = {"content": {"application/json": {"schema": schema}}}
+    booking = {"tags": ["Ferry"], "requestBody": body, "responses": {"204": {"description": "Booked."}}}
+    document = describe_ferry() | {"paths": {"/bookings": {"post": booking}}}
+
+    with serving_document(document, tmp_path) as address, tabs.lent(address, PHONE, **TOUCH) as tab:
+        page = tab.open(f"en/{FERRY}", "networkidle")
+
+        assert page.locator(".body-tree input").first.bounding_box()["width"] >= 120
+        assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
+
+
 def test_the_fields_in_a_host_site_are_large_enough(tabs, tmp_path):
     config = {"site_name": "Ferry", **HOSTS["bare"].config, "plugins": [{"apiglot": {"sources": ["api.json"]}}]}
     files = {"mkdocs.yml": yaml.safe_dump(config), "api.json": json.dumps(describe_ferry()), "docs/index.md": "# Ferry"}
