@@ -27,8 +27,10 @@ _UNESCAPED = re.compile(r"(?<!\\)`")
 def check_backticks(project: ProjectState, files: list[WrittenFile]) -> Iterator[Finding]:
     """Report the hand-written descriptions, including those of overlays. Imported ones follow their source."""
     for entry in _iter_written_descriptions(project, files):
+        # Counting is much faster than parsing, and clears nearly every description.
+        has_odd_line = any(line.count("`") % 2 for line in entry.value.splitlines())
         # Kinds have Go comments and REST APIs have CommonMark, whose code blocks differ. Both readings must agree.
-        if "`" in entry.value and all(map(_is_garbled, (entry.value, CommonMark(entry.value)))):
+        if has_odd_line and all(map(_is_garbled, (entry.value, CommonMark(entry.value)))):
             message = "a backtick of this description has no pair; add it, or write a literal one as `` ` ``"
             line = YamlLines(entry.text).find_nearest(entry.pointer)
             yield create_finding("model-invalid", entry.where, message, line=line)
