@@ -80,7 +80,8 @@ def _count_dropped_translations(root: Path, conflict: Conflict, last_merge: str)
     # The file itself comes last, and so wins over the copies that a merge tool leaves beside it.
     catalogs = sorted(_read_catalogs(root, posixpath.dirname(conflict.path)), key=lambda po: po.where == conflict.path)
     remaining_texts = {entry.forms for catalog in catalogs for entry in catalog.entries}
-    current = {entry.key: entry for catalog in catalogs if catalog.domain != ARCHIVE for entry in catalog.entries}
+    in_use = (catalog for catalog in catalogs if catalog.domain != ARCHIVE)
+    current = {entry.key: entry for catalog in in_use for entry in catalog.entries}
     replaced = [old for key, old in base.by_key.items() if key not in dropped.by_key]
     count = 0
     for key, entry in dropped.by_key.items():
