@@ -6,6 +6,7 @@ import subprocess
 
 import polib
 import pytest
+from apiglot.i18n.merging.provenance import read_provenance
 
 from tests.commands.merging.team import WAYS
 from tests.commands.merging.texts import DEPTH, DRAFT, GERMAN, LIGHT, LINE, OWNER, SOUND, TAIL
@@ -177,6 +178,26 @@ def test_a_correction_or_deletion_survives_a_change_of_its_field(team, change, m
     assert (entry.msgstr, entry.translated) == (msgstr, bool(msgstr) and "reword" not in change)
     assert ("Checked." in entry.notes) == ("comment" in change)
     assert comment in team.read(SEA) + team.read("locales/de/LC_MESSAGES/archive.po")
+
+
+@pytest.mark.parametrize("way", ["merge", "rebase"])
+@pytest.mark.parametrize("second", ["Its colour after dusk.", "The depth of the lamp in metres.", DEPTH.rstrip(".")])
+def test_a_correction_follows_a_shared_text_into_each_of_its_rewordings(team, way, second):
+    team.add_kind("Buoy", "sea", depth=DEPTH, light=LIGHT, sound=DEPTH)
+    team.run("sync")
+    team.save()
+
+    def correct():
+        team.translate(DEPTH, "Die Ankertiefe.")
+        comment_on(team, DEPTH)
+
+    team.diverge(lambda: team.add_kind("Buoy", "sea", depth=DEEPER, light=LIGHT, sound=second), correct, way)
+    team.finish()
+
+    for msgid in (DEEPER, second):
+        entry = team.list_entries()[msgid]
+        assert (entry.msgstr, entry.remarks) == ("Die Ankertiefe.", ("Which one?",))
+        assert entry.translated if msgid == DEPTH.rstrip(".") else read_provenance(entry) == (DEPTH, "reviewer")
 
 
 def test_a_correction_follows_a_field_that_its_own_side_renamed(team):
