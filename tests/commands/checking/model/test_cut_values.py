@@ -26,6 +26,8 @@ def check(folder: Path, files: dict[str, str]) -> list[tuple[str, int, str]]:
         ("description: See ticket #12. No passwords.", 18, "#12. No passwords."),
         ("description: The # of the color.", 18, "# of the color."),
         ("description: Колір 🎨 лампи,\n      як-от #fff.", 19, "#fff."),
+        ("description: The # API calls per hour.", 18, "# API calls per hour."),
+        ("description: Press the # Key.", 18, "# Key."),
         ("title: Max # retries", 18, "# retries"),
         ("title: Номер # замовлення", 18, "# замовлення"),
         ("description: Ticket # or name.", 18, "# or name."),

@@ -17,6 +17,7 @@ _DATA_KEYS = frozenset({"default", "enum", "example", "value"})
 _SENTENCE_END = re.compile(r"""(?<!e\.g)(?<!i\.e)[.!?…。！？؟।][)\]"'”»」）*_]*$""")  # noqa: RUF001 - Chinese
 """The end of `A lamp.` and of `(See "Lamps.")`."""
 _LOST_VALUE = re.compile(r"#[^\s#]")  # `#ff0000`, but not `# none`
+_LAST_ARTICLE = re.compile(r"(?:^The|\bthe|\ban?)$")  # The start of `The # API calls`, but not `Plan A`
 
 
 def check_cut_values(project: ProjectState, files: list[WrittenFile]) -> Iterator[Finding]:
@@ -49,5 +50,5 @@ def _is_cut(keys: list[str], value: str, comment: str) -> bool:
     if keys[-1] == "pattern":
         return is_text and not value.endswith("$") and not _SENTENCE_END.search(value)
     # A title needs no full stop. `# Ask Ann` starts a new thought, but `# of items` goes on.
-    is_remark = comment.startswith("# ") and comment[2:3].isupper()
+    is_remark = comment.startswith("# ") and comment[2:3].isupper() and not _LAST_ARTICLE.search(value)
     return is_text and not is_remark and not _SENTENCE_END.search(value)
