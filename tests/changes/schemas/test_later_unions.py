@@ -45,6 +45,8 @@ def list_unclassified(base, revision):
         ("Base CardOrCash", "Base CardOrGift"),
         ("Base CardOrCash", "Base CardOrCash CardOrGift"),
         ("CardOrCash", "CardOrCash CardOrGift"),
+        ("Card", "Card CardOrGift"),
+        ("Card CardOrCash", "Card CardOrGift"),
         ("Base", "Base Alias"),
         ("Base Mixin", "Base Paid"),
         ("Paid", "Gifted"),

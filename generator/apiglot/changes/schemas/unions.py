@@ -149,11 +149,13 @@ def index_inherited_unions(node: SchemaNode, other: SchemaNode) -> dict[str, Sch
     if not node.names:
         return {}
     ancestors = list_ancestors(node.definitions[node.names[0]], node.definitions)
+    # An alternative can be a subtype of its option. A type that keeps its name is no alternative through its parent.
+    other_names = other.names[:1] if other.names[:1] == node.names[:1] else other.names
     unions = {}
     for name in (*node.names, *(ancestor.name for ancestor in ancestors)):
         union = node.definitions[name].type
         if not isinstance(union, OneOf) or _FURTHER_CHOICE.search(name):
             continue
-        if not any(Ref(option) in union.options for option in other.names):
+        if not any(Ref(option) in union.options for option in other_names):
             unions[name] = SchemaNode(Ref(name), None, node.definitions)
     return unions
