@@ -200,6 +200,37 @@ def test_a_correction_follows_a_shared_text_into_each_of_its_rewordings(team, wa
         assert entry.translated if msgid == DEPTH.rstrip(".") else read_provenance(entry) == (DEPTH, "reviewer")
 
 
+@pytest.mark.parametrize("depth", [DEEPER, DEPTH], ids=["both outdated", "one outdated"])
+@pytest.mark.parametrize("ending", ["", ", at most."], ids=["respelled", "reworded"])
+@pytest.mark.parametrize(
+    "edits", [{"depth": "Tief.", "sound": "Laut."}, {"depth": "Tief."}, {"sound": "Laut."}, {"sound": ""}], ids=str
+)
+@pytest.mark.ci_each_value
+def test_fields_that_once_shared_a_text_keep_their_own_translations(team, depth, ending, edits):
+    def describe(**fields):
+        team.add_kind("Buoy", "sea", **fields)
+        team.run("sync")
+
+    def edit():
+        for field, msgstr in edits.items():
+            team.translate(before[field], msgstr)
+
+    before = {"depth": depth, "sound": "How far the bell carries."}
+    after = {field: text.rstrip(".") + ending for field, text in before.items()}
+    describe(depth=DEPTH, sound=DEPTH)
+    describe(**before)
+    team.save()
+    team.diverge(lambda: describe(**after), edit)
+
+    team.finish()
+
+    entries = team.list_entries()
+    for field, msgid in after.items():
+        assert entries[msgid].msgstr == edits.get(field, GERMAN[DEPTH])
+        if edits.get(field):
+            assert entries[msgid].translated == (not ending)
+
+
 def test_a_correction_follows_a_field_that_its_own_side_renamed(team):
     def rename_and_correct():
         change_depth(team, "rename")
