@@ -28,6 +28,7 @@ def check(folder: Path, files: dict[str, str]) -> list[tuple[str, int, str]]:
         ("description: Колір 🎨 лампи,\n      як-от #fff.", 19, "#fff."),
         ("description: The # API calls per hour.", 18, "# API calls per hour."),
         ("description: Press the # Key.", 18, "# Key."),
+        ("description: It starts. The # Key.", 18, "# Key."),
         ("title: Max # retries", 18, "# retries"),
         ("title: Номер # замовлення", 18, "# замовлення"),
         ("description: Ticket # or name.", 18, "# or name."),

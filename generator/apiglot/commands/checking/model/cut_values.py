@@ -17,7 +17,7 @@ _DATA_KEYS = frozenset({"default", "enum", "example", "value"})
 _SENTENCE_END = re.compile(r"""(?<!e\.g)(?<!i\.e)[.!?…。！？؟।][)\]"'”»」）*_]*$""")  # noqa: RUF001 - Chinese
 """The end of `A lamp.` and of `(See "Lamps.")`."""
 _LOST_VALUE = re.compile(r"#[^\s#]")  # `#ff0000`, but not `# none`
-_LAST_ARTICLE = re.compile(r"(?:^The|\bthe|\ban?)$")  # The start of `The # API calls`, but not `Plan A`
+_LAST_ARTICLE = re.compile(r"\b(?:[Tt]he|an?)$")  # The start of `The # API calls`, but not `Plan A`
 
 
 def check_cut_values(project: ProjectState, files: list[WrittenFile]) -> Iterator[Finding]:
