@@ -231,6 +231,69 @@ def test_fields_that_once_shared_a_text_keep_their_own_translations(team, depth,
             assert entries[msgid].translated == (not ending)
 
 
+def test_a_revision_does_not_reach_another_field_that_leaves_the_shared_text(team):
+    def describe(light, sound):
+        team.add_kind("Buoy", "sea", depth=DEPTH, light=light, sound=sound)
+        team.run("sync")
+
+    describe(DEPTH, DEPTH)
+    describe(DEPTH, "How far the bell carries.")
+    team.save()
+    team.diverge(
+        lambda: describe(DEEPER, "How far the horn carries."),
+        lambda: team.translate("How far the bell carries.", "Laut."),
+    )
+
+    team.finish()
+
+    entries = team.list_entries()
+    assert (entries[DEEPER].msgstr, entries["How far the horn carries."].msgstr) == (GERMAN[DEPTH], "Laut.")
+
+
+@pytest.mark.parametrize("layout", ["fields", "paragraphs"])
+@pytest.mark.parametrize("change", [("//old.", "//new."), ("See", "Also read")], ids=["moved", "reworded"])
+@pytest.mark.parametrize("msgstr", ["Mehr unter {}.", ""], ids=["correction", "deletion"])
+def test_an_edit_stays_with_one_of_two_texts_that_differ_in_a_url(team, layout, change, msgstr):
+    def describe(first, second):
+        fields = {"depth": first, "sound": second} if layout == "fields" else {"depth": f"{first}\n\n{second}"}
+        team.add_kind("Buoy", "sea", **fields)
+        team.run("sync")
+
+    urls = ["https://old.example.org/depth", "https://old.example.org/sound"]
+    before = [f"See {url} for more." for url in urls]
+    after = [text.replace(*change) for text in before]
+    describe(*before)
+    for text, url in zip(before, urls, strict=True):
+        team.translate(text, f"Siehe {url}.")
+    team.save()
+    team.diverge(lambda: describe(*after), lambda: team.translate(before[1], msgstr.format(urls[1])))
+
+    team.finish()
+
+    expected = [f"Siehe {urls[0]}.", msgstr.format(urls[1])]
+    assert [team.list_entries()[text].msgstr for text in after] == [text.replace(*change) for text in expected]
+
+
+def test_two_paragraphs_with_one_translation_keep_their_own_corrections(team):
+    def describe(*paragraphs):
+        team.add_kind("Buoy", "sea", depth="\n\n".join(paragraphs))
+        team.run("sync")
+
+    def correct():
+        team.translate(DEPTH, "Erstens.")
+        team.translate(LIGHT, "Zweitens.")
+
+    after = [text.replace("The", "Its") for text in (DEPTH, LIGHT)]
+    describe(DEPTH, LIGHT)
+    team.translate(LIGHT, GERMAN[DEPTH])
+    team.save()
+    team.diverge(lambda: describe(*after), correct)
+
+    team.finish()
+
+    assert [team.list_entries()[text].msgstr for text in after] == ["Erstens.", "Zweitens."]
+
+
 def test_a_correction_follows_a_field_that_its_own_side_renamed(team):
     def rename_and_correct():
         change_depth(team, "rename")
