@@ -14,6 +14,7 @@ from tests.commands.merging.texts import DEPTH, DRAFT, GERMAN, LIGHT, LINE, OWNE
 pytestmark = pytest.mark.slow
 SEA = "locales/de/LC_MESSAGES/sea.po"
 DEEPER = "How far down the chain reaches."
+ANCHOR, CHAIN = "The anchor lies on the sea bed.", "Its chain must be long enough for the tide."
 
 
 def add_kind(team, kind, group="sea"):
@@ -292,6 +293,61 @@ def test_two_paragraphs_with_one_translation_keep_their_own_corrections(team):
     team.finish()
 
     assert [team.list_entries()[text].msgstr for text in after] == ["Erstens.", "Zweitens."]
+
+
+@pytest.mark.parametrize(
+    "after",
+    [
+        (LIGHT, ANCHOR.rstrip("."), CHAIN.rstrip(".")),
+        (LIGHT, ANCHOR.replace("bed", "floor"), CHAIN.replace("the", "any")),
+        (ANCHOR, LIGHT, CHAIN.replace("the", "any")),
+        (CHAIN.rstrip("."),),
+        ("Weights must hold its place.", "Ropes stay dry."),
+    ],
+    ids=["respelled", "reworded", "inserted between", "first removed", "rewritten in place"],
+)
+def test_the_halves_of_a_split_paragraph_keep_their_revisions(team, after):
+    def describe(*paragraphs):
+        team.add_kind("Buoy", "sea", depth="\n\n".join(paragraphs))
+        team.run("sync")
+
+    def revise():
+        team.translate(ANCHOR, "Anker.")
+        team.translate(CHAIN, "Kette.")
+
+    describe(f"{ANCHOR} {CHAIN}")
+    team.translate(f"{ANCHOR} {CHAIN}", "Anker. Kette.")
+    describe(ANCHOR, CHAIN)
+    team.save()
+    team.diverge(lambda: describe(*after), revise)
+
+    team.finish()
+
+    halves = [team.list_entries()[text].msgstr for text in after if text != LIGHT]
+    assert halves == ["Anker.", "Kette."][-len(halves) :]
+
+
+@pytest.mark.parametrize("moved", [0, 1])
+@pytest.mark.parametrize("other", ["See", "Also see"], ids=["other kept", "other reworded"])
+def test_a_correction_follows_its_url_past_an_inserted_paragraph(team, moved, other):
+    def describe(*paragraphs):
+        team.add_kind("Buoy", "sea", depth="\n\n".join(paragraphs))
+        team.run("sync")
+
+    urls = ["https://old.example.org/depth", "https://old.example.org/sound"]
+    before = [f"See {url} for more." for url in urls]
+    after = [text.replace("old", "new") if text == before[moved] else text.replace("See", other) for text in before]
+    describe(*before)
+    for text, url in zip(before, urls, strict=True):
+        team.translate(text, f"Siehe {url}.")
+    team.save()
+    team.diverge(lambda: describe(LIGHT, *after), lambda: team.translate(before[moved], f"Mehr unter {urls[moved]}."))
+
+    team.finish()
+
+    entries = team.list_entries()
+    assert entries[after[moved]].msgstr == f"Mehr unter {urls[moved]}.".replace("old", "new")
+    assert entries[after[1 - moved]].msgstr == f"Siehe {urls[1 - moved]}."
 
 
 def test_a_correction_follows_a_field_that_its_own_side_renamed(team):

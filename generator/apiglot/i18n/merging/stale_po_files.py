@@ -112,9 +112,9 @@ def _match_stale_file(catalog: Catalog, messages: Sequence[Message], missing: Se
     field_names = _index_field_names(new_messages)
 
     # First, align the old and the new paragraphs of each field.
-    old_paragraphs = _group_by_field(catalog.by_key.values())
+    old_paragraphs = group_by_field(catalog.by_key.values())
     matched = set()
-    for field, new_paragraphs in _group_by_field(messages).items():
+    for field, new_paragraphs in group_by_field(messages).items():
         if field not in old_paragraphs:
             continue
         for old_keys, new_key in pair_blocks(old_paragraphs[field], new_paragraphs):
@@ -157,7 +157,8 @@ def _index_field_names(messages: Iterable[Message]) -> dict[MessageKey, str]:
     return {message.key: message.paths[0].field for message in messages}
 
 
-def _group_by_field(items: Iterable[PoEntry | Message]) -> dict[str, list[MessageKey]]:
+def group_by_field(items: Iterable[PoEntry | Message]) -> dict[str, list[MessageKey]]:
+    """Return the paragraphs of each field that the `#.` comments name."""
     fields: dict[str, list[MessageKey]] = {}
     for item in items:
         if item.comment and not _has_placeholders(item):
