@@ -6,9 +6,10 @@ import subprocess
 
 import polib
 import pytest
+import yaml
 from apiglot.i18n.merging.provenance import read_provenance
 
-from tests.commands.merging.team import WAYS
+from tests.commands.merging.team import WAYS, describe_crd
 from tests.commands.merging.texts import DEPTH, DRAFT, GERMAN, LIGHT, LINE, OWNER, SOUND, TAIL
 
 pytestmark = pytest.mark.slow
@@ -348,6 +349,58 @@ def test_a_correction_follows_its_url_past_an_inserted_paragraph(team, moved, ot
     entries = team.list_entries()
     assert entries[after[moved]].msgstr == f"Mehr unter {urls[moved]}.".replace("old", "new")
     assert entries[after[1 - moved]].msgstr == f"Siehe {urls[1 - moved]}."
+
+
+@pytest.mark.parametrize(
+    "after",
+    [{"v1": "new"}, {"v2": "new"}, {"v2": "old", "v3": "old"}, {"v1": "old", "v2": "new", "v3": "old"}],
+    ids=str,
+)
+def test_a_correction_follows_its_version_when_others_come_and_go(team, after):
+    def link(version, host="old"):
+        return f"https://{host}.example.org/{version}"
+
+    def describe(hosts):
+        crds = [describe_crd("Buoy", "sea", {"depth": f"See {link(*pair)} for more."}) for pair in hosts.items()]
+        versions = [{**crd["spec"]["versions"][0], "name": name} for crd, name in zip(crds, hosts, strict=True)]
+        crds[0]["spec"]["versions"] = [{**version, "storage": version is versions[0]} for version in versions]
+        (team.folder / "crds/buoy.yaml").write_text(yaml.safe_dump(crds[0]), encoding="utf-8")
+        team.run("sync")
+
+    def translate(words, versions):
+        for version in versions:
+            team.translate(f"See {link(version)} for more.", f"{words} {link(version)}.")
+
+    both = {"v1": "old", "v2": "old"}
+    describe(both)
+    translate("Siehe", both)
+    team.save()
+    team.diverge(lambda: describe(after), lambda: translate("Mehr unter", both if "v3" in after else after))
+
+    team.finish()
+
+    for pair in after.items():
+        assert team.list_entries()[f"See {link(*pair)} for more."].msgstr == f"Mehr unter {link(*pair)}."
+
+
+@pytest.mark.parametrize("is_between", [False, True], ids=["first half moves", "between the halves"])
+def test_a_revision_passes_a_paragraph_that_is_in_another_catalog(team, is_between):
+    rewritten = "Paint protects against rust."
+
+    def describe(*paragraphs):
+        team.add_kind("Buoy", "sea", depth="\n\n".join(paragraphs))
+        team.add_kind("Kite", "sky", line=LINE, tail=paragraphs[0] if rewritten in paragraphs else TAIL)
+        team.run("sync")
+
+    describe(f"{ANCHOR} {CHAIN}")
+    team.translate(f"{ANCHOR} {CHAIN}", "Anker. Kette.")
+    describe(ANCHOR, *[TAIL] * is_between, CHAIN)
+    team.save()
+    team.diverge(lambda: describe(TAIL if is_between else ANCHOR, rewritten), lambda: team.translate(CHAIN, "Kette."))
+
+    team.finish()
+
+    assert team.list_entries()[rewritten].msgstr == "Kette."
 
 
 def test_a_correction_follows_a_field_that_its_own_side_renamed(team):

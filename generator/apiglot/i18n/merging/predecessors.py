@@ -122,6 +122,12 @@ def _collect_words(*keys: MessageKey) -> frozenset[str]:
     return frozenset(word for _, msgid in keys for word in _WORD.findall(msgid.lower()))
 
 
+def is_related(one: MessageKey, other: MessageKey) -> bool:
+    """Return whether the shorter message has enough of its words in the longer one to have come from it."""
+    shorter, longer = sorted((_collect_words(one), _collect_words(other)), key=len)
+    return len(shorter & longer) / max(len(shorter), 1) >= _MIN_SHARED
+
+
 def find_closest(new: Iterable[MessageKey], old: Iterable[MessageKey]) -> Iterator[tuple[MessageKey, MessageKey]]:
     """Pair each new message with the most similar old one, if they have most of their words in common."""
     old_words = {key: _collect_words(key) for key in old}
@@ -157,9 +163,6 @@ def _pair_changed_blocks(
 
     def likeness(one: MessageKey, other: MessageKey) -> float:
         return share(one, other) + share(other, one)
-
-    def is_related(one: MessageKey, other: MessageKey) -> bool:
-        return max(share(one, other), share(other, one)) >= _MIN_SHARED
 
     # The most similar new block for each old one.
     successors = {old_key: max(new, key=lambda new_key: likeness(old_key, new_key)) for old_key in old}
