@@ -15,6 +15,7 @@ from tests.commands.merging.texts import DEPTH, DRAFT, GERMAN, LIGHT, LINE, OWNE
 pytestmark = pytest.mark.slow
 SEA = "locales/de/LC_MESSAGES/sea.po"
 DEEPER = "How far down the chain reaches."
+UNUSED = "Deprecated: use mooring instead."
 ANCHOR, CHAIN = "The anchor lies on the sea bed.", "Its chain must be long enough for the tide."
 
 
@@ -304,8 +305,9 @@ def test_two_paragraphs_with_one_translation_keep_their_own_corrections(team):
         (ANCHOR, LIGHT, CHAIN.replace("the", "any")),
         (CHAIN.rstrip("."),),
         ("Weights must hold its place.", "Ropes stay dry."),
+        (ANCHOR.replace("bed", "floor"), "Allow extra chain length for spring tides and storms.", UNUSED),
     ],
-    ids=["respelled", "reworded", "inserted between", "first removed", "rewritten in place"],
+    ids=["respelled", "reworded", "inserted between", "first removed", "rewritten in place", "rewritten and added"],
 )
 def test_the_halves_of_a_split_paragraph_keep_their_revisions(team, after):
     def describe(*paragraphs):
@@ -324,7 +326,7 @@ def test_the_halves_of_a_split_paragraph_keep_their_revisions(team, after):
 
     team.finish()
 
-    halves = [team.list_entries()[text].msgstr for text in after if text != LIGHT]
+    halves = [team.list_entries()[text].msgstr for text in after if text not in {LIGHT, UNUSED}]
     assert halves == ["Anker.", "Kette."][-len(halves) :]
 
 
@@ -351,21 +353,54 @@ def test_a_correction_follows_its_url_past_an_inserted_paragraph(team, moved, ot
     assert entries[after[1 - moved]].msgstr == f"Siehe {urls[1 - moved]}."
 
 
+def describe_versions(team, **descriptions):
+    """Give the field `depth` a description in each API version."""
+    crds = [describe_crd("Buoy", "sea", {"depth": text}) for text in descriptions.values()]
+    versions = [{**crd["spec"]["versions"][0], "name": name} for crd, name in zip(crds, descriptions, strict=True)]
+    crds[0]["spec"]["versions"] = [{**version, "storage": version is versions[0]} for version in versions]
+    (team.folder / "crds/buoy.yaml").write_text(yaml.safe_dump(crds[0]), encoding="utf-8")
+    team.run("sync")
+
+
+@pytest.mark.parametrize("first", [DEPTH, DEEPER, None], ids=["v1 kept", "v1 reworded", "v1 removed"])
+@pytest.mark.parametrize("ending", ["low tide", "mean low tide."], ids=["respelled", "reworded"])
+def test_a_revision_for_a_new_version_stays_with_that_version(team, first, ending):
+    before, after = (DEPTH.replace(".", f", at {words}") for words in ("low tide.", ending))
+    descriptions = {"v1": first, "v2": after} if first else {"v2": after}
+
+    def revise():
+        team.translate(before, "Bei Ebbe.")
+        if first:
+            team.translate(DEPTH, "Die Ankertiefe.")
+
+    describe_versions(team, v1=DEPTH, v2=before)
+    team.save()
+    team.diverge(lambda: describe_versions(team, **descriptions), revise)
+
+    team.finish()
+
+    entries = team.list_entries()
+    assert [entries[text].msgstr for text in descriptions.values()] == [*["Die Ankertiefe."] * bool(first), "Bei Ebbe."]
+    assert entries[after].translated == (ending == "low tide")
+
+
 @pytest.mark.parametrize(
-    "after",
-    [{"v1": "new"}, {"v2": "new"}, {"v2": "old", "v3": "old"}, {"v1": "old", "v2": "new", "v3": "old"}],
+    ("after", "corrected", "expected"),
+    [
+        ({"v1": "new"}, "v1", "v1"),
+        ({"v2": "new"}, "v2", "v2"),
+        ({"v2": "old", "v3": "old"}, "v1 v2", "v2 v3"),
+        ({"v2": "new", "v3": "new"}, "v2", "v2"),
+        ({"v1": "old", "v2": "new", "v3": "old"}, "v1 v2", "v1 v2 v3"),
+    ],
     ids=str,
 )
-def test_a_correction_follows_its_version_when_others_come_and_go(team, after):
+def test_a_correction_follows_its_version_when_others_come_and_go(team, after, corrected, expected):
     def link(version, host="old"):
         return f"https://{host}.example.org/{version}"
 
     def describe(hosts):
-        crds = [describe_crd("Buoy", "sea", {"depth": f"See {link(*pair)} for more."}) for pair in hosts.items()]
-        versions = [{**crd["spec"]["versions"][0], "name": name} for crd, name in zip(crds, hosts, strict=True)]
-        crds[0]["spec"]["versions"] = [{**version, "storage": version is versions[0]} for version in versions]
-        (team.folder / "crds/buoy.yaml").write_text(yaml.safe_dump(crds[0]), encoding="utf-8")
-        team.run("sync")
+        describe_versions(team, **{version: f"See {link(version, host)} for more." for version, host in hosts.items()})
 
     def translate(words, versions):
         for version in versions:
@@ -375,12 +410,12 @@ def test_a_correction_follows_its_version_when_others_come_and_go(team, after):
     describe(both)
     translate("Siehe", both)
     team.save()
-    team.diverge(lambda: describe(after), lambda: translate("Mehr unter", both if "v3" in after else after))
+    team.diverge(lambda: describe(after), lambda: translate("Mehr unter", corrected.split()))
 
     team.finish()
 
-    for pair in after.items():
-        assert team.list_entries()[f"See {link(*pair)} for more."].msgstr == f"Mehr unter {link(*pair)}."
+    for url in (link(version, after[version]) for version in expected.split()):
+        assert team.list_entries()[f"See {url} for more."].msgstr == f"Mehr unter {url}."
 
 
 @pytest.mark.parametrize("is_between", [False, True], ids=["first half moves", "between the halves"])
