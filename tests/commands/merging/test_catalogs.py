@@ -384,6 +384,35 @@ def test_a_revision_for_a_new_version_stays_with_that_version(team, first, endin
     assert entries[after].translated == (ending == "low tide")
 
 
+@pytest.mark.parametrize("revised", ["v1", "v2"])
+def test_a_revision_survives_when_both_versions_take_its_text(team, revised):
+    describe_versions(team, **{"v1": DEPTH, "v2": DEPTH, revised: DEEPER.rstrip(".")})
+    team.save()
+    team.diverge(
+        lambda: describe_versions(team, v1=DEEPER, v2=DEEPER), lambda: team.translate(DEEPER.rstrip("."), "Die Kette.")
+    )
+
+    team.finish()
+
+    entry = team.list_entries()[DEEPER]
+    assert (entry.msgstr, entry.translated) == ("Die Kette.", True)
+
+
+@pytest.mark.parametrize("way", ["merge", "rebase"])
+def test_a_correction_keeps_its_place_when_another_entry_moves(team, way):
+    def describe(colour, first):
+        team.add_kind("Buoy", "sea", colour=colour, depth=f"{first}\n\n{CHAIN}", light=LIGHT)
+        team.run("sync")
+
+    describe("Its paint.", DEPTH)
+    team.save()
+    team.diverge(lambda: describe(LIGHT, "Distance from waterline."), lambda: team.translate(DEPTH, "Tief."), way)
+
+    team.finish()
+
+    assert team.list_entries()["Distance from waterline."].msgstr == "Tief."
+
+
 @pytest.mark.parametrize(
     ("after", "corrected", "expected"),
     [
