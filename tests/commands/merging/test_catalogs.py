@@ -277,20 +277,21 @@ def test_an_edit_stays_with_one_of_two_texts_that_differ_in_a_url(team, layout, 
     assert [team.list_entries()[text].msgstr for text in after] == [text.replace(*change) for text in expected]
 
 
-def test_two_paragraphs_with_one_translation_keep_their_own_corrections(team):
-    def describe(*paragraphs):
-        team.add_kind("Buoy", "sea", depth="\n\n".join(paragraphs))
-        team.run("sync")
+def describe_depth(team, *paragraphs):
+    team.add_kind("Buoy", "sea", depth="\n\n".join(paragraphs))
+    team.run("sync")
 
+
+def test_two_paragraphs_with_one_translation_keep_their_own_corrections(team):
     def correct():
         team.translate(DEPTH, "Erstens.")
         team.translate(LIGHT, "Zweitens.")
 
     after = [text.replace("The", "Its") for text in (DEPTH, LIGHT)]
-    describe(DEPTH, LIGHT)
+    describe_depth(team, DEPTH, LIGHT)
     team.translate(LIGHT, GERMAN[DEPTH])
     team.save()
-    team.diverge(lambda: describe(*after), correct)
+    team.diverge(lambda: describe_depth(team, *after), correct)
 
     team.finish()
 
@@ -310,19 +311,15 @@ def test_two_paragraphs_with_one_translation_keep_their_own_corrections(team):
     ids=["respelled", "reworded", "inserted between", "first removed", "rewritten in place", "rewritten and added"],
 )
 def test_the_halves_of_a_split_paragraph_keep_their_revisions(team, after):
-    def describe(*paragraphs):
-        team.add_kind("Buoy", "sea", depth="\n\n".join(paragraphs))
-        team.run("sync")
-
     def revise():
         team.translate(ANCHOR, "Anker.")
         team.translate(CHAIN, "Kette.")
 
-    describe(f"{ANCHOR} {CHAIN}")
+    describe_depth(team, f"{ANCHOR} {CHAIN}")
     team.translate(f"{ANCHOR} {CHAIN}", "Anker. Kette.")
-    describe(ANCHOR, CHAIN)
+    describe_depth(team, ANCHOR, CHAIN)
     team.save()
-    team.diverge(lambda: describe(*after), revise)
+    team.diverge(lambda: describe_depth(team, *after), revise)
 
     team.finish()
 
@@ -333,18 +330,16 @@ def test_the_halves_of_a_split_paragraph_keep_their_revisions(team, after):
 @pytest.mark.parametrize("moved", [0, 1])
 @pytest.mark.parametrize("other", ["See", "Also see"], ids=["other kept", "other reworded"])
 def test_a_correction_follows_its_url_past_an_inserted_paragraph(team, moved, other):
-    def describe(*paragraphs):
-        team.add_kind("Buoy", "sea", depth="\n\n".join(paragraphs))
-        team.run("sync")
-
     urls = ["https://old.example.org/depth", "https://old.example.org/sound"]
     before = [f"See {url} for more." for url in urls]
     after = [text.replace("old", "new") if text == before[moved] else text.replace("See", other) for text in before]
-    describe(*before)
+    describe_depth(team, *before)
     for text, url in zip(before, urls, strict=True):
         team.translate(text, f"Siehe {url}.")
     team.save()
-    team.diverge(lambda: describe(LIGHT, *after), lambda: team.translate(before[moved], f"Mehr unter {urls[moved]}."))
+    team.diverge(
+        lambda: describe_depth(team, LIGHT, *after), lambda: team.translate(before[moved], f"Mehr unter {urls[moved]}.")
+    )
 
     team.finish()
 
