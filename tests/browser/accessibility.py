@@ -7,13 +7,16 @@ from typing import Any, Literal
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Page
 
+from tests.browser.screens import finish_animations
+
 SCHEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
 TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
 
 
 def barriers(page: Page, within: str = "html", rules: tuple[str, ...] = ()) -> list[str]:
-    """What axe-core finds on the page as it is shown now, or in a part of it; by all rules unless some are named."""
+    """What axe-core finds on the page once it is at rest, or in a part of it; by all rules unless some are named."""
     page.evaluate(AXE_SCRIPT)
+    finish_animations(page)
     options = {"runOnly": rules or TAGS, "resultTypes": ["violations"]}
     # The whole result also lists what passed, which is slow to transfer.
     script = "async ([within, options]) => (await axe.run(within, options)).violations"

@@ -1,4 +1,4 @@
-"""Screen sizes, and scripts that find what does not fit them."""
+"""Screen sizes, how to change them, and scripts that find what does not fit them."""
 
 PHONE = {"width": 360, "height": 760}
 
@@ -31,6 +31,24 @@ _FOCUS_IN_DRAWER = """async () => {
   const isOnTop = link.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
   return [link.textContent.trim(), isOnTop && link.checkVisibility({ opacityProperty: true })];
 }"""
+
+
+# An inherited colour can start another transition when its parent's ends, hence the loop.
+_FINISH_ANIMATIONS = """() => {
+  const canFinish = (each) => each.playState === "running" && each.effect.getComputedTiming().endTime < Infinity;
+  for (let left; (left = document.getAnimations().filter(canFinish)).length; ) left.forEach((each) => each.finish());
+}"""
+
+
+def finish_animations(page):
+    """Skip to the end of each transition, so that a measurement does not depend on the machine's speed."""
+    page.evaluate(_FINISH_ANIMATIONS)
+
+
+def resize(page, viewport):
+    """Resize an open page. At its breakpoints the theme slides and fades the navigation and the search."""
+    page.set_viewport_size(viewport)
+    finish_animations(page)
 
 
 def list_unseen_drawer_stops(page):

@@ -60,6 +60,16 @@ def test_preview_of_a_type_has_no_barrier(opened: Opener, scheme: str):
     assert [] == barriers(shown, "#preview")
 
 
+@pytest.mark.parametrize(("start", "end", "count"), [("#eee", "#000", 0), ("#000", "#eee", 1)])
+def test_a_fading_text_is_judged_by_its_last_colour(opened: Opener, start: str, end: str, count: int):
+    page = opened().page
+    page.set_content(f'<p style="color: {start}; transition: color 1000s">Greenhouse</p>')
+    expect(page.locator("p")).to_be_visible()
+    page.locator("p").evaluate("(text, colour) => { text.style.color = colour }", end)
+
+    assert count == len(barriers(page, rules=("color-contrast",)))
+
+
 def test_first_tab_leads_past_the_navigation(opened: Opener):
     shown = opened().open(f"uk/{RESOURCE}")
     shown.keyboard.press("Tab")

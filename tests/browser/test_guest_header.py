@@ -3,7 +3,7 @@
 import pytest
 
 from tests.browser.chromium import serving
-from tests.browser.screens import BROKEN_WORDS
+from tests.browser.screens import BROKEN_WORDS, resize
 from tests.guest.hosts import MATERIAL, ROOT, Host, build_host
 
 OLD_VERSIONS = """\
@@ -30,6 +30,6 @@ def page(request, once, tabs):
 @pytest.mark.ci_cases(page=["mkdocs-de", "zensical-uk"])
 def test_the_words_of_the_header_stay_whole(page):
     for width in (360, 1920, 1366):
-        page.set_viewport_size({"width": width, "height": 800})
+        resize(page, {"width": width, "height": 800})
 
         assert page.locator(".apiglot > dl").first.evaluate(BROKEN_WORDS) == [], width

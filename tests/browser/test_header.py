@@ -3,7 +3,7 @@
 from apiglot import Project
 
 from tests.browser.chromium import serving
-from tests.browser.screens import BROKEN_WORDS
+from tests.browser.screens import BROKEN_WORDS, resize
 
 
 def test_the_words_of_the_header_stay_whole(root, tmp_path, tabs):
@@ -14,6 +14,6 @@ def test_the_words_of_the_header_stay_whole(root, tmp_path, tabs):
         page = tab.open("uk/reference/garden/greenhouse-v1/")
         # The properties take two columns from 1220 pixels on.
         for width in (360, 1219, 1220, 1280, 1920):
-            page.set_viewport_size({"width": width, "height": 800})
+            resize(page, {"width": width, "height": 800})
 
             assert page.locator(".apiglot > dl").first.evaluate(BROKEN_WORDS) == [], width

@@ -9,7 +9,7 @@ import pytest
 from tests.browser.chromium import Opener
 from tests.browser.page_types import MISSING, PAGE_TYPES, RESOURCE
 from tests.browser.sample_site import LOCALES, UNTRANSLATED
-from tests.browser.screens import UNFOLD, WIDER
+from tests.browser.screens import UNFOLD, WIDER, resize
 from tests.browser.search_box import ready, results
 from tests.support.own_site import read_steps
 
@@ -44,7 +44,7 @@ def test_nothing_is_wider_than_the_screen(opened: Opener, locale: str, page: str
     shown.evaluate(UNFOLD)
 
     for width in WIDTHS:
-        shown.set_viewport_size({"width": width, "height": 760})
+        resize(shown, {"width": width, "height": 760})
         assert width == shown.evaluate("document.documentElement.scrollWidth")
         assert [] == shown.evaluate(WIDER)
 
@@ -152,7 +152,7 @@ def test_a_short_phrase_wraps_whole(opened: Opener, url: str, selector: str):
     phrases.first.wait_for()
 
     for width in (360, 390, 460):
-        shown.set_viewport_size({"width": width, "height": 760})
+        resize(shown, {"width": width, "height": 760})
         assert [] == [lines for phrase in phrases.all() if len(lines := phrase.evaluate(LINES)) > 1]
 
 

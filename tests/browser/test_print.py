@@ -11,6 +11,7 @@ from apiglot import Project
 from tests.browser.chromium import Opener, serving
 from tests.browser.page_types import PRINT, RESOURCE
 from tests.browser.sample_site import LOCALES
+from tests.browser.screens import finish_animations
 
 GROUP = "reference/storage/"
 CONTENT = "getComputedStyle(link, '::after').content"
@@ -94,7 +95,7 @@ def test_paper_is_white_in_the_dark_scheme(opened: Opener):
     shown = opened(color_scheme="dark").open(f"en/{PRINT}")
     shown.emulate_media(media="print", color_scheme="dark")
     # The theme fades from one colour to another.
-    shown.wait_for_function("() => document.getAnimations().every(each => each.playState !== 'running')")
+    finish_animations(shown)
     colours = shown.locator(".printed > h2, .printed dt code, .printed p").evaluate_all(
         "texts => [...new Set(texts.map(text => getComputedStyle(text).color))]"
     )

@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.browser.field_tree import arrived, click_name, row
+from tests.browser.screens import resize
 from tests.browser.search_worker import ask_worker
 from tests.kubernetes.stages.documents import kubernetes, save
 from tests.support.command_line import run_apiglot
@@ -79,7 +80,7 @@ def test_selected_field_names_its_gate_once(tab):
 @pytest.mark.parametrize("width", [360, 520])
 def test_chosen_release_is_readable_on_a_phone(tab, width):
     page = tab.open(f"{POD}#only=1.30")
-    page.set_viewport_size({"width": width, "height": 760})
+    resize(page, {"width": width, "height": 760})
     menu = page.get_by_label("Fields to show")
     expect(menu).to_have_value("1.30")
     shown = menu.bounding_box()["width"]

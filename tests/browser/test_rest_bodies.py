@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from tests.browser.accessibility import barriers
 from tests.browser.rest_sites import serving_document
+from tests.browser.screens import resize
 from tests.rest.pages import describe_api, json_body, ref
 from tests.rest.subtypes import describe_tools
 
@@ -98,7 +99,7 @@ def test_the_fields_are_there_without_javascript(opened, address):
 
 @pytest.mark.parametrize(("width", "is_beside"), [(360, False), (1280, True), (1920, True)])
 def test_the_samples_are_beside_the_fields_on_a_wide_screen(page, width, is_beside):
-    page.set_viewport_size({"width": width, "height": 800})
+    resize(page, {"width": width, "height": 800})
 
     fields, samples = (page.locator(name).bounding_box() for name in (".request .part", ".request-panel"))
 

@@ -13,6 +13,7 @@ from tests.browser.accessibility import barriers
 from tests.browser.chromium import serving
 from tests.browser.rest_controls import PHONE, choose, read
 from tests.browser.rest_sites import serving_document
+from tests.browser.screens import resize
 from tests.browser.tickets import describe_tickets
 from tests.compat.archives import read_file
 from tests.guest.hosts import write_files
@@ -125,7 +126,7 @@ def test_an_empty_field_restores_the_server_of_the_document(page):
 
 
 def test_a_wrong_server_is_explained_and_reaches_no_sample(page):
-    page.set_viewport_size(PHONE)
+    resize(page, PHONE)
     first = read_sample(page)
     expect(page.get_by_role("alert")).to_have_count(0)
 

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.accessibility import barriers
 from tests.browser.rest_controls import PHONE, choose, read
 from tests.browser.rest_sites import serving_document
+from tests.browser.screens import resize
 from tests.browser.tickets import describe_tickets
 from tests.rest.pages import render, text_of
 
@@ -58,7 +59,7 @@ def test_the_statuses_stay_in_view_under_the_command(page):
 
 
 def test_on_a_phone_links_to_the_statuses_precede_the_command(page):
-    page.set_viewport_size(PHONE)
+    resize(page, PHONE)
 
     page.locator(".request .status-links:has(+ .panel)").get_by_text("409").click()
 

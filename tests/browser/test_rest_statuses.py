@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.rest_sites import serving_document
+from tests.browser.screens import resize
 from tests.rest.pages import describe_api, json_body
 
 PAGE = "en/reference/operations/locks/"
@@ -59,7 +60,7 @@ def find_chosen(page):
 
 @pytest.mark.parametrize("viewport", [WIDE, PHONE], ids=["wide", "phone"])
 def test_every_other_status_has_one_line_of_its_meaning(page, viewport):
-    page.set_viewport_size(viewport)
+    resize(page, viewport)
 
     lines = page.locator(".meaning-line").locator("visible=true")
 
