@@ -24,8 +24,7 @@ WIDER = """() => [...document.querySelectorAll('article *')].filter((each) => {
 }).map((each) => each.outerHTML.slice(0, 120))"""
 
 
-_FOCUS_IN_DRAWER = """async () => {
-  await Promise.allSettled(document.getAnimations().map((animation) => animation.finished));
+_FOCUS_IN_DRAWER = """() => {
   const link = document.activeElement, box = link.getBoundingClientRect();
   if (!link.closest(".md-sidebar--primary")) return null;
   const isOnTop = link.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
@@ -51,13 +50,17 @@ def resize(page, viewport):
     finish_animations(page)
 
 
+def _tab_in_drawer(page):
+    page.keyboard.press("Tab")
+    finish_animations(page)
+    return page.evaluate(_FOCUS_IN_DRAWER)
+
+
 def list_unseen_drawer_stops(page):
     """Press Tab until the focus leaves the drawer. Return the stops that were off screen, covered or transparent."""
     page.locator(".md-sidebar--primary a:visible").first.focus()
-    page.keyboard.press("Tab")
     stops = []
-    while stop := page.evaluate(_FOCUS_IN_DRAWER):
+    while stop := _tab_in_drawer(page):
         stops.append(stop)
-        page.keyboard.press("Tab")
     assert stops
     return [text for text, is_seen in stops if not is_seen]
