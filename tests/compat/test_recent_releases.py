@@ -15,6 +15,7 @@ from tests.compat.project_0_14 import DESCRIPTION, OUTDATED_TITLE
 from tests.compat.project_0_15 import LOWER_DECK
 from tests.compat.project_0_16 import LOCKER
 from tests.compat.project_0_17 import UMBRELLA
+from tests.compat.project_0_18 import STAYS_ON
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
@@ -27,9 +28,10 @@ of_0_14 = pytest.mark.parametrize("release", ["0.14.0"])
 of_0_15 = pytest.mark.parametrize("release", ["0.15.0"])
 of_0_16 = pytest.mark.parametrize("release", ["0.16.0"])
 of_0_17 = pytest.mark.parametrize("release", ["0.17.0"])
+of_0_18 = pytest.mark.parametrize("release", ["0.18.0"])
 
 
-@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0", "0.16.0", "0.17.0"])
+@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0", "0.16.0", "0.17.0", "0.18.0"])
 def release(request):
     return request.param
 
@@ -138,6 +140,13 @@ def test_a_version_keeps_its_last_zero_and_a_type_its_translation(built):
 @of_0_17
 def test_a_project_that_fails_on_a_broken_page_keeps_its_translation(built):
     assert UMBRELLA in read_article(built, "definitions/umbrella")
+
+
+@of_0_18
+def test_a_text_stays_published_beside_its_outdated_copy(built):
+    article = read_article(built, "definitions/sauna")
+
+    assert (article.count(STAYS_ON), "It stays on all night." in article) == (1, True)
 
 
 def test_no_page_is_rewritten(frozen, built):
