@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 
-from apiglot.i18n.po.entries import BUILT_IN_COPY, SENTENCE_DRAFT, PoEntry
+from apiglot.i18n.po.entries import BUILT_IN_COPY, INCOMPLETE, OUTDATED, SENTENCE_DRAFT, PoEntry
 
 
 def checksum_text(*forms: str) -> str:
@@ -42,4 +42,7 @@ def has_own_text(entry: PoEntry) -> bool:
 
 def clear_prefilled(entry: PoEntry) -> PoEntry:
     """Return an entry without the text that Apiglot put there. The translators' comments and texts stay."""
-    return entry.without_text() if is_prefilled(entry) else entry
+    if not is_prefilled(entry):
+        return entry
+    # Beside these lines, `without_text` would take a reviewer's doubt for one of Apiglot's, and delete it.
+    return entry.without_notes(BUILT_IN_COPY, SENTENCE_DRAFT, INCOMPLETE, OUTDATED).without_text()
