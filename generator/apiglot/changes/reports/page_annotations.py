@@ -34,7 +34,7 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
             yield level, format_annotation(level, _describe(problem), title=problem.rule)
 
     minor = [problem for problem in diff.open_problems if problem.level not in {"error", "warning"}]
-    lost = {change.problem_path: change for change in diff.translations if change.state == "lost"}
+    lost = {change.problem_path: change for change in diff.translations if change.is_loss}
     translations = []
     pages = []
     for problem in minor:
@@ -43,7 +43,7 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
         elif problem.rule == _EDITED:
             pages.append(_Loss(_describe(problem), diff.project_path + problem.path))
     for change in diff.translations:
-        if _is_replaced_by_inherited(change):
+        if _is_replaced_by_inherited(change) and not change.is_loss:
             translations.append(_locate(f"{_REPLACED}: {_shorten(change.problem_path)}", change, diff))
     yield from _annotate_losses(translations, _LOST, "lost translation")
     yield from _annotate_losses(pages, _EDITED, "edited page")

@@ -257,6 +257,39 @@ def test_deleted_translation_that_a_built_in_one_replaces_is_changed(lamps):
         change["before"]["origin"],
         change["after"]["origin"],
     )
+    assert ["translation-lost"] == [problem["rule"] for problem in diff["problems"]]
+    assert 0 == run(lamps, "diff", "HEAD").exit_code
+    configure(lamps, "diff: {levels: {translation-lost: error}}")
+    assert 1 == run(lamps, "diff", "HEAD").exit_code
+
+
+@pytest.mark.parametrize("successor", ["the same words", "a shared text", "an unreviewed text's fallback"])
+def test_a_replaced_translation_is_not_lost_unless_a_review_is(lamps, successor):
+    configure(lamps, "translations: {shared: [../common], publish_drafts: true}")
+    write_catalog(lamps / "../common/uk.po", {"The fuel.": "Пальне."})
+    english = "The fuel." if successor == "a shared text" else "The name of the actor"
+    if successor == "the same words":
+        run(lamps, "update", "--review", "parameters", "--accept", "parameters")
+    else:
+        translate(lamps, "uk", english, "Наші слова.", fuzzy=successor != "a shared text")
+    commit(lamps)
+    translate(lamps, "uk", english, "")
+
+    diff = read_diff(lamps)
+
+    assert (["changed"], []) == ([change["state"] for change in diff["translations"]], diff["problems"])
+
+
+def test_an_upgrade_that_rewords_a_label_does_not_report_its_translation_as_replaced(lamps):
+    former = "In Kubernetes: on by default from {on}"
+    write(lamps, "locales/ui.pot", f'{(lamps / "locales/ui.pot").read_text("utf-8")}\nmsgid "{former}"\nmsgstr ""\n')
+    write_catalog(lamps / "locales/uk/LC_MESSAGES/ui.po", {former: "Діє з {on}"})
+    commit(lamps)
+    run(lamps, "sync")
+
+    diff = read_diff(lamps)
+
+    assert [] == [change for change in diff["translations"] if change["after"]["origin"] != "project"]
     assert [] == diff["problems"]
 
 
