@@ -75,6 +75,13 @@ def test_a_pattern_may_drop_its_own_name_but_not_that_of_its_items():
     assert check(english, "Список обʼєктів.", flags=(PLACEHOLDER_FLAG,)) == ["placeholder-missing"]
 
 
+@pytest.mark.parametrize("name", ["{вид}", "{ kind }", "{Kind}", "{kind"])
+def test_a_misspelled_placeholder_is_not_taken_for_a_dropped_opening(name):
+    found = check("The {kind} objects in the list.", f"Обʼєкти {name} у списку.", flags=(PLACEHOLDER_FLAG,))
+
+    assert found == ["placeholder-missing"]
+
+
 @pytest.mark.parametrize(
     ("english", "text", "expected"),
     [

@@ -12,6 +12,7 @@ import re
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
+from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.text.plurals import build_word_pattern
 
 _LABEL = r"(?P<before_label>(?P<name_before_label>\w+) is )??(?:Optional|Required|Deprecated|DEPRECATED)[.:] "
@@ -51,7 +52,8 @@ def _is_own_name(opening: re.Match[str], pair: Pair, context: CheckContext) -> b
     """Return whether the opening names a field, type or parameter that the message describes."""
     name = opening["name"]
     if name == "{kind}":
-        return pair.has_placeholders
+        # A brace that opens no placeholder, as in `{ kind }`, shows that the name was misspelled rather than dropped.
+        return pair.has_placeholders and "{" not in PLACEHOLDER.sub("", pair.entry.msgstr)
 
     paths = [parse_reference(reference) for reference in context.paths.get(pair.key, ())]
     own_names = {path.field or _shorten_owner(path.owner) for path in paths}
