@@ -6,7 +6,7 @@ import subprocess
 import polib
 import pytest
 
-from tests.i18n.projects import edit_entry, make_project, po_file, read_entries, run, write_crd
+from tests.i18n.projects import configure, edit_entry, make_project, po_file, read_entries, run, write_crd
 
 pytestmark = [pytest.mark.gettext, pytest.mark.skipif(not shutil.which("msgcat"), reason="needs GNU gettext")]
 
@@ -276,6 +276,25 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
     run(project, "update")
     entry = read_entries(project, "de", "heat")[NEVER]
     assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+@pytest.mark.parametrize("locale", ["de", "de-AT"], ids=["moved project", "renamed locale"])
+def test_a_correction_stays_approved_when_git_follows_a_moved_folder(tmp_path, locale):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate(project, MAY, REVERSED)
+    translate_on_a_branch(project, tmp_path)
+    if locale == "de":
+        project = project.rename(tmp_path / "website")
+    else:
+        (project / "locales/de").rename(project / "locales" / locale)
+        configure(project, locales=["en", locale])
+    commit(project)
+    assert git(project, "merge", "--no-edit", "translator") == 0
+
+    run(project, "update")
+
+    entry = read_entries(project, locale)[MAY]
+    assert (entry.translated, entry.msgstr) == (True, GERMAN)
 
 
 def test_removing_a_neighbor_does_not_conflict_with_an_approval(tmp_path):
