@@ -505,6 +505,26 @@ def test_a_comment_on_an_untranslated_entry_survives_a_change_of_its_field(team,
     assert "Which one?" in team.read(SEA) + team.read("locales/de/LC_MESSAGES/archive.po")
 
 
+@pytest.mark.parametrize(
+    "steps", ["respell correct", "correct reword", "correct remove", "comment remove", "comment reword"]
+)
+def test_work_on_the_side_that_changed_the_field_survives_the_other_sides_correction(team, steps):
+    def work_and_change():
+        description = DEPTH
+        for step in steps.split():
+            if step == "correct":
+                team.translate(description, "Links.")
+            else:
+                description = change_depth(team, step)
+
+    team.diverge(work_and_change, lambda: team.translate(DEPTH, "Rechts."))
+    team.finish()
+
+    stored = team.read(SEA) + team.read("locales/de/LC_MESSAGES/archive.po")
+    assert "Rechts." in stored
+    assert ("Links." if "correct" in steps else "Checked.") in stored
+
+
 def test_a_correction_follows_a_message_to_another_catalog(team):
     team.diverge(lambda: team.add_kind("Well", "land", depth=DEPTH), lambda: team.translate(DEPTH, "Die Ankertiefe."))
 
