@@ -26,7 +26,7 @@ from apiglot.model.paths import operation_stem
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.views.withholding import Withheld, has_internal_parts, list_incomplete_operations, withhold_internal
 from apiglot.output import StatusLine, create_warning, format_count, format_list
-from apiglot.sources import ImportResult, left_out_lines
+from apiglot.sources import ImportResult, Selector, left_out_lines
 from apiglot.sources.selection import find_missing_types
 from apiglot.workspace.state import ProjectState
 
@@ -323,6 +323,17 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     advice = f"; if this is not the next version of {', '.join(emptied)}, import each under its own --source name"
     count = format_count(len(removed), "kind")
     yield f"removed: {count} that the source no longer has: {names}{advice if emptied else ''}"
+
+
+def describe_leftover_kinds(
+    whole: Api, api: Api, sources: frozenset[str], only: Collection[Selector]
+) -> Iterator[StatusLine]:
+    """List the selected kinds that the `whole` source no longer has, also if the import changes nothing."""
+    imported = [page for page in api.resources if page.source in sources]
+    selected = {page.gvk for selector in only for page in imported if selector.selects(page)}
+    if gone := sorted(selected - {page.gvk for page in whole.resources}):
+        kinds = f"{format_count(len(gone), 'kind')} that the source no longer has: {', '.join(map(str, gone))}"
+        yield StatusLine(f"kept: {kinds}; --only removes nothing, so delete the model files", is_warning=True)
 
 
 def _describe_kept_sources(
