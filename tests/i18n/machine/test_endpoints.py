@@ -186,3 +186,14 @@ def test_a_failed_connection_names_its_cause(ferry, server):
         silent.bind(("127.0.0.1", 0))
         assert "ConnectionRefusedError" in connect(f"http://127.0.0.1:{silent.getsockname()[1]}/v1")
     assert "SSL" in connect(server.url.replace("http:", "https:"))
+
+
+@pytest.mark.parametrize(
+    "headers",
+    ["api-key=sesame,HTTP-Referer=https://example.org", "api-key: sesame\rmore", "api-key: sesame"],
+)
+def test_a_failure_never_prints_the_value_of_a_header(ferry, server, monkeypatch, headers):
+    monkeypatch.setenv("OPENAI_CUSTOM_HEADERS", headers)
+    server.intercept = lambda _: (401, '{"error": {"message": "The key sesame is wrong."}}')
+
+    assert "sesame" not in translate(ferry, server, "--retries", "0", code=3)

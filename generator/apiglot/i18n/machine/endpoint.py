@@ -14,7 +14,7 @@ from apiglot.config import FILE_NAME, MachineTranslation
 from apiglot.errors import ConfigError
 
 KEY_ADVICE = "put a valid key in APIGLOT_API_KEY, or name another variable with --api-key-env"
-_HEADERS_VARIABLE = "OPENAI_CUSTOM_HEADERS"
+HEADERS_VARIABLE = "OPENAI_CUSTOM_HEADERS"
 """The `openai` package adds these headers to every request. Gateways take their key in one."""
 _OWN_FIELDS = frozenset({"messages", "model", "stream"})
 _AZURE_HOSTS = (".openai.azure.com", ".cognitiveservices.azure.com", ".services.ai.azure.com")
@@ -59,9 +59,9 @@ def choose_endpoint(settings: MachineTranslation, options: Mapping[str, Any]) ->
     if fault := _find_url_fault(endpoint.base_url):
         where = "--base-url" if "base_url" in given else f"{FILE_NAME}: translations.machine.base_url"
         raise ConfigError(fault, where=where)
-    has_secret = bool(endpoint.api_key or os.environ.get(_HEADERS_VARIABLE))
+    has_secret = bool(endpoint.api_key or os.environ.get(HEADERS_VARIABLE))
     if has_secret and "base_url" not in given:
-        secret = "the key" if endpoint.api_key else _HEADERS_VARIABLE
+        secret = "the key" if endpoint.api_key else HEADERS_VARIABLE
         message = (
             f"{secret} is not sent to {endpoint.base_url}, because only this file names it and a pull request can "
             "change it. If you trust that URL, put it in APIGLOT_BASE_URL or pass it with --base-url"
