@@ -13,6 +13,7 @@ from tests.indexes.crds import crd
 from tests.site.projects import write_files
 from tests.support.command_line import run_apiglot
 
+KINDS = ("Duck", "Hen", "WaterTrough")
 PAGES = {
     "docs/en/howto/index.md": "# Care & feeding\n",
     "docs/uk/howto/index.md": "# Догляд\n",
@@ -27,7 +28,7 @@ PAGES = {
 @pytest.fixture(scope="module")
 def open_home(browser, tmp_path_factory):
     folder = tmp_path_factory.mktemp("sections")
-    crds = {f"crds/{kind}.json": json.dumps(crd("farm", kind, f"{kind.lower()}s", "v1")) for kind in ("Duck", "Hen")}
+    crds = {f"crds/{kind}.json": json.dumps(crd("farm", kind, f"{kind.lower()}s", "v1")) for kind in KINDS}
     write_files(folder, crds)
     run_apiglot("init", ".", "crds", "--locales", "en,uk", cwd=folder)
     write_files(folder, PAGES)
@@ -42,6 +43,11 @@ def open_home(browser, tmp_path_factory):
 )
 def test_a_kind_and_the_word_example_open_its_example(open_home, locale, queries):
     assert {answer.url for answer in ask_worker(open_home(locale), queries)} == {"reference/farm/hen-v1/#example"}
+
+
+@pytest.mark.parametrize("query", ["trough example", "water yaml"])
+def test_one_word_of_a_kinds_name_opens_its_example(open_home, query):
+    assert ask_worker(open_home("en"), [query])[0].url == "reference/farm/water-trough-v1/#example"
 
 
 @pytest.mark.parametrize(

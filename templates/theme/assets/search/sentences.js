@@ -127,7 +127,8 @@ globalThis.SentenceSearch = (() => {
     search(text) {
       const terms = this.finder.find(text, (word) => this.#inferEnglish(word));
       const kinds = this.#findNamedKinds(terms);
-      const offered = this.#score(text, terms, kinds).filter(({ entry }) => !(entry.isCopy || entry.isExample) || kinds.includes(entry.page));
+      const isAskedFor = ({ isCopy, isExample, page }) => (isExample ? terms.some(({ found }) => found[page.entry.name]) : !isCopy);
+      const offered = this.#score(text, terms, kinds).filter(({ entry }) => isAskedFor(entry) || kinds.includes(entry.page));
       const hits = Scorer.keepBest(offered, MOST_RESULTS);
       return { groups: this.#groupByPage(hits, kinds), terms };
     }
