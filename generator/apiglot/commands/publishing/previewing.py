@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -11,9 +11,12 @@ from apiglot.commands.publishing.building import create_indexer
 from apiglot.commands.publishing.cache.page_keys import PageKeys
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
+from apiglot.config import FILE_NAME
 from apiglot.document.own_pages import OwnPages
 from apiglot.document.structure.sitemap import folder_uri
+from apiglot.errors import ConfigError
 from apiglot.files.locking import lock_project, write_project
+from apiglot.files.ownership.last_written import ReplacedEdit
 from apiglot.files.plan import Plan, plan_files, read_tree, retry_if_changed
 from apiglot.files.writing import apply_plan
 from apiglot.i18n.translations import Translations
@@ -77,10 +80,15 @@ class Regeneration:
     """Regenerates docs/ for `serve_site`. Its methods raise ApiglotError if a file cannot be read or written."""
 
     def __init__(
-        self, project: ProjectState, locales: tuple[str, ...], refresh: Callable[[], None] = lambda: None
+        self,
+        project: ProjectState,
+        locales: tuple[str, ...],
+        refresh: Callable[[], None] = lambda: None,
+        report_edits: Callable[[Sequence[ReplacedEdit]], None] = lambda _: None,
     ) -> None:
         """Prepare the preview. `refresh` is called before the project is read again, and may update its files."""
         self._refresh = refresh
+        self._report_edits = report_edits
         self._project = project
         self._outline_inputs = _read_outline_inputs(project)
         self._locales = locales
@@ -152,7 +160,7 @@ class Regeneration:
         return file.is_file() and file.read_bytes() == text.encode()
 
     def _write(self, plan: Plan) -> tuple[Path, ...]:
-        apply_plan(plan, self._project.root, self._project.config.paths.docs)
+        self._report_edits(apply_plan(plan, self._project.root, self._project.config.paths.docs))
         written = [file.path for file in (*plan.added, *plan.changed)]
         return tuple(self._docs / path for path in (*written, *plan.removed))
 
@@ -162,6 +170,8 @@ class Regeneration:
         with lock_project(self._project.root, _LOCK_TIMEOUT):
             current = ProjectState(self._project.root)
             inputs = _read_outline_inputs(current)
+        if gone := [locale for locale in self._locales if locale not in current.config.locale_codes]:
+            raise ConfigError(f"`locales` no longer has {', '.join(gone)}; restart `apiglot serve`", where=FILE_NAME)
         if inputs != self._outline_inputs:
             self._project = current
             self._outline_inputs = inputs

@@ -1,0 +1,173 @@
+"""A preview that stays open keeps up with errors, languages and edits, and frees what it no longer needs."""
+
+import contextlib
+import itertools
+import time
+import weakref
+
+import pytest
+
+from tests.i18n.projects import configure, edit_entry, make_project, run
+from tests.site.assembly.preview import PATIENCE, Watched
+from tests.site.projects import new_project, write_files
+from tests.support.installed_commands import serving, wait_for_text
+
+pytestmark = pytest.mark.slow
+BROKEN = '# Start\n\n--8<-- "uk/_partials/none.md"\n'
+LAMP = "reference/light/lamp-v1/"
+POWER = "The power of the bulb."
+CYCLE_HOOK = """
+import pathlib, weakref
+
+class Cycle:
+    pass
+
+def on_config(config):
+    config.extra["cycle"] = cycle = Cycle()
+    cycle.itself = cycle
+    weakref.finalize(cycle, pathlib.Path("freed.txt").touch).atexit = False
+"""
+
+
+def wait_until(condition):
+    deadline = time.monotonic() + PATIENCE
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.05)
+
+
+def wait_for_error(watched):
+    while not watched.next_event()["error"]:
+        pass
+
+
+def wait_for_reload(watched, url, text):
+    while watched.next_event()["error"] or text not in watched.page(url):
+        pass
+
+
+@pytest.fixture
+def watched(tmp_path):
+    write_files(tmp_path, {"model/page.md": "# Driver\n"})
+    with contextlib.closing(Watched(new_project(tmp_path))) as running:
+        yield running
+
+
+def test_changes_that_arrive_with_an_error_are_applied_after_the_repair(watched, tmp_path):
+    settings = (tmp_path / "mkdocs.yml").read_text(encoding="utf-8")
+    write_files(tmp_path, {"model/page.md": "mistake"})
+    wait_for_error(watched)
+    write_files(tmp_path, {"model/page.md": "another mistake", "mkdocs.yml": f"{settings}copyright: TEAM\n"})
+    wait_for_error(watched)
+
+    write_files(tmp_path, {"model/page.md": "# Driver\n"})
+
+    wait_for_reload(watched, "/en/guides/start/", "TEAM")
+
+
+def test_a_new_page_that_arrives_with_a_broken_one_is_built_after_the_repair(watched, tmp_path):
+    write_files(tmp_path, {"docs/uk/guides/start.md": BROKEN, "docs/en/guides/more.md": "# ARRIVED\n"})
+    wait_for_error(watched)
+
+    write_files(tmp_path, {"docs/uk/guides/start.md": "# Start\n"})
+
+    wait_for_reload(watched, "/en/guides/more/", "ARRIVED")
+
+
+def test_another_language_keeps_reloading_while_a_page_is_broken(watched, tmp_path):
+    write_files(tmp_path, {"docs/uk/guides/start.md": BROKEN})
+    wait_for_error(watched)
+
+    write_files(tmp_path, {"docs/en/guides/more.md": "# MEANWHILE\n"})
+
+    wait_for_reload(watched, "/en/guides/more/", "MEANWHILE")
+    assert "docs/uk/guides/start.md" in watched.next_event()["error"]
+
+
+class Cycle:
+    def __init__(self):
+        self.itself = self
+
+
+def test_the_model_and_the_build_of_an_earlier_save_are_freed(tmp_path):
+    site, models, latest = new_project(tmp_path, locales=("en",)), [], []
+    write_files(tmp_path, {"hook.py": CYCLE_HOOK, "model/page.md": ""})
+    with (tmp_path / "mkdocs.yml").open("a") as settings:
+        settings.write("hooks: [hook.py]\n")
+
+    def regenerate():
+        latest[:] = [Cycle()]
+        models.append(weakref.ref(latest[0]))
+        return ()
+
+    with contextlib.closing(Watched(site, regenerate)) as watched:
+        time.sleep(1)  # Nothing shows when the preview has done its idle work on the first model.
+        for name in ("one", "two"):
+            write_files(tmp_path, {"model/page.md": name, f"docs/en/{name}.md": f"# {name}\n"})
+            wait_for_reload(watched, f"/en/{name}/", f'<h1 id="{name}"')
+
+        wait_until(lambda: models[0]() is None)
+        wait_until((tmp_path / "freed.txt").exists)
+
+
+@contextlib.contextmanager
+def preview(project, *options):
+    """Run `apiglot serve`. Yield its URL, and a function that waits until it has built everything again."""
+    numbers = itertools.count()
+
+    def rebuild():
+        text = f"Rebuilt{next(numbers)}"
+        write_files(project, {"mkdocs.uk.yml": f"copyright: {text}\n"})
+        wait_for_text(f"{url}uk/{LAMP}", text)
+
+    run(project, "sync")
+    write_files(project, {"mkdocs.uk.yml": "copyright: First\n"})
+    with serving("apiglot", "serve", "--port", "{port}", *options, cwd=project) as url:
+        wait_for_text(f"{url}uk/{LAMP}", "First")
+        yield url, rebuild
+
+
+@pytest.mark.parametrize(("options", "count"), [((), 1), (("--locale", "uk"), 0)])
+def test_a_new_language_asks_once_for_a_restart_unless_it_is_left_out(tmp_path, capfd, options, count):
+    project = make_project(tmp_path, "en,uk")
+    with preview(project, *options) as (_, rebuild):
+        configure(project, locales=["en", "uk", "ko"])
+        rebuild()
+        rebuild()
+
+    assert count == capfd.readouterr().err.count("restart `apiglot serve` to see ko")
+
+
+def test_the_folder_of_a_removed_language_is_not_written_until_the_language_returns(tmp_path, capfd):
+    project = make_project(tmp_path, "en,uk,de")
+    printed = []
+
+    def count_requests_to_restart():
+        printed.append(capfd.readouterr().err)
+        return "".join(printed).count("no longer has de; restart `apiglot serve`")
+
+    with preview(project) as (url, rebuild):
+        configure(project, locales=["en", "uk"])
+        (project / "docs/de").rename(tmp_path / "de")
+        edit_entry(project, "uk", POWER, msgstr="Потужність.")
+        wait_until(count_requests_to_restart)
+        rebuild()
+        assert not (project / "docs/de").exists()
+
+        (tmp_path / "de").rename(project / "docs/de")
+        configure(project, locales=["en", "uk", "de"])
+        wait_for_text(f"{url}uk/{LAMP}", "Потужність.")
+
+    assert 1 == count_requests_to_restart()
+
+
+def test_it_says_that_it_replaces_an_edited_generated_page(tmp_path, capfd):
+    project = make_project(tmp_path, "en,uk")
+    with preview(project) as (url, _):
+        with (project / "docs/uk/reference/light/lamp-v1.md").open("a", encoding="utf-8") as page:
+            page.write("\nMy own sentence.\n")
+        wait_for_text(f"{url}uk/{LAMP}", "My own sentence.")
+        edit_entry(project, "uk", POWER, msgstr="Потужність.")
+        wait_for_text(f"{url}uk/{LAMP}", "Потужність.")
+
+    assert ".apiglot/replaced" in capfd.readouterr().err
