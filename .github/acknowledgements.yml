@@ -1,2 +1,2 @@
-# Intended breaking changes to model/. The report of `make diff` has the entry to paste here.
+# Intended breaking changes to model/. The doc-diff's report has the entry to paste here.
 acknowledgements:
