@@ -6,6 +6,7 @@ import pytest
 
 from tests.commands.importing.workspace import PAGE, Workspace
 from tests.sources.build import SPECS
+from tests.support.command_line import run_apiglot
 
 OVERLAY = "model/overlay/light/lamp-v1.yaml"
 SPEC = "com.example.light.v1.Lamp.spec"
@@ -99,3 +100,18 @@ def test_only_names_the_selected_kinds_that_the_source_no_longer_has(lamp, only,
     (lamp.root / "model/light/lamp-v1alpha1.yaml").unlink()
     assert "kept: " not in lamp.run(*command, only, "--update")
     assert {} == lamp.check()
+
+
+def test_only_does_not_take_two_piped_documents_for_one_source(lamp):
+    for kind in ("Torch", "Candle"):
+        crd = lamp.read("lamp.yaml").replace("Lamp", kind).replace("lamps", f"{kind.lower()}s")
+        result = run_apiglot("import", "-", "--only", "light.example.com", cwd=lamp.root, stdin=crd)
+
+        assert "no longer has" not in result.output
+
+
+def test_a_patch_is_not_said_to_keep_a_field_of_a_removed_type(lamp):
+    patch_fields(lamp, "watts: {type: integer}")
+    lamp.edit("lamp.yaml", "          spec:", "          status:")
+
+    assert [False] == ["keeps it" in line for line in list_reviews(lamp)]

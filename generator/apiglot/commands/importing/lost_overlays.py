@@ -61,8 +61,9 @@ def describe_outdated_patches(
                 watched = {*keys, "enum"} if "values" in keys else keys  # Pages list a described value as valid.
                 if changed := sorted(key for key in watched if was.get(key) != now.get(key)):
                     yield f"{start} changed the {', '.join(changed)} of {name}, which the patch overrides"
-            elif was is not None and entry is None and keys & {"type", "id"}:  # Without these, the patch is an error.
-                yield f"{start} no longer has {name}, but the patch keeps it"
+            elif was is not None and entry is None:
+                if keys & {"type", "id"} and location[:-2] in {(), *after}:  # Otherwise, the patch is now an error.
+                    yield f"{start} no longer has {name}, but the patch keeps it"
             elif now is not None and entry is not None:
                 is_recorded = entry.page in old.digests if entry.page else entry.source in old.sources
                 if is_recorded:  # Otherwise, no earlier import says what the source had.

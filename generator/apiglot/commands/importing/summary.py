@@ -333,7 +333,7 @@ def describe_leftover_kinds(
     selected = {page.gvk for selector in only for page in imported if selector.selects(page)}
     if gone := sorted(selected - {page.gvk for page in whole.resources}):
         kinds = f"{format_count(len(gone), 'kind')} that the source no longer has: {', '.join(map(str, gone))}"
-        yield StatusLine(f"kept: {kinds}; --only removes nothing, so delete the model files", is_warning=True)
+        yield StatusLine(f"kept: {kinds}; --only removes nothing, so delete any unwanted model file", is_warning=True)
 
 
 def _describe_kept_sources(
