@@ -189,11 +189,18 @@ def test_a_failed_connection_names_its_cause(ferry, server):
 
 
 @pytest.mark.parametrize(
-    "headers",
-    ["api-key=sesame,HTTP-Referer=https://example.org", "api-key: sesame\rmore", "api-key: sesame"],
+    ("headers", "shown"),
+    [
+        ("api-key=sesame,HTTP-Referer=https://example.org", "an invalid header"),
+        ("api-key: sesame\rmore", "an invalid header"),
+        ("api-key: sesame", "The key *** is wrong."),
+        ("X-Language: e\nAuthorization: Bearer sesame", "The key *** is wrong."),
+    ],
 )
-def test_a_failure_never_prints_the_value_of_a_header(ferry, server, monkeypatch, headers):
+def test_a_failure_never_prints_the_key_in_a_header(ferry, server, monkeypatch, headers, shown):
     monkeypatch.setenv("OPENAI_CUSTOM_HEADERS", headers)
     server.intercept = lambda _: (401, '{"error": {"message": "The key sesame is wrong."}}')
 
-    assert "sesame" not in translate(ferry, server, "--retries", "0", code=3)
+    output = translate(ferry, server, "--retries", "0", code=3)
+
+    assert ("sesame" in output, shown in output) == (False, True)
