@@ -325,9 +325,7 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     yield f"removed: {count} that the source no longer has: {names}{advice if emptied else ''}"
 
 
-def describe_leftover_kinds(
-    whole: Api, api: Api, sources: frozenset[str], only: Collection[Selector]
-) -> Iterator[StatusLine]:
+def describe_leftovers(whole: Api, api: Api, sources: set[str], only: Collection[Selector]) -> Iterator[StatusLine]:
     """List the selected kinds that the `whole` source no longer has, also if the import changes nothing."""
     imported = [page for page in api.resources if page.source in sources]
     selected = {page.gvk for selector in only for page in imported if selector.selects(page)}
