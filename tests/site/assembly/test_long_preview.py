@@ -16,6 +16,12 @@ pytestmark = pytest.mark.slow
 BROKEN = '# Start\n\n--8<-- "uk/_partials/none.md"\n'
 LAMP = "reference/light/lamp-v1/"
 POWER = "The power of the bulb."
+COPYING_HOOK = """
+import pathlib
+
+def on_pre_build(config):
+    pathlib.Path("docs/ko/news.md").write_text("# News")
+"""
 CYCLE_HOOK = """
 import pathlib, weakref
 
@@ -82,6 +88,38 @@ def test_another_language_keeps_reloading_while_a_page_is_broken(watched, tmp_pa
 
     wait_for_reload(watched, "/en/guides/more/", "MEANWHILE")
     assert "docs/uk/guides/start.md" in watched.next_event()["error"]
+
+
+def test_saving_a_page_unchanged_tries_again_for_a_file_that_is_not_watched(tmp_path):
+    site, page = new_project(tmp_path), {"docs/en/guides/start.md": '# Start\n\n--8<-- "note.md"\n'}
+    write_files(tmp_path, {"mkdocs.en.yml": "markdown_extensions: {pymdownx.snippets: {base_path: [docs, notes]}}"})
+    with contextlib.closing(Watched(site, tuple)) as watched:
+        for _ in range(2):
+            write_files(tmp_path, page)
+            wait_for_error(watched)
+
+        write_files(tmp_path, {"notes/note.md": "FOUND", **page})
+
+        wait_for_reload(watched, "/en/guides/start/", "FOUND")
+
+
+def test_a_hook_that_rewrites_a_page_does_not_keep_a_failed_build_running(tmp_path):
+    site = new_project(tmp_path, locales=("en", "uk", "ko"))
+    write_files(tmp_path, {"hook.py": COPYING_HOOK, "mkdocs.uk.yml": "hooks: [hook.py]", "docs/ko/news.md": "# News"})
+    with contextlib.closing(Watched(site, tuple)) as watched:
+        write_files(tmp_path, {"docs/uk/guides/start.md": BROKEN})
+        wait_for_error(watched)
+        write_files(tmp_path, {"docs/ko/guides/start.md": "# Start\n\nMEANWHILE\n"})
+        wait_for_error(watched)
+
+        def is_idle():
+            stamp = (tmp_path / "docs/ko/news.md").stat().st_mtime_ns
+            time.sleep(2)
+            return stamp == (tmp_path / "docs/ko/news.md").stat().st_mtime_ns
+
+        wait_until(is_idle)
+        write_files(tmp_path, {"docs/uk/guides/start.md": "# Start\n\nWHOLE\n"})
+        wait_for_reload(watched, "/uk/guides/start/", "WHOLE")
 
 
 class Cycle:
@@ -152,6 +190,9 @@ def test_the_folder_of_a_removed_language_is_not_written_until_the_language_retu
         edit_entry(project, "uk", POWER, msgstr="Потужність.")
         wait_until(count_requests_to_restart)
         rebuild()
+        write_files(project, {"docs/en/guide.md": "# Meanwhile\n"})
+        wait_for_text(f"{url}en/guide/", "Meanwhile")
+        rebuild()
         assert not (project / "docs/de").exists()
 
         (tmp_path / "de").rename(project / "docs/de")
@@ -159,6 +200,7 @@ def test_the_folder_of_a_removed_language_is_not_written_until_the_language_retu
         wait_for_text(f"{url}uk/{LAMP}", "Потужність.")
 
     assert 1 == count_requests_to_restart()
+    assert "docs_dir" not in "".join(printed)
 
 
 def test_it_says_that_it_replaces_an_edited_generated_page(tmp_path, capfd):
