@@ -21,6 +21,7 @@ import pathlib
 
 def on_pre_build(config):
     pathlib.Path("docs/ko/news.md").write_text("# News")
+    pathlib.Path("docs/ko/guides").touch()  # As shutil.copytree does.
 """
 CYCLE_HOOK = """
 import pathlib, weakref
@@ -101,6 +102,18 @@ def test_saving_a_page_unchanged_tries_again_for_a_file_that_is_not_watched(tmp_
         write_files(tmp_path, {"notes/note.md": "FOUND", **page})
 
         wait_for_reload(watched, "/en/guides/start/", "FOUND")
+
+
+def test_a_broken_page_that_is_moved_away_and_back_is_an_error_again(watched, tmp_path):
+    for _ in range(2):
+        write_files(tmp_path, {"docs/uk/broken.md": BROKEN})
+        wait_for_error(watched)
+    (tmp_path / "docs/uk/broken.md").rename(tmp_path / "broken.md")
+    watched.heard("fixed: docs/uk/broken.md")
+
+    (tmp_path / "broken.md").rename(tmp_path / "docs/uk/broken.md")
+
+    assert "docs/uk/broken.md: " in watched.said.get(timeout=PATIENCE)
 
 
 def test_a_hook_that_rewrites_a_page_does_not_keep_a_failed_build_running(tmp_path):
