@@ -62,7 +62,8 @@ def describe_outdated_patches(
                 if changed := sorted(key for key in watched if was.get(key) != now.get(key)):
                     yield f"{start} changed the {', '.join(changed)} of {name}, which the patch overrides"
             elif was is not None and entry is None:
-                if keys & {"type", "id"} and location[:-2] in {(), *after}:  # Otherwise, the patch is now an error.
+                has_lost_parent = bool(location[:-2]) and location[:-2] not in after
+                if keys & {"type", "id"} and not has_lost_parent:  # Otherwise, the patch is now an error.
                     yield f"{start} no longer has {name}, but the patch keeps it"
             elif now is not None and entry is not None:
                 is_recorded = entry.page in old.digests if entry.page else entry.source in old.sources
