@@ -69,6 +69,39 @@ def test_a_value_of_the_document_that_would_shorten_the_path_becomes_a_variable(
     assert command == 'curl -X DELETE "$APISERVER/tags/${ID:?}"'
 
 
+@pytest.mark.parametrize(
+    "stated",
+    [
+        {"example": 1, "schema": {"type": "integer"}},
+        {"schema": {"type": "string", "default": "all"}},
+        {"schema": {"type": "string", "enum": ["old", "all"]}},
+        {"schema": {"type": "boolean"}},
+        {"name": "filter", "schema": {"type": "object", "properties": {"id": {"type": "integer", "example": 1}}}},
+        {"content": {"application/json": {"schema": {"type": "object"}, "example": {"owner": "kim"}}}},
+    ],
+)
+def test_delete_asks_for_a_required_query_value(stated):
+    command = print_command("/tags", "delete", parameters=[{"in": "query", "name": "id", "required": True, **stated}])
+    assert command == 'curl -X DELETE "$APISERVER/tags" \\\n  -G --data-urlencode "id=${ID:?}"'
+
+
+def test_delete_keeps_the_delimiters_of_a_list_that_it_asks_for():
+    ids = require("query", "ids", explode=False, example=[1, 2], schema={"type": "array", "items": {"type": "integer"}})
+    assert print_command("/tags", "delete", parameters=[ids]) == 'curl -X DELETE "$APISERVER/tags?ids=${IDS:?}"'
+
+
+@pytest.mark.parametrize("schema", [{"type": "string", "enum": ["v2"]}, {"const": "v2"}])
+def test_delete_fills_in_a_constant(schema):
+    command = print_command("/tags", "delete", parameters=[require("query", "api-version", schema=schema)])
+    assert command == 'curl -X DELETE "$APISERVER/tags?api-version=v2"'
+
+
+@pytest.mark.parametrize(("method", "location"), [("get", "query"), ("post", "query"), ("delete", "header")])
+def test_other_required_values_come_from_the_example(method, location):
+    parameter = require(location, "shelf", example="top", schema={"type": "string"})
+    assert "top" in print_command("/tags", method, parameters=[parameter])
+
+
 def test_a_variable_in_the_base_path_is_guarded():
     servers = [{"url": "https://shop.example/{tenant}", "variables": {"tenant": {"default": ""}}}]
     assert print_command("/tags", "delete", servers=servers) == 'curl -X DELETE "https://shop.example/${TENANT:?}/tags"'
