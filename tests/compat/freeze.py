@@ -4,7 +4,7 @@ Usage: python -m tests.compat.freeze VERSION VENV CHECKOUT
 
 VENV has the release installed, and CHECKOUT is its source tree. The result, releases/VERSION.zip, has `project`,
 `templates` and interface.json, and is never edited. Two releases have the version 0.1.0, so their names are 0.1.0-first
-and 0.1.0-second. The releases up to 0.18.0 have no tag; their commits are:
+and 0.1.0-second. The releases up to 0.19.0 have no tag; their commits are:
 
     0.1.0-first   0e8087c     0.3.0  1e8844d2     0.6.0  f880c3cf     0.9.0   15508087
     0.1.0-second  9a36c76     0.4.0  9e212059     0.7.0  dea6eb29     0.10.0  44317392
@@ -16,6 +16,7 @@ and 0.1.0-second. The releases up to 0.18.0 have no tag; their commits are:
                                                                       0.16.0  10e0da0f
                                                                       0.17.0  f93383a40
                                                                       0.18.0  a985e0137
+                                                                      0.19.0  42153b975
 
 For 0.4.0 and 0.5.0, the archive also has a REST project in `rest`, one with waiting translations in `waiting`,
 and a site that uses only the plugin in `plugin`. For 0.5.0, it has translated documents in `documents`, a Japanese
@@ -53,6 +54,7 @@ from tests.compat.project_0_15 import make_project_of_0_15
 from tests.compat.project_0_16 import make_project_of_0_16
 from tests.compat.project_0_17 import make_project_of_0_17
 from tests.compat.project_0_18 import make_project_of_0_18
+from tests.compat.project_0_19 import make_project_of_0_19
 
 HERE = Path(__file__).parent
 SETTINGS = """\
@@ -462,6 +464,7 @@ SMALL_PROJECTS = {
     (0, 16): make_project_of_0_16,
     (0, 17): make_project_of_0_17,
     (0, 18): make_project_of_0_18,
+    (0, 19): make_project_of_0_19,
 }
 
 
@@ -495,8 +498,7 @@ def freeze(name, venv, checkout, project):
         record["other_urls"] |= freeze_projects_of_0_5(project.parent, venv, target)
     shutil.copytree(project, target / "project", ignore=NOT_STORED)
     templates = checkout / "templates"
-    for path in templates.rglob("*.j2"):
-        write(target / "templates" / path.relative_to(templates), path.read_text(encoding="utf-8"))
+    shutil.copytree(templates, target / "templates")
     write(target / "interface.json", json.dumps(record, indent=1, ensure_ascii=False) + "\n")
     pack(target, ARCHIVES / f"{name}.zip")
 

@@ -16,6 +16,7 @@ from tests.compat.project_0_15 import LOWER_DECK
 from tests.compat.project_0_16 import LOCKER
 from tests.compat.project_0_17 import UMBRELLA
 from tests.compat.project_0_18 import STAYS_ON
+from tests.compat.project_0_19 import DOOR_NAME, DOUBT, DOUBTED
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
@@ -29,9 +30,10 @@ of_0_15 = pytest.mark.parametrize("release", ["0.15.0"])
 of_0_16 = pytest.mark.parametrize("release", ["0.16.0"])
 of_0_17 = pytest.mark.parametrize("release", ["0.17.0"])
 of_0_18 = pytest.mark.parametrize("release", ["0.18.0"])
+of_0_19 = pytest.mark.parametrize("release", ["0.19.0"])
 
 
-@pytest.fixture(params=["0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0", "0.16.0", "0.17.0", "0.18.0"])
+@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 20)])
 def release(request):
     return request.param
 
@@ -147,6 +149,21 @@ def test_a_text_stays_published_beside_its_outdated_copy(built):
     article = read_article(built, "definitions/sauna")
 
     assert (article.count(STAYS_ON), "It stays on all night." in article) == (1, True)
+
+
+@of_0_19
+def test_a_doubted_text_keeps_its_comment_and_stays_off_the_page(built):
+    article = read_article(built, "definitions/kiln")
+
+    assert (DOOR_NAME in article, DOUBTED in article) == (True, False)
+    assert DOUBT in (built / "locales/uk/LC_MESSAGES/common.po").read_text(encoding="utf-8")
+
+
+@of_0_19
+def test_a_patch_and_a_badge_still_override_the_source(built):
+    article = read_article(built, "definitions/kiln")
+
+    assert ("254" in article, "300" in article, "47" in article) == (True, False, True)
 
 
 def test_no_page_is_rewritten(frozen, built):
