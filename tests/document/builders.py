@@ -23,6 +23,8 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
+from tests.support.uncached import render_all
+
 ROOT = Path(__file__).parents[2]
 SPECS = ROOT / "tests" / "specs"
 TEMPLATES = ROOT / "templates"
@@ -120,7 +122,7 @@ def rendered(
 ) -> dict[str, str]:
     """Path -> Markdown of every page and partial."""
     shared = LocaleTranslations(translations or Translations(locale), locale, **more)
-    return dict(MkDocsWriter(localize(of, shared), create_environment(folders, shared.translations)).render_all())
+    return render_all(MkDocsWriter(localize(of, shared), create_environment(folders, shared.translations)))
 
 
 def details_of(subject):

@@ -13,6 +13,7 @@ from tests.i18n.projects import invoke, run
 from tests.rest.pages import OK, create_writer, describe_api, json_body, ref, render, text_of
 from tests.sources import build
 from tests.support.small_sources import write
+from tests.support.uncached import render_all
 
 STRING = {"type": "string"}
 
@@ -87,7 +88,7 @@ def test_links_inline_types_scalars_and_discriminators_have_the_dotted_name():
     assert "Package" not in text_of(chat)
     assert "Package acme" in text_of(render(document, "definitions/order"))
     assert {"post-c-body-options-jsonld", "post-c-body-options-jsonld~2"} <= set(operations.xpath("//@id"))
-    for path, source in create_writer(document).render_all():
+    for path, source in render_all(create_writer(document)).items():
         visible = re.sub(r"\]\([^)]*\)|\{[^}]*\}|<[^>]*>", "", source).replace("\\", "")
         assert not re.findall(r"(?<![.\w])(?:jsonld|password_)", visible), path
 

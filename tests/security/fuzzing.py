@@ -35,6 +35,7 @@ from hypothesis import HealthCheck, settings
 
 from tests.i18n.builders import format_catalogs
 from tests.model.apis import dump_model
+from tests.support.uncached import render_all
 
 ROUNDS = int(os.environ.get("APIGLOT_FUZZ", "1"))
 """How many times as long as in CI; `make fuzz` says it."""
@@ -129,7 +130,7 @@ def outcome_of_api(api: Api, *, render: bool) -> Outcome:
 
 
 def _check_pages(pages: Outline) -> None:
-    written = dict(MkDocsWriter(localize(pages, _ENGLISH), _TEMPLATES).render_all())
+    written = render_all(MkDocsWriter(localize(pages, _ENGLISH), _TEMPLATES))
     for uri, text in written.items():
         bare = _CODE.sub("", text)
         anchors = _ANCHOR.findall(bare)

@@ -44,6 +44,7 @@ from markdown_it import MarkdownIt
 from msgspec.structs import astuple, replace
 
 from tests.document.builders import TEMPLATES, api, common, definition, field, operation, parameter, resource, response
+from tests.support.uncached import render_all
 
 RULE = Validation(
     rule="self != 13",
@@ -296,7 +297,9 @@ def render(document, form, *overrides):
     jinja = create_environment((*overrides, TEMPLATES), document.locale.translations)
     paths = [page.src_uri for page in document.pages]
     if form == "copy":
-        files = {f"{document.locale.folder}/{path}": text for path, text in MkDocsWriter(document, jinja).render_all()}
+        files = {
+            f"{document.locale.folder}/{path}": text for path, text in render_all(MkDocsWriter(document, jinja)).items()
+        }
         pages = {path: strip_front_matter(files[f"{document.locale.folder}/{path}"]) for path in paths}
         return {
             path: to_plain_markdown(pages[path], path, lambda each: each.select(files[each.path])) for path in paths
@@ -304,7 +307,7 @@ def render(document, form, *overrides):
     if form != "site":
         paths = [path for path in paths if path != PARAMETERS]
         return dict(zip(paths, export_files(form, document, "kind", jinja).values(), strict=True))
-    files = dict(MkDocsWriter(document, jinja).render_all())
+    files = render_all(MkDocsWriter(document, jinja))
     return {path: _SNIPPET.sub(lambda match: match[1] + files[match[2]].rstrip(), files[path]) for path in paths}
 
 

@@ -12,6 +12,7 @@ from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 from tests.document.builders import TEMPLATES
+from tests.support.uncached import render_all
 from tests.writers.fixture import FORMATS, PAGE, document_of, outline, render, to_html, walk
 from tests.writers.pages.drafts import with_drafts
 
@@ -32,7 +33,7 @@ def test_a_page_rendered_alone_is_the_same_as_in_a_full_run():
         document = with_drafts()
         return MkDocsWriter(document, create_environment((TEMPLATES,), document.locale.translations))
 
-    assert dict(writer().render_all())[PAGE] == writer().render_page(PAGE)
+    assert render_all(writer())[PAGE] == writer().render_page(PAGE)
 
 
 def test_every_fallback_names_its_message():
