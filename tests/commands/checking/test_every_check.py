@@ -47,6 +47,7 @@ TESTED_ELSEWHERE = {
     "page-anchor-lost",
     "host-file-misplaced",
     "page-behind",
+    "page-checksum-missing",
     "page-broken",
     "page-ignored",
     "page-unpublished",

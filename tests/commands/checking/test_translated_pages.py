@@ -16,6 +16,7 @@ ORIGINAL = "# Loans\n\nA loan lasts 10 days.\n"
 LINE = f"translated_from: {compute_checksum(ORIGINAL.encode())}"
 BEHIND = "---\ntitle: Позики\ntranslated_from: v00000000\n---\n"
 TRANSLATION = "docs/uk/loans.md"
+MISSING = "page-checksum-missing"
 
 
 def list_findings(
@@ -73,6 +74,44 @@ def test_a_translation_that_a_move_left_behind_is_reported(project: Path, apiglo
 )
 def test_other_translations_get_no_finding(project: Path, apiglot: Apiglot, files: dict[str, str]):
     assert [] == list_findings(project, apiglot, files)
+
+
+@pytest.mark.parametrize(
+    "translation", ["# Позики\n", "---\ntitle: Позики\n---\n\n```\ntranslated_from: v00000000\n```\n"]
+)
+def test_a_translation_without_a_checksum_gets_the_line_to_paste(project: Path, apiglot: Apiglot, translation: str):
+    (finding,) = list_findings(project, apiglot, {TRANSLATION: translation}, MISSING)
+
+    assert ("warning", TRANSLATION) == (finding["severity"], finding["file"])
+    assert LINE in str(finding)
+    assert [] == list_findings(project, apiglot, {TRANSLATION: f"---\n{LINE}\n---\n# Позики\n"}, MISSING)
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"docs/uk/local.md": "# Лише тут\n"},
+        {TRANSLATION: ORIGINAL},
+        {"docs/en/index.md": "# Library\n\nWelcome.\n"},
+        {"docs/uk/index.md": "# Бібліотека\n\nВітаємо.\n"},
+    ],
+    ids=["no original", "a copy", "a starter", "the original is a starter"],
+)
+def test_a_page_that_translates_nothing_needs_no_checksum(project: Path, apiglot: Apiglot, files: dict[str, str]):
+    assert [] == list_findings(project, apiglot, files, MISSING)
+
+
+def test_a_hundred_pages_without_a_checksum_do_not_bury_one_that_is_behind(project: Path, apiglot: Apiglot):
+    for number in range(100):
+        write_files(project, {f"docs/en/a{number}.md": ORIGINAL, f"docs/uk/a{number}.md": "# Позики\n"})
+    write_files(project, {"docs/en/loans.md": ORIGINAL, TRANSLATION: BEHIND})
+
+    result = apiglot("--project", project, "check", "--only", "links")
+
+    assert 0 == result.exit_code
+    assert f"{MISSING} (100)" in result.output
+    assert "docs/en/loans.md has changed" in result.output
+    assert len(result.output.splitlines()) < 25
 
 
 @pytest.mark.parametrize(
