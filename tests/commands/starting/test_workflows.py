@@ -23,6 +23,7 @@ from tests.commands.poedit import save_as_poedit_does
 from tests.commands.projects import edited
 from tests.commands.starting.jobs import PACKAGE, PROJECT, ROOT, run, run_job, workflow
 from tests.guest.hosts import write_files
+from tests.support.command_line import run_apiglot
 from tests.support.forwarded_command import forwarding_apiglot
 from tests.support.git_commands import git
 from tests.support.guide_runner import read_blocks
@@ -296,6 +297,24 @@ def test_the_action_compares_the_whole_pull_request(pull_request, checked_out):
     assert (1, "Failed: 1 API error") == (result.returncode, result.stdout.partition("\n")[0]), result.stderr
     assert "Mixer" not in result.stdout
     assert "`ack: acknowledgements.yml`" in (top.parent / "summary.md").read_text()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("base", "exit_code"), [("", 1), ("HEAD", 0)], ids=["by default", "opted out"])
+def test_the_action_compares_a_project_with_the_base(pull_request, base, exit_code):
+    top, event = pull_request
+    (top / "apiglot.yml").write_text("locales: [en]\nsources: {crds: crds}\n")
+    run_apiglot("--project", top, "sync")
+    git(top, "add", "-A")
+    git(top, "commit", "-qm", "Add a project")
+    git(top, "merge", "-q", "--no-edit", "topic")
+    run_apiglot("--project", top, "sync")
+    git(top, "commit", "-qa", "--amend", "--no-edit")
+    given = {"project": ".", "base": base, "stability": "stable"}
+
+    result = run_job("action", top, only=["Report API changes"], event=event, **given)
+
+    assert (exit_code, bool(exit_code)) == (result.returncode, "door was removed" in result.stdout), result.stderr
 
 
 @pytest.mark.slow

@@ -25,7 +25,7 @@ class DiffRequest(Record, frozen=True, kw_only=True):
     fail_on: FailOn = "error"
     api_only: bool = False
     released: str = ""
-    """The last release, as a git revision or a path. Default: the version tag that is nearest to the base."""
+    """The last release, as a git revision or a path. By default, the version tags decide."""
     render: str = ""
     """A shell command that makes the sources. It runs for each side."""
     caller: Caller = "command"
