@@ -31,7 +31,9 @@ def test_emptied_translations_get_annotations(team):
     team.translate(LIGHT, "")
     team.save()
 
-    first, second = list_annotations(team, "translation-lost")
+    lines = team.run("diff main --format github", status=1).splitlines()
+
+    first, second = (line for line in lines if line.startswith("::error title=translation-lost"))
 
     assert f"file=api/locales/de/LC_MESSAGES/sea.po,line={team.list_entries()[DEPTH].lineno}::" in first
     assert (first.endswith(DEPTH), second.endswith(LIGHT)) == (True, True)

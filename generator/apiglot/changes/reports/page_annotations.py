@@ -28,13 +28,14 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
     """Yield the level and the annotation of the first few errors and warnings, then those of the other losses."""
     if diff is None:
         return
+    lost = {change.problem_path: change for change in diff.translations if change.is_loss}
     for problem in list_problems(diff)[:_MAX_ERRORS_AND_WARNINGS]:
         if problem.level in {"error", "warning"} and not problem.is_accepted:
             level: AnnotationLevel = "error" if problem.level == "error" else "warning"
-            yield level, format_annotation(level, _describe(problem), title=problem.rule)
+            text, file, line = _locate(_describe(problem), lost.get(problem.path), diff)
+            yield level, format_annotation(level, text, file=sanitize_value(file), line=line, title=problem.rule)
 
     minor = [problem for problem in diff.open_problems if problem.level not in {"error", "warning"}]
-    lost = {change.problem_path: change for change in diff.translations if change.is_loss}
     translations = []
     pages = []
     for problem in minor:

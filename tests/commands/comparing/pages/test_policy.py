@@ -1,4 +1,4 @@
-"""Lost translations, lost URLs and edited pages fail a run only if the project says so."""
+"""A deleted translation fails a run. Hidden ones, lost URLs and edited pages do so only if the project says so."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from tests.commands.comparing.pages.lamps import (
     OFFSET,
     OLD_LAMP,
     TIMER,
+    TRANSLATIONS,
     commit,
     configure,
     list_pages,
@@ -26,7 +27,7 @@ from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 EDITS = {
-    "translation-lost": lambda project: translate(project, "uk", OFFSET, ""),
+    "translation-lost": lambda project: translate(project, "uk", OFFSET, TRANSLATIONS["uk"][OFFSET], fuzzy=True),
     "url-removed": lambda project: substitute(project, "apiglot.yml", "en, uk, ko", "en, uk"),
     "page-edited": lambda project: substitute(project, f"docs/en/{LAMP}", "in percent", "in watts"),
 }
@@ -48,7 +49,7 @@ def test_rule_fails_the_run_once_it_has_a_level_and_until_it_is_acknowledged(lam
     result = run(lamps, "diff", "HEAD")
     assert 1 == result.exit_code
     assert f"[{rule} {problem['fingerprint']}]" in result.stdout
-    assert f"::error title={rule}::" in run(lamps, "diff", "HEAD", "--format", "github").stdout
+    assert f"::error title={rule}" in run(lamps, "diff", "HEAD", "--format", "github").stdout
     comment = run(lamps, "diff", "HEAD", "--format", "markdown").stdout
     assert comment.index("**error**") < comment.index(f'fingerprint: "{problem["fingerprint"]}"')
     assert 0 == run(lamps, "diff", "HEAD", "--fail-on", "none").exit_code

@@ -83,8 +83,8 @@ def test_deleted_translations_are_lost(lamps):
 
     assert {("uk", "lost", BRIGHTNESS), ("uk", "lost", OFFSET)} == list_translations(diff)
     assert {("uk", page, "changed", "translation") for page in (LAMP, TIMER)} == list_pages(diff)
-    assert 0 == result.exit_code
-    assert "no API changes; 2 pages changed; 2 translations lost" in result.stdout
+    assert (1, 1) == (result.exit_code, result.stdout.count("[translation-lost "))
+    assert "no API changes; 1 page error; 2 pages changed; 2 translations lost" in result.stdout
 
 
 def test_template_that_removes_the_example_changes_every_language(lamps):
@@ -258,8 +258,6 @@ def test_deleted_translation_that_a_built_in_one_replaces_is_changed(lamps):
         change["after"]["origin"],
     )
     assert ["translation-lost"] == [problem["rule"] for problem in diff["problems"]]
-    assert 0 == run(lamps, "diff", "HEAD").exit_code
-    configure(lamps, "diff: {levels: {translation-lost: error}}")
     assert 1 == run(lamps, "diff", "HEAD").exit_code
 
 
@@ -387,7 +385,7 @@ def test_base_with_invalid_settings_is_rendered_with_those_of_the_revision(lamps
     configure(lamps, "bogus: 1")
     commit(lamps)
     substitute(lamps, "apiglot.yml", "bogus: 1", "")
-    translate(lamps, "uk", OFFSET, "")
+    translate(lamps, "uk", OFFSET, "Хвилини.", fuzzy=True)
 
     result = run(lamps, "diff", "HEAD")
 

@@ -1,0 +1,85 @@
+"""A `$ref` that only the revision cannot resolve fails the diff, unless its type is documented elsewhere."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from tests.commands.comparing.bakery import diff, list_notices, read_report
+from tests.commands.comparing.pages.lamps import commit, write
+from tests.support.command_line import run_apiglot
+from tests.support.git_commands import git
+
+pytestmark = pytest.mark.slow
+SCHEMAS = "#/components/schemas/"
+
+
+def write_api(top, *, defined=("Order",), extra="", is_swagger=False):
+    """Write an API that returns an Order, and on a second path the `extra` reference."""
+    prefix = "#/definitions/" if is_swagger else SCHEMAS
+    paths = {}
+    for path, ref in {"/orders": f"{prefix}Order", "/extra": extra}.items():
+        body = {"schema": {"$ref": ref}}
+        response = {"description": "OK"} | (body if is_swagger else {"content": {"application/json": body}})
+        if ref:
+            paths[path] = {"get": {"responses": {"200": response}}}
+    schemas = {name: {"type": "object", "properties": {"id": {"type": "string"}}} for name in defined}
+    head = {"openapi": "3.0.3", "components": {"schemas": schemas}}
+    if is_swagger:
+        head = {"swagger": "2.0", "definitions": schemas}
+    write(top, "api.json", json.dumps(head | {"info": {"title": "Shop", "version": "1"}, "paths": paths}))
+
+
+@pytest.fixture
+def top(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    git(tmp_path, "init", "-q", "-b", "main")
+    git(tmp_path, "commit", "-qm", "Start", "--allow-empty")
+    return tmp_path
+
+
+@pytest.mark.parametrize("is_swagger", [False, True])
+@pytest.mark.parametrize("has_project", [False, True])
+def test_deleted_schema_that_is_still_referenced_fails(top, has_project, is_swagger):
+    write_api(top, is_swagger=is_swagger)
+    if has_project:
+        run_apiglot("init", ".", "api.json", "--locales", "en")
+    commit(top)
+    write_api(top, defined=("Purchase",), is_swagger=is_swagger)
+    if has_project:
+        run_apiglot("sync")
+
+    report = read_report("HEAD", *(() if has_project else ("api.json",)))
+
+    assert not report["verdict"]["passed"]
+    assert [("not-checked", "Order")] == list_notices(report)
+
+
+@pytest.mark.parametrize(
+    ("ref", "exit_code"),
+    [
+        (f"{SCHEMAS}Typo", 1),
+        ("absent.yaml#/Order", 1),
+        (f"{SCHEMAS}io.k8s.api.core.v1.PodSpec", 0),
+        (f"{SCHEMAS}Money", 0),
+        ("https://example.org/money.json", 0),
+    ],
+)
+def test_new_reference_needs_a_type_that_is_documented_somewhere(top, ref, exit_code):
+    write_api(top)
+    write(top, "settings.yml", "links: {Money: 'https://example.org/money'}")
+    commit(top)
+    write_api(top, extra=ref)
+
+    assert exit_code == diff("HEAD", "api.json", "--settings", "settings.yml").exit_code
+
+
+def test_first_commit_of_a_document_and_a_reference_that_was_broken_before_pass(top):
+    write_api(top, defined=())
+    assert 0 == diff("HEAD", "api.json").exit_code
+
+    commit(top)
+    write_api(top, defined=(), extra=f"{SCHEMAS}Order")
+
+    assert 0 == diff("HEAD", "api.json").exit_code
