@@ -1,4 +1,4 @@
-"""A program that follows the manual of the last release. Run it in an empty directory, with two versions of a source."""
+"""A program that follows the manual of the last release. Run it in an empty folder, on two versions of a source."""
 
 import shutil
 import sys

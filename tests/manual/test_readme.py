@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.compat.archives import unpack
+from tests.compat.archives import NEWEST, unpack
 from tests.support.guide_runner import ROOT, Block, Reader, parse_blocks, read_blocks
 
 GUIDES = ROOT / "docs/en/guides"
@@ -86,9 +86,7 @@ def test_make_accepts_the_commands_that_install_and_test():
 def test_the_edits_of_the_reference_give_the_doc_diff_that_is_shown(sample: Path, tmp_path: Path):
     """The README invites edits of this repository's site, so use the built-in model and a release's templates."""
     project = shutil.copytree(sample, tmp_path / "clone", ignore=shutil.ignore_patterns("templates", ".apiglot"))
-    unpack("0.6.0/templates", project / "templates")
-    with (project / "templates/resource.md.j2").open("a", encoding="utf-8") as template:
-        template.write("\n\n{% block footer %}{% endblock %}\n")
+    unpack(f"{NEWEST}/templates", project / "templates")
     shutil.copy(ROOT / "Makefile", project)
     options = f"--no-print-directory --include-dir={shlex.quote(str(ROOT))} --old-file=.venv/.runtime"
     make = f"make {options} BIN={Path(sys.executable).parent} BASE=main ARGS="

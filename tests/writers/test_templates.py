@@ -24,6 +24,8 @@ from tests.writers.fixture import PAGE, document_of, outline, render, to_html
 GUIDE = (ROOT / "docs/en/guides/templates.md").read_text(encoding="utf-8")
 EXAMPLES = {block.title: block.text for block in parse_blocks(GUIDE) + blocks("customizing")}
 TERM = EXAMPLES["templates/parts/term.md.j2"]
+IN_LAST_MANUAL = {"codes", "rbac_verbs", "reuse", "sample_title"}
+"""No template calls these helpers. They stay while the manual of the last release lists them."""
 OVERRIDE = """\
 {%- from 'parts/facts.md.j2' import facts -%}
 {% macro entry(md, entry) %}
@@ -104,7 +106,7 @@ def test_ui_strings_are_filled_and_escaped(source, expected):
 def test_the_guide_lists_exactly_the_helpers_that_exist():
     site, exports = (set(re.findall(r"`(\w+)\(", part)) for part in GUIDE.split("{#exports}"))
 
-    assert {name for name in vars(PageMarkdown) if not name.startswith("_")} == site
+    assert {name for name in vars(PageMarkdown) if not name.startswith("_")} == site | IN_LAST_MANUAL
     assert exports <= set(dir(HugoPage))
 
 

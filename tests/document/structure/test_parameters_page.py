@@ -5,7 +5,6 @@ from apiglot.document.structure.shared_parameters import PARAMETERS
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import Translations
 
-from tests.compat.archives import unpack
 from tests.document.builders import api, operation, pages, parameter, resource
 from tests.writers.fixture import document_of, render, to_html
 
@@ -20,7 +19,19 @@ def test_the_most_used_wording_comes_first():
     assert [each.entry.anchor for each in limit.wordings] == ["limit-b", "limit", "limit-a"]
 
 
-def test_the_template_of_0_8_still_shows_the_wording_of_a_single_operation(tmp_path):
+ALL_WORDINGS = """\
+{{ md.front_matter(page.title, page.blocks) }}
+{% for parameter in page.entries %}{% for wording in parameter.wordings %}
+{{ md.heading(wording.entry.name, 2, wording.entry.anchor) }}
+
+{{ md.all(wording.entry.details.blocks) }}
+
+{% endfor %}{% endfor %}
+"""
+
+
+def test_an_override_can_show_the_wording_of_a_single_operation(tmp_path):
+    (tmp_path / "parameters.md.j2").write_text(ALL_WORDINGS)
     keys = {"/bills": "q", "/orders": "q", "/coupons": "q.coupons"}
     operations = tuple(operation("", "GET", path, key, tag="Shop") for path, key in keys.items())
     parameters = (parameter("q", description="A number."), parameter("q", "q.coupons", description="A code."))
@@ -29,7 +40,7 @@ def test_the_template_of_0_8_still_shows_the_wording_of_a_single_operation(tmp_p
     document = document_of(outline, Translations("uk", [catalog]))
 
     built_in = to_html(render(document, "site")[PARAMETERS], "site")
-    overridden = to_html(render(document, "site", unpack("0.8.0/templates", tmp_path))[PARAMETERS], "site")
+    overridden = to_html(render(document, "site", tmp_path)[PARAMETERS], "site")
 
     assert "q.coupons" in overridden.xpath("//@id")
     assert "Код." in overridden.text_content()
