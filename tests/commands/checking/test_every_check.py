@@ -46,6 +46,7 @@ TESTED_ELSEWHERE = {
     "overlay-outdated",
     "page-anchor-lost",
     "host-file-misplaced",
+    "release-wrong",
     "page-behind",
     "page-checksum-missing",
     "page-broken",

@@ -83,6 +83,8 @@ def test_setting_that_contradicts_the_source_is_reported(tmp_path):
     project = opened(tmp_path, kubernetes(36), release="1.35")
 
     assert any("says Kubernetes 1.35, but the source is 1.36" in notice for notice in project.notices)
+    assert "" == home_label(project)
+    assert [OFF_IN.format("1.36")] == stop_signal(project)
 
 
 def test_operators_release_is_no_kubernetes_release(tmp_path):
@@ -129,6 +131,30 @@ def test_source_that_mixes_releases_has_none_until_all_its_kinds_are_imported(tm
 
     import_into(tmp_path, kubernetes(36, kinds=(POD, STORAGE_CLASS)))
     assert "Kubernetes 1.36" == home_label(Project.load(tmp_path))
+
+
+def check_release(folder, setting):
+    write_files(folder, {"apiglot.yml": f"release: {setting}"})
+    project = Project.load(folder)
+    errors = [finding.advice for finding in project.check(only=["model"]) if finding.check == "release-wrong"]
+    return home_label(project), errors
+
+
+@pytest.mark.slow
+def test_check_names_the_pages_of_another_release_unless_the_mix_is_stated(tmp_path):
+    import_part(tmp_path, 35, "core")
+    assert ("Kubernetes 1.35", []) == check_release(tmp_path, "Kubernetes 1.35")
+    label, (advice,) = check_release(tmp_path, "Kubernetes 1.36")
+    assert "" == label
+    assert "swagger.json is 1.35: Pod" in advice
+
+    import_part(tmp_path, 36, "storage.k8s.io")
+
+    label, (advice,) = check_release(tmp_path, "Kubernetes 1.36")
+    assert "" == label
+    assert "swagger.json mixes releases: Pod" in advice
+    assert [] == stop_signal(Project.load(tmp_path))
+    assert ("1.35 and 1.36", []) == check_release(tmp_path, "1.35 and 1.36")
 
 
 @pytest.mark.slow
