@@ -53,6 +53,19 @@ BLEND | oneOf: [@Rye, properties: {flour: {enum: [wheat]}}] | compatible | compa
 BLEND | oneOf: [@Rye, @Wheat] | breaking | compatible
 FLOUR | oneOf: [@Rye, @Whole] | breaking | breaking
 anyOf: [@Plain, @Base] | LOAF | compatible | compatible
+anyOf: [@Rye, @Plain] | oneOf: [@Rye, @Plain] | breaking | compatible
+anyOf: [@Rye, @Plain] | oneOf: [@Plain, STR, @Rye] | breaking | breaking
+anyOf: [@Rye, @Plain, type: 'null'] | oneOf: [@Rye, @Plain, type: 'null'] | breaking | compatible
+anyOf: [INT, type: number] | oneOf: [INT, type: number] | breaking | compatible
+items: {anyOf: [@Rye, @Plain]} | items: {oneOf: [@Rye, @Plain]} | breaking | compatible
+additionalProperties: {anyOf: [@Rye, @Plain]} | additionalProperties: {oneOf: [@Rye, @Plain]} | breaking | compatible
+properties: {a: {anyOf: [@Rye, @Plain]}} | properties: {a: {oneOf: [@Rye, @Plain]}} | breaking | compatible
+anyOf: [{LOAF}, {FLOUR}] | oneOf: [{LOAF}, {FLOUR}] | breaking | compatible
+anyOf: [@Rye, @Wheat] | oneOf: [@Rye, @Wheat] | compatible | compatible
+anyOf: [@Rye, STR, INT] | oneOf: [@Rye, STR, INT] | compatible | compatible
+anyOf: [@Rye, @Absent] | oneOf: [@Rye, @Absent] | compatible | compatible
+anyOf: [@Cob, @Bap], BY flour} | oneOf: [@Cob, @Bap], BY flour} | compatible | compatible
+oneOf: [@Rye, @Plain] | anyOf: [@Rye, @Plain] | compatible | compatible
 oneOf: [@Whole, @Sliced] | LOAF | breaking | breaking
 properties: {grams: INT}, oneOf: [@Whole, @Sliced] | oneOf: [@Whole, @Sliced] | compatible | compatible
 properties: {grams: INT}, oneOf: [@Whole, @Vague] | oneOf: [@Whole, @Vague] | breaking | breaking

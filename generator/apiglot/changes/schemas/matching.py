@@ -16,7 +16,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.schemas.discriminators import find_selector, has_same_selecting_field
 from apiglot.changes.schemas.nodes import SchemaNode
-from apiglot.changes.schemas.raw_rules import find_ambiguous_value
+from apiglot.changes.schemas.raw_rules import find_ambiguous_value, find_shared_value
 from apiglot.changes.schemas.routing import Routing, route_requests
 from apiglot.changes.schemas.selection import map_selected_types
 from apiglot.changes.schemas.unions import (
@@ -25,6 +25,7 @@ from apiglot.changes.schemas.unions import (
     expand_alternatives,
     is_split,
     iter_cases,
+    list_alternatives,
     list_values,
 )
 from apiglot.model.types import IntOrString, Json, Object, OneOf, Ref
@@ -37,6 +38,24 @@ def becomes_choice(location: Location) -> bool:
     """Return whether a single type becomes a union."""
     old, new = location.context.old, location.context.new
     return isinstance(new.type, OneOf) and not isinstance(old.type, OneOf | IntOrString)
+
+
+def find_newly_ambiguous_request(location: Location) -> Json | None:
+    """Return a request that an `anyOf` accepted, and that fits several alternatives of the `oneOf` in its place."""
+    old, new = location.context.old, location.context.new
+    if not (_is_any_of(old) and _refuses_overlaps(location)):
+        return None
+    return find_shared_value(old, list_alternatives(new))
+
+
+def _is_any_of(union: SchemaNode) -> bool:
+    return any(layer.any_of for layer in union.layers)
+
+
+def _refuses_overlaps(location: Location) -> bool:
+    """Return whether the new type refuses a request that fits several alternatives. A discriminator selects one."""
+    union = location.context.new
+    return location.direction in ("request", "both") and not (_is_any_of(union) or find_selector(union))
 
 
 class AlternativeMatch:
@@ -149,15 +168,11 @@ class AlternativeMatch:
         return all(change.effect == "compatible" for change in self._compare(location))
 
     def _find_ambiguous_request(self) -> Json | None:
-        union = self._location.context.new
-        is_any_of = any(layer.any_of for layer in union.layers)
-        is_sent = self._location.direction in ("request", "both")
-        # A discriminator selects one alternative, however many fit.
-        if not is_sent or is_any_of or find_selector(union):
+        if not _refuses_overlaps(self._location):
             return None
         options = [option.whole for option in self._new]
         values = (find_ambiguous_value(old.whole, options) for old in self._split)
-        return next((value for value in values if value is not None), None)
+        return next((value for value in values if value is not None), find_newly_ambiguous_request(self._location))
 
 
 def _are_alike(old: SchemaNode, new: SchemaNode) -> bool:

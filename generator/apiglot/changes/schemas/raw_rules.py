@@ -11,7 +11,7 @@ import json
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import lru_cache
-from itertools import islice
+from itertools import combinations, islice
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
@@ -38,6 +38,7 @@ _SIBLINGS = (
 _STEPS = 2_000
 _ENOUGH_WITNESSES = 8
 _SAMPLES_PER_OPTION = 40
+_SAMPLES_PER_PAIR = 12
 _CONSTRAINTS = ("bound-", "enum-added", "pattern-added", "schema-rule-", "one-of-", "field-became-", "type-changed")
 _GUARANTEES = frozenset({"type", "required", "dependentRequired", "dependencies"})
 """The keywords that a reader relies on. Other limits only surprise a client that validates responses."""
@@ -154,6 +155,19 @@ def find_ambiguous_value(source: SchemaNode, options: list[SchemaNode]) -> Json 
                 # Clients of the old schema send only the fields that it has.
                 is_old_request = isinstance(value, dict) and value.keys() <= source.fields.keys()
                 if is_old_request and sum(is_valid(_convert(other).json, value) for other in options) > 1:
+                    return Json(value)
+    return None
+
+
+def find_shared_value(source: SchemaNode, options: list[SchemaNode]) -> Json | None:
+    """Return a value that `source` accepts and that fits two of the options, or None if no sample does."""
+    for pair in combinations(options, 2):
+        sampler = ValueSampler(_STEPS)
+        with suppress(BudgetError, RecursionError, UndecidedError):
+            schemas = [_convert(node).json for node in (*pair, source)]
+            for _ in range(_SAMPLES_PER_PAIR):
+                value = sampler.draw(schemas, [])
+                if all(is_valid(schema, value) for schema in schemas):
                     return Json(value)
     return None
 

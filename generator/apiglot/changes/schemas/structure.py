@@ -21,7 +21,7 @@ from apiglot.changes.replacements import split_replacement
 from apiglot.changes.rules import SUBTYPE_ADDED, TEXT_RULES, format_change
 from apiglot.changes.schemas.constraints import KEYWORD_COMPARISONS, align_list_enums
 from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
-from apiglot.changes.schemas.matching import AlternativeMatch, becomes_choice
+from apiglot.changes.schemas.matching import AlternativeMatch, becomes_choice, find_newly_ambiguous_request
 from apiglot.changes.schemas.nodes import INTEGER_LIMITS, SchemaNode
 from apiglot.changes.schemas.raw_rules import doubt_unproven_breaks
 from apiglot.changes.schemas.summaries import summarize_differences
@@ -41,6 +41,7 @@ FIELD: tuple[Comparison, ...] = (
 _IMPLIED_FORMATS = {"integer": "int64", "number": "double", "string": "password"}
 """For each scalar type, the format that allows all of its values."""
 _IGNORED_KEYWORDS: tuple[Comparison, ...] = tuple((attributes, None) for attributes, _ in KEYWORD_COMPARISONS)
+_AMBIGUOUS = "{value} fits several alternatives, and oneOf allows only one"
 _LOST_LIMITS = ("bound-loosened", "enum-removed", "pattern-removed")
 """A choice has its limits in its alternatives, so it only seems to lose them."""
 _MALFORMED_STRING = "% %"
@@ -181,7 +182,7 @@ class SchemaComparer:
         )
         in_discriminators = list(self._compare_nested_discriminators(base, revision, location))
         if normalize_type(old_type) == normalize_type(new_type):
-            return [*in_records, *in_discriminators]
+            return [*in_records, *in_discriminators, *self._compare_exclusiveness(location, new_type)]
 
         # A constraint that only moved into or out of a named type is not a change. So a difference between the
         # records counts only if the resolved schemas have it too, or if it is not about a constraint.
@@ -203,6 +204,16 @@ class SchemaComparer:
             fresh_summary = summarize_differences(location, base="", revision="", differences=at_this_path)
             summary = replace(summary, differences=fresh_summary.differences)
         return [*reported, *in_discriminators, summary]
+
+    def _compare_exclusiveness(self, location: Location, written: Type) -> list[Change]:
+        """Return the break from `anyOf` to `oneOf`, which the model writes as the same type."""
+        match written:
+            case Array(inner) | Map(inner):
+                return self._compare_exclusiveness(location.enter_items(), inner)
+            case OneOf() if (value := find_newly_ambiguous_request(location)) is not None:
+                change = location.create_change("type-changed", "anyOf", "oneOf", variant="narrowed")
+                return [replace(change, wording=Wording(reason=_AMBIGUOUS.format(value=value)))]
+        return []
 
     def _compare_nested_discriminators(
         self, base: Keywords | None, revision: Keywords | None, location: Location, lists: tuple[object, ...] = ()
@@ -320,7 +331,7 @@ def _compare_resolved_keywords(location: Location) -> Iterator[Change]:
 def _explain_mismatch(match: AlternativeMatch) -> str:
     """Return the most severe difference between the closest alternatives: `Sliced.grams was removed`."""
     if match.ambiguous is not None:
-        return f"{match.ambiguous} fits several alternatives, and oneOf allows only one"
+        return _AMBIGUOUS.format(value=match.ambiguous)
     if match.routing.unselected:
         return match.routing.unselected
     pair = match.find_closest_pair()
