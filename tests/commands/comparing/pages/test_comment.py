@@ -413,4 +413,4 @@ def test_a_new_language_is_named(tmp_path):
 
     comment = render_markdown(run_comparison(None, request, log=None).report)
 
-    assert "; new language: French (fr);" in comment.partition("<details")[0]
+    assert "; new language: French (fr) with 0% of the descriptions translated;" in comment.partition("<details")[0]

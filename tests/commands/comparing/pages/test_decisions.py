@@ -1,11 +1,14 @@
 """What the page diff decides, for models and settings in memory. No command runs, and there is no repository."""
 
 import pytest
+from apiglot.changes.reports.page_summary import format_page_summary
 from apiglot.commands.comparing.pages.compare import compare_pages
 from apiglot.commands.comparing.sides.loading import Inputs, Side
 from apiglot.commands.comparing.sides.trees import Tree
 from apiglot.config import parse_config
+from apiglot.i18n.built_in.descriptions import match_built_in
 from apiglot.i18n.catalogs.folder import Catalogs, Layout
+from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.po.files import format_po
 from msgspec.structs import replace
@@ -96,6 +99,23 @@ def test_a_draft_that_readers_do_not_see_is_only_counted(side):
 
     assert not diff.pages
     assert [each.what for each in diff.not_compared] == ["1 draft in uk"]
+
+
+@pytest.mark.parametrize(("correction", "explanation"), [("", "unreviewed, and shown"), (" Так.", "not shown")])
+def test_a_draft_is_shown_while_it_equals_the_built_in_translation(side, correction, explanation):
+    english = "Exit status from the last termination of the container"
+    (built_in,) = match_built_in("uk", [Message(msgid=english, domain="")], is_kubernetes=True).values()
+    draft = PoEntry(msgid=english, msgstr=built_in + correction).as_fuzzy()
+
+    (skipped,) = compare(side(size=english), side(draft, size=english)).not_compared
+
+    assert explanation in skipped.explanation
+
+
+def test_a_new_language_says_how_much_of_it_is_translated(side):
+    summary = format_page_summary(compare(side(locales="en"), side(TRANSLATED)))
+
+    assert "Ukrainian (uk) with 100% of the descriptions translated and 100% reviewed" in summary
 
 
 OUTDATED = PoEntry(msgid=REWORDED, msgstr=UKRAINIAN, previous=SIZE, flags=("fuzzy",))
