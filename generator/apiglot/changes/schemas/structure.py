@@ -211,8 +211,9 @@ class SchemaComparer:
             case Array(inner) | Map(inner):
                 return self._compare_exclusiveness(location.enter_items(), inner)
             case OneOf() if (value := find_newly_ambiguous_request(location)) is not None:
-                change = location.create_change("type-changed", "anyOf", "oneOf", variant="narrowed")
-                return [replace(change, wording=Wording(reason=_AMBIGUOUS.format(value=value)))]
+                change = location.create_change("type-changed", written, written, variant="narrowed")
+                wording = Wording(sentence="{label} changed from anyOf to oneOf", reason=_AMBIGUOUS.format(value=value))
+                return [replace(change, wording=wording)]
         return []
 
     def _compare_nested_discriminators(
