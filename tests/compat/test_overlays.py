@@ -85,7 +85,16 @@ def test_the_cases_cover_every_key_of_a_release(release):
     structure.update(*IDENTITY.values())
     structure.add("write_only")  # This short form is only for model files.
 
-    assert accepted["overlay.json"] <= {"texts", "examples", "example", "links", "badges", "patch", "based_on"}
+    assert accepted["overlay.json"] <= {
+        "texts",
+        "examples",
+        "example",
+        "links",
+        "badges",
+        "patch",
+        "based_on",
+        "format",
+    }
     if "patch" in accepted["overlay.json"]:
         assert accepted["BadgeOverrides"] == BADGES.keys()
         for target in TARGETS.values():

@@ -29,11 +29,12 @@ from apiglot.model.api import (
 from apiglot.model.non_null import restore_non_null
 from apiglot.model.order import sort_for_reading
 from apiglot.model.overlays import adoption
-from apiglot.model.overlays.patches import align_media_types, apply_patch
+from apiglot.model.overlays.outdated import omit_outdated_keys
+from apiglot.model.overlays.patches import align_media_types, apply_patch, to_data
 from apiglot.model.paths import Stems
 from apiglot.model.rest import record_types_of_kinds
 from apiglot.model.storage.files import DiscoveryFile, ParametersFile, sort_fields
-from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
+from apiglot.model.storage.yaml_reader import escape_pointer, join_pointer, parse_yaml
 from apiglot.model.storage.yaml_records import ConversionError, convert_data, locate_error
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json, iter_references
@@ -42,6 +43,8 @@ from apiglot.record import Record
 HARVESTED_CONTEXTS = "overlay/harvested.yaml"
 """The file in the model folder in which `apiglot harvest` lists message contexts."""
 FOLDER = "overlay/"
+FORMAT = 2
+"""Format 2 adds the keys of `patch` and `badges` to `based_on`. Only an overlay with such an entry gets the number."""
 
 
 class SourceList(Record, frozen=True, kw_only=True):
@@ -77,9 +80,11 @@ class OverlayFile(Record, frozen=True, kw_only=True):
     patch: dict[str, Any] = msgspec.field(default_factory=dict)
     """Any other change, in the shape of the model file. Definitions, fields, operations and parameters are mappings by
     name, and null removes a key."""
-    based_on: dict[str, str] = msgspec.field(default_factory=dict)
-    """The source description that an entry of `texts` was written for. An import adds it when that description
-    changes, and `apiglot check` warns until you remove or update it."""
+    based_on: dict[str, Json] = msgspec.field(default_factory=dict)
+    """What the source said before it changed something that this overlay overrides. An import adds an entry, by the key
+    of `texts` or the JSON Pointer of a key in `patch` or `badges`. Delete it to confirm your text or value."""
+    format: int = 1
+    """The format of this file. An import sets it."""
 
 
 class Overlay(Record, frozen=True, kw_only=True):
@@ -118,8 +123,11 @@ def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[O
             raise ModelError("not an overlay; name it like its model file, <kind>-<version>.yaml", where=where)
         if page in overlays:
             raise ModelError(f"{overlays[page].where} exists too; merge the two files", where=where)
+        data = read_sections(text, where)
+        if isinstance(data, dict) and isinstance(data.get("format"), int) and data["format"] > FORMAT:
+            raise ModelError("was written by a newer release; upgrade Apiglot", where=where)
         try:
-            file = convert_data(read_sections(text, where), OverlayFile)
+            file = convert_data(data, OverlayFile)
         except ConversionError as error:
             raise locate_error(error.message, text, error.pointer, where=where, error=ModelError) from None
         overlays[page] = Overlay(page=page, file=file, where=where, text=text)
@@ -184,14 +192,33 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     for overlay in overlays:
         if overlay.page not in contents:
             raise overlay.error(f"the model has no page {overlay.page}{suggest_name(overlay.page, contents)}", "")
-        patched = patch_content(overlay, contents[overlay.page])
-        contents[overlay.page] = _apply_sections(overlay, patched, api)
+        current = _omit_outdated(overlay, contents[overlay.page])
+        patched = patch_content(current, contents[overlay.page])
+        contents[overlay.page] = _apply_sections(current, patched, api)
 
     result = _join_model(api, contents.values())
     for overlay in overlays:
         if overlay.file.patch:
             _check_parameter_keys(overlay, contents[overlay.page], result)
     return record_types_of_kinds(_add_own_source(sort_fields(result)))
+
+
+def _omit_outdated(overlay: Overlay, content: Content) -> Overlay:
+    """Return an overlay without the keys of `patch` and `badges` in which pages follow the source."""
+    based_on = overlay.file.based_on
+    if not based_on:
+        return overlay
+    patch_content(overlay, content)  # A suspended key must be valid too.
+    badges = {}
+    for name, overrides in overlay.file.badges.items():
+        kept = {
+            key: value
+            for key, value in to_data(overrides).items()
+            if join_pointer(("badges", name, key)) not in based_on
+        }
+        badges[name] = convert_data(kept, BadgeOverrides)
+    patch = omit_outdated_keys(overlay.file.patch, to_data(content), based_on)
+    return replace(overlay, file=replace(overlay.file, patch=patch, badges=badges))
 
 
 def _add_own_source(api: Api) -> Api:
@@ -304,8 +331,7 @@ def _apply_sections(overlay: Overlay, content: Content, api: Api) -> Content:
     path_badges: dict[str, BadgeOverrides] = {}
     for section, attribute in ATTRIBUTE_BY_SECTION.items():
         for key, value in getattr(overlay.file, section).items():
-            is_path_badge = section == "badges" and key not in targets and _is_field_path(key, content, api)
-            if is_path_badge:
+            if section == "badges" and key not in targets and follow_field_path(key, content, api.definitions()):
                 _, _, path_below_kind = key.partition(".")
                 path_badges[path_below_kind] = value
             else:
@@ -351,24 +377,24 @@ def _change_entries(content: Content, changes: Mapping[EntryPath, dict[str, Any]
     return content
 
 
-def _is_field_path(key: str, content: Content, api: Api) -> bool:
-    """Return whether a key is a field path that starts at the kind of a page: `Deployment.spec.replicas`."""
+def follow_field_path(key: str, content: Content, shared: Iterable[Definition] = ()) -> dict[EntryPath, Target]:
+    """Return the fields that a path from the kind of a page names, such as `Deployment.spec.replicas`.
+
+    The path can lead through the types of that page and `shared`. A field with `oneOf` leads to several types.
+    """
     kind, *steps = key.split(".")
     if not isinstance(content, Resource) or kind != content.kind:
-        return False
+        return {}
 
-    definitions = {definition.name: definition for definition in (*api.definitions(), *content.definitions)}
-    owners = [content.definitions[0]]  # A field with `oneOf` leads to several types.
+    definitions = {definition.name: definition for definition in (*shared, *content.definitions)}
+    owners = [content.definitions[0]]
+    reached: dict[EntryPath, Target] = {}
     for step in steps:
-        fields: list[Field] = []
-        for owner in owners:
-            fields += [field for field in owner.fields if field.name == step]
-        if not fields:
-            return False
-        owners = []
-        for field in fields:
-            owners += [definitions[name] for name in iter_references(field.type) if name in definitions]
-    return True
+        fields = [(owner, field) for owner in owners for field in owner.fields if field.name == step]
+        reached = {("definitions", owner.name, "fields", step): field for owner, field in fields}
+        names = [name for _, field in fields for name in iter_references(field.type)]
+        owners = [definitions[name] for name in names if name in definitions]
+    return reached
 
 
 def _locate(overlay: Overlay, section: str, key: str, targets: Mapping[str, Mapping[EntryPath, Target]]) -> EntryPath:

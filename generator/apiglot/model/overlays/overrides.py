@@ -9,11 +9,19 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from apiglot.model.api import BadgeOverrides, Resource
-from apiglot.model.overlays.overlay import ATTRIBUTE_BY_SECTION, Content, EntryPath, Overlay, Target, index_targets
+from apiglot.model.api import BadgeOverrides
+from apiglot.model.overlays.overlay import (
+    ATTRIBUTE_BY_SECTION,
+    Content,
+    EntryPath,
+    Overlay,
+    Target,
+    follow_field_path,
+    index_targets,
+)
 from apiglot.model.overlays.patches import CHILDREN, entry_name, to_data
 from apiglot.model.storage.yaml_reader import escape_pointer
-from apiglot.model.types import Json, iter_references
+from apiglot.model.types import Json
 
 
 class Override(NamedTuple):
@@ -36,7 +44,7 @@ def find_overrides(overlay: Overlay, content: Content) -> Iterator[Override]:
     for section, attribute in ATTRIBUTE_BY_SECTION.items():
         for key, value in sections.get(section, {}).items():
             pointer = f"/{section}/{escape_pointer(key)}"
-            entries = targets.get(key) or _follow_field_path(key, content)
+            entries = targets.get(key) or follow_field_path(key, content)
             for path, target in entries.items():
                 if section == "badges":
                     for below in _compare_badges(target, overlay.file.badges[key], replaces_all=key in targets):
@@ -63,25 +71,6 @@ def _compare_badges(target: Target, badges: BadgeOverrides, *, replaces_all: boo
         is_replaced = replaces_all or key in in_overlay
         if is_replaced and in_overlay.get(key) != value:
             yield "badges", key
-
-
-def _follow_field_path(key: str, content: Content) -> dict[EntryPath, Target]:
-    """Return the field that a key such as `Lamp.spec.watts` names, if it is in the kind's own file."""
-    if not isinstance(content, Resource):
-        return {}
-    kind, *steps = key.split(".")
-    owner_names = [content.definitions[0].name] if kind == content.kind else []
-    reached: dict[EntryPath, Target] = {}
-    for step in steps:
-        owners = [definition for definition in content.definitions if definition.name in owner_names]
-        reached = {}
-        owner_names = []
-        for owner in owners:
-            for field in owner.fields:
-                if field.name == step:
-                    reached["definitions", owner.name, "fields", step] = field
-                    owner_names += iter_references(field.type)
-    return reached
 
 
 def _compare_patch(

@@ -1,4 +1,4 @@
-"""Report the keys of overlays that change no page."""
+"""Report the keys of overlays that change no page, or whose source has changed."""
 
 from __future__ import annotations
 
@@ -6,9 +6,16 @@ from collections.abc import Iterator
 
 from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.model.overlays.effects import find_unused_keys
-from apiglot.model.overlays.overlay import split_model
+from apiglot.model.overlays.outdated import iter_patched_keys
+from apiglot.model.overlays.overlay import Content, Overlay, index_targets, split_model
+from apiglot.model.overlays.patches import to_data
 from apiglot.model.storage.yaml_lines import YamlLines
+from apiglot.model.storage.yaml_reader import join_pointer
+from apiglot.model.types import Json
 from apiglot.workspace.state import ProjectState
+
+_FOLLOWS = "pages follow the source until you delete its `based_on` entry"
+_STAYS = "review your {}, then delete its `based_on` entry"
 
 
 def check_overlay_effects(project: ProjectState) -> Iterator[Finding]:
@@ -20,3 +27,42 @@ def check_overlay_effects(project: ProjectState) -> Iterator[Finding]:
             key = pointer.rpartition("/")[2].replace("~1", "/").replace("~0", "~")
             line = YamlLines(overlay.text).find(pointer)
             yield create_finding("overlay-unused", overlay.where, f"{key} has no effect: {reason}", line=line)
+
+
+def check_outdated_overlays(project: ProjectState) -> Iterator[Finding]:
+    """Report each text, patched key and badge that has an entry in `based_on`."""
+    flagged = [overlay for overlay in project.overlays if overlay.file.based_on]
+    contents = split_model(project.imported) if flagged else {}
+    for overlay in flagged:
+        lines = YamlLines(overlay.text)
+        for pointer, advice, detail in _iter_outdated(overlay, contents[overlay.page]):
+            yield create_finding("overlay-outdated", overlay.where, advice, line=lines.find(pointer), detail=detail)
+
+
+def _iter_outdated(overlay: Overlay, content: Content) -> Iterator[tuple[str, str, tuple[str, ...]]]:
+    """Yield the pointer of each outdated key, with the advice and the source's values."""
+    based_on = overlay.file.based_on
+    targets = index_targets(content)
+    for key in filter(based_on.__contains__, overlay.file.texts):
+        previous = " ".join(str(based_on[key].value).split())
+        for target in targets.get(key, {}).values():
+            if (stated := " ".join(target.description.split())) != previous:
+                advice = f"the source description of {key} changed; {_STAYS.format('text')}"
+                yield join_pointer(("texts", key)), advice, (f"- {previous}", f"+ {stated}")
+
+    for patched in iter_patched_keys(overlay.file.patch, to_data(content)):
+        if recorded := based_on.get(patched.pointer):
+            name = ".".join(patched.location[1::2]) or overlay.page
+            change = f"changed the {patched.key} of" if patched.entry else "no longer has"
+            effect = _FOLLOWS if patched.follows_source(recorded.value) else _STAYS.format("value")
+            yield (
+                patched.pointer,
+                f"the source {change} {name}; {effect}",
+                (f"- {recorded}", f"+ {Json(patched.stated)}"),
+            )
+
+    for name, badges in overlay.file.badges.items():
+        for key in to_data(badges):
+            pointer = join_pointer(("badges", name, key))
+            if recorded := based_on.get(pointer):
+                yield pointer, f"the source changed the {key} of {name}; {_FOLLOWS}", (f"- {recorded}",)

@@ -1,0 +1,264 @@
+"""A key of `patch` or `badges` stops overriding a fact that the source changes, until its author confirms it."""
+
+import json
+import shutil
+
+import pytest
+import yaml
+from apiglot.project import Project
+
+from tests.commands.importing.workspace import PAGE, Workspace
+from tests.sources.build import SPECS
+
+OVERLAY = "model/overlay/light/lamp-v1.yaml"
+SPEC = "com.example.light.v1.Lamp.spec"
+COLOUR = "description: The colour of the bulb."
+INDENT = "\n" + " " * 16
+
+
+@pytest.fixture
+def lamp(project, apiglot):
+    shutil.copy(SPECS / "edits/lamp.yaml", project)
+    lamp = Workspace(project, apiglot)
+    lamp.edit("lamp.yaml", COLOUR, f"{COLOUR}{INDENT}enum: [red, blue]")
+    lamp.run("import", project / "lamp.yaml")
+    return lamp
+
+
+def patch_fields(lamp, fields):
+    lamp.write(OVERLAY, f"patch: {{definitions: {{{SPEC}: {{fields: {{{fields}}}}}}}}}\n")
+
+
+def change_source(lamp, old, new, *options):
+    lamp.edit("lamp.yaml", old, new)
+    return lamp.run("import", lamp.root / "lamp.yaml", *options)
+
+
+def confirm(workspace, overlay=OVERLAY):
+    workspace.write(overlay, workspace.read(overlay).partition("based_on:")[0])
+
+
+def list_fields(lamp):
+    spec = next(type_ for type_ in Project(lamp.root).api.definitions() if type_.name == SPEC)
+    return [field.name for field in spec.fields]
+
+
+def test_pages_follow_the_source_until_the_patch_is_confirmed(lamp):
+    patch_fields(lamp, "watts: {maximum: 60, exclusive_maximum: true, minimum: 5}")
+
+    assert f"outdated: {OVERLAY}" in change_source(lamp, "1500", "40")
+
+    watts = lamp.field("watts")
+    assert (40, False, 5) == (watts.maximum, watts.exclusive_maximum, watts.minimum)
+    assert f"the source changed the maximum of {SPEC}.watts; pages follow" in lamp.check()["overlay-outdated"]
+    assert lamp.read(OVERLAY).endswith(
+        f"format: 2\nbased_on:\n  /patch/definitions/{SPEC}/fields/watts/maximum: 1500\n"
+    )
+
+    confirm(lamp)
+    assert "outdated" not in change_source(lamp, "7.5", "9")
+    assert (60, {}) == (lamp.field("watts").maximum, lamp.check())
+
+    change_source(lamp, "maximum: 40", "maximum: 30")
+    assert 30 == lamp.field("watts").maximum
+
+
+@pytest.mark.parametrize("last", [1500, 60])
+def test_the_review_ends_when_the_source_goes_back_or_agrees(lamp, last):
+    patch_fields(lamp, "watts: {maximum: 60}")
+    change_source(lamp, "1500", "40")
+    assert "outdated" not in change_source(lamp, "maximum: 40", "maximum: 30")
+    assert 30 == lamp.field("watts").maximum
+
+    change_source(lamp, "maximum: 30", f"maximum: {last}")
+
+    assert (60, {}) == (lamp.field("watts").maximum, lamp.check())
+
+
+@pytest.mark.parametrize(
+    ("fields", "old", "new", "shown"),
+    [
+        ("watts: {default: null}", "7.5", "9", "9"),
+        ("watts: {maximum: 60}", "maximum: 1500", "minimum: 1", "None"),
+        ("watts: {minimum: 5}", "maximum: 1500", "minimum: 1", "1"),
+        ("watts: {type: integer}", "type: number", "type: string", "string"),
+        ("watts: {required: false}", "- colour", "- watts", "True"),
+    ],
+)
+def test_a_changed_fact_is_shown(lamp, fields, old, new, shown):
+    patch_fields(lamp, fields)
+    change_source(lamp, old, new)
+    attribute = next(iter(yaml.safe_load(fields)["watts"]))
+    assert shown == str(getattr(lamp.field("watts"), attribute))
+
+
+def test_a_key_of_the_page_follows_the_source(lamp):
+    lamp.write(OVERLAY, "patch: {short_names: [lp]}\n")
+    change_source(lamp, "plural: lamps", "plural: lamps\n    shortNames: [la]")
+    assert ("la",) == Project(lamp.root).api.resources[0].short_names
+
+
+def test_a_field_that_the_source_removes_is_not_brought_back(lamp):
+    patch_fields(lamp, "watts: {type: integer, minimum: 1}")
+    change_source(lamp, "watts:", "lumens:")
+
+    assert ["colour", "lumens"] == list_fields(lamp)
+    assert f"no longer has {SPEC}.watts" in lamp.check()["overlay-outdated"]
+    confirm(lamp)
+    assert "watts" in list_fields(lamp)
+
+
+def test_an_added_field_takes_the_facts_of_the_source_that_now_has_it(lamp):
+    patch_fields(lamp, "lumens: {type: string, description: Ours.}")
+    change_source(lamp, "watts:", "lumens:")
+    assert ("number", "Ours.") == (str(lamp.field("lumens").type), lamp.field("lumens").description)
+
+
+def test_an_enum_follows_the_source_without_the_values_that_the_patch_removed(lamp):
+    patch_fields(lamp, "colour: {enum: [red]}")
+    change_source(lamp, "[red, blue]", "[blue, green]")
+    assert ["green"] == [value.value for value in lamp.field("colour").enum]
+
+
+def test_a_removed_value_loses_its_meaning(lamp):
+    patch_fields(lamp, "colour: {values: [{value: blue, description: Cold.}, {value: red, description: Warm.}]}")
+    change_source(lamp, "[red, blue]", "[red]")
+    assert ["Warm."] == [meaning.description for meaning in lamp.field("colour").values]
+
+
+def test_a_removal_and_an_internal_mark_always_apply(lamp):
+    patch_fields(lamp, "watts: {internal: true}, colour: null")
+    overlay = lamp.read(OVERLAY)
+    change_source(lamp, "[red, blue]", "[red]")
+    change_source(lamp, "7.5", f"9{INDENT}x-internal: true")
+    change_source(lamp, "x-internal: true", "x-internal: false")
+
+    assert (["watts"], True, overlay) == (list_fields(lamp), lamp.field("watts").internal, lamp.read(OVERLAY))
+
+
+@pytest.mark.parametrize(
+    ("key", "patched"), [("default", "null"), ("example", "public"), ("example", "null"), ("title", "Public")]
+)
+def test_a_patch_keeps_withholding_a_text_and_asks_for_a_review(lamp, key, patched):
+    change_source(lamp, "enum: [red, blue]", f"{key}: secret")
+    patch_fields(lamp, f"colour: {{{key}: {patched}}}")
+    change_source(lamp, "secret", "secret2")
+
+    assert "secret" not in repr(lamp.field("colour"))
+    assert "review your value" in lamp.check()["overlay-outdated"]
+
+
+def test_other_changes_of_the_source_and_manual_edits_leave_the_patch_in_force(lamp):
+    patch_fields(lamp, "watts: {minimum: 1}")
+    lamp.edit(PAGE, "maximum: 1500", "maximum: 100")
+    change_source(lamp, "7.5", "9", "--keep-edits")
+
+    assert (1, 100, {}) == (lamp.field("watts").minimum, lamp.field("watts").maximum, lamp.check())
+
+
+def test_a_kept_edit_follows_a_source_that_changed_at_the_same_time(lamp):
+    lamp.edit(PAGE, "maximum: 1500", "maximum: 100")
+    change_source(lamp, "1500", "40", "--keep-edits")
+    assert 40 == lamp.field("watts").maximum
+
+
+def test_a_first_import_outdates_nothing(lamp):
+    patch_fields(lamp, "watts: {maximum: 60}")
+    lamp.downgrade()
+    lamp.run("import", lamp.root / "lamp.yaml")
+    assert (60, False) == (lamp.field("watts").maximum, "based_on" in lamp.read(OVERLAY))
+
+
+@pytest.mark.parametrize("broken", ["colour: {max_length: 9}", "colour: 9", "colour: [type]"])
+def test_a_patch_that_no_longer_applies_does_not_hide_another(lamp, broken):
+    patch_fields(lamp, f"{broken}, watts: {{maximum: 60}}")
+    lamp.edit("lamp.yaml", "colour:", "hue:")
+
+    assert "colour" in change_source(lamp, "1500", "2000")
+    assert "/watts/maximum: 1500" in lamp.read(OVERLAY)
+
+
+@pytest.mark.parametrize(
+    ("badge", "old", "new"),
+    [
+        ("default: 40", "7.5", "60"),
+        ("default: null", "7.5", "60"),
+        ("required: false", "- colour", "- watts"),
+        ("deprecated: false", "The power of the bulb.", "'Deprecated: use lumens.'"),
+        ("immutable: false", "maximum: 1500", "x-kubernetes-validations: [{rule: self == oldSelf}]"),
+        ("stage: alpha", "The power of the bulb.", "This is a beta field."),
+    ],
+)
+def test_a_badge_follows_the_source_until_it_is_confirmed(lamp, badge, old, new):
+    lamp.write(OVERLAY, f"badges:\n  Lamp.spec.watts: {{{badge}, read_only: true}}\n")
+    written = lamp.field("watts").badges
+    change_source(lamp, old, new)
+
+    assert type(written)(read_only=True) == lamp.field("watts").badges
+    assert f"the source changed the {badge.partition(':')[0]} of Lamp.spec.watts" in lamp.check()["overlay-outdated"]
+    confirm(lamp)
+    assert written == lamp.field("watts").badges
+
+
+def test_a_badge_of_a_kind_follows_its_deprecation(lamp):
+    lamp.write(OVERLAY, "badges: {Lamp: {deprecated: false}}\n")
+    change_source(lamp, "served: true", "served: true\n    deprecated: true")
+    assert Project(lamp.root).api.resources[0].definitions[0].badges.deprecated is None
+
+
+def test_a_badge_stays_when_the_source_changes_something_else(lamp):
+    lamp.write(OVERLAY, "badges: {Lamp.spec.watts: {default: 40, stage: beta}}\n")
+    change_source(lamp, "The power of the bulb.", "The wattage.")
+    assert ("40", {}) == (str(lamp.field("watts").badges.default), lamp.check())
+
+
+def test_a_record_without_its_key_is_reported(lamp):
+    lamp.write(OVERLAY, "format: 2\nbased_on: {/badges/Lamp.spec.watts/default: 5}\n")
+    assert "the overlay has no such key" in lamp.check()["overlay-unused"]
+
+
+def test_an_overlay_of_a_newer_format_is_refused(lamp):
+    lamp.write(OVERLAY, "format: 3\nnovelty: {}\n")
+    assert "upgrade Apiglot" in lamp.run("update", code=3)
+
+
+OK = {"code": "200", "description": "Fine."}
+TEAPOT = {"code": "418", "description": "Secret."}
+
+
+@pytest.mark.parametrize(
+    ("patch", "follows"),
+    [
+        ({"responses": [OK, TEAPOT, {"code": "500", "description": "Broken."}]}, True),
+        ({"responses": [OK]}, False),
+        ({"responses": [OK, TEAPOT | {"internal": True}]}, False),
+        ({"responses": [OK, TEAPOT | {"description": "Public."}]}, False),
+        ({"parameters": ["debug", "room"]}, True),
+        ({"parameters": ["room"]}, False),
+        ({"servers": ["https://public.example"]}, False),
+        ({"tag": "Staff"}, False),
+        ({"summary": "Ours"}, False),
+    ],
+)
+def test_a_patch_of_an_operation_follows_the_source_unless_it_withholds_something(project, apiglot, patch, follows):
+    api = Workspace(project, apiglot)
+
+    def import_version(word, codes, names):
+        responses = {"200": {"description": "Fine."}} | {code: {"description": "Secret."} for code in codes}
+        parameters = [{"name": name, "in": "query", "schema": {"type": "string"}} for name in names]
+        operation = {"summary": word, "tags": [word], "responses": responses, "parameters": parameters}
+        document = {"openapi": "3.0.3", "info": {"title": "Lamps", "version": "1"}}
+        document |= {"servers": [{"url": f"https://{word}.example"}], "paths": {"/lamps": {"get": operation}}}
+        api.write("api.json", json.dumps(document))
+        api.run("import", project / "api.json")
+
+    import_version("one", ["418"], ["room", "debug"])
+    api.write("model/overlay/discovery.yaml", yaml.safe_dump({"patch": {"operations": {"GET /lamps": patch}}}))
+    (key,) = patch
+    patched = getattr(Project(project).api.standalone_operations[0], key)
+
+    import_version("two", ["418", "404"], ["room", "debug", "floor"])
+
+    stated = getattr(Project(project).imported.standalone_operations[0], key)
+    assert (stated if follows else patched) == getattr(Project(project).api.standalone_operations[0], key)
+    assert "overlay-outdated" in api.check()
