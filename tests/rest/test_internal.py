@@ -231,13 +231,16 @@ def test_hide_names_operations_and_parameters(tmp_path, hide):
     assert "hide-unused" not in {each.check for each in Project.load(tmp_path).check(only=["model"])}
 
 
-def test_a_mark_on_a_code_sample_is_reported_as_having_no_effect(apiglot, tmp_path):
+def test_a_mark_on_a_code_sample_leaves_it_out(apiglot, tmp_path):
     operation = {"responses": OK, "x-codeSamples": [{"lang": "Go", "source": "plots.List()"} | MARK]}
     project = create_project(tmp_path, describe_api({"/plots": {"get": operation}}))
 
     result = apiglot("--project", project, "import")
 
-    assert "x-codeSamples/0: x-internal has no effect here, so this part is published" in result.output
+    assert "left out: marked code sample: it has x-internal, in api.yaml#/paths/~1plots/get/x-codeSamples/0" in (
+        result.output
+    )
+    assert "plots.List" not in read_pages(project)
 
 
 def test_a_shared_file_keeps_only_what_public_parts_of_any_document_use(apiglot, tmp_path):

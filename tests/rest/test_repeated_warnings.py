@@ -28,9 +28,3 @@ def test_a_build_without_a_project_counts_wrong_examples(tmp_path, options, show
     result = CliRunner().invoke(main, ["build", str(tmp_path / "api.yaml"), "--site", str(tmp_path / "out"), *options])
     assert result.output.count("breaks the rule") == shown
     assert ("30 examples do not match" in result.output) == (not options)
-
-
-def test_every_marked_part_that_is_published_is_named(tmp_path):
-    samples = [{"lang": "Go", "source": f"plots.List({number})", "x-internal": True} for number in range(8)]
-    project = open_sources(tmp_path, describe_api({"/plots": {"get": {"responses": OK, "x-codeSamples": samples}}}))
-    assert sum("so this part is published" in line for line in project.notices) == 8

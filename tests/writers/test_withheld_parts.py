@@ -129,9 +129,10 @@ def check_outputs(root, seed, part, way, outputs):
         assert shown <= public, output
         if output.writer == "schemas":
             # They describe a kind's values, so the text of a field takes the place of that of its type.
-            assert {name for name in of_kind if "." in name} <= shown or not of_kind >= KIND_TYPES.keys()
-            if way == "hide":
-                assert all(f'"{name}"' in text for fields in KIND_TYPES.values() for name in fields)
+            if of_kind >= {*KIND_TYPES, "Shed.spec"}:
+                assert {name for name in of_kind if "." in name} <= shown
+            if way == "hide" and "." in part and part.partition(".")[0] in KIND_TYPES:
+                assert f'"{part.partition(".")[2]}"' in text
         elif output.syntax == "source":
             assert public - of_kind == shown, output
         elif output.has_descriptions:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import posixpath
 from functools import cached_property
 
+from msgspec import UNSET
+
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.commands.publishing.documents.written_document import finish_document
 from apiglot.fragments.theme_strings import load_attributions
@@ -38,6 +40,9 @@ class SourceRenderer:
         self.written = languages.written_prose
         self.sources = next((prose for prose in languages.list_exported_prose() if prose is not self.written), None)
         self.withheld = collect_changes(self.sources.documents, self.sources.internal_parts) if self.sources else {}
+        for root in self.sources.marked_roots if self.sources else ():
+            if root.file in self.withheld:  # It shares its file with a published document.
+                self.withheld[root.file][root.pointer] = UNSET
         self.rewriters = {file: Rewriter(file) for file in self.withheld}
         self._translations: dict[tuple[SourceProse, str], SourceTranslation] = {}
 
