@@ -156,7 +156,7 @@ def test_no_project_and_no_file_say_what_to_run(tmp_path: Path):
 def test_a_file_that_is_not_utf_8_is_a_config_error(tmp_path: Path):
     (tmp_path / "apiglot.yml").write_bytes(b"title: \xff")
 
-    with pytest.raises(ConfigError, match=r"^apiglot\.yml: cannot be read: .*; save it as UTF-8"):
+    with pytest.raises(ConfigError, match=r"^apiglot\.yml:1: not UTF-8 .*; save the file as UTF-8"):
         load_config(tmp_path)
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import glob
 import os
 from collections.abc import Iterable
@@ -12,6 +11,7 @@ from pathlib import Path
 from apiglot.errors import ConfigError, SourceError
 from apiglot.files.plan import relative_path
 from apiglot.kubernetes.examples.samples import SampleManifest, parse_samples
+from apiglot.model.storage.encoding import decode_unicode
 from apiglot.sources.reading.path_guard import create_path_guard
 
 _SUFFIXES = frozenset({".yaml", ".yml", ".json"})
@@ -88,7 +88,4 @@ def sample_watch_paths(root: Path, entries: Iterable[str]) -> list[str]:
 def _decode(data: bytes, name: str) -> str:
     if len(data) > _MAX_MEBIBYTES * 2**20:
         raise SourceError(f"larger than {_MAX_MEBIBYTES} MiB; leave it out of the examples setting", where=name)
-    try:
-        return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig")
-    except UnicodeDecodeError as error:
-        raise SourceError(f"byte {error.start} is not UTF-8; save the file as UTF-8", where=name) from None
+    return decode_unicode(data, where=name, error=SourceError)

@@ -58,8 +58,8 @@ def test_words_of_a_term_stand_together():
         (HEAD + 'a,noun,b,,,,,"open\nc,noun,d,,,,,5"\n', "g.csv:2", "never closed"),
         (b"PK\x03\x04", "g.csv", "workbook"),
         ((FILES / "glossary-open-quote.csv").read_bytes(), "g.csv:2", "never closed"),
-        ((FILES / "glossary-cp1251.csv").read_bytes(), "g.csv:2", "ambiguous encoding"),
-        ((FILES / "glossary-cp949.csv").read_bytes(), "g.csv:2", "ambiguous encoding"),
+        ((FILES / "glossary-cp1251.csv").read_bytes(), "g.csv:2", "not UTF-8"),
+        ((FILES / "glossary-cp949.csv").read_bytes(), "g.csv:2", "not UTF-8"),
         (HEAD + "a,b,c,d,e,f,g,h,i\n", "g.csv:2", "too many cells"),
         (HEAD + "a,noun,b,(,,,,\n", "g.csv:2", "not a valid regular expression"),
         (HEAD + "a,noun,b,b,,,genitive,\n", "g.csv:2", "write case=form"),
@@ -97,7 +97,7 @@ def test_semicolons_give_the_same_rows_as_commas():
     assert [("цибулин", "бульб"), ("фарб",), ("місц",)] == [row.forbidden for row in commas.terms]
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-32"])
 @pytest.mark.parametrize(
     "text",
     [

@@ -24,10 +24,10 @@ from apiglot.model.overlays import baseline
 from apiglot.model.overlays.baseline import Entries, ImportBaseline, digest_attributes, flatten_model
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, EntryPath
 from apiglot.model.storage.comments import copy_comments, find_comments
+from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.storage.files import format_file, split_into_files
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_writer import dump_data
-from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState
 
 _SHARED_FILES = ("api", "discovery", "parameters")
@@ -129,7 +129,7 @@ def _choose_files(
             continue  # Either choice would lose an edit, so a person decides.
         content = their_files.get(stem) if stem in needs_theirs else our_files.get(stem)
         # If the model would write no file with this stem, the merged text stays as it is.
-        text = format_file(content, name) if content else ours[name].decode()
+        text = format_file(content, name) if content else _decode(ours[name], name)
         chosen[name] = _add_comments(text, conflict).encode()
     return chosen
 
@@ -187,14 +187,18 @@ def _merge_text(conflict: Conflict, first: bytes | None, second: bytes | None) -
 def _add_comments(text: str, conflict: Conflict) -> str:
     """Copy our comments into a merged file, then those that only they have."""
     for side in conflict.sides:
-        source = decode_utf8(side, conflict.path).replace("\r\n", "\n")
+        source = _decode(side, conflict.path).replace("\r\n", "\n")
         present = {comment.text for comment in find_comments(text)}
         text = copy_comments(source, text, skip=present)
     return text
 
 
 def _parse(content: bytes | None, where: str) -> Any:
-    return None if content is None else parse_yaml(decode_utf8(content, where), where=where)
+    return None if content is None else parse_yaml(_decode(content, where), where=where)
+
+
+def _decode(content: bytes, where: str) -> str:
+    return decode_unicode(content, where=where, error=ModelError)
 
 
 def _preview(project: ProjectState, files: Mapping[str, bytes]) -> ProjectState:

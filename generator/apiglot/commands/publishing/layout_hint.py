@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME
+from apiglot.config import FILE_NAME, read_config_text
 from apiglot.model.api import Api
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.workspace.abridging import abridge_model
@@ -22,7 +22,7 @@ _PARAMETER = 250
 
 def has_chosen_layout(project: ProjectState) -> bool:
     """Return whether the settings state a layout, even the default one."""
-    settings = parse_yaml((project.root / FILE_NAME).read_text(encoding="utf-8-sig"), where=FILE_NAME)
+    settings = parse_yaml(read_config_text(project.root), where=FILE_NAME)
     return "layout" in (settings or {})
 
 

@@ -30,6 +30,7 @@ from apiglot.files.plan import Plan, merge_plans, plan_files, plan_new_files
 from apiglot.files.state_folder import locate_state
 from apiglot.files.writing import apply_plan
 from apiglot.git_process import run_git
+from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.suggestions import suggest_name
 from apiglot.workspace.model_writing import build_editor_schemas
 from apiglot.workspace.state import ProjectState, path_in_repository
@@ -191,9 +192,9 @@ def _plan_language_switcher(project: ProjectState) -> Plan:
         return Plan()
     try:
         content = path.read_bytes()
-        text = content.decode().replace("\r\n", "\n")
-    except (OSError, UnicodeError) as error:
+    except OSError as error:
         raise ConfigError(f"Cannot read the file: {error}. Fix it and run again.", where=_SETTINGS) from None
+    text = decode_unicode(content, where=_SETTINGS, error=ConfigError).replace("\r\n", "\n")
     existing = list(_ALTERNATE.finditer(text))
     listed = {match[1] for match in existing}
     missing = "".join(render_switcher_entry(code) for code in project.config.locale_codes if code not in listed)

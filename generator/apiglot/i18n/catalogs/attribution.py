@@ -10,6 +10,7 @@ import yaml
 
 from apiglot.errors import CatalogError
 from apiglot.model.storage.comments import copy_comments
+from apiglot.model.storage.encoding import decode_unicode
 from apiglot.text.literals import is_url
 
 _CREATIVE_COMMONS = re.compile(r"cc-(by(?:-nc)?(?:-sa|-nd)?)-([34]\.0)")
@@ -55,7 +56,8 @@ def read_attributions(root: Path, locales_folder: str, locale: str) -> tuple[Att
     """
     where = attribution_path(locales_folder, locale)
     try:
-        return msgspec.convert(yaml.safe_load((root / where).read_bytes()) or (), tuple[Attribution, ...])
+        text = decode_unicode((root / where).read_bytes(), where=where, error=CatalogError)
+        return msgspec.convert(yaml.safe_load(text) or (), tuple[Attribution, ...])
     except (FileNotFoundError, NotADirectoryError):
         return ()
     except (OSError, ValueError, RecursionError, yaml.YAMLError, msgspec.ValidationError) as error:
@@ -65,13 +67,14 @@ def read_attributions(root: Path, locales_folder: str, locale: str) -> tuple[Att
 
 def add_attribution(content: bytes, attribution: Attribution) -> bytes:
     """Return the content of a valid attribution file with one more entry, keeping its comments."""
-    entries = [*(yaml.safe_load(content) or ()), msgspec.to_builtins(attribution)]
-    opening = content.rstrip() + b"\n" if content.strip() else _HEADER.encode()
-    appended = opening + yaml.safe_dump(entries[-1:], allow_unicode=True, sort_keys=False).encode()
+    old_text = decode_unicode(content, where="", error=CatalogError)
+    entries = [*(yaml.safe_load(old_text) or ()), msgspec.to_builtins(attribution)]
+    opening = old_text.rstrip() + "\n" if old_text.strip() else _HEADER
+    appended = opening + yaml.safe_dump(entries[-1:], allow_unicode=True, sort_keys=False)
     try:
         if yaml.safe_load(appended) == entries:
-            return appended
+            return appended.encode()
     except yaml.YAMLError:
         pass  # An indented or flow-style list cannot be continued at the margin.
     text = yaml.safe_dump(entries, allow_unicode=True, sort_keys=False)
-    return copy_comments(content.decode("utf-8-sig", errors="replace"), text).encode()
+    return copy_comments(old_text, text).encode()

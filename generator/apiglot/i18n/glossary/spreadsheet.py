@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import csv
 import io
 import re
@@ -10,11 +9,11 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 
 from apiglot.errors import CatalogError
+from apiglot.model.storage.encoding import decode_unicode
 
 _DELIMITERS = ",;\t|"
 _SEP_LINE = re.compile(r'"?sep=(.)', re.IGNORECASE)
 """Excel's optional first line, which names the delimiter: `sep=;`."""
-_SAVE_AS = 'save it as "CSV UTF-8"'
 _WORKBOOK_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 """The first bytes of a ZIP file (.xlsx, .ods) and of an .xls file."""
 _MIN_ROW_DELIMITERS = 4
@@ -29,9 +28,10 @@ def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterat
     Raises:
         CatalogError: the encoding is unknown, the header is missing, a quote is unclosed or a row is too long.
     """
-    text = _decode(data, where) if isinstance(data, bytes) else data
-    # U+FEFF is a byte order mark, and 0x1A is the end-of-file mark of DOS.
-    text = unicodedata.normalize("NFC", text.lstrip("\ufeff").rstrip("\x1a"))
+    if isinstance(data, bytes) and data.startswith(_WORKBOOK_SIGNATURES):
+        raise CatalogError('this is a spreadsheet workbook, not a CSV file; save it as "CSV UTF-8"', where=where)
+    text = decode_unicode(data, where=where, error=CatalogError) if isinstance(data, bytes) else data
+    text = unicodedata.normalize("NFC", text.rstrip("\x1a"))  # 0x1A is the end-of-file mark of DOS.
     lines = list(io.StringIO(text, newline=None))
     header_line, delimiter, columns = _find_header(lines, required, where)
     if repeated := [name for name in required if columns.count(name) > 1]:
@@ -54,21 +54,6 @@ def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterat
             start = end
     except csv.Error as error:
         raise CatalogError(f"{error}; look for an unclosed quote", where=where, lineno=start + 1) from None
-
-
-def _decode(data: bytes, where: str) -> str:
-    if data.startswith(_WORKBOOK_SIGNATURES):
-        raise CatalogError(f"this is a spreadsheet workbook, not a CSV file; {_SAVE_AS}", where=where)
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    # Most byte sequences are valid in several legacy code pages, so a guess could silently garble every term.
-    message = f"ambiguous encoding: the file is not UTF-8, nor UTF-16 with a byte order mark; {_SAVE_AS}"
-    try:
-        text = data.decode("utf-16" if is_utf16 else "utf-8")
-    except UnicodeDecodeError as error:
-        raise CatalogError(message, where=where, lineno=data.count(b"\n", 0, error.start) + 1) from None
-    if "\x00" in text:
-        raise CatalogError(message, where=where)
-    return text
 
 
 def _find_header(lines: list[str], required: Sequence[str], where: str) -> tuple[int, str, list[str]]:

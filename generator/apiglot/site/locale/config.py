@@ -6,7 +6,6 @@ that ends in `/uk/`; mkdocs.uk.yml; the command line.
 
 from __future__ import annotations
 
-import codecs
 import os
 from collections.abc import Callable, Mapping
 from functools import partial
@@ -21,6 +20,7 @@ from apiglot.errors import ConfigError
 from apiglot.i18n.translations import pseudo
 from apiglot.listing.settings import merge_settings
 from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load
+from apiglot.model.storage.encoding import decode_unicode
 from apiglot.site.languages import theme_language
 from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MkDocsOptions, config_path
 from apiglot.site.themes import MATERIALX, SEARCH_PLUGINS, THEMES, find_installed_theme
@@ -111,7 +111,8 @@ def read_settings(path: Path, config: MkDocsConfig, *, inherit: bool = True) -> 
     try:
         with path.open("rb") as file:
             # MkDocs follows `INHERIT` only if it is given a file, and not a string.
-            settings = yaml_load(file if inherit else _decode(file.read()), get_yaml_loader(config=config))
+            source = file if inherit else decode_unicode(file.read(), where=path.name, error=ConfigError)
+            settings = yaml_load(source, get_yaml_loader(config=config))
     except FileNotFoundError:
         raise ConfigError(CONFIG_MISSING, where=path.name) from None
     except (ConfigurationError, OSError, UnicodeError) as error:
@@ -192,8 +193,3 @@ def _append_locale(url: str, locale: str) -> str:
     # Apiglot 0.1 asked for a URL that already ends in the locale.
     root = url.rstrip("/").removesuffix(f"/{locale}")
     return f"{root}/{locale}/"
-
-
-def _decode(data: bytes) -> str:
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return data.decode("utf-16" if is_utf16 else "utf-8-sig")

@@ -10,9 +10,11 @@ from pathlib import Path, PurePosixPath
 from apiglot.commands.checking.site.files import EXCLUDED, LocaleFiles, report_missing
 from apiglot.commands.checking.site.plugins import Effect
 from apiglot.diagnostics.finding import Finding, create_finding
+from apiglot.errors import ConfigError
 from apiglot.files.plan import relative_path
 from apiglot.indexes.urls import REFERENCE
 from apiglot.listing.settings import UNKNOWN
+from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.storage.yaml_lines import YamlLines
 from apiglot.workspace.state import ProjectState
 
@@ -98,4 +100,4 @@ def _iter_entries(nav: object, seen: set[int]) -> Iterator[object]:
 
 
 def _read_lines(file: Path) -> YamlLines:
-    return YamlLines(file.read_text(encoding="utf-8-sig", errors="replace"))
+    return YamlLines(decode_unicode(file.read_bytes(), where=file.name, error=ConfigError))
