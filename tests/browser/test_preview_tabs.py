@@ -4,6 +4,7 @@ import contextlib
 
 import pytest
 from apiglot.site.assembly.preview import ROOT_PAGES, Preview
+from mkdocs.structure.files import File
 from playwright.sync_api import expect
 
 # Under automation every tab is visible, so a tab is told what a real window would tell it.
@@ -54,6 +55,26 @@ def test_a_hidden_tab_catches_up_after_a_restart(window, tmp_path):
         tab.evaluate(SET_HIDDEN, arg=False)
 
         expect(tab.get_by_role("heading")).to_have_text("Second")
+
+
+@pytest.mark.parametrize(
+    ("name", "opened"),
+    [("안내", "안내/"), ("a b", "a b/"), ("a", "a/index.html"), ("c++ (1)", "c++ (1)/"), ("100%", "100%/")],
+)
+def test_a_page_reloads_however_its_url_is_written(window, tmp_path, name, opened):
+    page = tmp_path / "ko" / name / "index.html"
+    page.parent.mkdir(parents=True)
+    page.write_text("<!doctype html><h1>First</h1>")
+    url = File(f"{name}.md", None, "", use_directory_urls=True).url
+    with serve(tmp_path, "Home") as preview:
+        tab = window.new_page()
+        tab.goto(f"{preview.address}ko/{opened}")
+        page.write_text("<!doctype html><h1>Second</h1>")
+
+        preview.notify(pages=(f"/ko/{url}",))
+
+        expect(tab.get_by_role("heading")).to_have_text("Second")
+        assert {"ko": url} == preview.opened
 
 
 def test_an_error_is_on_new_and_reloaded_pages_until_it_is_repaired(window, tmp_path):

@@ -7,7 +7,7 @@ import weakref
 
 import pytest
 
-from tests.i18n.projects import configure, edit_entry, make_project, run
+from tests.i18n.projects import configure, edit_entry, invoke, make_project, run
 from tests.site.assembly.preview import PATIENCE, Watched
 from tests.site.projects import new_project, write_files
 from tests.support.installed_commands import serving, wait_for_text
@@ -33,6 +33,11 @@ def on_config(config):
     config.extra["cycle"] = cycle = Cycle()
     cycle.itself = cycle
     weakref.finalize(cycle, pathlib.Path("freed.txt").touch).atexit = False
+"""
+COUNTING_HOOK = """
+def on_pre_build(config):
+    with open("builds.txt", "a") as builds:
+        print(config.site_url.split("/")[-2], file=builds)
 """
 
 
@@ -89,6 +94,26 @@ def test_another_language_keeps_reloading_while_a_page_is_broken(watched, tmp_pa
 
     wait_for_reload(watched, "/en/guides/more/", "MEANWHILE")
     assert "docs/uk/guides/start.md" in watched.next_event()["error"]
+
+
+def test_during_an_error_only_the_language_that_failed_is_built_again(tmp_path):
+    site = new_project(tmp_path, locales=("en", "uk", "ko"))
+    settings = (tmp_path / "mkdocs.yml").read_text(encoding="utf-8") + "hooks: [hook.py]\n"
+    write_files(tmp_path, {"hook.py": COUNTING_HOOK, "mkdocs.yml": settings})
+    with contextlib.closing(Watched(site, tuple)) as watched:
+        write_files(tmp_path, {"docs/uk/guides/start.md": BROKEN})
+        wait_for_error(watched)
+        write_files(tmp_path, {"mkdocs.yml": f"{settings}copyright: TEAM\n"})
+        wait_for_reload(watched, "/ko/guides/start/", "TEAM")
+        wait_for_error(watched)
+        (tmp_path / "builds.txt").unlink()
+
+        write_files(tmp_path, {"docs/uk/guides/start.md": f"{BROKEN}\nStill broken."})
+        wait_for_error(watched)
+        write_files(tmp_path, {"docs/uk/guides/start.md": "# Start\n"})
+        wait_for_reload(watched, "/uk/guides/start/", "TEAM")
+
+    assert {"uk"} == set((tmp_path / "builds.txt").read_text().split())
 
 
 def test_saving_a_page_unchanged_tries_again_for_a_file_that_is_not_watched(tmp_path):
@@ -223,6 +248,38 @@ def test_it_says_that_it_replaces_an_edited_generated_page(tmp_path, capfd):
             page.write("\nMy own sentence.\n")
         wait_for_text(f"{url}uk/{LAMP}", "My own sentence.")
         edit_entry(project, "uk", POWER, msgstr="Потужність.")
-        wait_for_text(f"{url}uk/{LAMP}", "Потужність.")
+        # The page's field tree has the translation earlier, while its Markdown is still the edited one.
+        wait_for_text(f"{url}uk/{LAMP}", "Потужність.", without="My own sentence.")
 
     assert ".apiglot/replaced" in capfd.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("source", "folder", "saved"),
+    [
+        ("api/openapi.yaml", "api/", "openapi.yaml"),
+        ("api", "api/", "openapi.yaml"),
+        ("api/o*.yaml", "api/", "openapi.yaml"),
+        ("openapi.yaml", "", "parts/get.yaml"),
+    ],
+)
+def test_saving_a_source_advises_sync(tmp_path, capfd, source, folder, saved):
+    project = tmp_path / "project"
+    invoke("init", project, "--locales", "en")
+    files = {
+        "openapi.yaml": "openapi: 3.1.0\ninfo: {title: Old, version: '1'}\npaths: {/a: {$ref: parts/a.yaml}}\n",
+        "parts/a.yaml": "get: {$ref: 'get.yaml#/get'}\n",
+        "parts/get.yaml": "get: {tags: [Old], responses: {'200': {description: Done.}}}\n",
+    }
+    write_files(project, {folder + name: text for name, text in files.items()})
+    configure(project, sources={"api": source})
+    run(project, "sync")
+    with serving("apiglot", "serve", "--port", "{port}", cwd=project) as url:
+        wait_for_text(f"{url}en/reference/", "Old")
+        assert "apiglot sync" not in capfd.readouterr().err
+
+        write_files(project, {folder + saved: files[saved].replace("Old", "New")})
+        wait_until(lambda: "out of date; run `apiglot sync`" in capfd.readouterr().err)
+
+        run(project, "sync")
+        wait_for_text(f"{url}en/reference/", "New")

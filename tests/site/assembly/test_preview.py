@@ -207,6 +207,17 @@ def test_browser_that_goes_away_is_not_worth_a_line(preview: Preview, capsys: py
     assert ("", "") == capsys.readouterr()
 
 
+def test_closed_preview_does_not_answer_on_a_connection_that_a_browser_has_kept(preview: Preview):
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", preview.port, timeout=10)) as connection:
+        connection.request("GET", "/uk/")
+        connection.getresponse().read()
+        preview.close()
+
+        connection.request("GET", EVENTS)
+        with pytest.raises(ConnectionError):
+            connection.getresponse()
+
+
 def test_address_of_ipv6_is_one():
     try:
         socket.create_server(("::1", 0), family=socket.AF_INET6).close()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
+from urllib.parse import quote
 
 from msgspec.structs import replace
 
@@ -120,7 +121,7 @@ class Regeneration:
         existing: dict[str, bytes] = {}
         with write_project(self._project.root, _LOCK_TIMEOUT):
             for locale, pages in self._pages.items():
-                if src_uris := [uri for uri in pages.indexes if folder_uri(uri) == urls.get(locale)]:
+                if src_uris := [uri for uri in pages.indexes if quote(folder_uri(uri)) == urls.get(locale)]:
                     before = dict(pages.files)
                     pages.update(src_uris)
                     for path, text in before.items():
