@@ -80,7 +80,8 @@ def format_placeholders(change: Change) -> dict[str, str]:
 
 def reword_types(change: Change, old_definitions: Definitions, new_definitions: Definitions) -> Change:
     """Spell the operands of a change that are types. Of two unions, only the alternatives that differ are named."""
-    if change.rule not in TYPE_RULES:
+    # From `anyOf` to `oneOf`, the operands are the same, and the change has its own sentence.
+    if change.rule not in TYPE_RULES or (change.wording.sentence and change.base == change.revision):
         return change
     try:
         old, new = (parse_type(text) if text else None for text in (change.base, change.revision))

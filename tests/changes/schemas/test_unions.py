@@ -4,6 +4,7 @@ import re
 
 import pytest
 from apiglot.changes.diff import find_changes
+from apiglot.changes.rules import format_change
 from apiglot.changes.verdicts.acknowledgements import Ack, apply_acknowledgements
 
 from tests.changes.verdict_cases import parse_table, schema, worst_effect
@@ -95,6 +96,13 @@ def test_a_split_in_each_direction(old, new, in_request, in_response):
     effects = [worst_effect(compare(old, new, direction)) for direction in ("request", "response", "both")]
 
     assert [in_request, in_response, in_both] == effects
+
+
+def test_an_overlap_in_a_new_one_of_is_shown_with_a_request():
+    (change,) = compare("anyOf: [@Rye, @Plain]", "oneOf: [@Rye, @Plain]", "request")
+
+    assert "Loaf changed from anyOf to oneOf" == format_change(change)
+    assert re.match(r'{.*"rye".*} fits several', change.wording.reason)
 
 
 def test_only_the_field_that_a_subtype_lacks_is_removed():
