@@ -133,6 +133,20 @@ def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         yield compare(f"{name}, relative to a cold build", pairs, target)
 
 
+def measure_strict_build(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time `build --strict` of the whole API against the same build without that option."""
+    project = workspace.whole_api
+    seconds: defaultdict[str, list[float]] = defaultdict(list)
+    for _ in range(rounds):
+        for options in (("--strict",), ()):
+            project.remove_build()
+            for step in ("cold", "with nothing changed"):
+                seconds[step].append(project.run("build", *options).cpu_seconds)
+    for step, target in (("cold", 1.2), ("with nothing changed", 1.1)):
+        pairs = list(zip(seconds[step][::2], seconds[step][1::2], strict=True))
+        yield compare(f"Strict build of the whole API, {step}, relative to a plain one", pairs, target)
+
+
 def measure_model_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time the build of this repository's site after one sentence of its model changed, against its cold build."""
     pairs = []
@@ -324,6 +338,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     # Before `whole`, which makes only the current project a git repository.
     "whole-instructions": measure_whole_api_instructions,
     "whole": measure_whole_api,
+    "strict": measure_strict_build,
     "model-edit": measure_model_edit,
     "sync-check": measure_sync_and_check,
     "sync-check-instructions": count_sync_and_check,

@@ -71,10 +71,10 @@ def check_translation(entry: PoEntry, context: CheckContext, limits: LengthLimit
 
 
 def check_selected_translations(
-    catalogs: Iterable[Catalog], places: Container[tuple[str, int]], context: CheckContext
+    catalogs: Iterable[Catalog], places: Container[tuple[str, int]], context: CheckContext, recall: Recall = check_anew
 ) -> Iterator[Finding]:
     """Check the translations at some files and lines. The others get only the checks of consistency."""
-    return _check_pairs(list(_iter_checked_pairs(catalogs)), context, check_anew, only=places)
+    return _check_pairs(list(_iter_checked_pairs(catalogs)), context, recall, only=places)
 
 
 def learn_length_limits(catalogs: Iterable[Catalog]) -> LengthLimits:
