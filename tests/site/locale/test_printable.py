@@ -158,6 +158,17 @@ def test_parameter_is_described_once_in_a_view():
     assert 'id="b--p">pretty</dt>\n<dd>Indents.\n<a class="again" href="#a--p">1 - Pod v1</a></dd>' in view.html
 
 
+def test_link_to_the_rest_of_a_parameter_leads_to_the_whole_text():
+    html = (
+        '<dt class="param" id="p">pretty</dt>\n<dd>\n<details class="more">\n<summary>Indents.</summary>\n'
+        '<p>Shared.</p>\n</details>\n</dd>\n<dt class="param" id="q">pretty</dt>\n'
+        '<dd>Indents.\n<a class="again" href="#p">More</a></dd>'
+    )
+    view = only_view(*(page(f"reference/app/{name}/", html) for name in "ab"))
+
+    assert re.findall('class="again" href="([^"]*)"', view.html) == ["#a--p"] * 3
+
+
 def test_path_of_a_request_wraps_after_its_slashes():
     view = only_view(page("reference/app/a/", '<td data-method="GET"><code>GET</code> <code>/a/{name}</code></td>'))
 
