@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.browser.chromium import serving
+from tests.browser.places import expect_at, scroll_to
 from tests.site.projects import write_files
 from tests.support.git_commands import git
 from tests.support.installed_commands import create_lanterns
@@ -63,6 +64,21 @@ def test_both_switchers_keep_the_page(visit):
     visit.wait_for_url(f"**/1.1/en/{PAGE}*")
 
     assert [] == failed
+
+
+def test_the_version_switcher_keeps_the_place(visit):
+    visit.set_viewport_size({"width": 1280, "height": 300})
+    visit.goto(f"1.1/uk/{PAGE}")
+    term = visit.locator("dt[id]:visible").nth(2)
+    top = scroll_to(term, 20)
+
+    visit.locator(".md-version__current").evaluate("button => button.focus({preventScroll: true})")
+    link = visit.locator(".md-version__link", has_text="1.0")
+    assert link.evaluate("link => link.hash")
+    link.evaluate("link => link.click()")
+    visit.wait_for_url(f"**/1.0/uk/{PAGE}#*")
+
+    expect_at(term, top)
 
 
 def test_page_that_a_version_lacks_leads_to_its_home_page(visit):

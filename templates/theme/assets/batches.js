@@ -8,13 +8,7 @@
   /** The element that the URL names, until the reader takes over. */
   let target = null;
 
-  function findTarget() {
-    try {
-      target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
-    } catch {
-      target = null;
-    }
-  }
+  const findTarget = () => (target = window.apiglotPlace.findTarget());
 
   /** Resolves in a task of its own, after the next frame. A tab in the background has no frames. */
   function yieldToBrowser() {
@@ -34,7 +28,7 @@
     for (let steps = listHidden().length + SETTLING_FRAMES; steps > 0; steps -= 1) {
       await yieldToBrowser();
       findNext()?.classList.add("shown");
-      target?.scrollIntoView();
+      if (target) window.apiglotPlace.land(target);
     }
   }
 

@@ -12,6 +12,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.fragments.theme_strings import Translator, language_name
+from apiglot.fragments.tree import PLACE_SCRIPT
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.languages import DEFAULT_TITLE
@@ -42,6 +43,9 @@ def add_page_requirements(config: MkDocsConfig) -> None:
         config.mdx_configs.setdefault(name, {**options})
     config.mdx_configs["pymdownx.snippets"]["base_path"] = list_snippet_folders(config)
     add_style_sheets(config.extra_css)
+    # It precedes the scripts that mkdocs.yml lists, because reference.js is usually among them.
+    if PLACE_SCRIPT not in map(str, config.extra_javascript):
+        config.extra_javascript.insert(0, PLACE_SCRIPT)
     config.extra_javascript += [path for path in _SCRIPTS if path not in map(str, config.extra_javascript)]
 
 

@@ -1,0 +1,261 @@
+"""The reader's place holds through a reload, Back and Forward, a search and the language switcher."""
+
+import contextlib
+import json
+import shutil
+
+import pytest
+from apiglot.site.assembly.preview import ROOT_PAGES, Preview
+from playwright.sync_api import expect
+
+from tests.browser.chromium import SCREEN, serving
+from tests.browser.field_tree import arrived, click_name, row
+from tests.browser.places import expect_at, scroll_to, switch_language
+from tests.browser.search_box import ready
+from tests.i18n.projects import invoke
+from tests.rest.pages import describe_api
+
+DRIVER = "reference/storage/csi-driver-v1/"
+POTS = "reference/operations/pots/"
+PHONE = {"width": 390, "height": 760}
+AUDIENCE = "spec.tokenRequests[].audience"
+TERM = "CSIDriverSpec-podInfoOnMount"
+OTHER_TEXT = 60
+"""In pixels: how far an entry may move because the text above it has another length."""
+each_screen = pytest.mark.parametrize("screen", [PHONE, SCREEN], ids=["phone", "desk"])
+
+
+def find(page, anchor):
+    return page.locator(f"[id='{anchor}']")
+
+
+def show_originals(page):
+    page.locator(".apiglot-switch button").evaluate("button => button.click()")
+    expect(page.locator("dd .original").first).to_be_attached()
+
+
+def follow_result(page, query, end):
+    if page.viewport_size == PHONE:
+        page.locator(".md-header__button[for=__search]").evaluate("label => label.click()")
+        expect(page.locator("body")).to_have_attribute("data-md-scrolllock", "")
+    ready(page)
+    page.locator(".md-search__input").evaluate("input => input.focus({preventScroll: true})")
+    page.keyboard.insert_text(query)
+    page.locator(f".md-search-result__link[href$='{end}']").first.evaluate("link => link.click()")
+    page.wait_for_url(lambda url: url.endswith(end))
+
+
+@each_screen
+@pytest.mark.parametrize("has_originals", [False, True], ids=["translation", "originals"])
+def test_a_reload_keeps_the_entry_and_what_is_open(opened, screen, has_originals):
+    page = opened(viewport=screen).open(f"uk/{DRIVER}#path={AUDIENCE}")
+    arrived(page, AUDIENCE)
+    if has_originals:
+        show_originals(page)
+    click_name(page, "spec.fsGroupPolicy")
+    term = find(page, "list-query-labelSelector")
+    fold = term.locator("+ dd > details")
+    fold.locator("> summary").click(position={"x": 3, "y": 3})
+    top = scroll_to(term, 50)
+
+    for _ in range(2):
+        page.reload()
+        expect(row(page, AUDIENCE).locator("> .text")).to_be_attached()
+        expect(row(page, "spec.fsGroupPolicy")).to_have_attribute("aria-selected", "true")
+        expect(fold).to_have_attribute("open", "")
+        expect_at(term, top)
+
+
+def test_a_row_that_the_reader_closed_stays_closed(opened):
+    page = opened().open(f"en/{DRIVER}")
+    row(page, "spec").press("ArrowLeft")
+    expect(row(page, "spec")).to_have_attribute("aria-expanded", "false")
+    page.reload()
+
+    arrived(page, "spec")
+    expect(row(page, "spec")).to_have_attribute("aria-expanded", "false")
+
+
+def test_a_new_visit_starts_at_its_link(opened):
+    tab = opened()
+    page = tab.open(f"en/{DRIVER}#{TERM}")
+    scroll_to(find(page, "Operations"), 50)
+    tab.open("en/")
+    tab.open(f"en/{DRIVER}#{TERM}")
+
+    expect_at(find(page, TERM), 60, tolerance=20)
+
+
+def test_the_place_is_let_go_when_the_page_is_scrolled_without_a_wheel_or_key(opened):
+    page = opened().open(f"en/{DRIVER}")
+    top = scroll_to(find(page, TERM), 50)
+    page.reload()
+    expect_at(find(page, TERM), top)
+
+    find(page, "Operations").evaluate("heading => scrollBy(0, heading.getBoundingClientRect().top - 50)")
+    expect_at(find(page, "Operations"), 50)
+    page.locator("article").evaluate("article => article.style.paddingBottom = '200px'")
+
+    expect_at(find(page, "Operations"), 50)
+
+
+@each_screen
+@pytest.mark.parametrize("start", ["", "#Operations", "#path=apiVersion"])
+def test_a_result_on_the_open_page_lands_and_back_and_forward_return(opened, screen, start):
+    page = opened(viewport=screen).open(f"uk/{DRIVER}{start}", "networkidle")
+    top = scroll_to(find(page, TERM), 50)
+
+    follow_result(page, "fsGroupPolicy", "#path=spec.fsGroupPolicy")
+    expect(arrived(page, "spec.fsGroupPolicy")).to_be_in_viewport()
+    later_top = scroll_to(row(page, "spec.storageCapacity"), 50)
+    page.go_back()
+    expect_at(find(page, TERM), top)
+    page.go_forward()
+    expect_at(row(page, "spec.storageCapacity"), later_top)
+
+
+def test_on_a_phone_a_result_with_a_plain_anchor_lands(opened):
+    page = opened(viewport=PHONE).open(f"en/{DRIVER}")
+    scroll_to(find(page, TERM), 50)
+
+    follow_result(page, "list csidrivers", f"{DRIVER}#list")
+
+    expect(page.locator("body")).not_to_have_attribute("data-md-scrolllock", "")
+    expect_at(find(page, "list"), 60, tolerance=30)
+
+
+def test_back_from_another_page_returns_with_the_originals(opened):
+    tab = opened()
+    page = tab.open(f"ko/{DRIVER}#path={AUDIENCE}")
+    arrived(page, AUDIENCE)
+    show_originals(page)
+    top = scroll_to(find(page, TERM), 50)
+    tab.open("ko/")
+    page.go_back()
+
+    arrived(page, AUDIENCE)
+    expect_at(find(page, TERM), top)
+
+
+@each_screen
+@pytest.mark.parametrize("start", ["", "#path=apiVersion", "#filter=spec."])
+def test_another_language_opens_at_the_row_that_is_read(opened, screen, start):
+    page = opened(viewport=screen).open(f"uk/{DRIVER}{start}", "networkidle")
+    top = scroll_to(row(page, "spec.requiresRepublish"), 100)
+
+    switch_language(page, "ko")
+
+    expect(page.locator("[role=treeitem][aria-selected]")).to_be_attached()
+    expect(page.locator(".fields input")).to_have_value("spec." if "filter" in start else "")
+    expect_at(row(page, "spec.requiresRepublish"), top, OTHER_TEXT)
+
+
+def test_another_language_drops_a_filter_whose_words_it_lacks(opened):
+    page = opened().open(f"uk/{DRIVER}#filter=аудиторія")
+    click_name(page, AUDIENCE)
+
+    switch_language(page, "en")
+
+    expect(arrived(page, AUDIENCE)).to_be_in_viewport()
+
+
+def test_another_language_has_the_same_folds_open(opened):
+    page = opened().open(f"uk/{DRIVER}")
+    term = find(page, "list-query-labelSelector")
+    term.locator("+ dd > details > summary").click(position={"x": 3, "y": 3})
+    top = scroll_to(term, 30)
+
+    switch_language(page, "ko")
+
+    expect(term.locator("+ dd > details")).to_have_attribute("open", "")
+    expect_at(term, top)
+
+
+@pytest.mark.parametrize(
+    "script",
+    ["window.navigation = undefined", "Object.defineProperty(window, 'sessionStorage', {get() { throw new Error() }})"],
+    ids=["navigation", "storage"],
+)
+def test_a_reload_and_the_switcher_work_in_a_browser_without(browser, address, script):
+    with browser.new_context(viewport=SCREEN) as context:
+        context.add_init_script(script)
+        page = context.new_page()
+        page.goto(f"{address}en/{DRIVER}")
+        top = scroll_to(find(page, TERM), 50)
+
+        page.reload()
+        expect_at(find(page, TERM), top, OTHER_TEXT)
+        scroll_to(find(page, TERM), 50)
+        switch_language(page, "uk")
+        expect_at(find(page, TERM), top, OTHER_TEXT)
+
+
+def test_enter_in_the_filter_waits_for_its_results(opened):
+    page = opened().open(f"en/{DRIVER}")
+    page.route("**/tree.json*", lambda _route: None)  # The downloads wait until the route is removed.
+    with page.expect_request("**/tree.json*"):
+        page.get_by_label("Filter fields").fill("audience")
+    page.keyboard.press("Enter")
+    page.unroute_all()
+
+    expect(arrived(page, AUDIENCE).locator("> .text")).to_be_visible()
+
+
+def describe_operation(summary):
+    text = "It is written down by the keeper. " * 4
+    notes = {f"note{number}": {"type": "string", "description": text} for number in range(14)}
+    schema = {"type": "object", "properties": {"lid": {"type": "object", "properties": notes}} | notes}
+    examples = {name: {"value": {"note0": name}} for name in ("small", "large")}
+    body = {"content": {"application/json": {"schema": schema, "examples": examples}}}
+    clash = {"description": f"Clash.\n\nSomebody else did {summary} first.", **body}
+    responses = {"201": {"description": "Made.", **body}, "409": clash}
+    return {"post": {"summary": summary, "tags": ["Pots"], "requestBody": body, "responses": responses}}
+
+
+@pytest.fixture(scope="module")
+def pots(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("pots")
+    document = describe_api({f"/{name}": describe_operation(f"Add {name}") for name in ("cups", "jugs", "vases")})
+    (folder / "api.json").write_text(json.dumps(document))
+    invoke("build", folder / "api.json", "--site", folder / "site", "--locale", "uk")
+    return folder / "site"
+
+
+@each_screen
+def test_a_nested_field_of_a_body_keeps_its_place(tabs, pots, screen):
+    with serving(pots) as address, tabs.lent(address, viewport=screen) as tab:
+        page = tab.open(f"en/{POTS}")
+        tree = page.locator(".request .body-tree").nth(1)
+        click_name(tree, "lid")
+        field = row(tree, "lid.note9")
+        top = scroll_to(field, 50)
+
+        page.reload()
+        expect_at(field, top)
+        switch_language(page, "uk")
+        expect_at(field, top)
+        page.go_back()
+        expect_at(field, top)
+
+
+def test_a_save_in_the_preview_shows_the_corrected_sentence(browser, pots, tmp_path):
+    site = shutil.copytree(pots, tmp_path / "site")
+    file = site / "uk" / POTS / "index.html"
+    with contextlib.closing(Preview("127.0.0.1", 0)) as preview, browser.new_context(viewport=SCREEN) as context:
+        preview.folders |= {"uk": site / "uk", ROOT_PAGES: site}
+        preview.notify()
+        page = context.new_page()
+        page.goto(f"{preview.address.rstrip('/')}/uk/{POTS}")
+        expect(page.locator(".body-tree").first).to_be_attached()
+        status = page.locator(".responses-head").nth(1).get_by_role("tab", name="409")
+        status.click()
+        example = page.locator(".response-panel").nth(1).locator("select:visible").last
+        example.select_option("large")
+        top = scroll_to(status, 200)
+
+        file.write_text(file.read_text("utf-8").replace("else did Add jugs", "added the jugs"), "utf-8")
+        preview.notify()
+
+        expect(page.locator("dd > p", has_text="added the jugs")).to_be_in_viewport()
+        expect(example).to_have_value("large")
+        expect_at(status, top)
