@@ -1,0 +1,94 @@
+"""Find the parts that the model would publish, although its sources now mark them `x-internal`.
+
+Only parts that the model has are compared: a held-back model lacks the new internal operations, and publishes none.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import chain
+
+from msgspec.structs import asdict, replace
+
+from apiglot.commands.importing.planning import ImportRequest, plan_import
+from apiglot.commands.importing.tracking import read_tracked_sources
+from apiglot.config import compile_globs
+from apiglot.errors import ApiglotError
+from apiglot.model.api import Api
+from apiglot.model.views.withholding import withhold_hidden
+from apiglot.output import format_list
+from apiglot.record import Record
+from apiglot.sources.schemas.keywords import INTERNAL
+from apiglot.workspace.state import ProjectState
+
+
+def describe_new_marks(project: ProjectState, *, has_unknown_files: bool) -> list[str]:
+    """Return the reason not to publish, if there is one. `has_unknown_files` says that a `$ref` may lead to a mark."""
+    has_marks = False
+    with suppress(ApiglotError):
+        has_marks = any(INTERNAL.encode() in file.data for file in read_tracked_sources(project, skip_missing=True))
+    if not (has_marks or has_unknown_files):
+        return []
+    try:
+        newer = import_newer_model(project)
+        complete = import_newer_model(ProjectState(project.root, replace(project.config, show_internal=True)))
+    except ApiglotError as error:
+        return [f"a source has {INTERNAL}, but cannot be imported: {error}"] if has_marks else []
+
+    shown = withhold_hidden(project.internal.api, compile_globs(project.config.hide)).api
+    marked = _name_marked_parts(newer) - _name_marked_parts(project.imported)
+    marked -= {definition.name for definition in project.withhold_internal(newer).api.definitions()}  # `used-types`
+    names = marked.intersection(name for name, _ in _iter_parts(shown))
+    if complete != newer:  # The import omits the marked objects that have no flag, such as code samples.
+        omitted = _collect_facts(complete) - _collect_facts(newer)
+        names.update(name for name, _, _ in omitted & _collect_facts(shown))
+    advice = "run `apiglot sync`, or restore the sources that belong to this model"
+    return [f"the sources now mark {format_list(sorted(names), 3)} as internal; {advice}"] if names else []
+
+
+def import_newer_model(project: ProjectState) -> Api:
+    """Return the model that an import of the sources that exist would write."""
+    return plan_import(project, ImportRequest(skip_missing=True, edits="discard", keeps_handwritten=True)).api
+
+
+def _name_marked_parts(api: Api) -> set[str]:
+    return {name for name, part in _iter_parts(api) if getattr(part, "internal", False)}
+
+
+def _collect_facts(api: Api) -> set[tuple[str, str, str]]:
+    """Return each value as (part, key, value). A text counts by paragraph, since `externalDocs` becomes one."""
+    facts: set[tuple[str, str, str]] = set()
+    for name, part in _iter_parts(api):
+        for key, value in asdict(part).items():
+            members = value.split("\n\n") if isinstance(value, str) else _list_members(value)
+            facts.update((name, key, str(member)) for member in members if member and not isinstance(member, Record))
+    return facts
+
+
+def _iter_parts(api: Api) -> Iterator[tuple[str, Record]]:
+    """Yield every part with a name that is the same in any model, such as `GET /plots responses 404`."""
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    for part in chain(api.sources, api.definitions(), api.operations()):
+        yield from _walk(part, "")
+    for kind in api.resources:
+        yield from _walk(replace(kind, definitions=(), operations=()), str(kind.gvk))
+    for operation in api.operations():
+        for key in operation.parameters:
+            yield from _walk(parameters[key], f"{operation.request} ")
+
+
+def _walk(part: Record, prefix: str) -> Iterator[tuple[str, Record]]:
+    labels = (getattr(part, key, "") for key in ("request", "name", "url", "code", "field", "lang", "rule"))
+    name = f"{prefix}{next(filter(None, labels), '')}".rstrip(" .")
+    yield name, part
+    for key, value in asdict(part).items():
+        # The mark of a value's keywords or items is that of the value.
+        inner_prefix = f"{name}." if key in {"fields", "facts", "items"} else f"{name} {key} "
+        for member in _list_members(value):
+            if isinstance(member, Record):
+                yield from _walk(member, inner_prefix)
+
+
+def _list_members(value: object) -> tuple[object, ...]:
+    return value if isinstance(value, tuple) else (value,)
