@@ -166,9 +166,11 @@ class DocumentHarvester(Harvester):
         if is_hand_kept:
             examples = self._take_examples(places.pairing, name)
             missing = [place.label for place in places.list_missing()]
+            # Without an original, nothing shows whether a place is newer than the translation.
+            spots = self.seen if places.has_original else self.absent
             for position in map(get_position, places.iter_known_to_translator()):
                 if position in current_texts:
-                    self.seen.update(current_texts[position].list_spots())
+                    spots.update(current_texts[position].list_spots())
 
         drift = []
         for difference in places.pairing.differences:
@@ -257,17 +259,17 @@ class DocumentHarvester(Harvester):
             if message := self._messages_by_key.get((context, pattern)):
                 self._messages[path.at(number)] = message
 
-    def _mark_as_seen(self, texts: Sequence[PageText]) -> None:
-        """Add all descriptions of a CRD's kinds to `seen`. For a document, `add_document` does that."""
-        if self._mode is _Mode.DOCUMENT:
-            return
-        super()._mark_as_seen(texts)
+    def _mark_as_seen(self, texts: Sequence[PageText], missing: Iterable[TextPath]) -> None:
+        """Also count the descriptions that a CRD's kinds lack as `absent`. `add_document` does that for a document."""
+        if self._mode is _Mode.DOCUMENT and self._edits:
+            return  # The other blocks of an edited text were generated, not left untranslated.
+        super()._mark_as_seen(texts, missing)
         root_types = {text.trail[0] for text in texts if text.trail}
         if not root_types:
             return
         for trail, current in self._crd_texts.items():
             if trail[0] in root_types:
-                self.seen.update(current.list_spots())
+                self.absent.update(current.list_spots())
 
     def _list_spots(self, description: PageText) -> list[Spot]:
         """Return the spot of each block: in the source if that has the block, and otherwise in the model."""
@@ -385,6 +387,7 @@ class DocumentHarvester(Harvester):
         # The first block stands for the whole description. The others must not count as left untranslated.
         first_spot, *other_spots = current.list_spots()
         self.seen.difference_update(other_spots)
+        self.absent.difference_update(other_spots)
         _, msgid = key
         original = trim_description(description.original)
         return Candidate(

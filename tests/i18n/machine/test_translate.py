@@ -133,6 +133,9 @@ def test_a_wrong_answer_is_retried_with_the_findings(lamps, server):
         (completion("Вузол чекає 30 сек", "length"), "cut off"),
         (completion("Вузол чекає 30 секунд", "model_length"), "cut off at the model's context length"),
         (completion("Вузол чекає 30 секунд", "error"), "cut off by an error in the server"),
+        (completion("Вузол чекає 30 секунд", "abort"), "cut off by an error in the server"),
+        (completion("Вузол чекає 30 секунд", "aborted"), "cut off by an error in the server"),
+        (completion("Вузол чекає 30 секунд", "insufficient_system_resource"), "cut off by an error in the server"),
         ((200, '{"error": {"code": 502, "message": "Overloaded."}}'), "reported an error: Overloaded."),
         ((200, '{"error": "No such route.", "choices": null}'), "reported an error: No such route."),
         (

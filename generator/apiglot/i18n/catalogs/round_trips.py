@@ -40,7 +40,7 @@ from apiglot.i18n.migrations.model_written import migrate_model_written
 from apiglot.i18n.po.entries import AWAITS_REVIEW, COMMENTS_LOST, OUTDATED, Catalog, PoEntry, is_unsegmented
 from apiglot.i18n.po.formats import FORMAT_HEADER, read_format, supports_round_trips
 from apiglot.i18n.po.headers import header_problems
-from apiglot.i18n.po.stored_entries import has_checksum, interpret_entries, interpret_entry
+from apiglot.i18n.po.stored_entries import has_checksum, interpret_entries, interpret_entry, interpret_notes
 
 _NO_ARCHIVE = Catalog(domain=ARCHIVE)
 
@@ -123,7 +123,7 @@ def _restore_entry(stored: PoEntry, pot: Catalog | None, archive: _ArchiveIndex)
 
     # A tool that builds the entry from the POT file drops its checksum.
     is_rebuilt = pot is not None and stored.key in pot.by_key and not has_checksum(stored)
-    if is_rebuilt and not stored.has_text and not is_unsegmented(stored.key):
+    if is_rebuilt and not stored.has_text and not is_unsegmented(stored.key) and not interpret_notes(stored).doubts:
         carried = archive.carry_to(stored)
         return replace(stored.as_reviewed(), msgstr=carried or "")
 

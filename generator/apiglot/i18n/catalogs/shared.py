@@ -19,7 +19,8 @@ from apiglot.i18n.catalogs.attribution import Attribution, read_attributions
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.extraction.contexts import Splits
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.extraction.texts import UI
+from apiglot.i18n.merging.archive import withdraw_other_spellings
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.po.entries import Catalog, MessageKey
 from apiglot.i18n.po.files import read_po
@@ -84,9 +85,8 @@ def read_shared_catalogs(root: Path, sources: Sequence[str], locale: str, domain
             message = f"translations.shared: {source} has no PO files; name a translated project or its catalogs"
             raise ConfigError(message, where=FILE_NAME)
         selected = (file for file in files if not domain or file.stem == domain)
-        in_locale = _read_locale(root, selected, locale)
-        # The archive comes last, so that a current translation takes precedence.
-        catalogs += sorted(in_locale, key=lambda catalog: catalog.domain == ARCHIVE)
+        # This puts the archive last, so that a current translation takes precedence.
+        catalogs += withdraw_other_spellings(list(_read_locale(root, selected, locale)))
     return tuple(catalogs)
 
 

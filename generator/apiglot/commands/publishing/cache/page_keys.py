@@ -75,4 +75,6 @@ def _read_ui_strings(project: ProjectState, translations: Translations) -> list[
         is_shown_draft = publishes_drafts and entry.has_text
         if entry.is_published or is_shown_draft:
             shown.append(entry)
-    return [plural_rules, translations.has_draft_labels, *((entry.key, entry.forms, entry.state) for entry in shown)]
+    hidden = [key for key in translations.withdrawn if key in keys and not translations.find_label(key)]
+    states = ((entry.key, entry.forms, entry.state) for entry in shown)
+    return [plural_rules, translations.has_draft_labels, hidden, *states]

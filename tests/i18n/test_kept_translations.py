@@ -1,0 +1,174 @@
+"""Without a doubt, a translated page stays translated: an empty entry withdraws nothing, and neither does a copy."""
+
+import re
+import shutil
+import subprocess
+
+import pytest
+
+from tests.i18n.projects import configure
+from tests.i18n.reviewer import BELL, BELL_UK, KNOWN, KNOWN_UK, Hall
+
+pytestmark = pytest.mark.slow
+OTHER_UK = "Дзвінок лунає двічі."
+LOUD = "The bell rings twice, and loudly."
+BUILT_IN = {
+    "volume": KNOWN,
+    "time": "The time at which the error occurred.",
+    "key": "The label key that the selector applies to.",
+}
+
+
+@pytest.fixture
+def hall(tmp_path):
+    return Hall(tmp_path / "hall").release(bell=BELL, **BUILT_IN)
+
+
+def test_emptied_copies_show_the_built_in_texts(hall):
+    before = hall.read_page()
+    hall.run("update", "--review", "Door")
+    for msgid in BUILT_IN.values():
+        hall.empty(msgid)
+
+    assert hall.read_page() == before
+
+
+@pytest.mark.skipif(not shutil.which("msgattrib"), reason="needs gettext")
+def test_gettext_can_empty_all_drafts(hall):
+    before = hall.read_page()
+    hall.run("update", "--review", "Door")
+    subprocess.run(["msgattrib", "--clear-fuzzy", "--empty", "-o", hall.file(), hall.file()], check=True)
+
+    assert hall.read_page() == before
+
+
+def test_emptied_label_drafts_show_the_built_in_labels(hall):
+    before = hall.read_page()
+    hall.run("update", "--review", "ui")
+    first, rest = hall.file("ui").read_text(encoding="utf-8").split('\nmsgid "Scope"')
+    rest = re.sub(r'(?m)^(msgstr(\[\d\])?) .*(\n".*)*', r'\1 ""', rest)
+    header, first_draft, others = first.split("\n\n", 2)
+    others = re.sub(r'(?m)^(msgstr(\[\d\])?) .*(\n".*)*', r'\1 ""', others)
+    hall.file("ui").write_text(f'{header}\n\n{first_draft}\n\n{others}\nmsgid "Scope"{rest}', encoding="utf-8")
+
+    assert hall.read_page() == before
+
+
+def test_an_emptied_correction_gives_the_built_in_text_back(hall):
+    hall.run("update", "--review", KNOWN)
+    hall.approve(KNOWN, OTHER_UK)
+    assert OTHER_UK in hall.read_page()
+
+    hall.empty(KNOWN)
+
+    assert KNOWN_UK in hall.read_page()
+
+
+@pytest.mark.parametrize(
+    "comment",
+    [
+        "Origin: built-in translation 9c46bdc4, model-written.",
+        "Draft deleted. Remove this comment to get a new one.",
+        "Doubtful: a number is missing\nOrigin: draft by tiny. [model:9c46bdc4:e6688e49]",
+        "Proposed from door-v1.md as a draft.\nDoubtful: a number is missing",
+    ],
+)
+def test_an_entry_that_was_emptied_under_an_earlier_release_shows_the_built_in_text(hall, comment):
+    with hall.edit(KNOWN) as entry:
+        entry.tcomment = comment
+
+    assert KNOWN_UK in hall.read_page()
+
+
+@pytest.mark.parametrize("is_synced_first", [False, True])
+def test_a_platform_that_gets_only_pot_files_loses_no_respelled_text(hall, is_synced_first):
+    hall.approve(BELL, BELL_UK)
+    hall.release(bell=BELL[:-1])
+    if is_synced_first:
+        hall.release(bell=BELL[:-1], volume=KNOWN)
+
+    for _ in range(2):
+        with hall.edit(BELL[:-1]) as entry:
+            entry.msgstr, entry.occurrences, entry.comment = "", [], ""
+        assert BELL_UK in hall.read_page()
+
+
+def test_the_earlier_spelling_stays_approved_in_the_archive_for_earlier_releases(hall):
+    hall.approve(BELL, BELL_UK)
+    hall.release(bell=BELL[:-1])
+
+    archived = hall.find(BELL, "archive")
+    assert (archived.msgstr, archived.flags, archived.previous_msgid) == (BELL_UK, [], None)
+
+
+@pytest.mark.parametrize(("msgstr", "shown"), [("", BELL_UK), (OTHER_UK, OTHER_UK)], ids=["emptied", "corrected"])
+def test_undoing_a_respelling_shows_the_last_approved_text(hall, msgstr, shown):
+    hall.approve(BELL, BELL_UK)
+    hall.release(bell=BELL[:-1]).approve(BELL[:-1], msgstr)
+
+    assert shown in hall.release(bell=BELL).read_page()
+
+
+def test_a_spelling_that_stays_in_use_does_not_overrule_the_archive(hall):
+    hall.release(bell=BELL, gong=BELL[:-1]).approve(BELL, BELL_UK)
+    hall.approve(BELL[:-1], OTHER_UK)
+    hall.release(bell=BELL[:-1], gong=BELL[:-1])
+
+    assert BELL_UK in hall.release(bell=BELL, gong=BELL[:-1]).read_page()
+
+
+@pytest.mark.parametrize("is_emptied", [False, True], ids=["now", "by 0.19.0"])
+def test_a_shared_text_replaces_a_doubted_copy(hall, tmp_path, is_emptied):
+    Hall(tmp_path / "team").release(volume=KNOWN).approve(KNOWN, OTHER_UK)
+    if not is_emptied:
+        hall.run("update", "--review", KNOWN)
+    hall.doubt(KNOWN, flagged=not is_emptied)
+
+    configure(hall.root, translations={"shared": ["../team"]})
+
+    assert OTHER_UK in hall.read_page()
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_kept"),
+    [("id", "ID", True), ("url", "URL", True), ("Gbps", "GBps", False), ("bps", "Bps", False), ("mW", "MW", False)],
+)
+def test_the_case_of_a_unit_matters_and_that_of_an_abbreviation_does_not(hall, old, new, is_kept):
+    hall.release(bell=f"The bell in {old}.").approve(f"The bell in {old}.", BELL_UK)
+
+    assert (BELL_UK in hall.release(bell=f"The bell in {new}.").read_page()) == is_kept
+
+
+@pytest.mark.parametrize("comment", ["", "Ask the porter."])
+def test_a_rewording_that_lands_again_suggests_the_corrected_text(hall, comment):
+    hall.release(bell=BELL, gong=BELL).approve(BELL, BELL_UK)
+    hall.release(bell=LOUD, gong=BELL).approve(BELL, OTHER_UK)
+    with hall.edit(LOUD) as entry:
+        entry.tcomment = f"{entry.tcomment}\n{comment}".strip()
+
+    hall.release(bell=BELL, gong=BELL).release(bell=LOUD, gong=BELL)
+    hall.run("update", "--accept", LOUD)
+
+    assert hall.read_page().count(OTHER_UK) == 2
+    assert comment in hall.find(LOUD).tcomment
+
+
+def test_an_outdated_copy_restores_its_original_only_if_the_archive_is_lost(hall):
+    hall.approve(BELL, BELL_UK)
+    hall.release(bell=LOUD)
+    with hall.edit(BELL, "archive") as entry:
+        entry.msgstr = ""
+    assert BELL_UK not in hall.release(bell=BELL).read_page()
+
+    hall.approve(BELL, BELL_UK)
+    hall.release(bell=LOUD).file("archive").unlink()
+    assert BELL_UK in hall.release(bell=BELL).read_page()
+
+
+def test_a_repeated_harvest_leaves_an_approved_text_on_a_newer_field(hall):
+    hall.harvest("--accept", bell=(BELL, BELL_UK))
+    hall.release(bell=BELL, gong=BELL)
+
+    hall.harvest("--accept", bell=(BELL, BELL_UK))
+
+    assert hall.read_page().count(BELL_UK) == 2
