@@ -1,4 +1,4 @@
-"""Apply `--only`: keep the selected kinds and the common definitions that they reference, transitively."""
+"""Apply `--only` or `only`: keep the selected kinds and the common definitions that they reference, transitively."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator
 
 import msgspec
 
+from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
 from apiglot.model.api import Api, Page, Resource, Source
 from apiglot.model.order import used_types
 from apiglot.model.types import GroupVersionKind
@@ -55,13 +56,32 @@ def parse_selector(text: str) -> Selector:
     return Selector(group="" if group == "core" else group, version=version, kind=kind)
 
 
-def select_pages(api: Api, only: Iterable[Selector]) -> Api:
-    """Return the selected part of a model, or all of it if there are no selectors."""
+def list_narrowed_sources(api: Api, listed: Collection[Selector]) -> set[str]:
+    """Return the sources that the `only` setting applies to: Kubernetes itself, and those with a listed group.
+
+    A custom group counts only by its full name, or `networking/v1` would also narrow a folder with Istio's CRDs.
+    """
+    if not listed:
+        return set()
+    groups = {selector.group for selector in listed}
+    built_in = {page.source for page in api.resources if page.definitions[0].name.startswith(BUILT_IN_PREFIXES)}
+    return built_in | {page.source for page in api.resources if page.group in groups}
+
+
+def select_pages(api: Api, only: Iterable[Selector], whole_sources: Collection[str] = ()) -> Api:
+    """Return the selected part of a model, or all of it if there are no selectors. The `whole_sources` lose nothing."""
     selectors = tuple(only)
     if not selectors:
         return api
     common_by_type = {definition.name: common for common in api.common for definition in common.definitions}
-    waiting = [page for page in api.pages() if any(selector.selects(page) for selector in selectors)]
+    waiting = [
+        page
+        for page in api.pages()
+        if page.source in whole_sources or any(selector.selects(page) for selector in selectors)
+    ]
+    operations = tuple(operation for operation in api.standalone_operations if operation.source in whole_sources)
+    for operation in operations:
+        waiting += (common_by_type[name] for name in operation.used_types() if name in common_by_type)
     resources = tuple(page for page in waiting if isinstance(page, Resource))
     kept: set[str] = set()
     while waiting:
@@ -69,7 +89,7 @@ def select_pages(api: Api, only: Iterable[Selector]) -> Api:
         if page.definitions[0].name not in kept:
             kept.add(page.definitions[0].name)
             waiting += (common_by_type[name] for name in _referenced_types(page) if name in common_by_type)
-    keys: set[str] = set()
+    keys = {key for operation in operations for key in operation.parameters}
     for resource in resources:
         for operation in resource.operations:
             keys.update(operation.parameters)
@@ -77,7 +97,7 @@ def select_pages(api: Api, only: Iterable[Selector]) -> Api:
         api,
         resources=resources,
         common=tuple(common for common in api.common if common.definitions[0].name in kept),
-        standalone_operations=(),
+        standalone_operations=operations,
         parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
     )
 

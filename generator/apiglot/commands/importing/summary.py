@@ -15,6 +15,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.commands.importing.language_hint import suggest_source_locale
+from apiglot.commands.importing.listed_kinds import add_unlisted_parts, describe_unlisted_kinds
 from apiglot.commands.importing.missing_descriptions import warn_of_missing_descriptions
 from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
@@ -47,6 +48,7 @@ def describe_import(
     # These are not warnings, which would fail a project with `strict` for a mistake of its source.
     yield from map(StatusLine, _describe_undefined_schemes(result.api))
     yield from map(StatusLine, _describe_effects(project, result, api, sources))
+    yield from describe_unlisted_kinds(project, result, api, sources)
     shows_all_internal = project.config.show_internal is True  # The setting can also be "used-types".
     if not shows_all_internal and has_internal_parts(result.api):
         withheld = project.withhold_internal(result.api)
@@ -57,8 +59,9 @@ def describe_import(
 def _describe_effects(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
     """Yield one line for each thing that an import leaves out, removes, replaces or keeps."""
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
-    yield from _describe_removed_kinds(project.imported, api)
-    yield from _describe_other_removals(project.imported, api)
+    in_sources = add_unlisted_parts(api, result.whole) if project.config.only and result.whole else api
+    yield from _describe_removed_kinds(project.imported, in_sources)
+    yield from _describe_other_removals(project.imported, in_sources)
     yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
     yield from _describe_kept_sources(project.imported, api, sources, project.config)
 
@@ -148,7 +151,8 @@ def describe_missing_types(whole: Api, merged: MergedModel, config: ConfigFile) 
     for name, selector in find_missing_types(whole, merged.imported.pages(), known).items():
         types_by_selector.setdefault(str(selector), []).append(name.rpartition(".")[2])
     for text, types in types_by_selector.items():
-        yield f"not selected: {format_list(types, _NAMED_KINDS)}; to show the fields, add --only {text}"
+        addition = f"{text} to `only`" if config.only else f"--only {text}"
+        yield f"not selected: {format_list(types, _NAMED_KINDS)}; to show the fields, add {addition}"
 
 
 def describe_numbered_parameters(merged: MergedModel) -> Iterator[str]:

@@ -29,6 +29,6 @@ def check_release(project: ProjectState) -> Iterator[Finding]:
         names = format_list([page.definitions[0].short_name for page in pages], _NAMED_PAGES)
         advice = (
             f"`release` says {setting}, but the source {source.name} {origin}: {names}; "
-            "import all its kinds from that release in one command, or correct the setting"
+            "list all its kinds under `only` and import that release, or correct the setting"
         )
         yield create_finding("release-wrong", FILE_NAME, advice, path=source.name)
