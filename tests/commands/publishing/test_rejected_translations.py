@@ -1,0 +1,83 @@
+"""A strict build publishes no translation that `check` rejects, and stops no project that `check` passes."""
+
+import pytest
+
+from tests.i18n.projects import configure, edit_entry, make_project, run
+from tests.support.programs import run_program
+
+pytestmark = pytest.mark.slow
+ENGLISH, RIGHT, WRONG = "Waits for 30 seconds.", "Wartet 30 Sekunden.", "Wartet 300 Sekunden."
+PAGE = "site/de/reference/light/lamp-v1/index.html"
+
+
+@pytest.fixture
+def project(tmp_path):
+    return make_project(tmp_path, "en,de", {"delay": ENGLISH})
+
+
+def test_strict_build_keeps_the_previous_site_until_the_text_is_corrected(project):
+    edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
+    run(project, "build", "--strict")
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+
+    for _cache in ("cold", "warm"):
+        output = run(project, "build", "--strict", code=1)
+        assert ("de/LC_MESSAGES/light.po:" in output, "number-different" in output) == (True, True)
+    assert RIGHT in (project / PAGE).read_text("utf-8")
+
+    run(project, "build", "--strict", "--locale", "en")
+    edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
+    run(project, "build", "--strict")
+
+
+@pytest.mark.parametrize(
+    ("entry", "settings", "code"),
+    [
+        ({"msgstr": WRONG, "notes": "apiglot-ignore: number-different"}, {}, 0),
+        ({"msgstr": WRONG}, {"checks": {"levels": {"number-different": "warning"}}}, 0),
+        ({"msgstr": WRONG}, {"checks": {"ignore": [{"id": "number-different", "reason": "Rounded."}]}}, 0),
+        ({"msgstr": WRONG, "flags": ("fuzzy",)}, {"translations": {"publish_drafts": True}}, 0),
+        ({"msgstr": f"{RIGHT} "}, {"checks": {"levels": {"space-stray": "error"}}}, 1),
+    ],
+    ids=["dismissed", "lowered", "ignored", "a draft", "raised"],
+)
+def test_strict_build_follows_the_settings_of_check(project, entry, settings, code):
+    edit_entry(project, "de", ENGLISH, **entry)
+    configure(project, **settings)
+
+    run(project, "build", "--strict", code=code)
+
+
+def test_check_of_an_export_fails_with_the_strict_setting(project):
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+    configure(project, site=False, outputs=[{"format": "markdown", "folder": "api/{locale}"}])
+    run(project, "generate")
+    run(project, "generate", "--check")
+
+    configure(project, strict=True)
+
+    assert "number-different" in run(project, "generate", "--check", code=1)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "fails"), [("de", WRONG, True), ("de", RIGHT, False), ("en", WRONG, False)]
+)
+def test_strict_build_of_a_host_site_fails_for_the_language_that_it_shows(project, tmp_path, language, text, fails):
+    edit_entry(project, "de", ENGLISH, msgstr=text)
+    (tmp_path / "docs").mkdir()
+    (tmp_path / "docs/index.md").write_text("# Home\n")
+    (tmp_path / "mkdocs.yml").write_text(
+        f"site_name: A\nplugins: [apiglot: {{project: project, locale: {language}}}]\n"
+    )
+
+    result = run_program("mkdocs", "build", "--strict", cwd=tmp_path, exit_code=int(fails))
+
+    assert fails == ("number-different" in result.stderr)
+
+
+def test_strict_mkdocs_build_of_the_project_fails(project):
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+
+    result = run_program("mkdocs", "build", "--strict", cwd=project, exit_code=1)
+
+    assert "number-different" in result.stderr
