@@ -169,13 +169,13 @@ def _settle_dependencies(remaining: Api, omitted: Collection[Page], handwritten:
                 definitions[definition.name] = definition
 
     omitted_kinds = Api(resources=tuple(page for page in omitted if isinstance(page, Resource)))
-    used_by_omitted_kinds = _find_reachable(_list_references(omitted_kinds), definitions)
+    used_by_omitted_kinds = _find_reachable(list_references(omitted_kinds), definitions)
     independent = tuple(page for page in remaining.common if page.definitions[0].name not in used_by_omitted_kinds)
-    used_by_roots = _list_references(replace(remaining, common=independent)) | _list_references(handwritten)
+    used_by_roots = list_references(replace(remaining, common=independent)) | list_references(handwritten)
     needed = _find_reachable(used_by_roots, definitions) | _collect_names(independent)
 
     common = [page for page in remaining.common if needed & _collect_names([page])]
-    referenced = used_by_roots | _list_references(Api(common=tuple(common)))
+    referenced = used_by_roots | list_references(Api(common=tuple(common)))
     for page in omitted:
         # These types are still in use, but have lost their page.
         stranded = {definition.name: definition for definition in page.definitions if definition.name in needed}
@@ -183,7 +183,7 @@ def _settle_dependencies(remaining: Api, omitted: Collection[Page], handwritten:
     return replace(remaining, common=tuple(common))
 
 
-def _list_references(api: Api) -> set[str]:
+def list_references(api: Api) -> set[str]:
     """Return the names of the types that the types, operations and parameters of a model refer to."""
     names: set[str] = set()
     for definition in api.definitions():

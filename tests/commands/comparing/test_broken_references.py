@@ -83,3 +83,15 @@ def test_first_commit_of_a_document_and_a_reference_that_was_broken_before_pass(
     write_api(top, defined=(), extra=f"{SCHEMAS}Order")
 
     assert 0 == diff("HEAD", "api.json").exit_code
+
+
+@pytest.mark.parametrize(("links", "exit_code"), [("{}", 1), ("{org.lib.Book: 'https://example.org/book'}", 0)])
+def test_removed_hand_written_type_that_is_still_used_fails(top, links, exit_code):
+    write(top, "apiglot.yml", f"locales: [en]\nlinks: {links}\n")
+    operation = "{summary: List, method: GET, path: /b, responses: [{code: 200, description: OK, type: org.lib.Book}]}"
+    write(top, "model/discovery.yaml", f"operations: [{operation}]\n")
+    write(top, "model/definitions/book.yaml", "definitions: [{name: org.lib.Book, fields: [{name: id, type: string}]}]")
+    commit(top)
+    (top / "model/definitions/book.yaml").unlink()
+
+    assert exit_code == diff("HEAD").exit_code
