@@ -214,7 +214,7 @@ def test_a_badge_stays_when_the_source_changes_something_else(lamp):
 
 def test_a_record_without_its_key_is_reported(lamp):
     lamp.write(OVERLAY, "format: 2\nbased_on: {/badges/Lamp.spec.watts/default: 5}\n")
-    assert "the overlay has no such key" in lamp.check()["overlay-unused"]
+    assert "delete its `based_on` entry" in lamp.check()["overlay-outdated"]
 
 
 def test_an_overlay_of_a_newer_format_is_refused(lamp):

@@ -7,18 +7,16 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from apiglot.model.overlays.outdated import iter_patched_keys
 from apiglot.model.overlays.overlay import (
     ATTRIBUTE_BY_SECTION,
     Content,
     EntryPath,
     Overlay,
-    OverlayFile,
     index_targets,
     patch_content,
 )
-from apiglot.model.overlays.patches import CHILDREN, IDENTITY, to_data
-from apiglot.model.storage.yaml_reader import escape_pointer, join_pointer
+from apiglot.model.overlays.patches import CHILDREN, IDENTITY
+from apiglot.model.storage.yaml_reader import escape_pointer
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.unused_keys import BADGES_NEVER_SHOWN, explain_unused
 
@@ -35,20 +33,11 @@ def find_unused_keys(overlay: Overlay, imported: Content) -> Iterator[UnusedKey]
     patched = patch_content(overlay, imported)
     yield from _check_patch(overlay.file.patch, imported, patched, section="", pointer="/patch")
     yield from _check_sections(overlay, patched)
-    yield from _check_based_on(overlay.file, imported)
+    for key in sorted(overlay.file.based_on.keys() - overlay.file.texts.keys()):
+        if not key.startswith("/"):  # A pointer into `patch` or `badges` is reported as outdated.
+            yield UnusedKey(f"/based_on/{escape_pointer(key)}", "`texts` has no entry of this name")
     if overlay.file.example and overlay.file.patch.get("example"):
         yield UnusedKey("/patch/example", "the overlay's `example` replaces it")
-
-
-def _check_based_on(file: OverlayFile, imported: Content) -> Iterator[UnusedKey]:
-    if not file.based_on:
-        return
-    known = {*file.texts, *(patched.pointer for patched in iter_patched_keys(file.patch, to_data(imported)))}
-    for name, badges in file.badges.items():
-        known.update(join_pointer(("badges", name, key)) for key in to_data(badges))
-    for key in sorted(file.based_on.keys() - known):
-        reason = "the overlay has no such key" if key.startswith("/") else "`texts` has no entry of this name"
-        yield UnusedKey(f"/based_on/{escape_pointer(key)}", reason)
 
 
 def _check_patch(patch: Mapping[str, Any], before: Any, after: Any, section: str, pointer: str) -> Iterator[UnusedKey]:

@@ -50,19 +50,13 @@ def _iter_outdated(overlay: Overlay, content: Content) -> Iterator[tuple[str, st
                 advice = f"the source description of {key} changed; {_STAYS.format('text')}"
                 yield join_pointer(("texts", key)), advice, (f"- {previous}", f"+ {stated}")
 
-    for patched in iter_patched_keys(overlay.file.patch, to_data(content)):
-        if recorded := based_on.get(patched.pointer):
+    patched_keys = {patched.pointer: patched for patched in iter_patched_keys(overlay.file.patch, to_data(content))}
+    for pointer, recorded in based_on.items():
+        if patched := patched_keys.get(pointer):
             name = ".".join(patched.location[1::2]) or overlay.page
             change = f"changed the {patched.key} of" if patched.entry else "no longer has"
             effect = _FOLLOWS if patched.follows_source(recorded.value) else _STAYS.format("value")
-            yield (
-                patched.pointer,
-                f"the source {change} {name}; {effect}",
-                (f"- {recorded}", f"+ {Json(patched.stated)}"),
-            )
-
-    for name, badges in overlay.file.badges.items():
-        for key in to_data(badges):
-            pointer = join_pointer(("badges", name, key))
-            if recorded := based_on.get(pointer):
-                yield pointer, f"the source changed the {key} of {name}; {_FOLLOWS}", (f"- {recorded}",)
+            yield pointer, f"the source {change} {name}; {effect}", (f"- {recorded}", f"+ {Json(patched.stated)}")
+        elif pointer.startswith("/"):  # A badge, or a key that the author has deleted.
+            *_, name, key = pointer.split("/")
+            yield pointer, f"the source changed the {key} of {name}; {_FOLLOWS}", (f"- {recorded}",)
