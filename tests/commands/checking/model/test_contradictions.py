@@ -123,6 +123,15 @@ def test_a_field_that_contradicts_itself_is_reported(check, keys, message):
 
 
 @pytest.mark.parametrize(
+    "keys", ["type: '[]integer', enum: [a]", "type: 'map[string][]integer', items: {items: {enum: [a]}}"]
+)
+def test_an_enum_of_items_with_another_type_is_reported(check, keys):
+    (warning,) = check(watts("max_items: 9").replace("type: integer, max_items: 9", keys))
+
+    assert '`enum` has "a", which is not of type integer' in warning
+
+
+@pytest.mark.parametrize(
     ("text", "line"),
     [
         (watts("enum: [1]") + EXAMPLE, 20),
