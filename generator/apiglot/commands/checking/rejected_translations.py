@@ -17,7 +17,9 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     """
     stored = project.languages.catalogs.of(locale) if locale in project.languages.targets else ()
     catalogs = [catalog for catalog in stored if catalog.domain != ARCHIVE]
-    places = {(catalog.where, entry.lineno) for catalog in catalogs for entry in catalog.entries if entry.is_published}
+    places: set[tuple[str, int]] = set()
+    for catalog in catalogs:
+        places.update((catalog.where, entry.lineno) for entry in catalog.entries if entry.is_published)
     if not places:
         return []
     context = project.languages.check_context(locale)
