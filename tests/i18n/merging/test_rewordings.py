@@ -2,7 +2,7 @@
 
 import pytest
 import yaml
-from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.messages import Message, extract_group_titles, extract_ui_messages
 from apiglot.i18n.extraction.site_texts import create_override_key, extract_nav_titles
 from apiglot.i18n.merging.rewordings import pair_rewordings
 
@@ -51,3 +51,26 @@ def test_a_string_goes_to_the_most_similar_one_of_its_context():
     assert pair(old, others) == {}
     new = [create_string("We close in June."), create_string("We close early in May.")]
     assert pair(old, new) == {"We close early in May.": "We close in May."}
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "pairs"),
+    [
+        ({"storage": "Storage"}, {"storage": "Disks and volumes"}, {"Disks and volumes": "Storage"}),
+        ({"": "Core", "apps": "Core"}, {"": "Core", "apps": "Workloads"}, {"Workloads": "Core"}),
+        ({"storage": "Storage"}, {"apps": "Workloads"}, {}),
+        ({"storage": "Storage"}, {"storage": "Storage", "apps": "Storage apps"}, {}),
+    ],
+)
+def test_the_title_of_a_group_is_known_by_that_group(old, new, pairs):
+    assert pair(extract_group_titles(old), extract_group_titles(new)) == pairs
+
+
+@pytest.mark.parametrize("template", ["templates/resource.md.j2", "templates/theme/main.html"])
+def test_a_string_of_a_template_goes_to_a_similar_one_but_not_to_a_title(template):
+    def extract(text):
+        return extract_ui_messages([(template, f"{{{{ _('{text}') }}}}")])
+
+    assert pair(extract("Ask the team."), extract("Ask the API team.")) == {"Ask the API team.": "Ask the team."}
+    assert pair(extract("Ask the team."), extract("Read the guide.")) == {}
+    assert pair(extract("Storage"), extract_group_titles({"storage": "Storage API"})) == {}

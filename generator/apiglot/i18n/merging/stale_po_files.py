@@ -22,8 +22,8 @@ from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.merging.predecessors import Predecessor, find_closest, pair_blocks
 from apiglot.i18n.merging.prefilled import has_own_text
-from apiglot.i18n.merging.rewordings import pair_rewordings
-from apiglot.i18n.po.entries import HINTS, Catalog, MessageKey, PoEntry, is_site_text
+from apiglot.i18n.merging.rewordings import is_paired_by_wording, pair_rewordings
+from apiglot.i18n.po.entries import HINTS, Catalog, MessageKey, PoEntry
 
 # The parts of a comment such as `storage/v1 CSIDriver.spec (CSIDriverSpec), paragraph 2`.
 _VERSION = re.compile(r"(?:^|/)v\d\w*(?=\s)")  # `/v1`
@@ -86,8 +86,9 @@ def _match_site_texts(
     known: AbstractSet[MessageKey],
     archived: AbstractSet[tuple[MessageKey, tuple[str, ...]]],
 ) -> Iterator[_Match]:
-    """Yield the predecessors of the titles in `nav` and the strings of overrides that a file has not translated."""
-    texts = {message.key: message for message in messages if is_site_text(message.key)}
+    """Yield the predecessors of the titles and the strings of templates that a file has not translated."""
+    labels = (message for message in messages if message.domain == UI and message.concerns(catalog.locale))
+    texts = {label.key: label for label in labels if is_paired_by_wording(label)}
     obsolete = [entry for key, entry in catalog.by_key.items() if key not in known and key not in texts]
     is_stale = any(key in known and key not in catalog.by_key for key in texts)
     if not is_stale:

@@ -31,9 +31,15 @@ def find_side_impacts(base: Side, revision: Side, languages: ProjectLanguages) -
     catalogs = [
         catalog for catalog in (base.catalogs or project_catalogs).catalogs if catalog.locale in languages.targets
     ]
-    # Extras are the messages that are not in the model: those of a `source` output, and new UI strings.
+    # Extras are the messages that are not in the model: those of a `source` output, titles and new UI strings.
     old_extras, new_extras = _list_source_messages(base, revision, languages)
-    labels = list(languages.address_labels(find_new_labels(base, revision))) if languages.targets else []
+    labels: list[Message] = []
+    if languages.targets:
+        labels += languages.address_labels(find_new_labels(base, revision))
+        # A bare document has no settings, and so no titles to compare.
+        if base.inputs and revision.inputs:
+            old_extras += languages.list_group_titles(base.api, base.inputs.config)
+            labels += languages.list_group_titles(revision.api, revision.inputs.config)
     new_extras += labels
     has_same_extras = [message.key for message in old_extras] == [message.key for message in new_extras]
     if has_same_extras and base.api == revision.api:
