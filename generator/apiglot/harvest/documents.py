@@ -208,7 +208,9 @@ class DocumentHarvester(Harvester):
         current_texts = []
         for place in places.find_current(source):
             path = TextPath(owner=place.file.document.name, part=place.label)
-            current = source_texts[get_position(place)]
+            current = source_texts.get(get_position(place))
+            if current is None:
+                continue  # The place is hidden or internal.
             self._register(path, current, places.current.find_syntax(place))
             paths.append(path)
             current_texts.append(current)

@@ -28,6 +28,7 @@ _Located = TypeVar("_Located", Finding, "TranslationChange")
 _CHECK = "catalog-mixed"
 _MISPLACED = "put the translation of another source text here"
 _UNAPPROVED = "approved a text that nobody has approved"
+_MISDOUBTED = "put the doubt about a text on its correction"
 _UNCHECKED = "this merge was not checked for mixed entries, because the clone lacks its parents; set `fetch-depth: 0`"
 
 
@@ -41,7 +42,8 @@ def check_merges(root: Path, stored: Catalogs) -> Iterator[Finding]:
     # Several merges can have mixed the same entry, which is reported once.
     mixed = {(item.file, item.repaired.key): item for item in find_mixed_entries(root, contents)}
     for file, repaired, originals in mixed.values():
-        advice = CHECKS[_CHECK].message.format(mistake=_MISPLACED if originals else _UNAPPROVED)
+        wrong_state = _MISDOUBTED if repaired.translated else _UNAPPROVED
+        advice = CHECKS[_CHECK].message.format(mistake=_MISPLACED if originals else wrong_state)
         entry = catalogs[file].by_key.get(repaired.key, repaired)
         yield create_finding(_CHECK, file, advice, locale=catalogs[file].locale, line=entry.lineno, msgid=entry.msgid)
     if catalogs and _is_merge_without_parents(root):
