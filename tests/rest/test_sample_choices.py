@@ -95,7 +95,7 @@ def test_the_subtypes_of_a_type_with_a_discriminator_are_its_alternatives(parent
 def test_the_number_of_generated_alternatives_is_limited():
     choices = list_choices({"oneOf": [requiring(**{f"field{number}": STRING}) for number in range(20)]})
 
-    assert (12, 8) == (len({sample.name for sample in choices.samples}), choices.omitted)
+    assert 12 == len({sample.name for sample in choices.samples})
 
 
 def test_the_api_sends_the_request_of_a_webhook_and_the_reader_its_response():

@@ -47,9 +47,9 @@ def test_the_names_of_an_api_are_its_kinds_fields_parameters_and_gates():
         parameters=(Parameter(key="dryRun", name="dryRun", location="query", type=parse_type("string")),),
     )
 
-    found = collect_api_names(api, ["Extra"])
+    found = collect_api_names(api)
 
-    assert ({"CSIDriver"}, {"attachRequired", "dryRun"}, {"FastAttach", "Extra"}) == (
+    assert ({"CSIDriver"}, {"attachRequired", "dryRun"}, {"FastAttach"}) == (
         found.kinds,
         found.fields,
         found.gates,

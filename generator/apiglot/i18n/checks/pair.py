@@ -281,11 +281,11 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
         return word
 
 
-def collect_api_names(api: Api, gates: Iterable[str] = ()) -> Names:
-    """Collect the kinds, fields and feature gates of an API; `gates` adds to those in its descriptions."""
+def collect_api_names(api: Api) -> Names:
+    """Collect the kinds, fields and feature gates of an API."""
     kinds = {resource.kind for resource in api.resources}
     fields = {parameter.name for parameter in api.parameters}
-    all_gates = set(gates)
+    all_gates: set[str] = set()
     for definition in api.definitions():
         kinds.add(definition.name.rpartition(".")[2])
         kinds.update(kind.kind for kind in definition.kinds)

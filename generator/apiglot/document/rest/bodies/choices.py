@@ -99,8 +99,6 @@ class Choices(Record, frozen=True, kw_only=True):
     """Grouped by media type. In each group, the author's examples come first, then the other alternatives."""
     default: BodySample | None = None
     """The sample to show at the start. None if there is no body."""
-    omitted: int = 0
-    """The number of alternatives that have no sample, because there are too many."""
 
 
 def find_side(operation: Operation, payload: Body | Response) -> Side:
