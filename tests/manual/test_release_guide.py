@@ -71,11 +71,11 @@ def test_a_field_that_came_and_went_is_listed_twice_and_linked_to_what_is_left(p
     assert "`Greenhouse.spec.shade`](garden/greenhouse-v1.md#Greenhouse.spec) is new" in older
 
 
-def test_what_is_hidden_is_shown_nowhere_but_kept(project: Path):
+def test_what_is_hidden_is_shown_nowhere_and_its_removal_is_not_recorded(project: Path):
     pages = [path for path in (project / "docs").rglob("*.md") if "secretCode" in path.read_text(encoding="utf-8")]
 
     assert [] == pages
-    assert 2 == (project / "model/changes.yaml").read_text(encoding="utf-8").count("field: secretCode")
+    assert 1 == (project / "model/changes.yaml").read_text(encoding="utf-8").count("field: secretCode")
 
 
 def test_a_version_that_is_gone_keeps_its_name(page: str):

@@ -16,6 +16,7 @@ from apiglot.commands.importing.tracking import read_tracked_sources
 from apiglot.config import compile_globs
 from apiglot.errors import ApiglotError
 from apiglot.model.api import Api
+from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.model.views.withholding import withhold_hidden
 from apiglot.output import format_list
 from apiglot.record import Record
@@ -40,6 +41,7 @@ def describe_new_marks(project: ProjectState, *, has_unknown_files: bool) -> lis
     marked = _name_marked_parts(newer) - _name_marked_parts(project.imported)
     marked -= {definition.name for definition in project.withhold_internal(newer).api.definitions()}  # `used-types`
     names = marked.intersection(name for name, _ in _iter_parts(shown))
+    names.update(name for name, _ in _collect_marked_alternatives(newer) & _collect_alternatives(shown))
     if complete != newer:  # The import omits the marked objects that have no flag, such as code samples.
         omitted = _collect_facts(complete) - _collect_facts(newer)
         names.update(name for name, _, _ in omitted & _collect_facts(shown))
@@ -54,6 +56,27 @@ def import_newer_model(project: ProjectState) -> Api:
 
 def _name_marked_parts(api: Api) -> set[str]:
     return {name for name, part in _iter_parts(api) if getattr(part, "internal", False)}
+
+
+def _collect_marked_alternatives(api: Api) -> set[tuple[str, Type]]:
+    """A marked alternative, such as `{$ref: Drone, x-internal: true}`, becomes a type that older models lack."""
+    wrapped: dict[Type, Type] = {
+        Ref(inline.name): inline.type for inline in api.definitions() if inline.internal and inline.heading
+    }
+    alternatives = _collect_alternatives(api)
+    return {(name, wrapped[option]) for name, option in alternatives if option in wrapped} - alternatives
+
+
+def _collect_alternatives(api: Api) -> set[tuple[str, Type]]:
+    """Return each alternative of a `oneOf`, with the name of the part that has it."""
+    alternatives: set[tuple[str, Type]] = set()
+    for name, part in _iter_parts(api):
+        type_ = getattr(part, "type", None)
+        while isinstance(type_, Array | Map):
+            type_ = type_.items if isinstance(type_, Array) else type_.values
+        if isinstance(type_, OneOf):
+            alternatives.update((name, option) for option in type_.options)
+    return alternatives
 
 
 def _collect_facts(api: Api) -> set[tuple[str, str, str]]:

@@ -1,0 +1,257 @@
+"""Publishing stops if a selector selects nothing or a mark was not imported. The nearest correct projects build."""
+
+import pytest
+import yaml
+
+from tests.commands.privacy.projects import (
+    MARK,
+    configure,
+    create_project,
+    find_private_words,
+    read_files,
+    read_spec,
+    write_model,
+)
+from tests.support.command_line import run_apiglot
+from tests.support.git_commands import git
+from tests.support.outputs import OUTPUTS
+from tests.support.programs import run_program
+from tests.support.small_sources import LAMP, snapshot, write
+
+pytestmark = pytest.mark.slow
+
+REFUSAL = "nothing was published"
+SHOP = """\
+openapi: 3.1.0
+info: {title: Shop, version: "1"}
+paths:
+  /orders:
+    get:
+      summary: List orders
+      responses:
+        "200": {description: Fine., content: {application/json: {schema: {$ref: "#/components/schemas/Order"}}}}
+components:
+  schemas:
+    Order:
+      type: object
+      properties:
+        id: {type: string}
+"""
+WITH_MARGIN = SHOP + "        zqmargin: {type: string}\n"
+LATER_OPERATION = """\
+paths:
+  /later:
+    get:
+      responses: {"204": {description: Done.}}
+      x-codeSamples: [{lang: Go, source: later(), x-internal: true}]
+  /audit: {get: {responses: {"204": {description: Done.}}, x-internal: true}}
+"""
+LIBRARY = """\
+discovery:
+  title: Library
+  tags: [Books, {name: Staff, internal: true}]
+  operations:
+    - {summary: List, tag: Books, method: GET, path: /books, responses: [{code: 200, description: Fine., type: Book}]}
+    - {summary: zqwipe, tag: Staff, method: DELETE, path: /books, responses: [{code: 204, description: Done.}]}
+definitions/book:
+  definitions:
+    - name: Book
+      fields:
+        - {name: id, type: string}
+"""
+
+
+def export(project, exit_code=0):
+    """Pass the gate by the quickest way."""
+    command = ("generate", "--format", "markdown", "--output", "out/{locale}")
+    return run_apiglot(*command, cwd=project, exit_code=exit_code).output
+
+
+def commit(project, tag):
+    git(project, "add", "--all")
+    git(project, "commit", "--quiet", "--message", tag)
+    git(project, "tag", tag)
+
+
+@pytest.mark.parametrize("output", [output for output in OUTPUTS if output.name != "pages"], ids=str)
+def test_a_pattern_that_matches_nothing_stops_each_output(tmp_path, output):
+    project = create_project(tmp_path, LAMP, "en,uk", hide=["*.Lamp.spec.misspelled"])
+    output.prepare(project)
+
+    result = output.run(project)
+
+    assert result.exit_code == 3
+    assert f"{REFUSAL}, because it could include private parts: hide: *.Lamp.spec.misspelled" in result.output
+    assert not output.list_files(project, "uk")
+
+
+def test_a_pattern_that_matches_nothing_stops_a_build_without_a_project_and_the_plugin(tmp_path):
+    settings = {"hide": ["Order.margin"]}
+    host = {"site_name": "Host", "plugins": [{"apiglot": {"sources": ["api.yaml"], "settings": settings}}]}
+    write(tmp_path, {"api.yaml": WITH_MARGIN, "s.yml": yaml.safe_dump(settings), "mkdocs.yml": yaml.safe_dump(host)})
+    write(tmp_path, {"docs/index.md": "# Host\n"})
+
+    own = run_apiglot("build", "api.yaml", "--settings", "s.yml", cwd=tmp_path, exit_code=3)
+    hosted = run_program("mkdocs", "build", cwd=tmp_path, exit_code=1)
+
+    assert "did you mean Order.zqmargin?" in own.output
+    assert REFUSAL in hosted.stderr
+    assert not (tmp_path / "site").exists()
+
+
+def test_a_refused_build_keeps_the_previous_site(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
+    run_apiglot("build", cwd=project)
+    before = snapshot(project / "site")
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin", "zqmarkup")})
+    run_apiglot("sync", cwd=project)
+
+    run_apiglot("build", cwd=project, exit_code=3)
+
+    assert before == snapshot(project / "site")
+
+
+@pytest.mark.parametrize(
+    "checks",
+    [{"ignore": [{"id": "hide-unused", "reason": "Several APIs share it."}]}, {"levels": {"hide-unused": "warning"}}],
+)
+def test_the_settings_of_check_decide_about_an_idle_pattern(tmp_path, checks):
+    assert REFUSAL not in export(create_project(tmp_path, SHOP, hide=["Invoice"], checks=checks))
+
+
+@pytest.mark.parametrize("name", ["openapi", "crds", "crd-details"])
+def test_each_mark_that_the_model_lacks_stops_publishing(tmp_path, name):
+    """The model is imported with all marks but one. A link is on no page, so its mark changes nothing."""
+    text = read_spec(name)
+    project = create_project(tmp_path, text)
+    missed = []
+    for mark in MARK.finditer(text):
+        write(project, {"api.yaml": f"{text[: mark.start()]}false{text[mark.end() :]}"})
+        run_apiglot("import", cwd=project)
+        write(project, {"api.yaml": text})
+        if "the sources now mark" not in export(project, exit_code=None):
+            missed += find_private_words(read_files((project / "out").rglob("*")))
+
+    assert missed == []
+
+
+def test_a_model_that_is_held_back_builds_strictly(tmp_path):
+    project = create_project(tmp_path, SHOP, hide=[])
+    write(project, {"api.yaml": WITH_MARGIN.replace("paths:\n", LATER_OPERATION)})
+    configure(project, hide=["Order.zqmargin", "GET /later"])
+
+    result = run_apiglot("build", "--strict", cwd=project)
+
+    assert "the sources have changed" in result.output
+
+
+@pytest.mark.parametrize(
+    ("renamed", "pattern"),
+    [(("zqmargin", "zqmarkup"), "Order.zqmarkup"), (("Order", "Invoice"), "Invoice.zqmargin")],
+)
+def test_a_pattern_for_a_later_name_of_a_published_field_stops_publishing(tmp_path, renamed, pattern):
+    project = create_project(tmp_path, WITH_MARGIN)
+    write(project, {"api.yaml": WITH_MARGIN.replace(*renamed)})
+    configure(project, hide=[pattern])
+
+    assert f"hide: {pattern} matches nothing" in export(project, exit_code=3)
+
+
+def test_a_new_mark_is_published_with_show_internal(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN, show_internal=True)
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin: {", "zqmargin: {x-internal: true, ")})
+
+    assert REFUSAL not in export(project)
+
+
+def test_a_new_mark_in_a_referenced_file_stops_publishing(tmp_path):
+    write(tmp_path, {"margin.yaml": "{type: object, properties: {zqrate: {type: string}}}"})
+    project = create_project(tmp_path, SHOP + "        margin: {$ref: margin.yaml}\n")
+    write(project, {"margin.yaml": "{type: object, properties: {zqrate: {type: string, x-internal: true}}}"})
+
+    assert "zqrate as internal" in export(project, exit_code=3)
+
+
+def test_an_absent_source_is_no_error(tmp_path):
+    project = create_project(tmp_path, read_spec("swagger"))
+    (project / "api.yaml").unlink()
+
+    run_apiglot("build", "--strict", cwd=project)
+
+    assert "okpublic" in read_files((project / "site/en").rglob("*.html"))
+
+
+@pytest.mark.parametrize("edit", [("paths:", "paths: ["), ("info: {", "info: {x-internal: true, ")])
+def test_a_source_with_marks_that_cannot_be_imported_stops_publishing(tmp_path, edit):
+    project = create_project(tmp_path, read_spec("swagger"))
+    write(project, {"api.yaml": read_spec("swagger").replace(*edit)})
+
+    assert "a source has x-internal, but cannot be imported" in export(project, exit_code=3)
+
+
+def test_a_renamed_internal_tag_stops_publishing(tmp_path):
+    project = create_project(tmp_path, LIBRARY.replace("name: Staff", "name: Back office"))
+
+    assert "has the internal tag 'Back office'; if it was 'Staff'" in export(project, exit_code=3)
+
+
+def test_an_internal_tag_may_wait_for_its_first_operation(tmp_path):
+    project = create_project(tmp_path, LIBRARY.replace("tag: Staff", "tag: Books"))
+
+    assert REFUSAL not in export(project)
+
+
+@pytest.mark.parametrize(
+    ("first", "later_field", "pattern", "restored"),
+    [
+        (SHOP, "        zqmargin: {type: string}\n", "Order.zqmargin", ["model"]),
+        (SHOP, "        zqmargin: {type: string}\n", "Order.zqmargin", ["model", "api.yaml"]),
+        (LIBRARY, "        - {name: zqmargin, type: string}\n", "Book.zqmargin", ["model"]),
+    ],
+    ids=["model", "model-and-source", "hand-written"],
+)
+def test_mike_deploys_an_older_model_although_a_later_field_is_hidden(tmp_path, first, later_field, pattern, restored):
+    project = create_project(tmp_path, first)
+    git(project, "init", "--quiet")
+    git(project, "config", "user.name", "A")
+    git(project, "config", "user.email", "a@example.org")
+    commit(project, "v1.0")
+    if first == LIBRARY:
+        write_model(project, first + later_field)
+    else:
+        write(project, {"api.yaml": first + later_field})
+    configure(project, hide=[pattern])
+    run_apiglot("sync", cwd=project)
+    commit(project, "v1.1")
+
+    git(project, "restore", "--source", "v1.0", "--staged", "--worktree", *restored)
+    run_program("mike", "deploy", "1.0", cwd=project)
+
+    assert "1.0/en/reference/index.html" in git(project, "ls-tree", "-r", "--name-only", "gh-pages")
+
+
+@pytest.mark.parametrize("removed", ["        zqmargin: {type: string}\n", "  /zqaudit: {get: {responses: {}}}\n"])
+def test_a_recorded_release_does_not_name_a_removed_part_that_its_base_hides(tmp_path, removed):
+    text = WITH_MARGIN.replace("paths:\n", "paths:\n  /zqaudit: {get: {responses: {}}}\n")
+    project = create_project(tmp_path, text, hide=["Order.zq*", "GET /zqaudit"])
+    git(project, "init", "--quiet")
+    commit(project, "v1.0")
+    write(project, {"api.yaml": text.replace(removed, "") + "        zqpublic: {type: string}\n"})
+    configure(project, hide=[])
+    run_apiglot("sync", cwd=project)
+
+    report = run_apiglot("diff", "v1.0", "--record", "1.1", cwd=project, exit_code=None)
+
+    assert find_private_words(removed) <= find_private_words(report.output)
+    assert find_private_words(read_files([project / "model/changes.yaml"])) == {"zqpublic"}
+
+
+@pytest.mark.parametrize(("options", "words"), [([], set()), (["--settings", "empty.yml"], {"zqmargin"})])
+def test_a_source_inside_a_project_inherits_hide_unless_it_has_settings(tmp_path, options, words):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
+    write(project, {"empty.yml": "{}\n", "lamp.yaml": LAMP})
+
+    for source in ("api.yaml", "lamp.yaml"):  # No pattern matches the second API.
+        run_apiglot("generate", source, "--single-file", "--output", f"{source}.md", *options, cwd=project)
+
+    assert find_private_words(read_files([project / "api.yaml.md"])) == words

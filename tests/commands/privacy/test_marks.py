@@ -1,0 +1,86 @@
+"""What a mark or a pattern takes with it, what it leaves, and where a mark is refused."""
+
+import json
+
+import pytest
+import yaml
+from jsonschema import Draft7Validator
+
+from tests.commands.privacy.projects import HIDE, create_project, find_private_words, read_files, read_spec
+from tests.support.command_line import run_apiglot
+from tests.support.small_sources import write
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize(
+    ("key", "pointer"), [("paths:", "#/paths"), ("components:", "#/components"), ("      flows:", "/login/flows")]
+)
+@pytest.mark.parametrize("value", ["true", "false"])
+def test_a_mark_on_a_container_is_refused_with_its_place(tmp_path, key, pointer, value):
+    indent = " " * (len(key) - len(key.lstrip()) + 2)
+    write(tmp_path, {"api.yaml": read_spec("openapi").replace(f"\n{key}\n", f"\n{key}\n{indent}x-internal: {value}\n")})
+
+    result = run_apiglot("generate", "api.yaml", "--single-file", "--output", "api.md", cwd=tmp_path, exit_code=None)
+
+    is_refused = value == "true"
+    assert (result.exit_code, (tmp_path / "api.md").exists()) == ((3, False) if is_refused else (0, True))
+    assert (f"{pointer}: x-internal has no effect here" in result.output) == is_refused
+
+
+def test_a_public_namesake_keeps_its_rule_and_its_column(tmp_path):
+    text = read_spec("crds", is_marked=False).replace("zqkey", "watts")
+    project = create_project(tmp_path, text, hide=["*.bulbs.watts"])
+
+    page = (project / "docs/en/reference/light/lamp-v1.md").read_text(encoding="utf-8")
+
+    assert ("self.watts > 0" in page, ".spec.watts" in page, "zqkeydefault" in page) == (True, True, False)
+
+
+def test_a_strict_schema_accepts_any_value_of_a_hidden_field_and_checks_the_others(tmp_path):
+    project = create_project(tmp_path, read_spec("crds", is_marked=False), hide=HIDE["crds"])
+    run_apiglot("schemas", "out", cwd=project)
+    (path,) = (project / "out").rglob("lamp*strict*.json")
+    validator = Draft7Validator(json.loads(path.read_text(encoding="utf-8")))
+
+    def accepts(**spec):
+        return validator.is_valid({"apiVersion": "light.example.com/v1", "kind": "Lamp", "spec": spec})
+
+    assert (accepts(zqfield=[1]), accepts(watts="many"), accepts(unknown=1)) == (True, False, False)
+
+
+def test_a_crd_keeps_its_hidden_fields_beside_a_rest_api_and_its_own_marks(tmp_path):
+    crds = read_spec("crds").replace("default: zqdefault, x-internal: true", "default: zqdefault")
+    write(tmp_path, {"shop.yaml": read_spec("swagger", is_marked=False)})
+    sources = {"api": "api.yaml", "shop": "shop.yaml"}
+    project = create_project(tmp_path, crds, sources=sources, hide=[*HIDE["swagger"], "*.Lamp.spec.zqfield"])
+
+    run_apiglot("generate", "--format", "source", "--output", "out/{locale}", cwd=project)
+
+    crd, shop = (find_private_words(read_files((project / "out").rglob(name))) for name in ("api.yaml", "shop.yaml"))
+    assert ("zqfield" in crd, "zqobject" in crd, shop) == (True, False, set())
+
+
+def test_a_source_export_lacks_what_an_overlay_marks(tmp_path):
+    project = create_project(tmp_path, read_spec("crds", is_marked=False))
+    patch = {"definitions": {"com.example.light.v1.Lamp.spec": {"fields": {"zqfield": {"internal": True}}}}}
+    write(project, {"model/overlay/light/lamp-v1.yaml": yaml.safe_dump({"patch": patch})})
+
+    run_apiglot("generate", "--format", "source", "--output", "out/{locale}", cwd=project)
+
+    words = find_private_words(read_files((project / "out").rglob("*.yaml")))
+    assert ("zqobject" in words, words & {"zqfield", "zqcolumn", "zqruletext"}) == (True, set())
+
+
+def test_used_types_does_not_publish_a_marked_kind(tmp_path):
+    project = create_project(tmp_path, read_spec("crd-details"), show_internal="used-types")
+
+    assert not find_private_words(read_files((project / "docs").rglob("*")))
+
+
+def test_a_marked_code_sample_leaves_nothing_unchecked_in_a_diff(tmp_path):
+    write(tmp_path, {"old.yaml": read_spec("openapi"), "new.yaml": read_spec("openapi")})
+
+    report = run_apiglot("diff", "old.yaml", "new.yaml", cwd=tmp_path).output
+
+    assert ("marked encoding" in report, "code sample" in report) == (True, False)
