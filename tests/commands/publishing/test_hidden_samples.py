@@ -79,6 +79,14 @@ def test_no_other_example_has_a_hidden_field(tmp_path, origin):
     assert ("depth: 37" in page, LAB_HOST in page, "debugUrl" in page) == (True, False, False)
 
 
+def test_a_generated_manifest_that_needs_a_hidden_field_is_not_shown(tmp_path):
+    spec = obj(depth=INT, debugUrl=string() | {"enum": [LAB_HOST]}) | {"required": ["debugUrl"]}
+
+    page = read_page(create_project(tmp_path, obj(spec=spec) | {"required": ["spec"]}, {}))
+
+    assert ("depth:" in page, LAB_HOST in page, "debugUrl" in page) == (True, False, False)
+
+
 def test_a_sample_loses_an_internal_field_and_stays_valid(tmp_path, apiglot):
     spec = obj(depth=INT, debugUrl=string() | {"x-internal": True})
     project = create_project(tmp_path, obj(spec=spec), {"samples/widget.yaml": SAMPLE}, settings="")

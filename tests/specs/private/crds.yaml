@@ -23,6 +23,7 @@ spec:
             spec:
               type: object
               description: An okpublic lamp.
+              required: [zqreplicas]
               not: {properties: {zqfield: {enum: [zqrawvalue]}}, required: [zqfield]}
               x-kubernetes-validations:
                 - {rule: "!has(self.zqfield) || self.zqfield != 'zqrulevalue'", message: zqruletext}
