@@ -29,7 +29,7 @@ def schemas(
     """Write translated JSON Schemas for editors and validators.
 
     Creates one directory per locale in DIR. SOURCE is a file, directory or glob of CRDs or Kubernetes OpenAPI
-    documents. With it, no project is needed or read. To publish the schemas with a project's site, set `schemas: true`
+    documents. With it, no project is needed. To publish the schemas with a project's site, set `schemas: true`
     in apiglot.yml.
 
     \b
