@@ -15,6 +15,7 @@ from typing import TypeVar
 
 from apiglot.errors import FileChangedError, OutputError
 from apiglot.files.journal import TEMPORARY_SUFFIX
+from apiglot.model.storage.oversized import read_project_file
 from apiglot.output import format_list
 from apiglot.record import Record
 
@@ -245,7 +246,7 @@ def read_files(root: Path, paths: Iterable[str]) -> dict[str, bytes]:
 def read_if_present(path: Path) -> bytes | None:
     """Return the content of a file, or None if there is none."""
     try:
-        return _read(str(path)) if path.is_file() else None
+        return read_project_file(path) if path.is_file() else None
     except FileNotFoundError:
         return None
 
@@ -271,7 +272,7 @@ def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = (), skip: C
     while pending_folders:
         folder = pending_folders.pop()
         try:
-            for entry in os.scandir(root / folder):
+            for entry in list(os.scandir(root / folder)):
                 path = f"{folder}/{entry.name}" if folder else entry.name
                 if path in skip or entry.name.endswith(TEMPORARY_SUFFIX):
                     continue
@@ -280,17 +281,12 @@ def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = (), skip: C
                 elif is_leftover(path):
                     continue
                 elif (not suffixes or entry.name.endswith(suffixes)) and entry.is_file():
-                    contents[path] = _read(entry.path)
+                    contents[path] = read_project_file(entry.path)
         except (FileNotFoundError, NotADirectoryError):
             continue
         except OSError as error:
             raise convert_os_error(error, root) from None
     return dict(sorted(contents.items()))
-
-
-def _read(path: str) -> bytes:
-    with open(path, "rb", buffering=0) as file:  # noqa: PTH123 - os.scandir gives strings; Path costs more than reading
-        return file.read()
 
 
 def convert_os_error(error: OSError, root: Path) -> OutputError:

@@ -20,6 +20,7 @@ from apiglot.files.stamps import Stamp, stamp_file
 from apiglot.files.state_folder import CACHE_DIR, IGNORE_FILE, create_cache_folder, locate_state, write_cache_file
 from apiglot.i18n.catalogs.shared import list_shared_files, list_shared_folders
 from apiglot.installation import identify_installation
+from apiglot.model.storage.oversized import read_project_file
 
 _CHECKSUM_BYTES = sha256().digest_size
 _T = TypeVar("_T")
@@ -43,8 +44,7 @@ def read_file(path: str | Path) -> bytes | None:
     try:
         if not os.path.isfile(path):  # noqa: PTH113 - a Path for each of thousands of files would take longer
             return None
-        with open(path, "rb", buffering=0) as file:  # noqa: PTH123
-            return file.read()
+        return read_project_file(path)
     except OSError:
         return None
 

@@ -15,6 +15,7 @@ import yaml
 from apiglot.errors import ConfigError
 from apiglot.files.plan import relative_path
 from apiglot.listing.settings import UNKNOWN, RelativePath, SiteSettings, merge_settings
+from apiglot.model.storage.oversized import read_project_file
 
 SHARED_FILE = "mkdocs.yml"
 _UNKNOWN_PARENT = dict.fromkeys(("hooks", "validation", "markdown_extensions"), UNKNOWN)
@@ -82,7 +83,7 @@ def _read_with_parents(
 
 def _parse_file(file: Path, where: str, loader: type[_Loader]) -> dict[str, Any]:
     try:
-        values = _load_yaml(file.read_bytes(), loader)  # type: ignore[arg-type]  # A class is hashable.
+        values = _load_yaml(read_project_file(file), loader)  # type: ignore[arg-type]  # A class is hashable.
     except yaml.MarkedYAMLError as error:
         line = f":{error.problem_mark.line + 1}" if error.problem_mark else ""
         raise ConfigError(f"is not valid YAML: {error.problem}; correct the file", where=where + line) from None

@@ -11,6 +11,7 @@ import yaml
 from apiglot.errors import CatalogError
 from apiglot.model.storage.comments import copy_comments
 from apiglot.model.storage.encoding import decode_unicode
+from apiglot.model.storage.oversized import read_project_file
 from apiglot.text.literals import is_url
 
 _CREATIVE_COMMONS = re.compile(r"cc-(by(?:-nc)?(?:-sa|-nd)?)-([34]\.0)")
@@ -56,7 +57,7 @@ def read_attributions(root: Path, locales_folder: str, locale: str) -> tuple[Att
     """
     where = attribution_path(locales_folder, locale)
     try:
-        text = decode_unicode((root / where).read_bytes(), where=where, error=CatalogError)
+        text = decode_unicode(read_project_file(root / where), where=where, error=CatalogError)
         return msgspec.convert(yaml.safe_load(text) or (), tuple[Attribution, ...])
     except (FileNotFoundError, NotADirectoryError):
         return ()

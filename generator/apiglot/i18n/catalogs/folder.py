@@ -21,6 +21,7 @@ from apiglot.i18n.po.entries import Header
 from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.i18n.po.headers import make_header, merge_header
 from apiglot.i18n.po.stored_entries import interpret_notes
+from apiglot.model.storage.oversized import read_project_file
 from apiglot.record import Record
 
 WEBLATE_FLAG = r'placeholders:r"\{[a-z_]+"'
@@ -158,7 +159,7 @@ def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
 
 def _open_catalog(file: FilePath, where: str, locale: str) -> CatalogFile:
     try:
-        return CatalogFile(where, locale, file.read_bytes())
+        return CatalogFile(where, locale, read_project_file(file))
     except OSError as error:
         return CatalogFile(where, locale, error)
 
@@ -166,7 +167,7 @@ def _open_catalog(file: FilePath, where: str, locale: str) -> CatalogFile:
 def _read_glossary(file: FilePath, where: str) -> Glossary:
     """Parse a glossary, and raise a CatalogError if it is invalid or cannot be read."""
     try:
-        return parse_glossary(file.read_bytes(), where)
+        return parse_glossary(read_project_file(file), where)
     except OSError as error:
         raise CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where) from None
 

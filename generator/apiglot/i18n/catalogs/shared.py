@@ -27,6 +27,7 @@ from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.formats import FORMAT_HEADER
 from apiglot.i18n.po.stored_entries import interpret_entries
 from apiglot.model.api import Api
+from apiglot.model.storage.oversized import read_project_file
 from apiglot.record import Record
 
 _FORMAT_FIELD = FORMAT_HEADER[0]
@@ -177,7 +178,7 @@ def _read_format_header(source: Path) -> tuple[tuple[str, str], ...]:
     """Return the header field that states the format of a source. The POT files of the first format have none."""
     for file in _list_pot_files(source):
         with suppress(OSError):
-            stated = _STATED_FORMAT.search(file.read_text(encoding="utf-8", errors="replace"))
+            stated = _STATED_FORMAT.search(read_project_file(file).decode(errors="replace"))
             return ((_FORMAT_FIELD, stated[1]),) if stated else ()
     return ((_FORMAT_FIELD, _FORMAT_WITHOUT_POT),)
 
@@ -193,7 +194,7 @@ def _read_locale(root: Path, files: Iterable[Path], locale: str) -> Iterator[Cat
             _is_same_locale(name, locale) for name in (file.stem, file.parent.name)
         )
         try:
-            catalog = read_po(file.read_bytes(), where, file.stem, locale if path_has_locale else "")
+            catalog = read_po(read_project_file(file), where, file.stem, locale if path_has_locale else "")
         except OSError as error:
             raise CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where) from None
         if path_has_locale or _is_same_locale(dict(catalog.header).get("Language", ""), locale):

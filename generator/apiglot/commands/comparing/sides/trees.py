@@ -21,6 +21,7 @@ from typing import NamedTuple
 from apiglot.commands.comparing.sides.git import GitRevision, list_sparse_files, list_submodules
 from apiglot.errors import SourceError
 from apiglot.files.plan import read_tree
+from apiglot.model.storage.oversized import read_project_file
 from apiglot.workspace.state import path_in_repository
 
 
@@ -90,7 +91,7 @@ class Tree:
     def read(self, path: Path) -> bytes | None:
         """Return the content of a file of this tree, or None if there is none."""
         self.fetch(path, rules=None)
-        return path.read_bytes() if path.is_file() else None
+        return read_project_file(path) if path.is_file() else None
 
     def has_file(self, name: str) -> bool:
         """Return whether a file or folder exists, given its path from the top. It need not be checked out."""
