@@ -16,6 +16,8 @@ WORDS = ["".join(letters) for letters in itertools.product("bdklmrst", "aeiou", 
 CHANGES = ("reword", "revert") * 3 + ("respell", "split", "join", "reorder", "rename", "move", "remove", "share")
 PARAMETERS = "query"
 """Takes the place of a kind in the keys of shared parameters."""
+RESPELLED = "Raft"
+"""The kind whose texts only change their spelling, back and forth."""
 
 
 def write_sentences(rng, marks, words=WORDS):
@@ -27,12 +29,16 @@ def normalize(english):
     return english.lower().rstrip(".")
 
 
+def group_of(kind):
+    return GROUPS.get(kind, "sea")
+
+
 def describe_model(types, parameters):
     files = {}
     for (kind, version), properties in types.items():
         fields = [{"name": name, **schema} for name, schema in properties.items()]
-        files[f"{GROUPS[kind]}/{kind.lower()}-{version}.yaml"] = {
-            "group": f"{GROUPS[kind]}.example.com",
+        files[f"{group_of(kind)}/{kind.lower()}-{version}.yaml"] = {
+            "group": f"{group_of(kind)}.example.com",
             "version": version,
             "kind": kind,
             "plural": f"{kind.lower()}s",
@@ -50,7 +56,7 @@ def describe_model(types, parameters):
 def describe_crds(types, _):
     files = {}
     for (kind, version), properties in types.items():
-        group, plural = f"{GROUPS[kind]}.example.com", f"{kind.lower()}s"
+        group, plural = f"{group_of(kind)}.example.com", f"{kind.lower()}s"
         crd = {
             "apiVersion": "apiextensions.k8s.io/v1",
             "kind": "CustomResourceDefinition",
@@ -82,6 +88,8 @@ class ChangingApi:
             self.fields[kind, "v1", number] = (self.write_name(), paragraphs)
         for number in range(0 if source == "crds" else 5):
             self.fields[PARAMETERS, "v1", number] = (self.write_name(), (self.write_text(sentences=1),))
+        for number in range(5):
+            self.fields[RESPELLED, "v1", number] = (self.write_name(), (self.write_text(sentences=1),))
         self.earlier = defaultdict(list)
         """The former states of each field, by kind and number."""
         self.spellings = defaultdict(set)
@@ -97,6 +105,12 @@ class ChangingApi:
 
     def list_shown_texts(self):
         return {text for key, (_, texts) in self.fields.items() if key[0] != self.hidden for text in texts}
+
+    def list_changing_fields(self):
+        return [key for key in self.fields if key[0] != RESPELLED]
+
+    def list_respelled_texts(self):
+        return {normalize(texts[0]) for key, (_, texts) in self.fields.items() if key[0] == RESPELLED}
 
     def change_field(self, key, changes):
         rng, (name, texts) = self.rng, self.fields[key]
@@ -129,7 +143,7 @@ class ChangingApi:
         elif change == "reorder":
             texts.reverse()
         elif change == "share":
-            _, others = rng.choice(list(self.fields.values()))
+            _, others = self.fields[rng.choice(self.list_changing_fields())]
             texts[index] = rng.choice(others)
         return tuple(texts)
 
@@ -151,8 +165,11 @@ class ChangingApi:
         else:
             gone = (kind, rng.choice(versions))
             self.fields = {key: field for key, field in self.fields.items() if key[:2] != gone}
-        for key in rng.sample(list(self.fields), len(self.fields) // 3):
+        for key in rng.sample(self.list_changing_fields(), len(self.fields) // 3):
             self.change_field(key, CHANGES)
+        for key, (name, texts) in self.fields.items():
+            if key[0] == RESPELLED and rng.random() < 0.6:
+                self.fields[key] = (name, (texts[0][:-1] if texts[0].endswith(".") else f"{texts[0]}.",))
         self.save()
 
     def save(self):

@@ -5,6 +5,9 @@ import shutil
 import subprocess
 
 import pytest
+from apiglot.i18n.merging.proposals import add_proposal, proposal_note
+from apiglot.i18n.merging.provenance import shorten_provenance
+from apiglot.i18n.po.entries import PoEntry
 
 from tests.i18n.projects import configure
 from tests.i18n.reviewer import BELL, BELL_UK, KNOWN, KNOWN_UK, Hall
@@ -70,7 +73,7 @@ def test_an_emptied_correction_gives_the_built_in_text_back(hall):
         "Origin: built-in translation 9c46bdc4, model-written.",
         "Draft deleted. Remove this comment to get a new one.",
         "Doubtful: a number is missing\nOrigin: draft by tiny. [model:9c46bdc4:e6688e49]",
-        "Proposed from door-v1.md as a draft.\nDoubtful: a number is missing",
+        "Proposed from door-v1.md as a draft.\nDoubtful: a number is missing [person:9c46bdc4:e6688e49]",
     ],
 )
 def test_an_entry_that_was_emptied_under_an_earlier_release_shows_the_built_in_text(hall, comment):
@@ -172,3 +175,14 @@ def test_a_repeated_harvest_leaves_an_approved_text_on_a_newer_field(hall):
     hall.harvest("--accept", bell=(BELL, BELL_UK))
 
     assert hall.read_page().count(BELL_UK) == 2
+
+
+@pytest.mark.parametrize("is_doubted", [False, True])
+def test_emptying_an_unverified_draft_ends_only_the_doubt_of_its_checks(hall, is_doubted):
+    notes = [proposal_note("door-v1.md"), *["Doubtful: a number is missing"] * (not is_doubted)]
+    with hall.edit(KNOWN) as entry:
+        entry.tcomment = shorten_provenance(add_proposal(PoEntry(msgid=KNOWN), OTHER_UK, "", notes).notes)
+    if is_doubted:
+        hall.doubt(KNOWN)
+
+    assert (KNOWN in hall.read_page()) == is_doubted

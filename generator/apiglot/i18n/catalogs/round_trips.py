@@ -130,7 +130,8 @@ def _restore_entry(stored: PoEntry, pot: Catalog | None, archive: _ArchiveIndex)
     if not _looks_like_draft(stored):
         return stored
     original = archive.find_original(stored)
-    if original is not None and original.msgid != stored.msgid:
+    # A draft that was only respelled has the same text as its archived spelling, too.
+    if original is not None and carry_translation(original.msgstr, original.msgid, stored.msgid) is None:
         return replace(stored, previous=original.msgid).with_notes(OUTDATED)
     if is_rebuilt:
         return stored.with_notes(COMMENTS_LOST)
