@@ -227,7 +227,7 @@ def test_swagger_follows_the_same_rules(reader):
     assert reader.try_it("GET /smokers/{id}").send() == "GET /smokers/7?yard=east"
     reader.enter("id", "8")
     assert reader.try_it("DELETE /smokers/{id}").send() is None
-    assert reader.enter("id", "2").send() == "DELETE /smokers/2?yard=east"
+    assert reader.enter("id", "2").enter("yard", "west").send() == "DELETE /smokers/2?yard=west"
 
     assert reader.try_it("PUT /veils/{id}").send() is None
     assert reader.choose("id", "large").send() == 'PUT /veils/large {"clean": true}'

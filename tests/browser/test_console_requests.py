@@ -1,0 +1,364 @@
+"""The real Scalar sends only a complete request, once, to the server that the reader chose last, or says why not."""
+
+import re
+import threading
+from contextlib import contextmanager
+from http.server import ThreadingHTTPServer
+from urllib.parse import unquote
+
+import pytest
+from apiglot.project import Project
+from playwright.sync_api import expect
+
+from tests.browser.console import SCALAR, Pottery, visit
+from tests.rest.bodies import STRING
+from tests.rest.downloads import write_sources
+from tests.rest.pages import OK, describe_api
+from tests.rest.printed_samples import require
+
+NO_SERVER = "Nothing was sent. Choose a server in the address bar."
+BLOCK_STORAGE = """const { setItem } = Storage.prototype;
+Storage.prototype.setItem = function (key, value) {
+  if (key.startsWith("apiglot")) throw new DOMException("", "QuotaExceededError");
+  setItem.call(this, key, value);
+}"""
+HIDE_INTERNALS = """addEventListener("DOMContentLoaded", () => {
+  const container = document.getElementById("console");
+  if (container) Object.defineProperty(container, "_vnode", {set() {}});
+})"""
+
+
+class Ferry(Pottery):
+    def record(self):
+        self.server.received.append(f"{self.command} {unquote(self.path)}")
+        number = len(self.server.received)
+        if not self.server.stalls_in_body:
+            self.server.may_answer.wait()
+        self.send_response(201)
+        self.send_header("Access-Control-Allow-Origin", "*")
+        self.send_header("Content-Type", "text/plain")
+        self.end_headers()
+        self.wfile.write(b"ticket-")
+        self.server.may_answer.wait()
+        self.wfile.write(str(number).encode())
+
+    do_GET = do_POST = do_DELETE = record  # noqa: N815 - the library's names
+
+
+@pytest.fixture(scope="module")
+def api():
+    if not SCALAR.is_file():
+        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.82.1` brings it")
+    with ThreadingHTTPServer(("127.0.0.1", 0), Ferry) as server:
+        server.received, server.may_answer, server.url = [], threading.Event(), f"http://127.0.0.1:{server.server_port}"
+        server.handle_error = lambda *_: None  # A cancelled request closes its connection.
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+def describe(name, *parameters, method="post", **more):
+    operation = {"summary": name, "tags": [name], "parameters": list(parameters), "responses": OK, **more}
+    return {f"/{name}": {method: operation}}
+
+
+def describe_documents(url):
+    live, sandbox = {"url": f"{url}/live"}, {"url": f"{url}/live/sandbox/"}
+    stage = {"stage": {"default": "$default", "enum": ["$default", "тест"]}, "pier": {"default": "north"}}
+    owner = {"type": "object", "required": ["owner", "state"], "properties": {"owner": STRING, "state": STRING}}
+    filters = (
+        require("query", "route", schema=STRING, example="all"),
+        require("query", "ids", schema={"type": "array", "items": STRING, "default": ["1"]}),
+        require("query", "version", schema=STRING | {"enum": ["2"]}),
+    )
+    paths = {
+        **describe("trips"),
+        **describe("times", method="get"),
+        **describe("cargo", servers=[live, sandbox, {"url": f"{url}/files"}]),
+        **describe("stages", servers=[{"url": url + "/{stage}/{pier}", "variables": stage}]),
+        **describe("ports", servers=[{"url": "http://127.0.0.1:{port}", "variables": {"port": {"default": ""}}}]),
+        **describe("relative", servers=[{"url": "/one"}, {"url": "/two"}]),
+        **describe("routes", *filters, method="delete"),
+        **describe(
+            "boats", require("query", "filter", style="deepObject", explode=True, schema=owner), method="delete"
+        ),
+    }
+    swagger = {"swagger": "2.0", "info": {"title": "Old", "version": "1"}, "host": url.removeprefix("http://")}
+    return {
+        "api/a.json": describe_api(paths, servers=[live, sandbox]),
+        "api/b.json": swagger | {"basePath": "/old", "paths": describe("rafts")},
+        "api/c.json": describe_api(describe("nowhere")),
+    }
+
+
+@pytest.fixture(scope="module")
+def site(api, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("requests")
+    write_sources(folder, describe_documents(api.url))
+    settings = {"console": str(SCALAR), "locales": ["en", "uk"]}
+    Project.from_sources(folder / "api", settings=settings).build(site_dir=folder / "site")
+    return folder / "site"
+
+
+class Reader:
+    """A visit to the pages and to the console."""
+
+    def __init__(self, page, api, locale):
+        self.page, self.api, self.locale, self.console = page, api, locale, None
+        self.sent = []
+        """The requests of the console, without the origin of the API."""
+        page.context.on("request", self._record)
+
+    def _record(self, request):
+        if request.method in {"POST", "DELETE"}:
+            self.sent.append(unquote(request.url).removeprefix(self.api.url))
+
+    @property
+    def form(self):
+        return self.console.get_by_role("dialog").first
+
+    @property
+    def button(self):
+        return self.form.locator("[data-addressbar-action=send]:visible")
+
+    def read(self, name):
+        self.page.goto(f"{self.locale}/reference/operations/{name}/")
+        self.name = name
+        return self
+
+    def choose(self, label):
+        self.page.get_by_role("combobox", name="Server").select_option(label=label)
+        return self
+
+    def type(self, url):
+        field = self.page.locator(".server-url input")
+        if field.is_hidden():
+            menu = self.page.locator(f"select:has(option:text('{self.api.url}'))")
+            menu.select_option(index=menu.locator("option").count() - 1)
+        field.fill(url)
+        field.press("Enter")
+        return self
+
+    def try_it(self):
+        if self.console:
+            self.console.evaluate("window.arrived = false; addEventListener('popstate', () => (arrived = true)); 0")
+            self.page.locator("a.try").click()
+            self.console.wait_for_function("() => arrived")
+        else:
+            with self.page.context.expect_page() as opened:
+                self.page.locator("a.try").click()
+            self.console = opened.value
+        expect(self.form.get_by_role("heading", name=self.name, exact=True)).to_be_visible(timeout=60_000)
+        return self
+
+    def expect_server(self, text):
+        expect(self._server_menu).to_have_text(re.compile(f"{re.escape(text)}\\s*$"))
+        return self
+
+    @property
+    def _server_menu(self):
+        return self.form.get_by_role("button", name=re.compile("Server")).first
+
+    @contextmanager
+    def _open_menu(self):
+        self._server_menu.click()
+        yield
+        if self._server_menu.get_attribute("aria-expanded") == "true":
+            self._server_menu.click()
+
+    def pick(self, url):
+        with self._open_menu():
+            self.form.get_by_role("button", name=url, exact=True).click()
+        return self
+
+    def set_variable(self, name, value):
+        with self._open_menu():
+            self.form.get_by_label(name, exact=True).fill(value)
+        return self
+
+    def enter(self, name, value):
+        self.form.locator(f"tr[id='{name}'] [contenteditable=true]").last.fill(value)
+        return self
+
+    def send(self):
+        """Return the URL that the console calls."""
+        with self.console.expect_request_finished(lambda request: request.method in {"POST", "DELETE"}):
+            self.button.click()
+        return self.sent[-1]
+
+    def expect_refusal(self, text):
+        before = list(self.sent)
+        self.button.click()
+        expect(self.form).to_contain_text(text)
+        assert self.sent == before
+        return self
+
+
+@pytest.fixture
+def start(browser, site, api):
+    @contextmanager
+    def start_visit(script="", locale="en"):
+        api.received.clear()
+        api.may_answer.set()
+        api.stalls_in_body = False
+        with visit(browser, site, api) as page:
+            page.context.set_default_timeout(60_000)
+            page.context.add_init_script(script)
+            yield Reader(page, api, locale)
+
+    yield start_visit
+    api.may_answer.set()
+
+
+@pytest.fixture
+def reader(start):
+    with start() as started:
+        yield started
+
+
+def test_the_last_choice_counts_on_the_page_or_in_the_console(reader, api):
+    live, sandbox = f"{api.url}/live", f"{api.url}/live/sandbox"
+    assert reader.read("trips").try_it().send() == "/live/trips"
+    assert reader.choose(sandbox).expect_server("/sandbox").send() == "/live/sandbox/trips"
+    assert reader.choose(live).try_it().send() == "/live/trips"
+
+    assert reader.pick(sandbox).send() == "/live/sandbox/trips"
+    expect(reader.page.get_by_role("combobox", name="Server")).to_have_value(sandbox)
+    assert reader.read("cargo").try_it().send() == "/live/sandbox/cargo"
+    assert reader.choose(f"{api.url}/files").try_it().send() == "/files/cargo"
+    assert reader.read("rafts").try_it().send() == "/old/rafts"
+    assert reader.read("cargo").try_it().send() == "/files/cargo"
+    # Scalar would unselect the server, and call the site's own host.
+    assert reader.read("trips").try_it().pick(sandbox).send() == "/live/sandbox/trips"
+
+
+def test_the_values_of_variables_come_from_the_page_or_the_console(reader, api):
+    assert reader.read("stages").try_it().send() == "/$default/north/stages"
+    reader.page.get_by_role("combobox", name="Server").select_option(index=1)
+    assert reader.try_it().send() == "/тест/north/stages"
+    assert reader.set_variable("pier", "secret").send() == "/тест/secret/stages"
+
+    reader.read("rafts").try_it()
+    assert reader.read("stages").try_it().send() == "/тест/secret/stages"
+    assert "secret" not in reader.console.evaluate("JSON.stringify([localStorage, sessionStorage])")
+
+    assert reader.type(f"{api.url}/тест/south").try_it().send() == "/тест/south/stages"
+    reader.set_variable("pier", "").expect_refusal("Open the server in the address bar, and fill in: pier")
+
+
+def test_a_variable_needs_a_value_that_the_policy_allows(reader, api):
+    reader.read("ports").try_it().expect_refusal("fill in: port")
+    with ThreadingHTTPServer(("127.0.0.1", 0), Ferry) as other:
+        reader.set_variable("port", str(other.server_port))
+        reader.expect_refusal(f"The console cannot call http://127.0.0.1:{other.server_port}.")
+    assert reader.set_variable("port", str(api.server_port)).send() == "/ports"
+
+
+def test_a_typed_server_is_called_only_if_it_is_listed(reader, api):
+    reader.read("trips").type(f"{api.url}/mine").try_it().expect_refusal(f"The console cannot call {api.url}/mine.")
+    assert reader.pick(f"{api.url}/live").send() == "/live/trips"
+    assert reader.try_it().send() == "/live/trips"
+
+    assert reader.type(f"{api.url}/live/sandbox").try_it().send() == "/live/sandbox/trips"
+    reader.read("rafts").type(f"{api.url}/new").try_it().expect_refusal(f"{api.url}/new")
+
+
+def test_the_site_is_called_only_for_a_relative_server_or_on_request(reader):
+    reader.read("nowhere").try_it().expect_refusal(NO_SERVER)
+    origin = reader.page.evaluate("location.origin")
+    reader.console.route(re.compile("/(nowhere|two/relative)$"), lambda route: route.fulfill(body="Done"))
+    assert reader.pick(origin).send() == f"{origin}/nowhere"
+
+    assert reader.read("relative").choose("$APISERVER/two").try_it().send() == f"{origin}/two/relative"
+    reader.pick(f"{origin}/one")
+    expect(reader.page.get_by_role("combobox", name="Server")).to_have_value("$APISERVER/one")
+
+
+def test_without_storage_a_link_unselects_the_server_but_selects_none(start, api):
+    with start(BLOCK_STORAGE) as reader:
+        assert reader.read("trips").try_it().send() == "/live/trips"
+        reader.choose(f"{api.url}/live/sandbox").try_it().expect_refusal(NO_SERVER)
+        assert reader.pick(f"{api.url}/live/sandbox").try_it().send() == "/live/sandbox/trips"
+
+
+def test_the_url_is_checked_even_if_scalar_hides_its_internals(start, api):
+    with start(HIDE_INTERNALS) as reader:
+        reader.console = reader.page.context.new_page()
+        reader.console.goto("en/console/#operation=POST /trips")
+        reader.console.locator("[id$='POST/trips']").get_by_role("button", name="Test Request").click()
+        assert reader.send() == "/live/trips"
+
+        reader.console.evaluate("addEventListener('storage', () => (window.heard = true))")
+        reader.read("trips").choose(f"{api.url}/live/sandbox")
+        reader.console.wait_for_function("() => window.heard")
+
+        reader.expect_server("/live").expect_refusal(f"cannot call {api.url}/live/sandbox")
+        assert reader.pick(f"{api.url}/live/sandbox").send() == "/live/sandbox/trips"
+
+
+def test_open_in_browser_follows_the_same_choice(reader, api):
+    said = []
+    reader.page.context.expose_function("alert", said.append)
+    reader.read("times").type(f"{api.url}/mine").try_it()
+    button = reader.form.get_by_role("button", name="Open in browser")
+    button.press("Enter")  # Its tooltip would take a click that comes at once.
+
+    reader.pick(f"{api.url}/live")
+    with reader.page.context.expect_page() as opened:
+        button.press("Enter")
+    expect(opened.value).to_have_url(f"{api.url}/live/times")
+    (refusal,) = said
+    assert f"cannot call {api.url}/mine" in refusal
+    opened.value.close()
+
+
+def test_a_delete_needs_each_required_query_value(reader):
+    reader.read("routes").try_it().expect_refusal("Fill in the required query parameters: route, ids")
+    reader.enter("route", "7").expect_refusal("parameters: ids")
+    assert reader.enter("ids", "3").send() == "/live/routes?route=7&ids=3&version=2"
+    reader.enter("route", "").expect_refusal("parameters: route")
+
+    reader.read("boats").try_it().expect_refusal("parameters: filter")
+    reader.enter("filter[owner]", "ann").expect_refusal("parameters: state")
+    assert reader.enter("filter[state]", "sunk").send() == "/live/boats?filter[owner]=ann&filter[state]=sunk"
+
+
+def test_a_refusal_is_in_the_language_of_the_page(start):
+    with start(locale="uk") as reader:
+        reader.read("routes").try_it().expect_refusal("Заповніть обовʼязкові параметри запиту: route, ids")
+
+
+@pytest.mark.parametrize("stalls_in_body", [False, True])
+def test_a_cancelled_request_shows_no_earlier_response(reader, api, stalls_in_body):
+    reader.read("trips").try_it().send()
+    expect(reader.form).to_contain_text("ticket-1")
+    api.may_answer.clear()
+    api.stalls_in_body = stalls_in_body
+
+    reader.button.click()
+    reader.form.get_by_role("button", name="Cancel").click()
+
+    expect(reader.form).to_contain_text("Cancelled. The server may have received the request.")
+    expect(reader.form).not_to_contain_text(re.compile("ticket-1|201 Created"))
+    api.may_answer.set()
+    assert reader.send() == "/live/trips"
+
+
+def test_a_double_click_or_a_repeated_shortcut_sends_once(reader, api):
+    reader.read("trips").try_it()
+    # The second click arrives after the response.
+    reader.button.hover()
+    for count in (1, 2):
+        reader.console.mouse.down(click_count=count)
+        reader.console.mouse.up(click_count=count)
+        expect(reader.form).to_contain_text("ticket-1")
+        expect(reader.button).to_be_enabled()
+
+    api.may_answer.clear()
+    with reader.console.expect_request(lambda request: request.method == "POST"):
+        reader.console.keyboard.press("ControlOrMeta+Enter")
+    reader.console.keyboard.press("ControlOrMeta+Enter")
+    api.may_answer.set()
+
+    expect(reader.form).to_contain_text("ticket-2")
+    assert reader.sent == ["/live/trips"] * 2
