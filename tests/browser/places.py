@@ -18,7 +18,7 @@ _SCROLL_TO = """async (element, wanted) => {
   // What comes into view can change the page, and a move that is made once would then miss.
   for (let frame = 0; frame < 12; frame += 1) {
     dispatchEvent(new WheelEvent("wheel"));
-    scrollBy(0, element.getBoundingClientRect().top - wanted);
+    scrollBy({top: element.getBoundingClientRect().top - wanted, behavior: "instant"});
     await new Promise(requestAnimationFrame);
   }
   return element.getBoundingClientRect().top;

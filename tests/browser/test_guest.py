@@ -5,6 +5,7 @@ import yaml
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
+from tests.browser.places import expect_at, scroll_to
 from tests.guest.hosts import CRDS, ENGLISH, MATERIAL, UKRAINIAN, built_site, read_page, run, write_files
 from tests.support.pottery import write_large_crd
 
@@ -54,6 +55,27 @@ def test_the_hosts_search_finds_a_field_in_the_language_of_the_page(tab, host, p
 
     page.wait_for_url(f"{tab.host}{prefix}{LAMP}**")
     expect(page.locator("[id='Lamp.spec.tls.issuers-fingerprint'] + dd")).to_contain_text(text)
+
+
+@pytest.mark.parametrize("host", ["material", "bare", "readthedocs", "zensical"])
+def test_a_reload_and_back_keep_the_place(tab):
+    tab.page.set_viewport_size({"width": 1280, "height": 400})
+    page = tab.open(LAMP)
+    for path in ("spec.tls", "spec.tls.issuers"):
+        find_row(page, path).locator(".term > a").click()
+    expect(find_row(page, "spec.tls.issuers[].fingerprint")).to_be_attached()
+    term = page.locator("[id='Lamp.spec.tls.issuers-fingerprint']")
+    top = scroll_to(term, 70)
+
+    page.reload()
+    expect(find_row(page, "spec.tls.issuers[].fingerprint")).to_be_attached()
+    expect_at(term, top)
+
+    page.locator("a[href*='guides/tls/']").first.evaluate("link => link.click()")
+    expect(page.locator("#troubleshooting")).to_be_attached()
+    page.go_back()
+    expect(find_row(page, "spec.tls.issuers[].fingerprint")).to_be_attached()
+    expect_at(term, top)
 
 
 def test_a_large_tree_loads_its_types_from_a_file(tabs, tmp_path):

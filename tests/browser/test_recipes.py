@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 
 from tests.browser.accessibility import SCHEMES, barriers
 from tests.browser.chromium import serving
+from tests.browser.field_tree import click_name, row
+from tests.browser.places import expect_at, scroll_to
 from tests.guest.hosts import find_with_materialx, read_page, run, write_files
 from tests.support import installed_commands
 from tests.support.command_line import run_apiglot
@@ -213,6 +215,22 @@ def test_the_language_switcher_follows_instant_navigation(tab, address):
     page.click(".md-tabs a[href$='local/']")
     expect(english).to_have_js_property("href", f"{address}en/")
 
+    assert page.evaluate("window.isFirstDocument")
+
+
+def test_back_keeps_the_place_with_instant_navigation(tab):
+    page = tab.open(f"en/{KILN}", "networkidle")
+    page.evaluate("window.isFirstDocument = true")
+    click_name(page, "spec.cone3")
+    field = row(page, "spec.cone15")
+    top = scroll_to(field, 150)
+
+    page.locator(".md-tabs a").first.evaluate("link => link.click()")
+    expect(field).not_to_be_attached()
+    page.go_back()
+
+    expect(row(page, "spec.cone3").locator("> .text")).to_be_attached()
+    expect_at(field, top)
     assert page.evaluate("window.isFirstDocument")
 
 
