@@ -129,7 +129,7 @@ def test_a_tag_without_operations_is_published_unless_it_is_internal(tmp_path, s
     assert {bool(settings)} == {word in seeds.published for word in ("For staff.", "Rentals", "Launch")}
 
 
-def test_an_import_withholds_an_internal_tag_but_exports_its_hidden_parts(tmp_path):
+def test_an_import_withholds_an_internal_tag_and_a_hidden_operation_from_its_export(tmp_path):
     tags = [{"name": "Rentals", "description": "For staff.", "x-internal": True}]
     write(tmp_path, {"shop.json": rest_document("/tools", "/audits", tags=tags)})
     root = tmp_path / "project"
@@ -142,4 +142,4 @@ def test_an_import_withholds_an_internal_tag_but_exports_its_hidden_parts(tmp_pa
     pages = "".join(path.read_text(encoding="utf-8") for path in root.glob("docs/en/**/*.md"))
     exported = json.loads((tmp_path / "out.json").read_text(encoding="utf-8"))
     assert ("/tools" in pages, "/audits" in pages, "For staff." in pages) == (True, False, False)
-    assert (["/tools", "/audits"], False) == (list(exported["paths"]), "For staff." in str(exported))
+    assert (["/tools"], False) == (list(exported["paths"]), "For staff." in str(exported))

@@ -207,7 +207,8 @@ def test_examples_and_schemas_know_the_fields_that_are_not_shown(tmp_path, apigl
     for name in ("firing_v1.json", "firing_v1-strict.json"):
         schema = json.loads((tmp_path / "schemas/en/pottery.example.org" / name).read_text())
         jsonschema.validate(yaml.safe_load(SAMPLE), schema)
-    assert not jsonschema.Draft7Validator(schema).is_valid(yaml.safe_load(wrong))
+    # A hidden field accepts any value.
+    assert is_whole != jsonschema.Draft7Validator(schema).is_valid(yaml.safe_load(wrong))
     write(tmp_path, {"samples/firing.yaml": wrong})
     assert ["example-invalid"] == [each.check for each in Project.load(tmp_path).check(only=["model"])]
 
