@@ -72,7 +72,9 @@ def test_show_internal_publishes_what_an_unmarked_document_does(tmp_path, name):
     shown = create_project(tmp_path / "shown", read_spec(name), show_internal=True)
     unmarked = create_project(tmp_path / "unmarked", read_spec(name, is_marked=False))
 
-    words = [find_private_words(read_files((project / "docs/en/reference").rglob("*"))) for project in (shown, unmarked)]
+    words = [
+        find_private_words(read_files((project / "docs/en/reference").rglob("*"))) for project in (shown, unmarked)
+    ]
 
     assert words[0] == words[1]
     assert words[0] & {"zqsamplecode", "zqcolumn"}

@@ -1,7 +1,10 @@
 """Publishing stops if a selector selects nothing or a mark was not imported. The nearest correct projects build."""
 
+from contextlib import suppress
+
 import pytest
 import yaml
+from apiglot.project import Project
 
 from tests.commands.privacy.projects import (
     MARK,
@@ -97,6 +100,33 @@ def test_a_pattern_that_matches_nothing_stops_a_build_without_a_project_and_the_
     assert "did you mean Order.zqmargin?" in own.output
     assert REFUSAL in hosted.stderr
     assert not (tmp_path / "site").exists()
+
+
+def test_the_preview_starts_although_a_build_would_stop(tmp_path):
+    project = create_project(tmp_path, SHOP, hide=["Invoice"])
+    lines = []
+
+    def interrupt_once_serving(line):
+        lines.append(line)
+        if line.startswith("serving"):
+            raise KeyboardInterrupt
+
+    with suppress(KeyboardInterrupt):
+        Project.load(project).serve(port=0, log=interrupt_once_serving)
+
+    assert any(line.startswith("serving http://127.0.0.1:") for line in lines)
+
+
+def test_a_whole_document_that_is_marked_later_stops_publishing_until_it_is_imported(tmp_path):
+    write(tmp_path, {"lamp.yaml": LAMP})
+    project = create_project(tmp_path, WITH_MARGIN, sources={"api": "api.yaml", "lamp": "lamp.yaml"})
+    write(project, {"api.yaml": WITH_MARGIN + "x-internal: true\n"})
+
+    assert "the sources now mark" in export(project, exit_code=3)
+    run_apiglot("sync", cwd=project)
+    export(project)
+
+    assert not find_private_words(read_files((project / "out").rglob("*")))
 
 
 def test_a_refused_build_keeps_the_previous_site(tmp_path):
