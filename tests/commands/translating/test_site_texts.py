@@ -201,7 +201,9 @@ def on_env(env, **_):
     mistakes = {"Hello %(who)s": "%(dare)s", "Ask %(who)s": "%(dare)s", "Bye {who}": "{dare}"}
     translate(project, "ja", {**texts, **mistakes, "May": "五月", "Until {day}": "{day}まで"})
 
-    assert list_texts(build(project), "form") == list(forms.values())
+    run(project, "build", "--locale", "ja")
+
+    assert list_texts(read_page(project), "form") == list(forms.values())
     assert "placeholder-unknown" in run(project, "check", "--only", "catalogs", code=1)
 
 
