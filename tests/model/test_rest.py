@@ -49,6 +49,7 @@ def list_rest_types(api):
 
 
 def write_model(root, files, locales="en"):
+    root.mkdir(exist_ok=True)
     run(root, f"init . --locales {locales}")
     write(root / "model", files)
 
@@ -99,8 +100,8 @@ def test_the_entries_of_a_rest_type_stay_where_version_0_9_put_them(tmp_path, ot
     assert first == next(msgid for msgid in msgids if msgid in ("The width.", "The depth."))
 
 
-def test_a_description_that_version_0_9_read_as_a_go_comment_stays_translated(tmp_path):
-    # Two paragraphs give the msgids that the parser of Go comments made of the line break.
+def translate_as_version_0_9(tmp_path):
+    """Two paragraphs give the msgids that the parser of Go comments made of the line break."""
     write_model(tmp_path, SHOP | {PAGE: LAMP}, locales="en,de")
     write(
         tmp_path / "model",
@@ -112,8 +113,24 @@ def test_a_description_that_version_0_9_read_as_a_go_comment_stays_translated(tm
     catalog.find("which is flat.").msgstr = "die flach ist."
     catalog.save()
     write(tmp_path / "model", {"definitions/box.yaml": BOX})
+    return catalog
+
+
+def test_a_description_that_version_0_9_read_as_a_go_comment_stays_translated(tmp_path):
+    catalog = translate_as_version_0_9(tmp_path)
 
     run(tmp_path, "sync")
 
     entry = polib.pofile(catalog.fpath).find("One box,<br>which is flat.")
     assert ("Eine Kiste,<br>die flach ist.", False) == (entry.msgstr, entry.fuzzy)
+
+
+def test_such_a_description_stays_translated_in_a_project_that_shares_the_catalogs(tmp_path):
+    translate_as_version_0_9(tmp_path / "lender")
+    write_model(tmp_path / "shop", SHOP | {PAGE: LAMP}, locales="en,de")
+    with (tmp_path / "shop/apiglot.yml").open("a") as settings:
+        settings.write("translations: {shared: [../lender]}\n")
+
+    run(tmp_path / "shop", "sync")
+
+    assert "die flach ist." in (tmp_path / "shop/docs/de/reference/definitions/box.md").read_text()

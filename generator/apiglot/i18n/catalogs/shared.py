@@ -91,13 +91,14 @@ def read_shared_catalogs(root: Path, sources: Sequence[str], locale: str, domain
     return tuple(catalogs)
 
 
-def read_migrated_catalogs(
-    root: Path, sources: Sequence[str], locale: str, load_api: Callable[[], Api], splits: Splits
+def read_migrated_catalogs(  # noqa: PLR0913 - it passes three on
+    root: Path, sources: Sequence[str], locale: str, load_api: Callable[[], Api], splits: Splits, *, whole: Api
 ) -> tuple[Catalog, ...]:
     """Return the result of `read_shared_catalogs`, with the translations of older formats under today's msgids.
 
-    The other project may stay on an earlier release, so its files are migrated in memory. `load_api` and `splits` are
-    as in `migrate_catalogs`, for the project that uses the translations.
+    The other project may stay on an earlier release, so its files are migrated in memory. The last three arguments are
+    as in `migrate_catalogs`, for the project that uses the translations. It gets no `folder`: the texts in a copy of
+    Apiglot's repository would become drafts, which are not shared.
     """
     migrated: list[Catalog] = []
     for source in sources:
@@ -105,7 +106,7 @@ def read_migrated_catalogs(
         header = _read_format_header(_find_catalog_folder(root, source))
         # Only the format of the POT files matters here, and parsing them would double the time.
         pots = tuple(replace(catalog, header=header) for catalog in catalogs)
-        migrated += migrate_catalogs(Catalogs(pots=pots, catalogs=catalogs), load_api, splits).catalogs
+        migrated += migrate_catalogs(Catalogs(pots=pots, catalogs=catalogs), load_api, splits, whole=whole).catalogs
     return tuple(migrated)
 
 

@@ -10,6 +10,7 @@ only adds translations: the old entries stay, and `update` moves them to the arc
     msgid_cuts.py        the sentences that the second 0.1.0 release cut out
     msgid_quotes.py      block quotes, which had a message for each line before format 3
     msgid_rewrites.py    an old translation, adapted to the new msgid
+    repository_copies.py the authors of the catalogs in a copy of Apiglot's repository
     ui_strings.py        reworded UI strings
 
 Each step derives the old and the new msgids from the current API. For "A lamp. Read-only.", it finds that 0.1.0 had "A
@@ -20,6 +21,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache
+from pathlib import Path
 
 from msgspec.structs import replace
 
@@ -42,6 +44,7 @@ from apiglot.i18n.migrations.msgid_commonmark import (
     carry_translations,
     find_reparsed_descriptions,
     has_commonmark_messages,
+    has_reparsed_types,
     select_pending,
 )
 from apiglot.i18n.migrations.msgid_quotes import (
@@ -57,20 +60,34 @@ from apiglot.i18n.migrations.msgid_rewrites import (
     split_translation,
     stock_wording,
 )
+from apiglot.i18n.migrations.repository_copies import is_repository_copy, record_authors
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
 from apiglot.i18n.po.entries import PROPOSED_FROM, Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import expects_first_format, read_format
 from apiglot.model.api import Api
 
 
-def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Splits) -> Catalogs:
+def migrate_catalogs(
+    catalogs: Catalogs,
+    load_api: Callable[[], Api],
+    splits: Splits,
+    *,
+    whole: Api | None = None,
+    folder: Path | None = None,
+) -> Catalogs:
     """Return the catalogs with each translation of an earlier msgid also stored under the current msgid.
 
     Args:
-        catalogs: A project's catalogs, as read from disk.
+        catalogs: A project's catalogs, or those that it shares, as read from disk.
         load_api: Returns the API as the pages show it. It is called only if a locale needs migration.
         splits: The `message_contexts` setting.
+        whole: The API with its hidden parts, if it may have hand-written shared types.
+        folder: The project's locales folder, which may be a copy of Apiglot's own.
     """
+    if folder and is_repository_copy(folder):
+        catalogs = replace(catalogs, catalogs=tuple(map(record_authors, catalogs.catalogs)))
+    # No format number records that hand-written REST types got another parser.
+    has_new_parser = whole is not None and has_reparsed_types(whole)
 
     @cache
     def find_changes() -> list[MsgidChange]:
@@ -78,17 +95,9 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
         # One paragraph may have been cut differently in two places. The translation that covers the most goes first.
         return sorted(changes, key=lambda change: len(change.cut))
 
-    @cache
-    def find_quotes() -> list[JoinedQuote]:
-        return list(find_joined_quotes(load_api(), splits))
-
-    @cache
-    def find_reparsed() -> list[ReparsedDescription]:
-        return list(find_reparsed_descriptions(load_api(), splits))
-
-    @cache
-    def find_restored() -> list[RestoredMessage]:
-        return list(find_restored_messages(load_api(), splits))
+    find_quotes = cache(lambda: list(find_joined_quotes(load_api(), splits)))
+    find_reparsed = cache(lambda: list(find_reparsed_descriptions(load_api(), splits)))
+    find_restored = cache(lambda: list(find_restored_messages(load_api(), splits)))
 
     pots = catalogs.pots
     migrated: list[Catalog] = []
@@ -102,16 +111,9 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
             files = _migrate_commonmark(files, find_reparsed(), pots)
         if _has_unmigrated_translations(files, pots, has_whole_sentences) and find_restored():
             files = _migrate_boilerplate(files, find_restored())
+        if has_new_parser:
+            files = _migrate_pending(files, find_reparsed(), pots)
         migrated += files
-    return replace(catalogs, catalogs=tuple(migrated))
-
-
-def migrate_reparsed_types(catalogs: Catalogs, api: Api, splits: Splits) -> Catalogs:
-    """Do the same for a model that `has_reparsed_types`. No format number records that change."""
-    descriptions = list(find_reparsed_descriptions(api, splits))
-    migrated: list[Catalog] = []
-    for locale in dict.fromkeys(catalog.locale for catalog in catalogs.catalogs):
-        migrated += _migrate_pending(catalogs.of(locale), descriptions, catalogs.pots)
     return replace(catalogs, catalogs=tuple(migrated))
 
 

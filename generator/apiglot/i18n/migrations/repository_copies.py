@@ -7,11 +7,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from msgspec.structs import replace
-
 from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
 from apiglot.i18n.built_in.passage_files import TITLES_FILE
-from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.formats import records_model_text
@@ -24,14 +21,8 @@ def is_repository_copy(folder: Path) -> bool:
     return any((folder / BUILT_IN_FOLDER).glob(f"*/{TITLES_FILE}"))
 
 
-def migrate_repository_copy(catalogs: Catalogs, folder: Path) -> Catalogs:
-    """Return the catalogs of a locales folder, with provenance on each entry that still has Apiglot's text."""
-    if not is_repository_copy(folder):
-        return catalogs
-    return replace(catalogs, catalogs=tuple(map(_record_authors, catalogs.catalogs)))
-
-
-def _record_authors(catalog: Catalog) -> Catalog:
+def record_authors(catalog: Catalog) -> Catalog:
+    """Return a catalog of such a copy, with provenance on each entry that still has Apiglot's text."""
     if records_model_text(catalog):
         return catalog
     built_in = read_built_in_catalogs((catalog.locale,)).catalogs
