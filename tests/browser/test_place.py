@@ -66,6 +66,16 @@ def test_a_reload_keeps_the_entry_and_what_is_open(opened, screen, has_originals
         expect_at(term, top)
 
 
+def test_the_originals_do_not_move_a_paragraph_deep_in_an_entry(opened):
+    page = opened(viewport=PHONE).open(f"uk/{DRIVER}")
+    item = find(page, TERM).locator("+ dd li").nth(3)
+    top = scroll_to(item, 110)
+
+    show_originals(page)
+
+    expect_at(item, top)
+
+
 def test_a_row_that_the_reader_closed_stays_closed(opened):
     page = opened().open(f"en/{DRIVER}")
     row(page, "spec").press("ArrowLeft")
