@@ -7,20 +7,29 @@ from pathlib import Path
 from apiglot import ApiglotError, Output, Project, SourceError
 
 
+def read(result, attributes):
+    return [getattr(result, name) for name in attributes.split()]
+
+
 def work_with_a_project(before, source):
     Project.create("reference", shutil.copy(source, "."), locales=["en", "uk"])
     project = Project.load("reference")
     with project.writing():
-        project.import_and_update(if_present=True)
-        project.update_catalogs()
+        read(project.import_sources(Path(source).name), "plan notices")
+        read(project.import_and_update(if_present=True), "imported update generated backlogs")
+        read(project.update_catalogs(), "plan report warnings")
+        read(project.copy_template("parts/term.md.j2"), "added changed removed")
         project.generate()
     project.reload()
 
     assert not [finding for finding in project.check() if finding.severity == "error"]
     assert "operation-removed" in [change.rule for change in project.diff(before).changes]
-    assert project.stats().coverage
+    read(project.diff(before), "changes acknowledged translations pages")
+    read(project.stats(), "coverage steps review_steps")
     assert project.list_untranslated("uk")
-    assert project.build(strict=True).published
+    report = project.build(strict=True)
+    read(report, "pages warnings source_warning")
+    assert report.published
 
 
 def work_without_a_project(before, source):

@@ -3,8 +3,8 @@
 Usage: python -m tests.compat.freeze VERSION VENV CHECKOUT
 
 VENV has the release installed, and CHECKOUT is its source tree. The result, releases/VERSION.zip, has `project`,
-`templates` and interface.json, and is never edited. Two releases have the version 0.1.0, so their names are 0.1.0-first
-and 0.1.0-second. The releases up to 0.19.0 have no tag; their commits are:
+`templates`, `guides` and interface.json, and is never edited. Two releases have the version 0.1.0, so their names are
+0.1.0-first and 0.1.0-second. The releases up to 0.19.0 have no tag; their commits are:
 
     0.1.0-first   0e8087c     0.3.0  1e8844d2     0.6.0  f880c3cf     0.9.0   15508087
     0.1.0-second  9a36c76     0.4.0  9e212059     0.7.0  dea6eb29     0.10.0  44317392
@@ -499,6 +499,9 @@ def freeze(name, venv, checkout, project):
     shutil.copytree(project, target / "project", ignore=NOT_STORED)
     templates = checkout / "templates"
     shutil.copytree(templates, target / "templates")
+    for guide in checkout.glob("docs/en/guides/*.md"):
+        if guide.name in ("python-api.md", "templates.md"):
+            write(target / "guides" / guide.name, guide.read_text(encoding="utf-8"))
     write(target / "interface.json", json.dumps(record, indent=1, ensure_ascii=False) + "\n")
     pack(target, ARCHIVES / f"{name}.zip")
 

@@ -17,15 +17,15 @@ from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.sandbox import Sandbox
 from apiglot.writers.templates import create_environment, render_template
 
+from tests.compat.archives import NEWEST, read_file
 from tests.support.guide_runner import blocks, parse_blocks
 from tests.support.paths import ROOT
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html
+from tests.writers.guide import list_attributes, list_helpers
 
 GUIDE = (ROOT / "docs/en/guides/templates.md").read_text(encoding="utf-8")
 EXAMPLES = {block.title: block.text for block in parse_blocks(GUIDE) + blocks("customizing")}
 TERM = EXAMPLES["templates/parts/term.md.j2"]
-IN_LAST_MANUAL = {"codes", "rbac_verbs", "reuse", "sample_title"}
-"""No template calls these helpers. They stay while the manual of the last release lists them."""
 OVERRIDE = """\
 {%- from 'parts/facts.md.j2' import facts -%}
 {% macro entry(md, entry) %}
@@ -104,18 +104,17 @@ def test_ui_strings_are_filled_and_escaped(source, expected):
 
 
 def test_the_guide_lists_exactly_the_helpers_that_exist():
-    site, exports = (set(re.findall(r"`(\w+)\(", part)) for part in GUIDE.split("{#exports}"))
+    site, exports = list_helpers(GUIDE)
+    released, _ = list_helpers(read_file(f"{NEWEST}/guides/templates.md"))
 
-    assert {name for name in vars(PageMarkdown) if not name.startswith("_")} == site | IN_LAST_MANUAL
+    # A helper that only the last release's guide lists stays for one more release.
+    assert site <= {name for name in vars(PageMarkdown) if not name.startswith("_")} <= site | released
     assert exports <= set(dir(HugoPage))
 
 
 def test_every_documented_attribute_exists():
-    rows = re.findall(r"^\| (\w+) \|(.*`.*)", GUIDE.split("{#nodes}")[1].split("{#helpers}")[0], re.MULTILINE)
-
-    assert rows
-    for name, row in rows:
-        assert set(re.findall(r"`(\w+)`", row)) <= set(dir(getattr(nodes, name))), name
+    for name, attributes in list_attributes(GUIDE).items():
+        assert attributes <= set(dir(getattr(nodes, name))), name
 
 
 def test_an_override_shows_fields_as_paragraphs(tmp_path):
