@@ -52,7 +52,6 @@ def read_adopted_pages():
         ("", {"samples/two.yaml": "a: ["}, "samples/two.yaml:"),
         ("", {"samples/two.yaml": SAMPLE.replace("v1", "v2")}, "samples/two.yaml:1: the model has no"),
         ("", {"samples/one.yaml": "{apiVersion: v1, kind: Pod}"}, "api.yml:1: examples: samples has no manifest"),
-        ("hide: ['*.Ferry.spec.motor']", {}, "api.yml: hide: *.Ferry.spec.motor matches nothing"),
         ("groups: [{name: port.example.org}]", {}, "api.yml: groups: the model has no group"),
         ("links: {io.example.Gone: 'https://example.org'}", {}, "api.yml: links: io.example.Gone does not occur"),
         ("", {"apiglot-adopted.yaml": "{format: 1, pages: {old.md: {}}}", "docs/old.md": "Old"}, "docs/old.md: its"),
@@ -67,6 +66,16 @@ def test_check_prints_the_warnings_of_generate_and_fails_if_strict(generate, str
     assert (generated.exit_code, checked.exit_code) == (0, int(strict))
     assert list_warnings(checked) == list_warnings(generated)
     assert f"warning: {warning}" in checked.output
+
+
+@pytest.mark.parametrize("arguments", [(), ("--check",)])
+def test_a_hide_pattern_that_matches_nothing_stops_the_export(generate, arguments):
+    write(Path(), {"api.yml": "hide: ['*.Ferry.spec.motor']"})
+
+    result = generate(*arguments)
+
+    assert (result.exit_code, PAGE.exists()) == (3, False)
+    assert "*.Ferry.spec.motor matches nothing" in result.output
 
 
 def test_check_names_stale_files_together_with_the_warnings(generate):
@@ -129,13 +138,13 @@ def test_a_generated_example_has_no_optional_field_that_is_hidden(generate, path
     assert path.rpartition(".")[2] not in str(read_example())
 
 
-def test_a_generated_example_keeps_a_hidden_field_that_the_server_requires(generate):
+def test_no_example_is_generated_if_the_server_requires_a_hidden_field(generate):
     crd = CRD.replace("          spec:\n", "          spec:\n            required: [route]\n")
     write(Path(), {"crds/ferry.yaml": crd, "api.yml": "hide: ['*.Ferry.spec.route']"})
 
     generate()
 
-    assert read_example()["spec"] == {"route": "<string>"}
+    assert read_example()["spec"] == {"deck": {"ramp": None}, "engine": {"fuel": None}, "seats": None}, "the skeleton"
 
 
 def test_a_page_about_one_kind_gets_one_entry(apiglot, generate):
