@@ -31,7 +31,7 @@ PROJECT = {
     "apiglot.yml": "locales: [en, uk]\n",
     "mkdocs.yml": BASE,
     "docs/en/index.md": "# Home\n",
-    "docs/uk/index.md": "# Домівка\n",
+    "docs/uk/index.md": "---\ntranslated_from: v5464a7bd\n---\n# Домівка\n",
 }
 
 
