@@ -1,9 +1,11 @@
 """Publishing stops if a selector selects nothing or a mark was not imported. The nearest correct projects build."""
 
+import re
 from contextlib import suppress
 
 import pytest
 import yaml
+from apiglot.commands.checking.settings import collect_hideable_names
 from apiglot.project import Project
 
 from tests.commands.privacy.projects import (
@@ -285,3 +287,23 @@ def test_a_source_inside_a_project_inherits_hide_unless_it_has_settings(tmp_path
         run_apiglot("generate", source, "--single-file", "--output", f"{source}.md", *options, cwd=project)
 
     assert find_private_words(read_files([project / "api.yaml.md"])) == words
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "exit_code"),
+    [(r" *- name: zqmargin\n.*\n", "", 0), ("zqmargin", "markup", 3), ("Order", "Purchase", 3)],
+    ids=["deleted", "field renamed", "type renamed"],
+)
+def test_without_its_source_a_deleted_field_passes_and_a_renamed_one_does_not(tmp_path, old, new, exit_code):
+    write(tmp_path, {"api.yaml": WITH_MARGIN})
+    run_apiglot("init", "site", cwd=tmp_path)
+    project = tmp_path / "site"
+    run_apiglot("import", tmp_path / "api.yaml", cwd=project)
+    (tmp_path / "api.yaml").unlink()
+    configure(project, hide=["Order.zqmargin"])
+    for file in list(project.glob("model/**/*.yaml")):
+        file.write_text(re.sub(old, new, file.read_text()))
+        file.rename(file.with_stem(file.stem.replace(old.lower(), new.lower())))
+    assert "Order.zqmargin" not in collect_hideable_names(Project.load(project).api)
+
+    assert (REFUSAL in export(project, exit_code)) == bool(exit_code)

@@ -2,6 +2,7 @@
 
 Today's settings also build older models, which lack the later fields. So a pattern may match only a newer model: that
 of the sources, or the committed one while `git restore --source v1.0 --staged --worktree model` is in effect.
+It may also match only the last import, if someone has deleted the file of a kind since.
 """
 
 from __future__ import annotations
@@ -9,8 +10,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 
+from msgspec.structs import replace
+
 from apiglot.commands.checking.settings import apply_check_settings, collect_hideable_names, find_idle_selectors
 from apiglot.commands.comparing.sides.loading import load_git_revision
+from apiglot.commands.importing.edit_guard import read_baseline
 from apiglot.commands.privacy.new_marks import import_newer_model
 from apiglot.config import FILE_NAME, compile_globs
 from apiglot.diagnostics.finding import create_finding
@@ -34,21 +38,25 @@ def list_failing_selectors(project: ProjectState, *, is_behind: bool) -> list[st
     ]
 
 
-def _iter_newer_models(project: ProjectState, *, is_behind: bool) -> Iterator[tuple[Api, Api]]:
-    """Yield the project's model with each newer one. Either both have their overlays, or neither has."""
+def _iter_newer_models(project: ProjectState, *, is_behind: bool) -> Iterator[tuple[Api, set[str]]]:
+    """Yield the project's model with the names in each other one. Either both have their overlays, or neither has."""
     folder = project.root / project.config.paths.model
     if list_changed_files(folder, "--cached") and not list_changed_files(folder):
-        yield project.api, load_git_revision("HEAD", project).api
+        yield project.api, collect_hideable_names(load_git_revision("HEAD", project).api)
     if is_behind:
-        yield project.imported, import_newer_model(project)
+        yield project.imported, collect_hideable_names(import_newer_model(project))
+    # Imports before 0.3.0 recorded no paths, so only their baseline tells what the sources have.
+    entries = read_baseline(project).digests  # `("definitions", "Lamp", "fields", "watts")` is `Lamp.watts`.
+    names = {".".join(entry[1::2]) for entry in entries if entry[0] == "definitions"}
+    yield replace(project.imported, releases=()), names  # The baseline lacks the fields that releases removed.
 
 
-def _list_added_names(project: ProjectState, current: Api, newer: Api) -> set[str]:
+def _list_added_names(project: ProjectState, current: Api, new: set[str]) -> set[str]:
     """Return the names that only the newer model has, except those that a published part may have been renamed to.
 
     If `Order.margin` is gone, it could be the new `Order.markup` or the new `Invoice.margin`.
     """
-    old, new = collect_hideable_names(current), collect_hideable_names(newer)
+    old = collect_hideable_names(current)
     is_hidden = compile_globs(project.config.hide)
     lost = [_split_name(name) for name in old - new if not is_hidden(name)]
     lost_parents = {parent for parent, _ in lost}
