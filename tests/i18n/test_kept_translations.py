@@ -1,5 +1,6 @@
 """Without a doubt, a translated page stays translated: an empty entry withdraws nothing, and neither does a copy."""
 
+import json
 import re
 import shutil
 import subprocess
@@ -9,8 +10,11 @@ from apiglot.i18n.merging.proposals import add_proposal, proposal_note
 from apiglot.i18n.merging.provenance import shorten_provenance
 from apiglot.i18n.po.entries import PoEntry
 
+from tests.i18n.changing_api import describe_openapi
 from tests.i18n.projects import configure
 from tests.i18n.reviewer import BELL, BELL_UK, KNOWN, KNOWN_UK, Hall
+from tests.support.command_line import run_line
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
 OTHER_UK = "Дзвінок лунає двічі."
@@ -186,3 +190,16 @@ def test_emptying_an_unverified_draft_ends_only_the_doubt_of_its_checks(hall, is
         hall.doubt(KNOWN)
 
     assert (KNOWN in hall.read_page()) == is_doubted
+
+
+def test_a_harvest_skips_the_hidden_type_of_a_document(tmp_path):
+    for folder, text in (("source", BELL), ("team", BELL_UK)):
+        types = {(kind, "v1"): {"bell": {"type": "string", "description": text}} for kind in ("Door", "Gate")}
+        write(tmp_path, {f"{folder}/hall.json": json.dumps(describe_openapi(types, [])["boats.yaml"])})
+    run_line("init . source --locales en,uk", cwd=tmp_path)
+    configure(tmp_path, hide=["*Gate*"])
+    run_line("sync", cwd=tmp_path)
+
+    result = run_line("harvest --locale uk team --source-pages source --accept", cwd=tmp_path)
+
+    assert "1 message accepted" in result.output
