@@ -11,6 +11,7 @@ from tests.compat.archives import read_interface, unpack
 from tests.compat.editing import replace_text
 from tests.compat.freeze import FRAMES, HIVE_TRANSLATIONS, LABEL, OPTIONAL_TITLE, read_page
 from tests.compat.upgrading import STEPS, assert_urls_are_kept, list_reviewed, read_text, run
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 
@@ -52,7 +53,10 @@ def test_reviewed_text_is_published_and_a_draft_is_not(frozen, built):
         assert text in pages
     assert "Вентилятор" not in pages
     assert LABEL in read_articles(built, "eo")
-    assert list_reviewed(frozen) <= list_reviewed(built)
+    # Only the exported document had the hidden parameter, so an update archives its translation.
+    archive = polib.pofile(str(built / "locales/uk/LC_MESSAGES/archive.po"))
+    archived = {(entry.msgid, entry.msgstr) for entry in archive if entry.msgid == "A hidden switch."}
+    assert list_reviewed(frozen) <= list_reviewed(built) | archived
 
 
 def test_internal_and_hidden_parts_stay_unpublished(built):
@@ -100,7 +104,15 @@ def test_checksums_let_an_outdated_document_be_replaced(project):
     assert "The floor is sloped." in (project / DOCUMENT).read_text(encoding="utf-8")
 
 
-def test_checksums_reveal_an_edit_which_harvest_keeps(project):
+@pytest.mark.parametrize("obeys_hide", [False, True], ids=["same layout", "new layout"])
+def test_checksums_reveal_an_edit_which_harvest_keeps(project, obeys_hide):
+    """These checksums are of lines. If `hide` changes the layout, only the commit has the version that they fit."""
+    if obeys_hide:
+        git(project, "init", "--quiet")
+        git(project, "add", "--all")
+        git(project, "commit", "--quiet", "--message", "Translate")
+    else:
+        replace_text(project / "apiglot.yml", "hide: [POST /hives debug]", "")
     replace_text(project / DOCUMENT, "Дно пласке.", "Дно рівне.")
 
     assert "document-edited" in run(project, "check", exit_code=1)
@@ -109,3 +121,11 @@ def test_checksums_reveal_an_edit_which_harvest_keeps(project):
 
     assert ("The floor is flat.", "Дно рівне.") in list_reviewed(project)
     assert "Дно рівне." in (project / DOCUMENT).read_text(encoding="utf-8")
+
+
+def test_an_edit_that_checksums_cannot_prove_is_archived(project):
+    replace_text(project / DOCUMENT, "Дно пласке.", "Дно рівне.")
+
+    run(project, "generate")
+
+    assert "Дно рівне." in read_text(project / "locales/uk", "archive.po")

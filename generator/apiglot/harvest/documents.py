@@ -219,7 +219,7 @@ class DocumentHarvester(Harvester):
 
         if places.has_original:
             original = source.text
-        elif edits and edits.knows_source(current_texts[0]):
+        elif edits and current_texts and edits.knows_source(current_texts[0]):
             original = current_texts[0].text
         else:
             original = ""  # Unknown.

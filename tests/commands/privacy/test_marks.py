@@ -6,7 +6,7 @@ import pytest
 import yaml
 from jsonschema import Draft7Validator
 
-from tests.commands.privacy.projects import HIDE, create_project, find_private_words, read_files, read_spec
+from tests.commands.privacy.projects import HIDE, configure, create_project, find_private_words, read_files, read_spec
 from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
 
@@ -92,3 +92,18 @@ def test_a_marked_code_sample_leaves_nothing_unchecked_in_a_diff(tmp_path):
     report = run_apiglot("diff", "old.yaml", "new.yaml", cwd=tmp_path).output
 
     assert ("marked encoding" in report, "code sample" in report) == (True, False)
+
+
+def test_an_edit_in_a_part_of_a_source_export_that_is_then_hidden_is_archived(tmp_path):
+    outputs = [{"format": "source", "folder": "out.{locale}.yaml"}]
+    project = create_project(tmp_path, read_spec("swagger", is_marked=False), "en,uk", outputs=outputs)
+    exported = project / "out.uk.yaml"
+    exported.write_text(exported.read_text(encoding="utf-8").replace("zqtext.", "Націнка."), encoding="utf-8")
+    configure(project, hide=HIDE["swagger"])
+
+    assert "apiglot harvest" in run_apiglot("sync", cwd=project, exit_code=3).output
+    run_apiglot("harvest", "--locale", "uk", exported.name, "--accept", cwd=project)
+    run_apiglot("sync", cwd=project)
+
+    assert not find_private_words(read_files([exported]))
+    assert "націнка." in read_files(project.glob("locales/uk/*/archive.po"))
