@@ -27,9 +27,9 @@ def has_mark(data: Any, *steps: str) -> bool:
     return read_mark(data.get(INTERNAL)) or (bool(steps) and has_mark(data.get(steps[0]), *steps[1:]))
 
 
-def iter_marked_details(data: dict[str, Any]) -> Iterator[tuple[str] | tuple[str, int]]:
-    """Yield the steps to an object's marked `DETAILS`, such as `("xml",)` or `("selectableFields", 1)`."""
-    for key in sorted(DETAILS.intersection(data)):
+def iter_marked_details(data: dict[str, Any], keys: frozenset[str] = DETAILS) -> Iterator[tuple[str] | tuple[str, int]]:
+    """Yield the steps to the marked values of some keys, such as `("xml",)` or `("selectableFields", 1)`."""
+    for key in sorted(keys.intersection(data)):
         if has_mark(data[key]):
             yield (key,)
         elif isinstance(data[key], list):

@@ -5,6 +5,7 @@ info:
   version: "1"
   contact: {name: zqcontact, email: zqmail@example.com, x-internal: true}
   license: {name: zqlicense, x-internal: true}
+  x-logo: {url: "https://example.com/zqlogo.png", x-internal: true}
 externalDocs: {url: "https://zqapidocs.example.com", x-internal: true}
 servers:
   - url: https://api.example.com
@@ -25,6 +26,7 @@ paths:
       summary: Order okpublic
       tags: [Orders]
       externalDocs: {url: "https://zqdocs.example.com", description: zqdocstext, x-internal: true}
+      x-badges: [{name: Beta}, {name: zqbadge, x-internal: true}]
       x-codeSamples:
         - {lang: Go, label: zqsamplelabel, source: zqsamplecode, x-internal: true}
         - {lang: C, source: order()}
@@ -47,6 +49,7 @@ paths:
           links: {zqlink: {operationId: makeOrder, description: zqlinktext, x-internal: true}}
         "418": {description: zqresponsetext., x-internal: true}
       callbacks:
+        done: {$ref: "#/components/callbacks/zqsharedcallback"}
         zqcallback:
           x-internal: true
           "{$request.body#/zqcallbackurl}": {post: {summary: zqcallbacksummary, responses: {"204": {description: Done.}}}}
@@ -95,6 +98,10 @@ paths:
 webhooks:
   zqhook: {post: {summary: zqhooksummary, responses: {"204": {description: Done.}}, x-internal: true}}
 components:
+  callbacks:
+    zqsharedcallback:
+      x-internal: true
+      "{$request.body#/url}": {post: {summary: zqsharedsummary, responses: {"204": {description: Done.}}}}
   securitySchemes:
     key: {type: http, scheme: bearer}
     zqscheme: {type: apiKey, in: header, name: zqschemeheader, description: zqschemetext., x-internal: true}
