@@ -307,3 +307,37 @@ def test_without_its_source_a_deleted_field_passes_and_a_renamed_one_does_not(tm
     assert "Order.zqmargin" not in collect_hideable_names(Project.load(project).api)
 
     assert (REFUSAL in export(project, exit_code)) == bool(exit_code)
+
+
+def test_a_source_inside_a_project_whose_pattern_matches_nothing_is_not_published(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.margin"])
+
+    result = run_apiglot("generate", "api.yaml", "--single-file", "--output", "api.md", cwd=project, exit_code=3)
+
+    assert "did you mean Order.zqmargin?" in result.output
+    assert not (project / "api.md").exists()
+
+
+def test_a_source_inside_a_project_is_published_although_the_model_lacks_its_changes(tmp_path):
+    project = create_project(tmp_path, SHOP)
+    write(project, {"api.yaml": WITH_MARGIN.replace("id: {", "id: {description: zqtext, x-internal: true, ")})
+    configure(project, hide=["Order.zqmargin"])
+
+    run_apiglot("generate", "api.yaml", "--single-file", "--output", "api.md", cwd=project)
+
+    assert not find_private_words(read_files([project / "api.md"]))
+
+
+def test_importing_one_source_does_not_export_the_new_marks_of_another(tmp_path):
+    write(tmp_path, {"lamp.yaml": LAMP})
+    settings = {
+        "sources": {"api": "api.yaml", "lamp": "lamp.yaml"},
+        "outputs": [{"format": "markdown", "folder": "out"}],
+    }
+    project = create_project(tmp_path, WITH_MARGIN, **settings)
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin: {", "zqmargin: {x-internal: true, ")})
+
+    assert REFUSAL in run_apiglot("import", "lamp.yaml", "--update", cwd=project, exit_code=3).output
+    run_apiglot("sync", cwd=project)
+
+    assert not find_private_words(read_files((project / "out").rglob("*")))
