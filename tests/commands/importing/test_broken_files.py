@@ -15,6 +15,7 @@ BROKEN = {
     "no kind name": f"{CRD_HEAD}spec: {{group: example.org, versions: [{{name: v1}}]}}\n",
     "OpenAPI": "openapi: 3.0.3\npaths: [\n",
     "Swagger": '{"swagger": "2.0", "paths": {',
+    "Git LFS pointer": f"version https://git-lfs.github.com/spec/v1\noid sha256:{'0' * 64}\nsize 9\n",
 }
 SKIPPED = {
     "Helm template": f"{{{{- if .Values.crds }}}}\n{CRD_HEAD}{{{{- end }}}}\n",
@@ -47,6 +48,14 @@ def test_broken_document_stops_an_export_and_a_build(crds, fault):
     assert "crds/oven.yaml" in export(exit_code=3).stderr
     assert list(crds.parent.glob("api/*/oven-*.md"))
     run_apiglot("build", "crds", "--site", "out", exit_code=3)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])
+@pytest.mark.parametrize(("text", "exit_code"), [(BROKEN["bad YAML"], 3), (BROKEN["OpenAPI"], 3), ("replicas: [", 0)])
+def test_broken_document_is_recognized_in_each_encoding(crds, encoding, text, exit_code):
+    (crds / "oven.yaml").write_text(text, encoding)
+
+    export(exit_code)
 
 
 @pytest.mark.parametrize("other", SKIPPED)
