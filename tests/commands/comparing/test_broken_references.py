@@ -75,6 +75,44 @@ def test_new_reference_needs_a_type_that_is_documented_somewhere(top, ref, exit_
     assert exit_code == diff("HEAD", "api.json", "--settings", "settings.yml").exit_code
 
 
+@pytest.mark.parametrize("has_project", [False, True])
+@pytest.mark.parametrize(
+    "addition",
+    [
+        {"parameters": [{"$ref": "#/components/parameters/Order"}]},
+        {"put": {"responses": {"200": {"$ref": "#/components/responses/Order"}}}},
+        {"put": {"requestBody": {"$ref": "#/components/requestBodies/Order"}, "responses": {}}},
+    ],
+    ids=["parameter", "response", "body"],
+)
+def test_schema_of_the_same_name_does_not_excuse_a_broken_reference(top, addition, has_project):
+    write_api(top)
+    if has_project:
+        run_apiglot("init", ".", "api.json", "--locales", "en")
+    commit(top)
+    document = json.loads((top / "api.json").read_text())
+    document["paths"]["/orders"] |= addition
+    write(top, "api.json", json.dumps(document))
+    if has_project:
+        run_apiglot("sync")
+
+    report = read_report("HEAD", *(() if has_project else ("api.json",)))
+
+    assert not report["verdict"]["passed"]
+    assert [("not-checked", "Order")] == list_notices(report)
+
+
+def test_new_reference_to_a_hand_written_type_passes(top):
+    write_api(top)
+    run_apiglot("init", ".", "api.json", "--locales", "en")
+    write(top, "model/definitions/book.yaml", "definitions: [{name: Book, fields: [{name: id, type: string}]}]")
+    commit(top)
+    write_api(top, extra=f"{SCHEMAS}Book")
+    run_apiglot("sync")
+
+    assert 0 == diff("HEAD").exit_code
+
+
 def test_first_commit_of_a_document_and_a_reference_that_was_broken_before_pass(top):
     write_api(top, defined=())
     assert 0 == diff("HEAD", "api.json").exit_code
