@@ -39,6 +39,7 @@ class HostPage:
         language: The page's language.
         alternate_urls: The URL of the same page in each other language, relative to this one.
         cache_inputs: The paths whose changes clear the generator's page cache; None if it has no such cache.
+        is_strict: Whether a warning fails the build.
     """
 
     def __init__(self) -> None:
@@ -47,6 +48,7 @@ class HostPage:
         self.language = ENGLISH
         self.alternate_urls: dict[str, str] = {}
         self.cache_inputs: list[Path] | None = None
+        self.is_strict = False
 
     def read(self, src_uri: str) -> bytes:  # noqa: ARG002 - for subclasses
         """Return the Markdown of another page, or nothing if the site lacks it."""
@@ -74,6 +76,7 @@ class _MkDocsPage(HostPage):
         self.root = site_root(processor.config)
         self.source = Path(self._file.abs_src_path) if self._file.abs_src_path else None
         self.language = site_language(processor.config)
+        self.is_strict = processor.config.strict
         # mkdocs-static-i18n gives each page its counterparts, by language.
         for language, file in getattr(self._file, "alternates", {}).items():
             if language != self.language:

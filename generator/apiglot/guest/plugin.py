@@ -109,8 +109,6 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         with _reporting_errors():
             renderer = self._reference.select_renderer(site_language(config))
             self._document = renderer.document
-            if config.strict:
-                self._reference.warn_of_rejected_translations(self._document.locale.translations.locale)
             self._stubs = render_stubs(self._document, self._settings)
             self._forwarding = renderer.render_forwarding_pages(self._settings)
         self._announced = {}

@@ -75,6 +75,20 @@ def test_strict_build_of_a_host_site_fails_for_the_language_that_it_shows(projec
     assert fails == ("number-different" in result.stderr)
 
 
+@pytest.mark.parametrize(
+    "setting", ["plugins: [apiglot: {project: project}]", "markdown_extensions: [apiglot.guest: {project: project}]"]
+)
+def test_strict_build_of_a_host_site_fails_for_the_locale_of_a_directive(project, tmp_path, setting):
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+    (tmp_path / "docs").mkdir()
+    (tmp_path / "docs/index.md").write_text("# Home\n\n::: apiglot Lamp\n    locale: de\n")
+    (tmp_path / "mkdocs.yml").write_text(f"site_name: A\n{setting}\n")
+
+    result = run_program("mkdocs", "build", "--strict", cwd=tmp_path, exit_code=1)
+
+    assert 1 == result.stderr.count("number-different")
+
+
 def test_strict_mkdocs_build_of_the_project_fails(project):
     edit_entry(project, "de", ENGLISH, msgstr=WRONG)
 
