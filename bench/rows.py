@@ -135,7 +135,7 @@ def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 
 def measure_strict_build(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time `build --strict` of the whole API against the same build without that option."""
-    project = workspace.whole_api
+    project = workspace.whole_api_reviewed
     seconds: defaultdict[str, list[float]] = defaultdict(list)
     for _ in range(rounds):
         for options in (("--strict",), ()):

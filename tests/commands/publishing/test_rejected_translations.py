@@ -1,6 +1,7 @@
 """A strict build publishes no translation that `check` rejects, and stops no project that `check` passes."""
 
 import pytest
+from apiglot.diagnostics.registry import CATEGORIES, CHECKS
 
 from tests.i18n.projects import configure, edit_entry, make_project, run
 from tests.support.programs import run_program
@@ -38,14 +39,35 @@ def test_strict_build_keeps_the_previous_site_until_the_text_is_corrected(projec
         ({"msgstr": WRONG}, {"checks": {"ignore": [{"id": "number-different", "reason": "Rounded."}]}}, 0),
         ({"msgstr": WRONG, "flags": ("fuzzy",)}, {"translations": {"publish_drafts": True}}, 0),
         ({"msgstr": f"{RIGHT} "}, {"checks": {"levels": {"space-stray": "error"}}}, 1),
+        ({"msgstr": f"{RIGHT} https://example.org"}, {}, 0),
+        ({"msgstr": f"{RIGHT} https://example.org"}, {"checks": {"levels": {"link-different": "error"}}}, 1),
     ],
-    ids=["dismissed", "lowered", "ignored", "a draft", "raised"],
+    ids=["dismissed", "lowered", "ignored", "a draft", "raised", "a warning", "a raised warning"],
 )
 def test_strict_build_follows_the_settings_of_check(project, entry, settings, code):
     edit_entry(project, "de", ENGLISH, **entry)
     configure(project, **settings)
 
     run(project, "build", "--strict", code=code)
+
+
+def test_strict_build_finds_every_error_of_a_text(tmp_path):
+    texts = {
+        "number-different": (ENGLISH, WRONG),
+        "code-different": ("Set it to `on`.", "Auf `aus` setzen."),
+        "newline-different": ("The colour.", "Die Farbe.\n"),
+    }
+    project = make_project(tmp_path, "en,de", {f"f{n}": english for n, (english, _) in enumerate(texts.values())})
+    for english, german in texts.values():
+        edit_entry(project, "de", english, msgstr=german)
+    edit_entry(project, "de", "Content types: {types}", "ui", msgstr="Siehe {anderes:gen}", flags=("apiglot-format",))
+
+    output = run(project, "build", "--strict", code=1)
+
+    # A new error has to be added here, and its check to `check_for_errors`.
+    others = ("Model", "Catalogs", "Pages", "Links and site settings", "Suppressions")
+    checks = [id_ for name, category in CATEGORIES.items() if name not in others for id_ in category]
+    assert [] == [id_ for id_ in checks if CHECKS[id_].severity == "error" and id_ not in output]
 
 
 def test_check_of_an_export_fails_with_the_strict_setting(project):

@@ -42,6 +42,8 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
     house_style: bool = False
     """Whether the built-in glossary and the stylistic checks apply."""
     publish_drafts: bool = False
+    errors_only: bool = False
+    """Whether to skip the checks of a text that by default give at most a warning. They take most of the time."""
 
     @cached_property
     def language(self) -> str:

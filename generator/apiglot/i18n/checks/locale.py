@@ -231,6 +231,10 @@ def _check_unsegmented(entry: PoEntry, context: CheckContext, limits: LengthLimi
 
 def _run_checks(pair: Pair, shortened: Pair, context: CheckContext, limits: LengthLimits, recall: Recall) -> Hits:
     """Return the hits of `check_text`, from the cache if it has them."""
+    if context.errors_only:
+        from apiglot.i18n.checks.text_checks import check_for_errors  # noqa: PLC0415 - slow to load
+
+        return tuple(check_for_errors(pair, shortened, context))
     # The cache key has the alignment instead of the limits. An edit of any other translation moves the limits a
     # little, but rarely changes the alignment that they give.
     alignment = align_pair(shortened, limits)

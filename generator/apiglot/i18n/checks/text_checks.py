@@ -56,6 +56,13 @@ def check_text(pair: Pair, shortened: Pair, context: CheckContext, alignment: Al
     yield from check_claims(shortened, context, alignment)
 
 
+def check_for_errors(pair: Pair, shortened: Pair, context: CheckContext) -> Iterator[Hit]:
+    """Run the part of `check_text` that can give an error by default."""
+    for check in (check_placeholders, check_numbers, check_code):
+        yield from check(shortened, context)
+    yield from check_formatting(pair, context)
+
+
 def check_paragraphs(prose: str, original: str, context: CheckContext) -> Iterator[Hit]:
     """Check the spelling and terms of a hand-written page. Positions count from the start of the page."""
     checks = (*_LANGUAGE_CHECKS.get(context.language, ()), check_forbidden_terms)
