@@ -14,6 +14,7 @@ import pytest
 from apiglot.project import Project
 
 from tests.commands.projects import new_project, project  # noqa: F401 - shared fixtures
+from tests.i18n.projects import configure
 from tests.server.cluster import CRDS, move_to_group
 from tests.server.launch import HOST, search_path
 from tests.sources.build import crd
@@ -80,6 +81,14 @@ def test_an_api_that_is_down_is_refused_unless_other_groups_are_selected(server,
     assert f"{METRICS}: this API is unavailable" in done.stderr
     assert not Project(project).api.resources
     assert 0 == run_import("--only=toys.example.org").exit_code
+
+
+def test_an_api_that_is_down_does_not_matter_if_the_setting_leaves_it_out(server, project, run_import):
+    del server.answers[f"/apis/{METRICS}"]
+    configure(project, only=["toys.example.org"])
+
+    assert 0 == run_import().exit_code
+    assert ["Widget"] == [page.kind for page in Project(project).api.resources]
 
 
 def test_an_old_kubectl_is_refused_if_the_url_has_a_path(project, run_import):
