@@ -146,7 +146,7 @@ def test_check_names_the_pages_of_another_release_unless_the_mix_is_stated(tmp_p
     assert ("Kubernetes 1.35", []) == check_release(tmp_path, "Kubernetes 1.35")
     label, (advice,) = check_release(tmp_path, "Kubernetes 1.36")
     assert "" == label
-    assert "swagger.json is 1.35: Pod" in advice
+    assert "swagger.json is 1.35: Pod v1" in advice
 
     import_part(tmp_path, 36, "storage.k8s.io")
 
@@ -154,7 +154,18 @@ def test_check_names_the_pages_of_another_release_unless_the_mix_is_stated(tmp_p
     assert "" == label
     assert "swagger.json mixes releases: Pod" in advice
     assert [] == stop_signal(Project.load(tmp_path))
-    assert ("1.35 and 1.36", []) == check_release(tmp_path, "1.35 and 1.36")
+    assert ("Kubernetes 1.35 and 1.36", []) == check_release(tmp_path, "Kubernetes 1.35 and 1.36")
+
+
+@pytest.mark.slow
+def test_a_source_that_was_updated_part_by_part_keeps_its_badges_and_passes(tmp_path):
+    import_into(tmp_path, kubernetes(35, kinds=(POD, STORAGE_CLASS)))
+    for group, severity in (("storage.k8s.io", "error"), ("core", "warning")):
+        import_part(tmp_path, 36, group, settings="release: Kubernetes 1.36")
+        findings = Project.load(tmp_path).check(only=["model"])
+        assert [severity] == [finding.severity for finding in findings if finding.check == "release-wrong"]
+
+    assert [OFF_IN.format("1.36")] == stop_signal(Project.load(tmp_path))
 
 
 @pytest.mark.slow
