@@ -107,3 +107,36 @@ def test_an_edit_in_a_part_of_a_source_export_that_is_then_hidden_is_archived(tm
 
     assert not find_private_words(read_files([exported]))
     assert "націнка." in read_files(project.glob("locales/uk/*/archive.po"))
+
+
+@pytest.mark.parametrize(
+    ("key", "value"),
+    [
+        ("x-kubernetes-validations", [{"rule": "oldSelf.?zqfield.hasValue()"}]),
+        ("x-kubernetes-validations", [{"rule": "self.bulbs.all(bulb, has(bulb.zqkey))"}]),
+        ("x-kubernetes-list-map-keys", ["zqkey"]),
+    ],
+)
+@pytest.mark.parametrize("is_added", [False, True])
+def test_the_history_has_no_statement_about_a_hidden_field(tmp_path, key, value, is_added):
+    def write_crd(*, has_statement):
+        bulb = {"type": "object", "properties": {"zqkey": {"type": "string"}}, "required": ["zqkey"]}
+        bulbs = {"type": "array", "items": bulb}
+        spec = {"type": "object", "properties": {"zqfield": {"type": "string"}, "bulbs": bulbs}}
+        if has_statement and key == "x-kubernetes-validations":
+            spec[key] = [*value, {"rule": "size(self.bulbs) > 0", "message": "okpublic"}]
+        elif has_statement:
+            bulbs |= {key: value, "x-kubernetes-list-type": "map", "x-kubernetes-validations": [{"rule": "okpublic"}]}
+        crd = next(yaml.safe_load_all(read_spec("crd-details")))
+        schema = {"openAPIV3Schema": {"type": "object", "properties": {"spec": spec}}}
+        crd["spec"]["versions"] = [{"name": "v1", "served": True, "storage": True, "schema": schema}]
+        return yaml.safe_dump(crd)
+
+    project = create_project(tmp_path, write_crd(has_statement=is_added), hide=["*.spec.zqfield", "*.bulbs.zqkey"])
+    write(project, {"old.yaml": write_crd(has_statement=not is_added)})
+
+    run_apiglot("diff", "old.yaml", "--record", "2.0", cwd=project, exit_code=None)
+    run_apiglot("generate", cwd=project)
+
+    history = read_files([project / "docs/en/reference/changes.md"])
+    assert (find_private_words(history), "okpublic" in history) == (set(), True)
