@@ -2,6 +2,7 @@
 
 import pytest
 from apiglot.bundled import bundled_path
+from apiglot.fragments.long_pages import BATCH_SCRIPT, shorten_script
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
@@ -17,6 +18,8 @@ pytestmark = pytest.mark.slow
 
 FILES = read_folder(f"{NEWEST}/templates/theme")
 LAMP_PAGE = "uk/reference/light/lamp-v1/"
+NOT_IN_CACHED_PAGE = "assets/place.js"
+"""A browser can have a page of 0.19.0 and get the current scripts. An empty file stands for the one that it omits."""
 
 
 def has_changed(name):
@@ -35,11 +38,11 @@ def project(tmp_path_factory):
     return folder
 
 
-@pytest.fixture(params=["all", *filter(has_changed, FILES)])
+@pytest.fixture(params=["all", *filter(has_changed, FILES), NOT_IN_CACHED_PAGE])
 def tab(request, project, tabs, tmp_path):
     for name in FILES if request.param == "all" else [request.param]:
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_bytes(FILES[name])
+        (tmp_path / name).write_bytes(FILES.get(name, b""))
     write(project, {"mkdocs.uk.yml": f"theme: {{custom_dir: '{tmp_path}'}}\n"})
     write(tmp_path, {"copies.txt": request.param})
     run_apiglot("build", "--strict", cwd=project)
@@ -82,9 +85,15 @@ def choose_a_sample(tab):
     assert 'requests.get("https://sandbox.example/bulbs")' in read(page.locator(".cmd pre > code"))
 
 
-@pytest.mark.ci_cases(tab=["all", "main.html"])
+@pytest.mark.ci_cases(tab=["all", "main.html", NOT_IN_CACHED_PAGE])
 def test_a_reader_can_use_the_site(tab):
     for step in (use_tree, show_originals, search, switch_language, choose_a_sample):
         step(tab)
 
     assert tab.troubles == []
+
+
+def test_a_copy_of_the_policy_still_allows_the_script_of_long_pages():
+    current = bundled_path("templates", "theme", BATCH_SCRIPT).read_text(encoding="utf-8")
+
+    assert shorten_script(current) == shorten_script(FILES[BATCH_SCRIPT].decode())

@@ -14,6 +14,7 @@ from tests.browser.places import expect_at, scroll_to, switch_language
 from tests.browser.search_box import ready
 from tests.i18n.projects import invoke
 from tests.rest.pages import describe_api
+from tests.sources.build import crd_data
 
 DRIVER = "reference/storage/csi-driver-v1/"
 POTS = "reference/operations/pots/"
@@ -74,6 +75,52 @@ def test_the_originals_do_not_move_a_paragraph_deep_in_an_entry(opened):
     show_originals(page)
 
     expect_at(item, top)
+
+
+def test_a_reload_stays_where_an_edit_has_removed_the_entry(opened):
+    page = opened().open(f"uk/{DRIVER}#path={AUDIENCE}")
+    arrived(page, AUDIENCE)
+    show_originals(page)
+    top = scroll_to(find(page, TERM), 50)
+
+    def rename(route):
+        route.fulfill(body=route.fetch().text().replace(TERM, "renamed"), content_type="text/html")
+
+    page.route(f"**/{DRIVER}", rename)
+    page.reload()
+
+    arrived(page, AUDIENCE)
+    expect_at(find(page, "renamed"), top)
+
+
+def test_a_filter_that_finds_nothing_is_not_stored(opened):
+    page = opened().open(f"en/{DRIVER}")
+    page.get_by_label("Filter fields").fill("pasted-by-mistake")
+    expect(page.locator(".fields-empty")).to_be_visible()
+    page.reload()
+
+    expect(page.get_by_label("Filter fields")).to_have_value("pasted-by-mistake")
+    stored = page.evaluate("JSON.stringify([localStorage, sessionStorage])")
+    assert "apiglot.place" in stored
+    assert "mistake" not in stored
+
+
+def test_another_language_keeps_the_offset_on_a_page_that_appears_in_batches(tabs, tmp_path):
+    text = {"type": "string", "description": "It is pruned in winter and picked in autumn. " * 6}
+    rows = {f"row{row}": {"properties": {f"tree{row}x{tree}": text for tree in range(12)}} for row in range(30)}
+    (tmp_path / "crd.json").write_text(json.dumps(crd_data({"properties": {"spec": {"properties": rows}}})))
+    invoke("build", tmp_path / "crd.json", "--site", tmp_path / "site", "--locale", "uk")
+
+    with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
+        page = tab.open("en/reference/example/widget-v1/")
+        expect(page.locator(".batch:not(.shown)")).to_have_count(0)
+        term = page.locator(".batch dt[id$=tree20x5]")
+        top = scroll_to(term, 20)
+
+        switch_language(page, "uk")
+
+        expect(page.locator(".batch:not(.shown)")).to_have_count(0)
+        expect_at(term, top)
 
 
 def test_a_row_that_the_reader_closed_stays_closed(opened):

@@ -8,7 +8,13 @@
   /** The element that the URL names, until the reader takes over. */
   let target = null;
 
-  const findTarget = () => (target = window.apiglotPlace.findTarget());
+  function findTarget() {
+    try {
+      target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+    } catch {
+      target = null;
+    }
+  }
 
   /** Resolves in a task of its own, after the next frame. A tab in the background has no frames. */
   function yieldToBrowser() {
@@ -28,7 +34,7 @@
     for (let steps = listHidden().length + SETTLING_FRAMES; steps > 0; steps -= 1) {
       await yieldToBrowser();
       findNext()?.classList.add("shown");
-      if (target) window.apiglotPlace.land(target);
+      target?.scrollIntoView();
     }
   }
 
