@@ -30,13 +30,16 @@
   const fillUrl = (url, findValue) => url.replace(VARIABLE, (_, name) => findValue(name)).replace(/\/+$/, "");
   const mapValues = (object, convert) => Object.fromEntries(Object.entries(object).map(([name, value]) => [name, convert(value, name)]));
 
-  /** Returns a copy with an absolute URL, which Scalar then leaves as it is, and with a field for each variable. */
+  /**
+   * Returns a copy with an absolute URL, which Scalar then leaves as it is, and with a field for each variable.
+   * A final slash puts a relative token URL below the server. FastAPI needs that for its `/api` and `token`.
+   */
   function completeServer(server) {
     let url = String(server.url || "/").trim();
     if (url.startsWith("//")) url = (/^\/\/(localhost|127\.)/.test(url) ? "http:" : "https:") + url;
-    else if (!/^(https?:|\{)/i.test(url)) url = `${location.origin}/${url.replace(/^[./]+/, "")}`;
+    else if (!/^(https?:|\{)/i.test(url)) url = `${location.origin}/${url.replace(/^[./]+/, "")}/`;
     const variables = [...url.matchAll(VARIABLE)].map(([, name]) => [name, { default: "", ...server.variables?.[name] }]);
-    return { ...server, url: url.replace(/\/+$/, ""), variables: Object.fromEntries(variables) };
+    return { ...server, url: url.replace(/\/+$/, "/"), variables: Object.fromEntries(variables) };
   }
 
   /** Returns the values with which a server has a key, or null. A typed key can have any value where there is no enum. */
@@ -57,12 +60,14 @@
   /** The servers of a document, or those of an operation that has its own. */
   class ServerList {
     #servers;
+    #source;
     #first = {};
     /** The key that the last link named, and whether the stored choice has agreed with it since. */
     #link = { key: null, isConfirmed: true };
 
     /** Without any server, the menu offers the site's own host, but only the reader can know that the API is there. */
-    constructor(servers) {
+    constructor(servers, source) {
+      this.#source = source;
       this.#servers = (servers.length ? servers : [{}]).map(completeServer);
       if (servers.length) this.#first = this.#match(this.#formatKey(this.#servers[0], {})) ?? {};
     }
@@ -134,8 +139,10 @@
 
     /** operations/server.js files a typed server under the site, the source and the first listed server. */
     #isFor(api) {
-      const [site, , firstKey] = JSON.parse(api);
-      return location.href.startsWith(`${site}/`) && Boolean(matchServer(this.#servers[0], firstKey));
+      const [site, source, firstKey] = JSON.parse(api);
+      // The page of a locale that a build has kept can be older than this script, and then names no source.
+      const isOfSource = this.#source === undefined || this.#source === (source ?? "");
+      return isOfSource && location.href.startsWith(`${site}/`) && Boolean(matchServer(this.#servers[0], firstKey));
     }
   }
 

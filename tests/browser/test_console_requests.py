@@ -83,11 +83,15 @@ def describe_documents(url):
             "boats", require("query", "filter", style="deepObject", explode=True, schema=owner), method="delete"
         ),
     }
+    flows = {"password": {"tokenUrl": "token", "scopes": {}}}
+    crew = describe_api(describe("crew", security=[{"login": []}]), servers=[live, sandbox, {"url": "/api"}])
+    crew["components"]["securitySchemes"] = {"login": {"type": "oauth2", "flows": flows}}
     swagger = {"swagger": "2.0", "info": {"title": "Old", "version": "1"}, "host": url.removeprefix("http://")}
     return {
         "api/a.json": describe_api(paths, servers=[live, sandbox]),
         "api/b.json": swagger | {"basePath": "/old", "paths": describe("rafts")},
         "api/c.json": describe_api(describe("nowhere")),
+        "crew.json": crew,
     }
 
 
@@ -96,7 +100,7 @@ def site(api, tmp_path_factory):
     folder = tmp_path_factory.mktemp("requests")
     write_sources(folder, describe_documents(api.url))
     settings = {"console": str(SCALAR), "locales": ["en", "uk"]}
-    Project.from_sources(folder / "api", settings=settings).build(site_dir=folder / "site")
+    Project.from_sources(folder / "api", folder / "crew.json", settings=settings).build(site_dir=folder / "site")
     return folder / "site"
 
 
@@ -168,7 +172,7 @@ class Reader:
 
     def pick(self, url):
         with self._open_menu():
-            self.form.get_by_role("button", name=url, exact=True).click()
+            self.form.get_by_role("button", name=re.compile(f"^{re.escape(url)}/?$".replace("/", r"\/"))).click()
         return self
 
     def set_variable(self, name, value):
@@ -261,6 +265,38 @@ def test_a_typed_server_is_called_only_if_it_is_listed(reader, api):
 
     assert reader.type(f"{api.url}/live/sandbox").try_it().send() == "/live/sandbox/trips"
     reader.read("rafts").type(f"{api.url}/new").try_it().expect_refusal(f"{api.url}/new")
+
+
+def test_a_server_that_is_typed_for_one_api_does_not_count_for_another(reader, api):
+    reader.read("trips").type(f"{api.url}/live/sandbox")
+    assert reader.read("crew").try_it().send() == "/live/crew"
+
+
+def test_a_login_with_a_relative_token_url_goes_only_to_the_chosen_server(reader, api):
+    reader.read("crew").type(f"{api.url}/mine").try_it()
+    for placeholder, value in (("janedoe", "ann"), ("********", "sesame")):
+        reader.form.locator(f"[placeholder='{placeholder}'], [data-placeholder='{placeholder}']").first.fill(value)
+    authorize = reader.form.get_by_role("button", name="Authorize")
+
+    authorize.click()
+    expect(reader.console.locator("body")).to_contain_text(f"The console cannot call {api.url}/mine.")
+    assert reader.sent == []
+
+    reader.pick(f"{api.url}/live/sandbox")
+    with reader.console.expect_request(lambda request: "password=sesame" in (request.post_data or "")):
+        authorize.click()
+    assert reader.sent == ["/live/sandbox/token"]
+    assert "sesame" not in reader.console.evaluate("JSON.stringify([localStorage, sessionStorage])")
+
+    origin = reader.page.evaluate("location.origin")
+    reader.console.route(f"{origin}/api/*", lambda route: route.fulfill(json={"access_token": "ticket"}))
+    reader.pick(f"{origin}/api")
+    with reader.console.expect_request(f"{origin}/api/token"):
+        authorize.click()
+    expect(reader.form).to_contain_text("Access Token")
+    with reader.console.expect_request(f"{origin}/api/crew") as sent:
+        reader.button.click()
+    assert sent.value.headers["authorization"] == "Bearer ticket"
 
 
 def test_the_site_is_called_only_for_a_relative_server_or_on_request(reader):

@@ -27,7 +27,7 @@ _MAX_COMBINATIONS = 256
 
 
 def add_console_data(download: Download, bundle: JsonObject, source: Source, configured: tuple[str, ...]) -> Download:
-    """Return a download with its `requests`, `servers` and `origins`.
+    """Return a download with its `requests`, `source`, `servers` and `origins`.
 
     Args:
         download: The download.
@@ -45,6 +45,7 @@ def add_console_data(download: Download, bundle: JsonObject, source: Source, con
     return replace(
         download,
         requests=tuple(requests),
+        source=source.name,
         servers=tuple(declared.get(url, {}) | {"url": url} for url in urls),
         origins=_list_origins(_iter_called_urls(source)),
     )
@@ -60,6 +61,8 @@ def find_server_notice(bundle: JsonObject, source: str) -> str:
             if all(map(_is_local, hosted)):
                 target = hosted[0] if hosted else "the site's own host"
                 fix = f"list the API's base URLs under `servers` in {FILE_NAME}"
+                if not urls:
+                    return f"{source} names no server, so the console offers readers only {target}; {fix}"
                 return f"the console sends requests of {source} to {target}; {fix}"
     return ""
 
