@@ -4,7 +4,7 @@ import pytest
 import yaml
 from apiglot.errors import ModelError
 from apiglot.model.storage.limits import Limits
-from apiglot.model.storage.yaml_reader import parse_source_yaml, parse_yaml
+from apiglot.model.storage.yaml_reader import parse_source_yaml, parse_yaml, refuse_octal
 from apiglot.model.storage.yaml_writer import dump_data
 
 
@@ -26,6 +26,7 @@ def quote_marked(text):
         "{type: string, enum: [«09», «10», null], default: «10»}",
         "{type: '[]string', items: {enum: [«True», «false», Unknown]}, default: [«1e3»]}",
         "{type: 'map[string]string', items: {default: «0x1F»}}",
+        "{type: 'map[string]string', example: {version: «2.10»}}",
         "{type: string, values: [{value: «01», description: January.}], examples: [{value: «1.0e3»}]}",
         "{type: string, badges: {default: «1.50», required: True}}",
         "{patch: {fields: {items: {type: string, default: «010»}, values: {type: number, default: 1.50}}}}",
@@ -73,16 +74,18 @@ def test_a_file_that_apiglot_wrote_reads_the_same():
         ("type: integer\ndefault: 0644", "write 420 if it is octal, or else 644"),
         ("type: integer(int32)\nmaximum: 0777", "write 511 if it is octal, or else 777"),
         ("examples:\n  Sack.mode: 0600", "write 384 if it is octal, or else 600, or put a text in quotes"),
-        ("badges:\n  Sack.zip: {default: 08001}", "write 8001, or put a text in quotes"),
+        ("type: integer\nminimum: -010", "write -8 if it is octal, or else -10"),
         ("type: Volume\nexample: {mode: 0644}", "write 420 if it is octal, or else 644, or put a text in quotes"),
     ],
 )
 def test_an_ambiguous_integer_in_a_project_file_is_refused(text, advice):
     with pytest.raises(ModelError) as raised:
-        parse_yaml(text, where="a.yaml")
+        refuse_octal(text, "a.yaml")
     assert ("a.yaml:2", f"is ambiguous; {advice}") == (raised.value.where, raised.value.message.partition(" ")[2])
 
 
 @pytest.mark.parametrize(("written", "value"), [("0o644", 420), ("07", 7), ("09", 9), ("0", 0), ("0xff", 255)])
-def test_an_integer_with_one_meaning_is_accepted(written, value):
-    assert value == parse_yaml(f"{{type: integer, default: {written}}}", where="a.yaml")["default"]
+@pytest.mark.parametrize("type_", ["integer", "Month"])
+def test_an_integer_with_one_meaning_is_accepted(written, value, type_):
+    text = f"{{type: {type_}, default: {written}}}"
+    assert value == parse_yaml(text, where="a.yaml", refuses_octal=True)["default"]

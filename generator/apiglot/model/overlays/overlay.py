@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from typing import Any, TypeVar
 
 import msgspec
@@ -34,6 +35,7 @@ from apiglot.model.overlays.patches import align_media_types, apply_patch, to_da
 from apiglot.model.paths import Stems
 from apiglot.model.rest import record_types_of_kinds
 from apiglot.model.storage.files import DiscoveryFile, ParametersFile, sort_fields
+from apiglot.model.storage.spellings import OwnerTypes
 from apiglot.model.storage.yaml_reader import escape_pointer, join_pointer, parse_yaml
 from apiglot.model.storage.yaml_records import ConversionError, convert_data, locate_error
 from apiglot.model.suggestions import suggest_name
@@ -96,6 +98,7 @@ class Overlay(Record, frozen=True, kw_only=True):
     where: str
     """The path of the file, relative to the project."""
     text: str
+    types: OwnerTypes | None = None
     """The YAML source, for line numbers."""
 
     def error(self, message: str, pointer: str) -> ModelError:
@@ -135,9 +138,32 @@ def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[O
     return tuple(overlays.values())
 
 
-def read_sections(text: str, where: str) -> Any:
+def load_model_overlays(api: Api, texts: Mapping[str, str], *, folder: str) -> tuple[Overlay, ...]:
+    """Like `load_overlays`, but follow the renamed pages of a model, and keep the values of its strings as typed."""
+    overlays = follow_renames(api, load_overlays(texts, folder=folder))
+    contents = split_model(api) if overlays else {}
+    return tuple(_restore_strings(overlay, contents.get(overlay.page), api) for overlay in overlays)
+
+
+def _restore_strings(overlay: Overlay, content: Content | None, api: Api) -> Overlay:
+    """Read an overlay again with the types of its entries, which tell whether `default: 2.10` is a text."""
+    if content is None or not (overlay.file.examples or overlay.file.badges or overlay.file.patch):
+        return overlay
+    with suppress(ModelError):  # `apply_overlays` reports it.
+        content = patch_content(overlay, content)
+    targets = {key: follow_field_path(key, content, api.definitions()) for key in overlay.file.badges}
+    types: dict[EntryPath, str] = {}
+    for key, meanings in (targets | index_targets(content)).items():
+        for location, target in meanings.items():
+            owners = (("examples", key), ("badges", key), ("patch", *location))
+            types |= dict.fromkeys(owners, str(getattr(target, "type", "")))
+    file = convert_data(read_sections(overlay.text, overlay.where, types), OverlayFile)
+    return replace(overlay, file=file, types=types)
+
+
+def read_sections(text: str, where: str, types: OwnerTypes | None = None) -> Any:
     """Return an overlay as plain data, without the sections whose last entry was deleted."""
-    data = parse_yaml(text, where=where) or {}
+    data = parse_yaml(text, where=where, types=types) or {}
     if not isinstance(data, dict):
         return data
     return {section: entries for section, entries in data.items() if entries is not None}

@@ -8,7 +8,7 @@ that an import wrote always read the same.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import reduce
 from operator import getitem
@@ -17,8 +17,9 @@ from typing import Any, NamedTuple
 from yaml.representer import SafeRepresenter
 
 VALUE_KEYS = frozenset({"const", "default", "enum", "example", "examples", "x-example", "values", "minimum", "maximum"})
-_LEADING_ZERO = re.compile(r"[-+]?0[0-9]+")  # 08
-_OCTAL = re.compile(r"[-+]?0+[1-7][0-7]+")  # 0644, but not 07, which is 7 either way
+OCTAL = re.compile(r"0(?<![\w.]0)0*[1-7][0-7]+\b")  # 0644, but not 07, which is 7 either way
+OwnerTypes = Mapping[tuple[str, ...], str]
+"""The types that a file does not state itself, by path: `{("examples", "Address.zip"): "string"}` in an overlay."""
 
 
 class PlainScalar(NamedTuple):
@@ -35,24 +36,22 @@ class PlainScalar(NamedTuple):
         return self.text not in (str(self.value).lower(), SafeRepresenter().represent_data(self.value).value)
 
 
-def restore_strings(document: Any, scalars: list[PlainScalar]) -> Iterator[tuple[PlainScalar, str]]:
-    """Put the texts of strings into a document. Yield each other scalar with an ambiguous zero, and advice."""
+def restore_strings(document: Any, scalars: list[PlainScalar], types: OwnerTypes) -> Iterator[tuple[PlainScalar, str]]:
+    """Put the texts of strings into a document. Yield each other scalar that may be octal, and advice."""
     if not any(scalar.is_respelled for scalar in scalars):
         return
-    located = [(scalar, *_find_owner(document, scalar.path)) for scalar in scalars]
+    located = [(scalar, *_find_owner(document, scalar.path, types)) for scalar in scalars]
     # In `enum: [09, 10]`, both values must become strings.
     changed_owners = {owner for scalar, owner, type_ in located if type_ == "string" and scalar.is_respelled}
     for scalar, owner, type_ in located:
         if type_ == "string" and owner in changed_owners:
             reduce(getitem, scalar.path[:-1], document)[scalar.path[-1]] = scalar.text
-        elif _OCTAL.fullmatch(scalar.text):
+        elif OCTAL.fullmatch(scalar.text.lstrip("+-")):
             as_text = "" if type_ else ", or put a text in quotes"
             yield scalar, f"write {int(scalar.text, 8)} if it is octal, or else {scalar.value}{as_text}"
-        elif not type_ and _LEADING_ZERO.fullmatch(scalar.text):
-            yield scalar, f"write {scalar.value}, or put a text in quotes"
 
 
-def _find_owner(document: Any, path: tuple[Any, ...]) -> tuple[tuple[Any, ...], str]:
+def _find_owner(document: Any, path: tuple[Any, ...], types: OwnerTypes) -> tuple[tuple[Any, ...], str]:
     """Return the path of the schema, field or parameter that a value belongs to, and the value's type or ""."""
     for index, key in enumerate(path):
         owner, below = path[:index], path[index + 1 :]
@@ -62,11 +61,14 @@ def _find_owner(document: Any, path: tuple[Any, ...]) -> tuple[tuple[Any, ...], 
             owner = owner[:-1]
         if key in ("examples", "values"):  # The value is at `0`, `application/json`, `0/value` or `first/value`.
             below = below[2:] if below[1:2] == ("value",) else below[1:]
-        layers = _list_layers(document, [reduce(getitem, owner, document)])
+        if index == 0 and path[:2] in types:  # In an overlay's `examples`, the owner follows the key.
+            owner = path[:2]
+        schema = {"type": types[owner]} if owner in types else reduce(getitem, owner, document)
+        layers = _list_layers(document, [schema])
         for name in (step for step in below if isinstance(step, str)):
             layers = _list_layers(document, [_get_property(layer, name) for layer in layers])
-        if len(types := _list_types(layers)) == 1:
-            return owner, "number" if key in ("minimum", "maximum") else types.pop()
+        if len(scalar_types := _list_types(layers)) == 1:
+            return owner, "number" if key in ("minimum", "maximum") else scalar_types.pop()
     return (), ""
 
 
@@ -93,9 +95,10 @@ def _list_layers(document: Any, schemas: Iterable[Any]) -> list[dict[str, Any]]:
 
 def _get_property(schema: dict[str, Any], name: str) -> Any:
     properties = schema.get("properties")
-    return (
-        properties[name] if isinstance(properties, dict) and name in properties else schema.get("additionalProperties")
-    )
+    if isinstance(properties, dict) and name in properties:
+        return properties[name]
+    # In a model file, `map[string]string` also states the type of the values.
+    return schema if "map[" in str(schema.get("type")) else schema.get("additionalProperties")
 
 
 def _list_types(layers: list[dict[str, Any]]) -> set[str]:
