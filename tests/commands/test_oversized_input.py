@@ -8,6 +8,7 @@ from apiglot.model.storage.oversized import MAX_MEBIBYTES, read_project_file
 from apiglot.model.storage.type_chains import MAX_ALIAS_CHAIN
 
 from tests.support.command_line import run_apiglot
+from tests.support.git_commands import git
 
 LINKS = {
     "alias": lambda reference: reference,
@@ -99,3 +100,12 @@ def test_deeply_nested_front_matter_is_refused(site, command, value):
 def test_other_pages_are_read(tmp_path, page):
     (tmp_path / "fees.md").write_bytes(page.encode())
     assert page.encode() == read_project_file(tmp_path / "fees.md")
+
+
+@pytest.mark.slow
+def test_an_oversized_page_fails_the_diff(site):
+    for words in (("init", "-q"), ("add", "-A"), ("commit", "-qm", "Save")):
+        git(site, *words)
+    enlarge(site / "docs/en/fees.md")
+
+    assert "docs/en/fees.md: larger than 256 MiB" in run_apiglot("diff", "HEAD", cwd=site, exit_code=1).output
