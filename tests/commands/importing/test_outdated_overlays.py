@@ -240,9 +240,7 @@ TEAPOT = {"code": "418", "description": "Secret."}
         ({"summary": "Ours"}, False),
     ],
 )
-def test_a_patch_of_an_operation_follows_the_source_unless_it_withholds_something(project, apiglot, patch, follows):
-    api = Workspace(project, apiglot)
-
+def test_a_patch_of_an_operation_follows_the_source_unless_it_withholds_something(project, api, patch, follows):
     def import_version(word, codes, names):
         responses = {"200": {"description": "Fine."}} | {code: {"description": "Secret."} for code in codes}
         parameters = [{"name": name, "in": "query", "schema": {"type": "string"}} for name in names]
@@ -262,3 +260,64 @@ def test_a_patch_of_an_operation_follows_the_source_unless_it_withholds_somethin
     stated = getattr(Project(project).imported.standalone_operations[0], key)
     assert (stated if follows else patched) == getattr(Project(project).api.standalone_operations[0], key)
     assert "overlay-outdated" in api.check()
+
+
+def test_updating_the_record_confirms_a_patch_as_it_confirms_a_text(lamp):
+    patch_fields(lamp, "watts: {maximum: 60}")
+    change_source(lamp, "1500", "40")
+    lamp.edit(OVERLAY, "maximum: 1500", "maximum: 40")
+    assert (60, {}) == (lamp.field("watts").maximum, lamp.check())
+
+    assert "outdated" in change_source(lamp, "maximum: 40", "maximum: 30")
+    assert 30 == lamp.field("watts").maximum
+
+
+@pytest.fixture
+def api(project, apiglot):
+    return Workspace(project, apiglot)
+
+
+def import_schema(api, fields):
+    schemas = {"Lamp": {"type": "object", "required": ["land"], "properties": fields}}
+    schemas |= {name: {"type": "object", "properties": {"pin": {"type": "string"}}} for name in ("Key", "Token")}
+    content = {"application/json": {"schema": {"$ref": "#/components/schemas/Lamp"}}}
+    document = {"openapi": "3.0.3", "info": {"title": "Lamps", "version": "1"}, "components": {"schemas": schemas}}
+    document["paths"] = {"/lamps": {"get": {"responses": {"200": {"description": "Fine.", "content": content}}}}}
+    api.write("api.json", json.dumps(document))
+    api.run("import", api.root / "api.json")
+
+
+def patch_land(api, changes):
+    patch = {"patch": {"definitions": {"Lamp": {"fields": {"land": changes}}}}}
+    api.write("model/overlay/definitions/lamp.yaml", json.dumps(patch))
+
+
+@pytest.mark.parametrize(
+    ("read_before", "read_now", "patch", "is_before_format_10"),
+    [
+        ({"type": "string", "enum": [False, "DK"]}, {"enum": ["NO", "DK"]}, {"enum": ["DK"]}, False),
+        ({"type": "string", "default": 2.1}, {"default": "2.10"}, {"default": "3.0"}, False),
+        ({"type": "integer"}, {"default": 0}, {"default": 5}, True),
+    ],
+)
+def test_an_upgrade_that_reads_the_same_source_better_outdates_nothing(
+    api, read_before, read_now, patch, is_before_format_10
+):
+    import_schema(api, {"land": read_before})
+    if is_before_format_10:
+        api.edit("model/api.yaml", "keeps_zero_defaults: true", "keeps_zero_defaults: false")
+    patch_land(api, patch)
+    patched = api.field("land")
+
+    import_schema(api, {"land": read_before | read_now})
+
+    assert (patched, False) == (api.field("land"), "overlay-outdated" in api.check())
+
+
+def test_a_patch_that_replaces_a_named_type_also_withholds_its_successor(api):
+    import_schema(api, {"land": {"$ref": "#/components/schemas/Key"}})
+    patch_land(api, {"type": "string"})
+
+    import_schema(api, {"land": {"$ref": "#/components/schemas/Token"}})
+
+    assert ("string", True) == (str(api.field("land").type), "overlay-outdated" in api.check())

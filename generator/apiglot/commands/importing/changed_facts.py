@@ -12,6 +12,7 @@ from typing import Any
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.badges.record import STAGES, BadgeFact
 from apiglot.model.api import Api, Definition, Field, Operation, Parameter
+from apiglot.model.import_gaps import ImportGaps
 from apiglot.model.overlays.baseline import Entries, ImportBaseline, digest_attributes
 from apiglot.model.overlays.editor import OverriddenFact
 from apiglot.model.overlays.outdated import PatchedKey, iter_patched_keys
@@ -25,7 +26,7 @@ from apiglot.model.overlays.overlay import (
     split_model,
 )
 from apiglot.model.overlays.patches import to_data
-from apiglot.model.storage.yaml_reader import join_pointer
+from apiglot.model.storage.yaml_reader import join_pointer, parse_scalar_1_1, parse_scalar_1_2
 
 
 class ImportSide:
@@ -35,6 +36,11 @@ class ImportSide:
         self.api = api
         self.entries = entries
         self.baseline = baseline
+
+    @cached_property
+    def old_imports(self) -> set[str]:
+        """The REST sources that were last imported before model format 10, which stored less of them."""
+        return ImportGaps(self.api).without_zero_defaults
 
     @cached_property
     def _resolver(self) -> BadgeResolver:
@@ -78,6 +84,25 @@ def iter_overridden_facts(
     overlay: OverlayFile, content: Content, before: ImportSide, after: ImportSide
 ) -> Iterator[OverriddenFact]:
     """Yield each overridden fact that the source has changed. `content` is the model file after the import."""
+    for fact in _iter_differences(overlay, content, before, after):
+        if not _is_same_fact(fact.previous, fact.stated, has_gaps=bool(before.old_imports - after.old_imports)):
+            yield fact
+
+
+def _is_same_fact(previous: Any, stated: Any, *, has_gaps: bool) -> bool:
+    """Return whether an older release may have stored `previous` for the same source, such as false for `NO`."""
+    if isinstance(previous, dict) and isinstance(stated, dict):
+        return all(_is_same_fact(previous.get(key), stated.get(key), has_gaps=has_gaps) for key in previous | stated)
+    if isinstance(previous, list | tuple) and isinstance(stated, list | tuple) and len(previous) == len(stated):
+        return all(_is_same_fact(old, new, has_gaps=has_gaps) for old, new in zip(previous, stated, strict=True))
+    if isinstance(previous, int | float) and isinstance(stated, str):
+        return previous in (parse_scalar_1_1(stated), parse_scalar_1_2(stated))
+    return bool(previous == stated) or (previous is None and has_gaps)
+
+
+def _iter_differences(
+    overlay: OverlayFile, content: Content, before: ImportSide, after: ImportSide
+) -> Iterator[OverriddenFact]:
     page = ("pages", content.definitions[0].name) if hasattr(content, "definitions") else ()
     for patched in iter_patched_keys(overlay.patch, to_data(content)):
         location = patched.location or page

@@ -59,13 +59,18 @@ class PatchedKey(NamedTuple):
             return isinstance(self.stated, int | float | None)
         return self.key in _SINGLE_FACTS or isinstance(self.value, int | float)
 
+    def is_outdated(self, based_on: Mapping[str, Json]) -> bool:
+        """Return whether it was written for another value than the model file has."""
+        return self.pointer in based_on and based_on[self.pointer] != Json(self.stated)
+
     def follows_source(self, previous: Any) -> bool:
         """Return whether pages take the source's new value, given the value that the patch was written for."""
         if self.entry is None or (self.key == "enum" and self.value is not None):
             return True
         if self.key == "type" and self.value is not None:
             replaced_types = _list_types(previous) - _list_types(self.value)
-            return replaced_types.isdisjoint(_list_types(self.stated))
+            # The source may have renamed the type that the patch keeps off the pages.
+            return not replaced_types or _list_types(self.stated) <= _list_types(self.value)
         if self.key in _COMPOSITE_FACTS and self.value is not None:
             return not (_marks_internal(self.value) or _leaves_out(previous, self.value))
         return self.is_plain_correction
@@ -97,15 +102,17 @@ def omit_outdated_keys(patch: dict[str, Any], data: Mapping[str, Any], based_on:
     result = deepcopy(patch)
     # Fields come first, because their type can be removed too.
     for patched in sorted(iter_patched_keys(patch, data), key=lambda patched: -len(patched.location)):
-        previous = based_on.get(patched.pointer)
-        if previous is None or not patched.follows_source(previous.value):
+        if not patched.is_outdated(based_on):
+            continue
+        previous = based_on[patched.pointer].value
+        if not patched.follows_source(previous):
             continue
         if patched.entry is None:  # The patch would bring back an entry that the source has removed.
             reduce(getitem, patched.location[:-1], result)[patched.location[-1]] = None
             continue
         changes = reduce(getitem, patched.location, result)
         if patched.key == "enum":
-            _update_enum(changes, previous.value if isinstance(previous.value, list) else (), patched.stated or ())
+            _update_enum(changes, previous if isinstance(previous, list) else (), patched.stated or ())
         else:
             changes.pop(patched.key, None)
             changes.pop(f"exclusive_{patched.key}", None)  # It was written for the patch's limit.

@@ -53,6 +53,8 @@ def _iter_outdated(overlay: Overlay, content: Content) -> Iterator[tuple[str, st
     patched_keys = {patched.pointer: patched for patched in iter_patched_keys(overlay.file.patch, to_data(content))}
     for pointer, recorded in based_on.items():
         if patched := patched_keys.get(pointer):
+            if not patched.is_outdated(based_on):
+                continue
             name = ".".join(patched.location[1::2]) or overlay.page
             change = f"changed the {patched.key} of" if patched.entry else "no longer has"
             effect = _FOLLOWS if patched.follows_source(recorded.value) else _STAYS.format("value")
