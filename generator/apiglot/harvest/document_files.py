@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from apiglot.errors import ConfigError
+from apiglot.model.storage.encoding import narrow_ascii
 from apiglot.model.storage.limits import Limits
 from apiglot.sources.prose.files import FileSet, is_openapi
 from apiglot.sources.prose.pairing import count_shared_parts
@@ -44,7 +44,7 @@ def _read_openapi_files(path: Path, limits: Limits, source_root: Path | None) ->
             continue
         name = file.relative_to(path).as_posix() if folder else file.name
         data = PathGuard(folder or file, source_root).read(file, limits.size, name)
-        if _VERSION_KEY.search(data.removeprefix(BOM_UTF8)):
+        if _VERSION_KEY.search(narrow_ascii(data)):
             yield InputFile(name=name, source="", data=data, path=file.resolve(), root=source_root or folder)
 
 

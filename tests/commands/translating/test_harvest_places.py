@@ -548,3 +548,16 @@ def test_a_link_to_a_translated_tag_gets_the_name_that_the_tag_keeps(run, rest):
     adopt(run, describe({"a": f"Read [the overview](#tag/kilns{rest}) first."}, ids=True), de=translation)
 
     assert read_export() == {"a": f"Lesen Sie zuerst [die Übersicht](#tag/kilns{rest})."}
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])
+def test_a_folder_is_harvested_in_any_encoding_that_import_reads(run, encoding):
+    run("init . --locales en,de")
+    for locale, text in {"en": NAME, "de": FIRED}.items():
+        Path(locale).mkdir()
+        Path(locale, "api.yaml").write_text(yaml.safe_dump(describe({"fire": text}), sort_keys=False), encoding)
+    Path("de/notes.yaml").write_text("Ofen: heiß\n", "cp1252")
+
+    run("import en", "harvest --locale de de --source-pages en --accept")
+
+    assert read_site() == {"fire": [FIRED]}

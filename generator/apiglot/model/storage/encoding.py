@@ -32,3 +32,8 @@ def decode_unicode(data: bytes, *, where: str, error: type[ApiglotError]) -> str
         else:
             cause = f"starts as {encoding}, but is truncated or continues in another encoding"
         raise error(f"{cause}; save the file as UTF-8", where=f"{where}:{line}") from None
+
+
+def narrow_ascii(data: bytes) -> bytes:
+    """Return bytes to search for an ASCII key, even if the file is in UTF-16 or UTF-32, truncated or undecodable."""
+    return data.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff")  # the bytes of the byte order marks
