@@ -29,6 +29,7 @@ from apiglot.document.nodes import (
     GroupRow,
     KindRow,
     Link,
+    OperationPage,
     Page,
     Rule,
     Section,
@@ -60,6 +61,7 @@ from apiglot.writers.markdown import has_safe_scheme, safe_uri, write_image
 from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.plain_text import EMPTY_STRING
 
+_PAGE_ATTRIBUTES = {name for page_type in (OperationPage, *Page.__subclasses__()) for name in dir(page_type)}
 # Syntax of Markdown dialects, shortcodes, mathematics and emoji, and URLs that GFM would link automatically.
 _ACTIVE = re.compile(
     r"[\\`*{}\[\]#|~$]"
@@ -385,6 +387,8 @@ class CommonMarkPage(PageMarkdown):
     @staticmethod
     def of(page: Page, name: str) -> Any:
         """Return an attribute of a page, or an empty tuple if its type has no such attribute."""
+        if name not in _PAGE_ATTRIBUTES:
+            raise AttributeError(f"no page has the attribute {name!r}")
         return getattr(page, name, ())
 
     @property
