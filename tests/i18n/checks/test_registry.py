@@ -3,10 +3,11 @@ from __future__ import annotations
 import re
 
 import pytest
-from apiglot.diagnostics.registry import CATEGORIES, CHECKS, render_checks_guide
+from apiglot.diagnostics.registry import CATEGORIES, CHECKS
 from apiglot.i18n.po.files import PoEntry
 
 from tests.i18n.checks.examples import EXAMPLES, GOOD, Example, context, entry_findings
+from tools.checks_page import render_checks_guide
 
 FILES = ("Model", "Catalogs", "Pages", "Links and site settings")
 WHOLE_LOCALE = {check for title in FILES for check in CATEGORIES[title]} | {
