@@ -6,7 +6,8 @@ from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message, match_pattern
 from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
-from apiglot.i18n.po.files import Catalog, PoEntry, format_po
+from apiglot.i18n.po.entries import Catalog, PoEntry
+from apiglot.i18n.po.files import format_po
 
 LAYOUT = Layout(locales=("uk",), title="Tests")
 

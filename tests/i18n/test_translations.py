@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.i18n.glossary.terms import Glossary, Term
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import PoPosition, PseudoTranslations, Translations
 
 

@@ -10,7 +10,7 @@ import pytest
 from apiglot.cli import main
 from apiglot.config import parse_config
 from apiglot.diagnostics.registry import CHECKS
-from apiglot.i18n.glossary.terms import COLUMNS
+from apiglot.i18n.glossary.terms import REQUIRED_COLUMNS
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.po.files import read_po
 from apiglot.listing.translated_pages import compute_checksum, format_checksum_line, read_checksum, read_front_matter
@@ -144,7 +144,8 @@ def test_messages_in_the_guide_are_valid(locale: str):
 def test_the_glossary_guide_describes_every_column(root: Path):
     guide = text(root, "en", "glossary")
 
-    assert {*COLUMNS, "forms", "reading"} <= set(re.findall(r"`([a-z]+)`", guide))
+    optional = {"pos", "stems", "forbidden", "unless", "note", "forms", "reading"}
+    assert {*REQUIRED_COLUMNS, *optional} <= set(re.findall(r"`([a-z]+)`", guide))
 
 
 def test_modifiers_in_the_guide_exist(guide: str):

@@ -13,7 +13,7 @@ import yaml
 from apiglot.config import load_config
 from apiglot.errors import ApiglotError, SourceError
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.i18n.po.files import PoEntry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.sources import ImportOptions, InputFile, Limits, import_documents
 from apiglot.text.description import parse_description
 from apiglot.writers.markdown import blocks, cell, heading

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from apiglot.bundled import bundled_path
 from apiglot.kubernetes.badges.context import load_known_badges
-from apiglot.kubernetes.badges.deciding import BadgeFact
+from apiglot.kubernetes.badges.record import BadgeFact
 from apiglot.model.types import Json, iter_references
 from apiglot.workspace.state import ProjectState
 

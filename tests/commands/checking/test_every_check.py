@@ -13,7 +13,7 @@ from apiglot.diagnostics.registry import CHECKS
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 
 from tests.i18n.checks.examples import EXAMPLES
 from tests.support.command_line import Apiglot

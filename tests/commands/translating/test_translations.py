@@ -14,8 +14,8 @@ from apiglot.bundled import bundled_path
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
 from apiglot.i18n.merging.proposals import PROPOSED
-from apiglot.i18n.po.entries import HAS_BUILT_IN, OUTDATED
-from apiglot.i18n.po.files import MAX_BYTES, Catalog, PoEntry
+from apiglot.i18n.po.entries import HAS_BUILT_IN, OUTDATED, Catalog, PoEntry
+from apiglot.i18n.po.files import MAX_BYTES
 
 from tests.commands.projects import translate_everything
 from tests.support.command_line import Apiglot

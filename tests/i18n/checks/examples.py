@@ -8,7 +8,7 @@ from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.record import Record
 
 NAMES = Names(

@@ -3,8 +3,7 @@ from __future__ import annotations
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.merging.prefilled import checksum_text
-from apiglot.i18n.po.entries import BUILT_IN_COPY
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import BUILT_IN_COPY, Catalog, PoEntry
 
 
 def ids(locale: str, *texts: tuple[str, str], domain: str = "storage") -> list[str]:

@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.formatting import apply_safe_fixes
-from apiglot.i18n.po.files import PoEntry
+from apiglot.i18n.po.entries import PoEntry
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 

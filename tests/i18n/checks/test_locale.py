@@ -4,7 +4,7 @@ from apiglot.errors import CatalogError
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs, report_catalog_error
 from apiglot.i18n.checks.pages import check_published_fuzzy
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.headers import make_header
 
 UK = CheckContext(locale="uk", house_style=True)

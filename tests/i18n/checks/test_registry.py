@@ -4,7 +4,7 @@ import re
 
 import pytest
 from apiglot.diagnostics.registry import CATEGORIES, CHECKS
-from apiglot.i18n.po.files import PoEntry
+from apiglot.i18n.po.entries import PoEntry
 
 from tests.i18n.checks.examples import EXAMPLES, GOOD, Example, context, entry_findings
 from tools.checks_page import render_checks_guide

@@ -9,7 +9,7 @@ from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.terms import check_phrases
 from apiglot.i18n.glossary.terms import Glossary, compile_stems, parse_glossary
 from apiglot.i18n.languages import grammar
-from apiglot.i18n.po.files import PoEntry
+from apiglot.i18n.po.entries import PoEntry
 
 
 def shipped(locale: str) -> Glossary:

@@ -8,8 +8,7 @@ from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.merging.proposals import PROPOSED
-from apiglot.i18n.po.entries import OUTDATED, WRITTEN_FOR
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import OUTDATED, WRITTEN_FOR, Catalog, PoEntry
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec.structs import replace

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 from apiglot.errors import CatalogError
-from apiglot.i18n.po.files import MAX_BYTES, Catalog, PoEntry, format_po, read_po
+from apiglot.i18n.po.entries import Catalog, PoEntry
+from apiglot.i18n.po.files import MAX_BYTES, format_po, read_po
 from apiglot.i18n.po.headers import make_header
 from hypothesis import given
 from hypothesis import strategies as st

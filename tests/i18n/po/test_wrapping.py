@@ -1,6 +1,7 @@
 """New strings follow the wrapping of their file, and wrapping never changes a string."""
 
-from apiglot.i18n.po.files import PoEntry, format_entry, read_po
+from apiglot.i18n.po.entries import PoEntry
+from apiglot.i18n.po.files import format_entry, read_po
 from apiglot.i18n.po.updating import Wrapping
 from hypothesis import given, settings
 from hypothesis import strategies as st

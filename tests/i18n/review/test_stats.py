@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.i18n.extraction.messages import extract_api_messages
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.review.coverage import Coverage, measure_locales
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Definition, Resource

@@ -9,7 +9,7 @@ import pytest
 from apiglot.document.localize import message_id
 from apiglot.document.structure.outline import build_outline
 from apiglot.errors import RenderError
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Body, Link, PrinterColumn, Resource, Validation
 from apiglot.model.types import parse_type

@@ -17,7 +17,8 @@ from apiglot.changes.counterexamples.manifests import iter_values_at
 from apiglot.changes.models import ModelPair
 from apiglot.changes.schemas.nodes import Route, SchemaNode
 from apiglot.kubernetes.schema import Path
-from apiglot.kubernetes.validation.validator import Problem, Result
+from apiglot.kubernetes.validation.problem import Problem
+from apiglot.kubernetes.validation.validator import Result
 from apiglot.model.types import Array, GroupVersionKind, Json, Map
 
 UNSERVED_RULES = ("kind-removed", "version-removed", "version-unserved")

@@ -16,6 +16,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from apiglot.commands.importing import origins, tracking
+from apiglot.commands.importing.own_files import open_with_files
 from apiglot.commands.merging.values import merge_entry, merge_mappings
 from apiglot.errors import ModelError
 from apiglot.files.conflicts import Conflict
@@ -90,7 +91,7 @@ def _merge_folder(project: ProjectState, conflicts: Mapping[str, Conflict]) -> d
     is_resolved = imported.keys() <= files.keys()
     if baseline.FILE in marked and is_resolved:
         stems = {_name_stem(name) for name in conflicts}
-        entries = flatten_model(_preview(project, files).imported)
+        entries = flatten_model(open_with_files(project, files).imported)
         files[baseline.FILE] = baseline.format_baseline(_merge_baselines(baselines, entries, stems)).encode()
     return files
 
@@ -116,7 +117,8 @@ def _choose_files(
         return {}
     ours = {name: _merge_text(conflict, conflict.ours, conflict.theirs) for name, conflict in conflicts.items()}
     theirs = {name: _merge_text(conflict, conflict.theirs, conflict.ours) for name, conflict in conflicts.items()}
-    our_state, their_state = _preview(project, {**merged_files, **ours}), _preview(project, {**merged_files, **theirs})
+    our_state = open_with_files(project, {**merged_files, **ours})
+    their_state = open_with_files(project, {**merged_files, **theirs})
     our_entries, their_entries = flatten_model(our_state.imported), flatten_model(their_state.imported)
     needs_ours = _find_irreplaceable_stems(our_state, our_entries, their_entries, baselines)
     needs_theirs = _find_irreplaceable_stems(their_state, their_entries, our_entries, baselines)
@@ -199,13 +201,6 @@ def _parse(content: bytes | None, where: str) -> Any:
 
 def _decode(content: bytes, where: str) -> str:
     return decode_unicode(content, where=where, error=ModelError)
-
-
-def _preview(project: ProjectState, files: Mapping[str, bytes]) -> ProjectState:
-    """Return the project as it would be with other content in some files of the model folder."""
-    state = ProjectState(project.root, project.config)
-    state.model_files = {**project.model_files, **files}
-    return state
 
 
 def _read_baselines(project: ProjectState, conflict: Conflict | None) -> _Baselines:

@@ -23,7 +23,8 @@ from apiglot.i18n.extraction.urls import offer_urls
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.merging.sentence_drafts import annotate_known_sentences
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
-from apiglot.i18n.po.files import Catalog, MessageKey, format_po, read_po
+from apiglot.i18n.po.entries import Catalog, MessageKey
+from apiglot.i18n.po.files import format_po, read_po
 from apiglot.i18n.po.formats import FORMAT, read_format
 from apiglot.i18n.po.updating import differ_only_in_hints, update_po
 from apiglot.i18n.review.built_in_review import annotate_inherited

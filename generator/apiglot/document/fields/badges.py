@@ -13,8 +13,7 @@ from typing import Literal, NamedTuple
 from apiglot.document import phrases
 from apiglot.document.fields.constraints import format_default, format_value
 from apiglot.document.nodes import Badge, Phrase
-from apiglot.kubernetes.badges.deciding import BadgeFact
-from apiglot.kubernetes.badges.record import BadgeName
+from apiglot.kubernetes.badges.record import BadgeFact, BadgeName
 from apiglot.kubernetes.stages.maturity import StageHistory
 from apiglot.kubernetes.stages.tables import format_release
 from apiglot.model.types import Json

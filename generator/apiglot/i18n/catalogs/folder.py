@@ -17,8 +17,7 @@ from apiglot.i18n.catalogs.round_trips import interpret_catalogs, is_rebuilt_by_
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
-from apiglot.i18n.po.entries import Header
-from apiglot.i18n.po.files import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, Header, PoEntry
 from apiglot.i18n.po.headers import make_header, merge_header
 from apiglot.i18n.po.stored_entries import interpret_notes
 from apiglot.model.storage.oversized import read_project_file

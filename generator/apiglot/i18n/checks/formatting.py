@@ -15,8 +15,7 @@ from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits, split_englis
 from apiglot.i18n.checks.uk import fix_spelling
 from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script
 from apiglot.i18n.languages.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
-from apiglot.i18n.po.entries import is_example, is_unsegmented
-from apiglot.i18n.po.files import PoEntry
+from apiglot.i18n.po.entries import PoEntry, is_example, is_unsegmented
 from apiglot.text.inline import MASK
 from apiglot.text.sentences import NEVER_FINAL, SELDOM_FINAL
 

@@ -15,8 +15,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG
-from apiglot.i18n.po.entries import NAV_TITLE
-from apiglot.i18n.po.files import PoEntry
+from apiglot.i18n.po.entries import NAV_TITLE, PoEntry
 from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.text.inline import MASK, iter_nested_spans

@@ -18,7 +18,7 @@ from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.merging.merge import merge_catalogs
-from apiglot.i18n.po.files import Catalog, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey
 from apiglot.workspace.languages import ProjectLanguages
 
 _MAX_LISTED_MESSAGES = 20
