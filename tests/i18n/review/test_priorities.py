@@ -3,6 +3,7 @@
 from unittest.mock import ANY
 
 from apiglot import Project
+from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.document.phrases import FIELD_DETAILS
 from apiglot.files.writing import apply_plan
 from apiglot.i18n.po.files import format_po, read_po
@@ -21,7 +22,6 @@ from tests.i18n.projects import (
     run,
     write_crd,
 )
-from tests.support.uncached import plan_progress
 
 UNCOUNTED = {"name": "unused", "messages": len((FIELD_DETAILS, ORIGINAL_CHANGED, *ON_STATUS_PAGE)), "words": ANY}
 """The optional title below a tree, and the labels that every site lists so that its first guide outdates no catalog."""
