@@ -1,5 +1,6 @@
 """A reviewer's `Doubtful:` comment keeps a text off the pages, and only a person ends it."""
 
+import shutil
 import subprocess
 from contextlib import suppress
 
@@ -112,6 +113,39 @@ def test_a_doubt_that_ended_under_another_spelling_does_not_return(hall, msgstr)
     assert msgstr in hall.release(bell=BELL).read_page()
 
 
+@pytest.mark.parametrize("source", SOURCES)
+def test_a_doubt_that_was_deleted_under_another_spelling_does_not_return(hall, source):
+    msgid, text = prepare(hall, source)
+    hall.doubt(msgid)
+    hall.release(bell=BELL[:-1], volume=KNOWN[:-1]).end_doubt(msgid[:-1])
+    configure(hall.root, translations={"publish_drafts": True})
+
+    assert text in hall.release(bell=BELL, volume=KNOWN).read_page()
+    assert DOUBT not in hall.file().read_text(encoding="utf-8")
+
+
+def test_an_outdated_copy_under_another_spelling_does_not_end_a_doubt(hall):
+    hall.approve(BELL, BELL_UK)
+    hall.doubt(BELL)
+    hall.release(bell="The bell is silent.").release(bell=BELL[:-1]).release(bell=BELL)
+
+    hall.run("update", "--accept", "uk")
+
+    assert BELL in hall.read_page()
+
+
+@pytest.mark.skipif(not shutil.which("msgmerge"), reason="needs gettext")
+def test_a_doubt_about_a_shared_text_survives_msgmerge(hall, tmp_path):
+    hall.approve(KNOWN, OTHER_UK)
+    other = Hall(tmp_path / "other", shared=["../hall"]).release(volume=KNOWN)
+    other.doubt(KNOWN)
+
+    subprocess.run(["msgmerge", "-qU", "--backup=none", other.file(), other.root / "locales/hall.pot"], check=True)
+
+    assert KNOWN in other.read_page()
+    assert KNOWN in other.read_page(), "after another sync"
+
+
 @pytest.mark.parametrize(("msgid", "flagged"), [(KNOWN, True), (BELL, True), (BELL, False)])
 def test_a_doubt_on_the_empty_entry_hides_a_shared_text(hall, tmp_path, msgid, flagged):
     hall.approve(msgid, OTHER_UK)
@@ -149,6 +183,29 @@ def test_a_doubt_hides_a_label_on_the_page_and_in_the_theme(tmp_path, locale, is
     assert load_ui_translations(locale, hall.root).gettext("Scope") == "Scope"
     hall.end_doubt("Scope", "ui")
     assert label in hall.read_page()
+
+
+@pytest.mark.parametrize("locale", ["uk", "de"])
+def test_a_doubt_returns_with_a_label_that_the_site_did_not_show_for_a_while(tmp_path, locale):
+    hall = Hall(tmp_path / "hall", locale).release(bell=BELL)
+    hall.run("update", "--review", "ui")
+    hall.doubt("Scope", "ui")
+    (hall.root / "model/hall/door-v1.yaml").unlink()
+    hall.run("sync")
+
+    hall.release(bell=BELL)
+
+    assert DOUBT in hall.find("Scope", "ui").tcomment
+    assert load_ui_translations(locale, hall.root).gettext("Scope") == "Scope"
+
+
+def test_a_doubt_hides_every_plural_form_of_a_label(hall):
+    hall.run("update", "--review", "{count} type")
+
+    hall.doubt("{count} type", "ui")
+
+    translations = load_ui_translations("uk", hall.root)
+    assert [translations.ui_plural("{count} type", "{count} types", n) for n in (1, 5)] == ["1 type", "5 types"]
 
 
 def test_a_doubted_label_leaves_a_cached_page(tmp_path):
@@ -258,6 +315,24 @@ def test_only_a_new_wording_beats_a_doubt_from_another_branch(hall, way, source,
     page = hall.read_page()
     assert text.rstrip(".") not in page
     assert (OTHER_UK in page) == (other == "corrected")
+
+
+@pytest.mark.parametrize("way", ["merge", "rebase"])
+@pytest.mark.parametrize("is_ours", [True, False])
+@pytest.mark.parametrize("msgstr", [KNOWN_UK, OTHER_UK], ids=["accepted", "corrected"])
+@pytest.mark.ci_each_value
+def test_a_doubt_on_the_empty_entry_beats_an_approved_copy_from_another_branch(hall, way, is_ours, msgstr):
+    def approve():
+        hall.run("update", "--review", KNOWN)
+        with hall.edit(KNOWN) as entry:
+            entry.msgstr = msgstr
+        hall.run("update", "--locale", "uk", "--accept", KNOWN, "--doubtful")
+
+    sides = [lambda: hall.doubt(KNOWN), approve]
+
+    join_branches(hall, *(sides if is_ours else reversed(sides)), way)
+
+    assert (KNOWN if msgstr == KNOWN_UK else OTHER_UK) in hall.read_page()
 
 
 @pytest.mark.parametrize("change", [{"msgstr": OTHER_UK}, {"notes": "Origin: draft by big.\nDoubtful: too long"}])

@@ -116,6 +116,15 @@ def test_undoing_a_respelling_shows_the_last_approved_text(hall, msgstr, shown):
     assert shown in hall.release(bell=BELL).read_page()
 
 
+def test_undoing_a_respelling_keeps_the_correction_of_a_model_written_text(hall):
+    with hall.edit(BELL) as entry:
+        entry.msgstr, entry.tcomment, entry.fuzzy = BELL_UK, "Origin: draft, model-written.", True
+    with hall.release(bell=BELL[:-1]).edit(BELL[:-1]) as entry:
+        entry.msgstr = OTHER_UK
+
+    assert OTHER_UK in hall.release(bell=BELL).read_page()
+
+
 def test_a_spelling_that_stays_in_use_does_not_overrule_the_archive(hall):
     hall.release(bell=BELL, gong=BELL[:-1]).approve(BELL, BELL_UK)
     hall.approve(BELL[:-1], OTHER_UK)

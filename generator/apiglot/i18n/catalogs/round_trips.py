@@ -116,6 +116,14 @@ def _has_lost_format_header(file: Catalog, pot: Catalog) -> bool:
     return read_format(file) is None and file.by_key.keys() <= pot.by_key.keys()
 
 
+def _restore_empty_entry(stored: PoEntry, archive: _ArchiveIndex) -> PoEntry:
+    if interpret_notes(stored).doubts:
+        return stored.as_fuzzy()  # msgmerge drops the flag of an empty entry.
+    if is_unsegmented(stored.key):
+        return stored
+    return replace(stored.as_reviewed(), msgstr=archive.carry_to(stored) or "")
+
+
 def _restore_entry(stored: PoEntry, pot: Catalog | None, archive: _ArchiveIndex) -> PoEntry:
     # A finished translation has no review state to lose, and status lines show that the comments have survived.
     if stored.translated or stored.has_status:
@@ -123,9 +131,8 @@ def _restore_entry(stored: PoEntry, pot: Catalog | None, archive: _ArchiveIndex)
 
     # A tool that builds the entry from the POT file drops its checksum.
     is_rebuilt = pot is not None and stored.key in pot.by_key and not has_checksum(stored)
-    if is_rebuilt and not stored.has_text and not is_unsegmented(stored.key) and not interpret_notes(stored).doubts:
-        carried = archive.carry_to(stored)
-        return replace(stored.as_reviewed(), msgstr=carried or "")
+    if is_rebuilt and not stored.has_text:
+        return _restore_empty_entry(stored, archive)
 
     if not _looks_like_draft(stored):
         return stored
