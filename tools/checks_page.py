@@ -47,8 +47,8 @@ checks:
     type-undefined: error
 ```
 
-`check` applies the level to all its findings, even in unpublished drafts. It does not affect publishing,
-the translations that `harvest` and `translate` accept, or `sync`'s warnings.
+`check` applies the level to all its findings, even in unpublished drafts. Levels also decide
+what stops a build, but do not affect `harvest`, `translate` or `sync`'s warnings.
 For the rules of `diff`, use [`diff.levels`](diff.md#policy).
 
 ## Turn on the house style {#house-style}

@@ -9,9 +9,8 @@ from apiglot.changes.rules import ADJUSTMENTS, CATEGORIES, ChangeRule, RuleLevel
 _INTRODUCTION = """\
 # Diff rules
 
-`apiglot diff` gives every difference a rule. Its level can depend on the version: `v1` is stable, `v1beta1` beta and
-`v1alpha1` alpha. The variants under a rule give their levels in that order. The context of a change can replace these
-levels; see [Adjustments](#adjustments).
+<span id="levels"></span>`apiglot diff` gives every difference a rule. Three levels apply, in order, to a stable version
+(`v1`), a beta (`v1beta1`) and an alpha (`v1alpha1`). The context of a change can [adjust](#adjustments) them.
 
 A rule without a fix needs no action. Instead of undoing a breaking change, you can make it in a new API version, or
 [acknowledge it](diff.md#acknowledgements). You can also [override a level](diff.md#policy).
@@ -59,8 +58,8 @@ def _describe_rule(rule: ChangeRule) -> Iterator[str]:
 
 
 def _describe_levels(rule: ChangeRule) -> str:
-    stable, beta, alpha = map(rule.get_level, range(3))
-    return f"Level: {stable}." if stable == beta == alpha else f"Stable: {stable}. Beta: {beta}. Alpha: {alpha}."
+    levels = _format_levels(rule)
+    return f"[Levels](#levels): {levels}." if "," in levels else f"Level: {levels}."
 
 
 def _format_levels(verdict: RuleLevels) -> str:
