@@ -44,6 +44,18 @@ def test_two_plain_folders_get_the_page_diff(bakery, tmp_path):
     assert {"en/reference/example/oven-v1/"} == list_urls(read_report(tmp_path / "old", "crds"))
 
 
+def test_copy_of_a_document_passes_although_the_settings_name_only_the_original(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    paths = {"/orders": {"get": {"responses": {"200": {"description": "OK"}}}}}
+    for name in ("api.json", "next.json"):
+        write(tmp_path, name, json.dumps({"openapi": "3.0.3", "info": {"title": "Shop"}, "paths": paths}))
+    write(tmp_path, "settings.yml", "servers: {api.json: ['https://shop.example.org']}")
+
+    report = read_report("api.json", "next.json", "--settings", "settings.yml")
+
+    assert (True, [("not-checked", "all pages")]) == (report["verdict"]["passed"], list_notices(report))
+
+
 def test_settings_file_holds_the_policy_of_named_sources(bakery):
     top = bakery("folder")
     write_crd(top, "crds/oven.yaml", *FIELDS[:-1])
