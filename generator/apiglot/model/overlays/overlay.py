@@ -98,8 +98,8 @@ class Overlay(Record, frozen=True, kw_only=True):
     where: str
     """The path of the file, relative to the project."""
     text: str
-    types: OwnerTypes | None = None
     """The YAML source, for line numbers."""
+    types: OwnerTypes | None = None
 
     def error(self, message: str, pointer: str) -> ModelError:
         """Return an error located at a JSON Pointer into the file."""
