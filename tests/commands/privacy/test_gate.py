@@ -318,6 +318,19 @@ def test_a_source_inside_a_project_whose_pattern_matches_nothing_is_not_publishe
     assert not (project / "api.md").exists()
 
 
+def test_a_source_inside_a_project_is_not_published_if_it_renamed_a_hidden_field(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin", "zqmarkup"), "lamp.yaml": LAMP})
+
+    result = run_apiglot("generate", "api.yaml", "--single-file", "--output", "api.md", cwd=project, exit_code=3)
+
+    assert REFUSAL in result.output
+    assert not (project / "api.md").exists()
+
+    write(project, {"api.yaml": WITH_MARGIN.replace("id: {", "id: {description: Changed., ")})
+    run_apiglot("generate", "lamp.yaml", "--single-file", "--output", "lamp.md", cwd=project)
+
+
 def test_a_source_inside_a_project_is_published_although_the_model_lacks_its_changes(tmp_path):
     project = create_project(tmp_path, SHOP)
     write(project, {"api.yaml": WITH_MARGIN.replace("id: {", "id: {description: zqtext, x-internal: true, ")})

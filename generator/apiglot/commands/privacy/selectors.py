@@ -13,6 +13,7 @@ from contextlib import suppress
 from msgspec.structs import replace
 
 from apiglot.commands.checking.settings import apply_check_settings, collect_hideable_names, find_idle_selectors
+from apiglot.commands.checking.source_status import find_source_status
 from apiglot.commands.comparing.sides.loading import load_git_revision
 from apiglot.commands.importing.edit_guard import read_baseline
 from apiglot.commands.privacy.new_marks import import_newer_model
@@ -36,6 +37,15 @@ def list_failing_selectors(project: ProjectState, *, is_behind: bool) -> list[st
         for finding in apply_check_settings(project, findings)
         if finding.check == "hide-unused" and finding.severity == "error"
     ]
+
+
+def sources_lack_hidden_part(project: ProjectState) -> bool:
+    """Return whether the next import would remove or rename a part that `hide` names."""
+    with suppress(ApiglotError):  # Nothing can be published from a source that cannot be imported.
+        if find_source_status(project).warning:
+            lost = collect_hideable_names(project.imported) - collect_hideable_names(import_newer_model(project))
+            return any(map(compile_globs(project.config.hide), lost))
+    return False
 
 
 def _iter_newer_models(project: ProjectState, *, is_behind: bool) -> Iterator[tuple[Api, set[str]]]:
