@@ -7,9 +7,10 @@ from contextlib import suppress
 import pytest
 from apiglot.fragments.theme_strings import load_ui_translations
 from apiglot.i18n.merging.provenance import record_machine_draft
-from apiglot.i18n.po.entries import PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.stored_entries import interpret_notes
-from apiglot.i18n.po.three_way import merge_entry
+from apiglot.i18n.po.three_way import merge_entry, merge_versions
+from apiglot.i18n.review.built_in_review import make_copy
 from msgspec.structs import replace
 
 from tests.i18n.projects import configure
@@ -113,7 +114,16 @@ def test_a_doubt_that_ended_under_another_spelling_does_not_return(hall, msgstr)
     assert msgstr in hall.release(bell=BELL).read_page()
 
 
-@pytest.mark.parametrize("source", SOURCES)
+def test_an_empty_entry_under_another_spelling_does_not_end_a_doubt(hall):
+    hall.doubt(KNOWN)
+
+    hall.release().release(volume=KNOWN[:-1]).release(volume=KNOWN)
+
+    assert KNOWN in hall.read_page()
+    assert DOUBT in hall.find(KNOWN).tcomment
+
+
+@pytest.mark.parametrize("source", ["own", "copy", "approved copy", "model-written"])
 def test_a_doubt_that_was_deleted_under_another_spelling_does_not_return(hall, source):
     msgid, text = prepare(hall, source)
     hall.doubt(msgid)
@@ -333,6 +343,15 @@ def test_a_doubt_on_the_empty_entry_beats_an_approved_copy_from_another_branch(h
     join_branches(hall, *(sides if is_ours else reversed(sides)), way)
 
     assert (KNOWN if msgstr == KNOWN_UK else OTHER_UK) in hall.read_page()
+
+
+def test_a_merge_does_not_bring_back_a_doubt_that_one_side_deleted():
+    empty = PoEntry(msgid=KNOWN)
+    base = Catalog(domain="hall", locale="uk", entries=(empty.as_fuzzy().with_notes(DOUBT),))
+    reviewed = replace(base, entries=(make_copy(empty, KNOWN_UK),))
+
+    for sides in ((base, reviewed), (reviewed, base)):
+        assert merge_versions(base, *sides).entries == reviewed.entries
 
 
 @pytest.mark.parametrize("change", [{"msgstr": OTHER_UK}, {"notes": "Origin: draft by big.\nDoubtful: too long"}])
