@@ -1,5 +1,6 @@
 """A reviewer's `Doubtful:` comment keeps a text off the pages, and only a person ends it."""
 
+import re
 import shutil
 import subprocess
 from contextlib import suppress
@@ -276,6 +277,38 @@ def test_a_new_draft_ends_the_doubts_of_the_checks(hall, server):
         hall.ask_model(server, "--redo", "uk")
 
         assert ("Doubtful" in hall.file().read_text(encoding="utf-8")) == is_doubtful
+
+
+@pytest.mark.parametrize("is_doubted", [False, True])
+def test_a_new_draft_ends_the_doubt_that_a_check_of_0_19_0_put_above_the_origin(hall, server, is_doubted):
+    msgid = "The bell rings for 30 seconds."
+    server.translate = lambda _: "Дзвінок дзвонить."
+    hall.release(bell=msgid).approve("Hall", "Зала", "ui")
+    hall.ask_model(server)
+    origin = "# Origin: draft by tiny."
+    text, count = re.subn(rf"{origin}\n(# Doubtful: .*) \[", rf"\1\n{origin} [", hall.file().read_text("utf-8"))
+    assert count == 1
+    hall.file().write_text(text, encoding="utf-8")
+    if is_doubted:
+        hall.doubt(msgid, on_top=True)
+    server.translate = lambda _: "Дзвінок дзвонить 30 секунд."
+
+    hall.ask_model(server, "--redo", "uk")
+
+    assert re.findall("Doubtful.*", hall.find(msgid).tcomment) == [DOUBT] * is_doubted
+
+
+def test_a_doubt_above_the_origin_holds_for_a_corrected_machine_draft(hall, server):
+    configure(hall.root, translations={"publish_drafts": True})
+    server.translate = lambda _: BELL_UK
+    hall.ask_model(server)
+    hall.approve(BELL, OTHER_UK)
+
+    hall.doubt(BELL, on_top=True)
+    hall.run("update", "--accept", "uk")
+
+    assert BELL in hall.read_page()
+    assert DOUBT in hall.find(BELL).tcomment
 
 
 def test_a_wrapped_alternative_is_no_doubt():

@@ -76,7 +76,7 @@ def test_an_emptied_correction_gives_the_built_in_text_back(hall):
     [
         "Origin: built-in translation 9c46bdc4, model-written.",
         "Draft deleted. Remove this comment to get a new one.",
-        "Doubtful: a number is missing\nOrigin: draft by tiny. [model:9c46bdc4:e6688e49]",
+        "Doubtful: 30 is missing; add it\nOrigin: draft by tiny. [model:9c46bdc4:e6688e49]",
         "Proposed from door-v1.md as a draft.\nDoubtful: a number is missing [person:9c46bdc4:e6688e49]",
     ],
 )

@@ -286,7 +286,8 @@ class _LocaleRun:
 
     def _keep(self, task: Task, answer: PoEntry) -> None:
         self._recent_failures.clear()
-        draft = mark_draft(answer, task, self._endpoint.model)
+        replaced = task._replace(entry=self._checker.drop_own_doubts(task.entry))
+        draft = mark_draft(answer, replaced, self._endpoint.model)
         if draft.state == "draft":  # Not a doubtful one.
             self._memory.add(draft.msgid, draft.msgstr)
         self._store.add(task, draft)

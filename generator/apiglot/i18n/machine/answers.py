@@ -35,7 +35,7 @@ from apiglot.i18n.machine.client import Chat
 from apiglot.i18n.machine.echoes import repeats_request
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.refusals import is_refusal
-from apiglot.i18n.po.entries import PoEntry
+from apiglot.i18n.po.entries import DOUBTFUL, PoEntry
 from apiglot.text.literals import find_fenced_blocks
 from apiglot.text.plurals import fold_plural
 
@@ -153,6 +153,11 @@ class AnswerChecker:
         doubtful = [finding for finding in findings if finding.check in self._doubting_checks]
         doubts = copy_doubts or [Doubt(finding.check, finding.advice) for finding in doubtful]
         return MachineDraft(answer, doubts + self._find_repetition(forms[0], entry))
+
+    def drop_own_doubts(self, draft: PoEntry) -> PoEntry:
+        """Return a draft without the doubts that the checks repeat. 0.19.0 wrote them where a reviewer's can be."""
+        findings = check_translation(draft.as_reviewed(), self._context, self._limits) if draft.doubts else ()
+        return draft.without_notes(*(DOUBTFUL + " ".join(finding.advice.split()) for finding in findings))
 
     def _judge_if_copy(self, form: str, entry: PoEntry) -> list[Doubt]:
         """Return the doubts about an answer that repeats its source text.
