@@ -203,8 +203,9 @@ build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 	@touch $@
 
 MATERIALX := mkdocs-materialx mkdocs-git-revision-date-localized-plugin mkdocs-literate-nav mkdocs-section-index
+# GitPython 3.3 needs git 2.52, which Debian and Ubuntu lack.
 MATERIALX_PINS ?= mkdocs-materialx==10.2.2 mkdocs-git-revision-date-localized-plugin==1.8.0 mkdocs-literate-nav==0.6.3 \
-	mkdocs-section-index==0.3.12
+	mkdocs-section-index==0.3.12 gitpython==3.2.1
 # MaterialX is a fork of Material that installs the same files, so the two cannot share an environment.
 build/materialx/.ready: Makefile pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)
