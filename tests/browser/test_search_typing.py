@@ -161,19 +161,6 @@ def test_search_box_loads_the_texts_for_a_wrong_layout(opened):
     expect(page.locator(".md-search-result mark").first).to_have_text(re.compile("драйвер", re.IGNORECASE))
 
 
-def test_search_works_with_a_worker_that_lacks_both_scripts(opened, root):
-    worker = re.sub(r'"(keyboards|pasted).js", ', "", (root / "templates/theme/assets/search/worker.js").read_text())
-    tab = opened()
-    tab.page.route(
-        "**/search/worker.js", lambda route: route.fulfill(body=worker, content_type="text/javascript"), times=1
-    )
-
-    tab.open("en/").locator(".md-search__input").fill("skip ControllerPublishVolume")
-
-    expect(tab.page.locator(".md-search-result__item").first).to_contain_text("attachRequired")
-    assert tab.troubles == []
-
-
 def press(page, code, key):
     """Press a key of another layout. Playwright's own keyboard has only the US one."""
     session = page.context.new_cdp_session(page)

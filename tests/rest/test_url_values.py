@@ -110,4 +110,5 @@ def test_a_query_value_arrives_whole_and_a_writing_sample_stops_without_it(tmp_p
     for number, (request, method) in enumerate(zip(requests, (*methods, "patch"), strict=True)):
         url = urlsplit(request.target)
         assert (request.method, url.path, bool(request.body)) == (method.upper(), f"/{number}", method == "patch")
-        assert dict(parse_qsl(url.query)) == {"match": value, "limit": "1"}
+        # A DELETE asks the reader instead of using the author's example.
+        assert dict(parse_qsl(url.query)) == {"match": value, "limit": "my-limit" if method == "delete" else "1"}

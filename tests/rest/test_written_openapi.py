@@ -197,7 +197,7 @@ def test_a_source_keeps_its_download_and_its_output_beside_a_hand_written_api(pr
     def list_paths(name):
         return list(read(project / name)["paths"])
 
-    assert ["/pets", "/hidden"] == list_paths("api/uk.yaml") == list_paths("all/uk/openapi.yaml")
+    assert ["/pets"] == list_paths("api/uk.yaml") == list_paths("all/uk/openapi.yaml")
     assert ["/pets"] == list_paths("site/uk/openapi.json")
     assert ["/books"] == list_paths("all/uk/model-openapi.yaml") == list_paths("site/uk/openapi-library.json")
 

@@ -292,8 +292,9 @@ def test_file_that_cannot_be_read_is_an_error(project: Path, monkeypatch: pytest
     )
     assert 3 == result.exit_code
 
-    (project / "docs/uk/index.md").unlink()
-    (project / "mkdocs.yml").write_bytes(b"\xff\xfe")
+    (project / "mkdocs.yml").write_bytes(b"site_name: \xff")
+    run_apiglot("--project", project, "build", exit_code=3)
+    (project / "apiglot.yml").write_bytes(b"title: \xff")
     run_apiglot("--project", project, "update", exit_code=3)
 
 

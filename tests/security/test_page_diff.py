@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 def test_reports_of_lost_translations_contain_only_our_markup(hostile, tmp_path):
     other = shutil.copytree(hostile, tmp_path / "other", ignore=shutil.ignore_patterns("site", "*.po"))
 
-    reports = diff_in_formats(tmp_path, "text", ("markdown", "html"), hostile, other)
+    reports = diff_in_formats(tmp_path, "text", ("markdown", "html"), hostile, other, "--fail-on", "none")
 
     assert [] == [form for form, text in reports.items() if acting(text) or COMMAND.search(text)]
     page = lxml.html.fromstring(reports["html"])

@@ -15,7 +15,7 @@ from tests.commands.comparing.pages.lamps import (
     substitute,
     translate,
 )
-from tests.kubernetes.stages.documents import kubernetes, save
+from tests.kubernetes.stages.documents import CORE, fields_of, kubernetes, save
 from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
@@ -57,7 +57,10 @@ def test_title_of_a_removed_link_is_no_changed_translation(linked):
 @pytest.mark.parametrize("cause", ["api", "setting"])
 def test_new_stage_is_caused_by_what_changed_the_release(tmp_path, cause):
     Project.create(tmp_path, locales=("en",))
-    Project.load(tmp_path).import_sources(save(tmp_path, kubernetes(33)))
+    document = kubernetes(33)
+    if cause == "setting":  # It counts only if the fields do not tell the release.
+        fields_of(document, f"{CORE}PodSpec")["ours"] = {"type": "string"}
+    Project.load(tmp_path).import_sources(save(tmp_path, document))
     git(tmp_path, "init", "-q", "-b", "main")
     commit(tmp_path)
     if cause == "api":

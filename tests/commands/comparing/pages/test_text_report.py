@@ -132,8 +132,8 @@ Changed passages
     {+Fountain parks.example.com/v1 One of the town's fountains.+}
 
 Translations
-  uk: 1 (5 words) to translate
-  ko: 1 (5 words) to translate
+  uk: 2 (6 words) to translate
+  ko: 2 (6 words) to translate
 
 HEAD to the working tree: 1 info; 6 pages changed, 6 added
 """
