@@ -170,11 +170,16 @@ def test_a_doubt_on_the_empty_entry_hides_a_shared_text(hall, tmp_path, msgid, f
     assert OTHER_UK in other.read_page()
 
 
-def test_another_built_in_text_replaces_a_doubted_text_of_the_project(hall):
-    hall.approve(KNOWN, OTHER_UK)
+def test_a_built_in_text_stays_withdrawn_until_its_correction_is_approved(hall):
     hall.doubt(KNOWN)
+    with hall.edit(KNOWN) as entry:
+        entry.msgstr = OTHER_UK
 
-    assert KNOWN_UK in hall.read_page()
+    assert KNOWN in hall.read_page()
+
+    hall.approve(KNOWN, OTHER_UK)
+
+    assert OTHER_UK in hall.read_page()
 
 
 @pytest.mark.parametrize("locale", ["uk", "de"])
