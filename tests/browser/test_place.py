@@ -181,6 +181,16 @@ def test_on_a_phone_a_result_with_a_plain_anchor_lands(opened):
     expect_at(find(page, "list"), 60, tolerance=30)
 
 
+@pytest.mark.parametrize(("query", "end"), [("seLinuxMount", "#path=spec.seLinuxMount"), ("list csidrivers", "#list")])
+def test_a_result_lands_although_a_phone_can_pan_the_page_behind_the_search(opened, query, end):
+    page = opened(viewport=PHONE, is_mobile=True, has_touch=True).open(f"en/{DRIVER}", "networkidle")
+
+    follow_result(page, query, DRIVER + end)
+
+    expect(page.locator(".md-search__overlay")).to_have_css("transform", "none")
+    expect(find(page, "list") if end == "#list" else arrived(page, "spec.seLinuxMount")).to_be_in_viewport()
+
+
 def test_back_from_another_page_returns_with_the_originals(opened):
     tab = opened()
     page = tab.open(f"ko/{DRIVER}#path={AUDIENCE}")
