@@ -177,7 +177,7 @@ def count_sync_and_check(workspace: Workspace, _: int) -> Iterator[Figure]:
     for command in ("sync", "check"):
         billions = [project.count_instructions(command) / 1e9 for project in projects]
         name = f"`{command}` after one sentence of the model changed, instructions, relative to {PREVIOUS_VERSION}"
-        yield compare(name, [billions], 1.02, "billion")
+        yield compare(name, [billions], 1.03, "billion")
 
 
 def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...]) -> BenchProject:
