@@ -87,6 +87,20 @@ def test_an_entry_that_was_emptied_under_an_earlier_release_shows_the_built_in_t
     assert KNOWN_UK in hall.read_page()
 
 
+@pytest.mark.parametrize(
+    "comment",
+    [
+        "Proposed from door-v1.md as a draft.\nDoubtful: the page lacks a neighboring paragraph",
+        "Doubtful: 30 is missing; add it\nOrigin: draft by tiny.",
+    ],
+)
+def test_a_draft_that_a_check_of_an_earlier_release_doubted_shows_the_built_in_text(hall, comment):
+    with hall.edit(KNOWN) as entry:
+        entry.msgstr, entry.flags, entry.tcomment = OTHER_UK, ["fuzzy"], comment
+
+    assert KNOWN_UK in hall.read_page()
+
+
 @pytest.mark.parametrize("is_synced_first", [False, True])
 def test_a_platform_that_gets_only_pot_files_loses_no_respelled_text(hall, is_synced_first):
     hall.approve(BELL, BELL_UK)
