@@ -331,6 +331,18 @@ def test_a_source_inside_a_project_is_not_published_if_it_renamed_a_hidden_field
     run_apiglot("generate", "lamp.yaml", "--single-file", "--output", "lamp.md", cwd=project)
 
 
+def test_a_source_is_not_exported_if_it_renamed_a_hidden_field_since_the_import(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin", "zqmarkup")})
+
+    result = run_apiglot("generate", "--format", "source", "--output", "out/{locale}.yaml", cwd=project, exit_code=3)
+
+    assert REFUSAL in result.output
+    assert "Order.zqmargin" in result.output
+    assert not (project / "out").exists()
+    export(project, 0)  # Pages come from the model, which still hides the field.
+
+
 def test_a_source_inside_a_project_is_published_although_the_model_lacks_its_changes(tmp_path):
     project = create_project(tmp_path, SHOP)
     write(project, {"api.yaml": WITH_MARGIN.replace("id: {", "id: {description: zqtext, x-internal: true, ")})

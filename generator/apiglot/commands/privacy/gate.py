@@ -14,7 +14,11 @@ if TYPE_CHECKING:
 
 
 def require_privacy(
-    project: ProjectState, status: SourceStatus | None = None, generated: GeneratedSite | None = None
+    project: ProjectState,
+    status: SourceStatus | None = None,
+    generated: GeneratedSite | None = None,
+    *,
+    copies_sources: bool = False,
 ) -> None:
     """Raise a ConfigError if the model could publish a private part. A build passes what it has already loaded."""
 
@@ -34,5 +38,9 @@ def require_privacy(
         from apiglot.commands.privacy.new_marks import describe_new_marks
 
         reasons += describe_new_marks(project, has_unknown_files=not status.key)
+    if status.warning and copies_sources:  # A `source` export is made from today's documents, not from the model.
+        from apiglot.commands.privacy.selectors import list_outrun_patterns
+
+        reasons += list_outrun_patterns(project)
     if reasons:
         raise ConfigError(f"nothing was published, because it could include private parts: {'. '.join(reasons)}")

@@ -39,13 +39,17 @@ def list_failing_selectors(project: ProjectState, *, is_behind: bool) -> list[st
     ]
 
 
-def sources_lack_hidden_part(project: ProjectState) -> bool:
-    """Return whether the next import would remove or rename a part that `hide` names."""
+def list_outrun_patterns(project: ProjectState) -> list[str]:
+    """Return a message for each `hide` pattern that fits the model, but nothing in the sources as they are now."""
+    messages: list[str] = []
     with suppress(ApiglotError):  # Nothing can be published from a source that cannot be imported.
-        if find_source_status(project).warning:
-            lost = collect_hideable_names(project.imported) - collect_hideable_names(import_newer_model(project))
-            return any(map(compile_globs(project.config.hide), lost))
-    return False
+        if project.config.hide and find_source_status(project).warning:
+            old, new = collect_hideable_names(project.imported), collect_hideable_names(import_newer_model(project))
+            for pattern in project.config.hide:
+                matches = compile_globs((pattern,))
+                if any(map(matches, old)) and not any(map(matches, new)):
+                    messages.append(f"hide: {pattern} matches nothing in the changed sources; run `apiglot sync`")
+    return messages
 
 
 def _iter_newer_models(project: ProjectState, *, is_behind: bool) -> Iterator[tuple[Api, set[str]]]:
