@@ -170,6 +170,21 @@ def test_a_doubt_on_the_empty_entry_hides_a_shared_text(hall, tmp_path, msgid, f
     assert OTHER_UK in other.read_page()
 
 
+@pytest.mark.parametrize(
+    "comment",
+    [
+        "Proposed from door-v1.md as a draft. [person:9611c9d8:55d3c025]\nDoubtful: wrong",
+        "Doubtful: wrong\nProposed from door-v1.md as a draft. [person:9611c9d8:55d3c025]",
+        "Origin: draft by tiny. [model:9611c9d8:55d3c025]\nDoubtful: wrong",
+    ],
+)
+def test_a_doubt_on_a_waiting_draft_hides_the_built_in_text_that_the_page_shows(hall, comment):
+    with hall.edit(KNOWN) as entry:
+        entry.msgstr, entry.flags, entry.tcomment = OTHER_UK, ["fuzzy"], comment
+
+    assert KNOWN in hall.read_page()
+
+
 def test_a_built_in_text_stays_withdrawn_until_its_correction_is_approved(hall):
     hall.doubt(KNOWN)
     with hall.edit(KNOWN) as entry:
