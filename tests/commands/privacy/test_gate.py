@@ -343,6 +343,46 @@ def test_a_source_is_not_exported_if_it_renamed_a_hidden_field_since_the_import(
     export(project, 0)  # Pages come from the model, which still hides the field.
 
 
+WITH_MARKUP = WITH_MARGIN.replace("zqmargin", "zqmarkup")
+IGNORED = {"ignore": [{"id": "hide-unused", "reason": "Several APIs share these settings."}]}
+
+
+@pytest.mark.parametrize(
+    ("imported", "current", "settings"),
+    [
+        pytest.param(SHOP, WITH_MARGIN, {"hide": ["Order.zqmargin"]}, id="added"),
+        pytest.param(WITH_MARGIN, SHOP, {"hide": ["Order.zqmargin"]}, id="deleted"),
+        pytest.param(WITH_MARGIN, WITH_MARKUP, {"hide": ["Order.zqmargin", "Order.zqmarkup"]}, id="both names"),
+        pytest.param(
+            WITH_MARGIN,
+            WITH_MARGIN.replace("zqmargin", "total"),
+            {"hide": ["Order.zqmargin"], "checks": IGNORED},
+            id="ignored",
+        ),
+    ],
+)
+def test_a_source_that_is_ahead_of_the_model_is_exported_without_hidden_fields(tmp_path, imported, current, settings):
+    project = create_project(tmp_path, imported)
+    configure(project, **settings)
+    write(project, {"api.yaml": current})
+
+    run_apiglot("generate", "--format", "source", "--output", "out/{locale}.yaml", cwd=project)
+
+    exported = (project / "out/en.yaml").read_text(encoding="utf-8")
+    assert "List orders" in exported
+    assert "zq" not in exported
+
+
+def test_a_crd_is_exported_although_it_renamed_a_hidden_field(tmp_path):
+    """Its export keeps the hidden fields anyway."""
+    project = create_project(tmp_path, LAMP, hide=["*.Lamp.spec.watts"])
+    write(project, {"api.yaml": LAMP.replace("watts", "power")})
+
+    run_apiglot("generate", "--format", "source", "--output", "out/{locale}.yaml", cwd=project)
+
+    assert "power" in (project / "out/en.yaml").read_text(encoding="utf-8")
+
+
 def test_a_source_inside_a_project_is_published_although_the_model_lacks_its_changes(tmp_path):
     project = create_project(tmp_path, SHOP)
     write(project, {"api.yaml": WITH_MARGIN.replace("id: {", "id: {description: zqtext, x-internal: true, ")})

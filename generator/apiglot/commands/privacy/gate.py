@@ -41,6 +41,9 @@ def require_privacy(
     if status.warning and copies_sources:  # A `source` export is made from today's documents, not from the model.
         from apiglot.commands.privacy.selectors import list_outrun_patterns
 
-        reasons += list_outrun_patterns(project)
+        outrun = list_outrun_patterns(project)
+        # The copy of a CRD keeps its hidden fields anyway.
+        if outrun and any(document.root.kind == "document" for document in project.languages.source_prose.documents):
+            reasons += outrun
     if reasons:
         raise ConfigError(f"nothing was published, because it could include private parts: {'. '.join(reasons)}")

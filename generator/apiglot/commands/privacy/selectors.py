@@ -7,7 +7,7 @@ It may also match only the last import, if someone has deleted the file of a kin
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
 from msgspec.structs import replace
@@ -22,6 +22,7 @@ from apiglot.diagnostics.finding import create_finding
 from apiglot.errors import ApiglotError
 from apiglot.git_process import list_changed_files
 from apiglot.model.api import Api
+from apiglot.model.views.withholding import withhold_hidden
 from apiglot.workspace.state import ProjectState
 
 
@@ -31,25 +32,32 @@ def list_failing_selectors(project: ProjectState, *, is_behind: bool) -> list[st
     with suppress(ApiglotError):  # A model that cannot be read excuses nothing.
         for current, newer in _iter_newer_models(project, is_behind=is_behind):
             later |= _list_added_names(project, current, newer)
-    findings = [create_finding("hide-unused", FILE_NAME, line) for line in find_idle_selectors(project, later)]
+    return _select_errors(project, find_idle_selectors(project, later))
+
+
+def list_outrun_patterns(project: ProjectState) -> list[str]:
+    """Return a message for each `hide` pattern that fits only the model, if the sources may have renamed its part."""
+    messages: list[str] = []
+    with suppress(ApiglotError):  # Nothing can be published from a source that cannot be imported.
+        if project.config.hide and find_source_status(project).warning:
+            newer = import_newer_model(project)
+            old, new = collect_hideable_names(project.imported), collect_hideable_names(newer)
+            if collect_hideable_names(withhold_hidden(newer, compile_globs(project.config.hide)).api) <= old:
+                return []  # The sources publish no new name.
+            for pattern in project.config.hide:
+                matches = compile_globs((pattern,))
+                if any(map(matches, old)) and not any(map(matches, new)):
+                    messages.append(f"hide: {pattern} matches nothing in the changed sources; run `apiglot sync`")
+    return _select_errors(project, messages)
+
+
+def _select_errors(project: ProjectState, messages: Iterable[str]) -> list[str]:
+    findings = [create_finding("hide-unused", FILE_NAME, message) for message in messages]
     return [
         finding.advice
         for finding in apply_check_settings(project, findings)
         if finding.check == "hide-unused" and finding.severity == "error"
     ]
-
-
-def list_outrun_patterns(project: ProjectState) -> list[str]:
-    """Return a message for each `hide` pattern that fits the model, but nothing in the sources as they are now."""
-    messages: list[str] = []
-    with suppress(ApiglotError):  # Nothing can be published from a source that cannot be imported.
-        if project.config.hide and find_source_status(project).warning:
-            old, new = collect_hideable_names(project.imported), collect_hideable_names(import_newer_model(project))
-            for pattern in project.config.hide:
-                matches = compile_globs((pattern,))
-                if any(map(matches, old)) and not any(map(matches, new)):
-                    messages.append(f"hide: {pattern} matches nothing in the changed sources; run `apiglot sync`")
-    return messages
 
 
 def _iter_newer_models(project: ProjectState, *, is_behind: bool) -> Iterator[tuple[Api, set[str]]]:
