@@ -173,12 +173,11 @@ def test_a_doubt_on_the_empty_entry_hides_a_shared_text(hall, tmp_path, msgid, f
 @pytest.mark.parametrize(
     "comment",
     [
-        "Proposed from door-v1.md as a draft. [person:9611c9d8:55d3c025]\nDoubtful: wrong",
-        "Doubtful: wrong\nProposed from door-v1.md as a draft. [person:9611c9d8:55d3c025]",
-        "Origin: draft by tiny. [model:9611c9d8:55d3c025]\nDoubtful: wrong",
+        "Proposed from door-v1.md as a draft. [person:9611c9d8:8d100465]\nDoubtful: wrong",
+        "Doubtful: wrong\nProposed from door-v1.md as a draft. [person:9611c9d8:8d100465]",
     ],
 )
-def test_a_doubt_on_a_waiting_draft_hides_the_built_in_text_that_the_page_shows(hall, comment):
+def test_a_doubt_on_a_harvested_draft_hides_the_built_in_text_that_the_page_shows(hall, comment):
     with hall.edit(KNOWN) as entry:
         entry.msgstr, entry.flags, entry.tcomment = OTHER_UK, ["fuzzy"], comment
 

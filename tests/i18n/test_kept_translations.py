@@ -92,8 +92,8 @@ def test_an_entry_that_was_emptied_under_an_earlier_release_shows_the_built_in_t
     [
         "Proposed from door-v1.md as a draft.\nDoubtful: the page lacks a neighboring paragraph",
         "Doubtful: 30 is missing; add it\nOrigin: draft by tiny.",
-        "Doubtful: 30 is missing; add it\nOrigin: draft by tiny. [model:9611c9d8:55d3c025]",
-        "Proposed from door-v1.md as a draft.\nDoubtful: a number is missing [person:9611c9d8:55d3c025]",
+        "Doubtful: 30 is missing; add it\nOrigin: draft by tiny. [model:9611c9d8:8d100465]",
+        "Proposed from door-v1.md as a draft.\nDoubtful: a number is missing [person:9611c9d8:8d100465]",
     ],
 )
 def test_a_draft_that_a_check_of_an_earlier_release_doubted_shows_the_built_in_text(hall, comment):
