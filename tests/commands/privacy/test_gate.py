@@ -373,6 +373,29 @@ def test_a_source_that_is_ahead_of_the_model_is_exported_without_hidden_fields(t
     assert "zq" not in exported
 
 
+TIER = "{type: string, enum: [zqgold]}"
+WITH_TIER = SHOP + f'        tier: {{$ref: "#/components/schemas/Tier"}}\n    Tier: {TIER}\n'
+
+
+@pytest.mark.parametrize(
+    ("imported", "current", "pattern"),
+    [
+        pytest.param(WITH_TIER, SHOP + f"        tier: {TIER}\n", "Tier", id="inlined"),
+        pytest.param(
+            SHOP + f"        zqtier: {TIER}\n", SHOP.replace("{type: string}", TIER), "Order.zqtier", id="public name"
+        ),
+    ],
+)
+def test_a_source_is_not_exported_if_a_hidden_part_moved_without_a_new_name(tmp_path, imported, current, pattern):
+    project = create_project(tmp_path, imported, hide=[pattern])
+    write(project, {"api.yaml": current})
+
+    result = run_apiglot("generate", "--format", "source", "--output", "out/{locale}.yaml", cwd=project, exit_code=3)
+
+    assert pattern in result.output
+    assert not (project / "out").exists()
+
+
 def test_a_crd_is_exported_although_it_renamed_a_hidden_field(tmp_path):
     """Its export keeps the hidden fields anyway."""
     project = create_project(tmp_path, LAMP, hide=["*.Lamp.spec.watts"])

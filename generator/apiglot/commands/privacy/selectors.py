@@ -36,14 +36,15 @@ def list_failing_selectors(project: ProjectState, *, is_behind: bool) -> list[st
 
 
 def list_outrun_patterns(project: ProjectState) -> list[str]:
-    """Return a message for each `hide` pattern that fits only the model, if the sources may have renamed its part."""
+    """Return a message for each `hide` pattern that fits only the model, if the sources may have moved its part."""
     messages: list[str] = []
     with suppress(ApiglotError):  # Nothing can be published from a source that cannot be imported.
         if project.config.hide and find_source_status(project).warning:
             newer = import_newer_model(project)
+            is_hidden = compile_globs(project.config.hide)
+            if withhold_hidden(newer, is_hidden).api == withhold_hidden(project.imported, is_hidden).api:
+                return []  # Only hidden parts have changed.
             old, new = collect_hideable_names(project.imported), collect_hideable_names(newer)
-            if collect_hideable_names(withhold_hidden(newer, compile_globs(project.config.hide)).api) <= old:
-                return []  # The sources publish no new name.
             for pattern in project.config.hide:
                 matches = compile_globs((pattern,))
                 if any(map(matches, old)) and not any(map(matches, new)):
