@@ -37,28 +37,27 @@ def list_failing_selectors(project: ProjectState, *, is_behind: bool) -> list[st
 
 def list_outrun_patterns(project: ProjectState) -> list[str]:
     """Return a message for each `hide` pattern that fits only the model, if the sources may have moved its part."""
+    if not (project.config.hide and find_source_status(project).warning):
+        return []
     messages: list[str] = []
     with suppress(ApiglotError):  # Nothing can be published from a source that cannot be imported.
-        if project.config.hide and find_source_status(project).warning:
-            newer = import_newer_model(project)
-            is_hidden = compile_globs(project.config.hide)
-            if withhold_hidden(newer, is_hidden).api == withhold_hidden(project.imported, is_hidden).api:
-                return []  # Only hidden parts have changed.
-            old, new = collect_hideable_names(project.imported), collect_hideable_names(newer)
-            for pattern in project.config.hide:
-                matches = compile_globs((pattern,))
-                if any(map(matches, old)) and not any(map(matches, new)):
-                    messages.append(f"hide: {pattern} matches nothing in the changed sources; run `apiglot sync`")
+        newer = import_newer_model(project)
+        old, new = collect_hideable_names(project.imported), collect_hideable_names(newer)
+        for pattern in project.config.hide:
+            matches = compile_globs((pattern,))
+            if any(map(matches, old)) and not any(map(matches, new)):
+                messages.append(f"hide: {pattern} matches nothing in the changed sources; run `apiglot sync`")
+        is_hidden = compile_globs(project.config.hide)
+        if messages and withhold_hidden(newer, is_hidden).api == withhold_hidden(project.imported, is_hidden).api:
+            return []  # Only hidden parts have changed.
     return _select_errors(project, messages)
 
 
 def _select_errors(project: ProjectState, messages: Iterable[str]) -> list[str]:
+    """Return the messages that are errors under the project's settings for `hide-unused`."""
     findings = [create_finding("hide-unused", FILE_NAME, message) for message in messages]
-    return [
-        finding.advice
-        for finding in apply_check_settings(project, findings)
-        if finding.check == "hide-unused" and finding.severity == "error"
-    ]
+    errors = [finding for finding in apply_check_settings(project, findings) if finding.severity == "error"]
+    return [error.advice for error in errors if error.check == "hide-unused"]  # Faulty settings add other findings.
 
 
 def _iter_newer_models(project: ProjectState, *, is_behind: bool) -> Iterator[tuple[Api, set[str]]]:
