@@ -92,6 +92,27 @@ def list_changed_files(folder: Path, *commits: str) -> set[Path]:
     )
 
 
+def list_commits_like_index(folder: Path, *selections: tuple[str, ...]) -> list[str]:
+    """If a folder's changes are all staged, return the commits that have exactly those files.
+
+    Each selection has arguments for `git rev-list`. The first that finds such a commit decides.
+    """
+    staged = list_changed_files(folder, "--cached")
+    if not staged or list_changed_files(folder):
+        return []
+    # The size of one changed file rules out most commits without a process for each.
+    sample = max(sorted(staged), key=Path.exists).relative_to(folder).as_posix()
+    for selection in selections:
+        commits = read_git_output(folder, "rev-list", *selection).decode().split()
+        request = os.fsencode("".join(f"{commit}:./{sample}\n" for commit in ("", *commits)))
+        lines = run_git(folder, "cat-file", "--batch-check", stdin=request).stdout.splitlines()
+        sizes = [line.rpartition(b" ")[2] for line in lines]
+        similar = (commit for commit, size in zip(commits, sizes[1:], strict=False) if size == sizes[0])
+        if same := [commit for commit in similar if not list_changed_files(folder, "--cached", commit)]:
+            return same
+    return []
+
+
 def _list_files(folder: Path, *arguments: str) -> set[Path]:
     names = read_git_output(folder, *arguments, "--").split(b"\0")
     return {folder / os.fsdecode(name) for name in names if name}

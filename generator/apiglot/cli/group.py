@@ -16,8 +16,8 @@ import click
 
 from apiglot.bundled import read_project_url
 from apiglot.cli.context import Run
-from apiglot.cli.exit_codes import BROKEN_PIPE, FAILED, INTERRUPTED
-from apiglot.errors import ApiglotError, explain_encoding_error
+from apiglot.cli.exit_codes import BROKEN_PIPE, FAILED, FINDINGS, INTERRUPTED
+from apiglot.errors import ApiglotError, RejectedTranslationError, explain_encoding_error
 from apiglot.files.plan import convert_os_error
 from apiglot.output import sanitize_line
 
@@ -69,7 +69,7 @@ class Commands(click.Group):
                 if run := ctx.find_object(Run):
                     mistake.where = run.file_names.get(mistake.where, mistake.where)
                 click.echo(f"apiglot: {sanitize_line(str(mistake))}", err=True)
-            ctx.exit(FAILED)
+            ctx.exit(FINDINGS if isinstance(error, RejectedTranslationError) else FAILED)
         except OSError as error:
             # A file was deleted or became unreadable during the run.
             click.echo(f"apiglot: {sanitize_line(str(convert_os_error(error, Path.cwd())))}", err=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import click
 
 from apiglot.cli.context import Run
-from apiglot.cli.importing import print_intake
+from apiglot.cli.importing import print_intake, refuse_unwritten_exports
 from apiglot.output import sanitize_line
 
 
@@ -35,3 +35,4 @@ def sync(run: Run) -> None:
         run.info(sanitize_line(line))
     for warning in list_sync_warnings(project, has_imported=bool(intake.imported)):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
+    refuse_unwritten_exports(intake)

@@ -33,6 +33,8 @@ class Intake(Record, frozen=True, kw_only=True):
     """The changed pages, by output directory."""
     backlogs: tuple[Backlog, ...]
     """What each language has left to translate or review."""
+    rejected: tuple[str, ...] = ()
+    """The errors in translations. The exports of their languages were not written."""
 
     @property
     def has_changes(self) -> bool:

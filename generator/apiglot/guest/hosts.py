@@ -21,6 +21,7 @@ from mkdocs.structure.files import File, InclusionLevel
 
 from apiglot.config import ENGLISH
 from apiglot.errors import ApiglotError
+from apiglot.hosting.settings import is_served
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.output import sanitize_line
 
@@ -39,7 +40,7 @@ class HostPage:
         language: The page's language.
         alternate_urls: The URL of the same page in each other language, relative to this one.
         cache_inputs: The paths whose changes clear the generator's page cache; None if it has no such cache.
-        is_strict: Whether a warning fails the build.
+        is_preview: Whether the page is known not to be published.
     """
 
     def __init__(self) -> None:
@@ -48,7 +49,7 @@ class HostPage:
         self.language = ENGLISH
         self.alternate_urls: dict[str, str] = {}
         self.cache_inputs: list[Path] | None = None
-        self.is_strict = False
+        self.is_preview = False
 
     def read(self, src_uri: str) -> bytes:  # noqa: ARG002 - for subclasses
         """Return the Markdown of another page, or nothing if the site lacks it."""
@@ -76,7 +77,7 @@ class _MkDocsPage(HostPage):
         self.root = site_root(processor.config)
         self.source = Path(self._file.abs_src_path) if self._file.abs_src_path else None
         self.language = site_language(processor.config)
-        self.is_strict = processor.config.strict
+        self.is_preview = is_served(processor.config)
         # mkdocs-static-i18n gives each page its counterparts, by language.
         for language, file in getattr(self._file, "alternates", {}).items():
             if language != self.language:

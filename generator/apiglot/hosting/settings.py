@@ -100,3 +100,8 @@ def complete_settings(settings: GuestSettings) -> dict[str, Any]:
     built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
     locales = list(dict.fromkeys([ENGLISH, *built_in, *list_label_files()]))
     return {"locales": locales, **settings.settings}
+
+
+def is_served(config: Any) -> bool:
+    """Return whether an MkDocs configuration is that of `mkdocs serve`, which puts its address into `site_url`."""
+    return str(config.site_url).startswith(f"http://{config.dev_addr}/")

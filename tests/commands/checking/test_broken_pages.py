@@ -22,7 +22,7 @@ JAPANESE = "小包の料金は、重さとサイズによって決まります�
 def find_broken(folder: Path, files: dict[str, str]) -> dict[str, str]:
     """Return the advice of each finding, by its file and line."""
     findings = [finding for finding in check(folder, files) if finding[1] == "page-broken"]
-    assert all(severity == "warning" for severity, *_ in findings)
+    assert all((severity == "error") == ("merge conflict" in advice) for severity, _, _, advice in findings)
     return {place: advice for _, _, place, advice in findings}
 
 

@@ -262,6 +262,24 @@ def test_mike_deploys_an_older_model_although_a_later_field_is_hidden(tmp_path, 
     assert "1.0/en/reference/index.html" in git(project, "ls-tree", "-r", "--name-only", "gh-pages")
 
 
+@pytest.mark.parametrize(("field", "hide"), [("total", []), ("zqmarkup", ["Order.zqmarkup"])])
+def test_an_older_model_hides_what_its_tag_hid(tmp_path, field, hide):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
+    git(project, "init", "--quiet")
+    commit(project, "v1.0")
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin", field)})
+    run_apiglot("sync", cwd=project)
+    git(project, "add", "--all")
+    assert REFUSAL in export(project, exit_code=3)  # A staged model is no old release.
+    configure(project, hide=hide)
+    commit(project, "v1.1")
+
+    git(project, "restore", "--source", "v1.0", "--staged", "--worktree", "model")
+    export(project)
+
+    assert not find_private_words(read_files((project / "out").rglob("*")))
+
+
 @pytest.mark.parametrize("removed", ["        zqmargin: {type: string}\n", "  /zqaudit: {get: {responses: {}}}\n"])
 def test_a_recorded_release_does_not_name_a_removed_part_that_its_base_hides(tmp_path, removed):
     text = WITH_MARGIN.replace("paths:\n", "paths:\n  /zqaudit: {get: {responses: {}}}\n")
@@ -338,7 +356,7 @@ def test_a_source_is_not_exported_if_it_renamed_a_hidden_field_since_the_import(
     result = run_apiglot("generate", "--format", "source", "--output", "out/{locale}.yaml", cwd=project, exit_code=3)
 
     assert REFUSAL in result.output
-    assert "Order.zqmargin" in result.output
+    assert "run `apiglot sync`" in result.output
     assert not (project / "out").exists()
     export(project, 0)  # Pages come from the model, which still hides the field.
 
@@ -361,12 +379,16 @@ IGNORED = {"ignore": [{"id": "hide-unused", "reason": "Several APIs share these 
         ),
     ],
 )
-def test_a_source_that_is_ahead_of_the_model_is_exported_without_hidden_fields(tmp_path, imported, current, settings):
+def test_a_source_that_is_ahead_of_the_model_is_exported_only_after_an_import(tmp_path, imported, current, settings):
     project = create_project(tmp_path, imported)
     configure(project, **settings)
     write(project, {"api.yaml": current})
+    command = ("generate", "--format", "source", "--output", "out/{locale}.yaml")
 
-    run_apiglot("generate", "--format", "source", "--output", "out/{locale}.yaml", cwd=project)
+    assert "run `apiglot sync`" in run_apiglot(*command, cwd=project, exit_code=3).output
+    configure(project, checks=IGNORED)
+    run_apiglot("sync", cwd=project)
+    run_apiglot(*command, cwd=project)
 
     exported = (project / "out/en.yaml").read_text(encoding="utf-8")
     assert "List orders" in exported
@@ -392,7 +414,7 @@ def test_a_source_is_not_exported_if_a_hidden_part_moved_without_a_new_name(tmp_
 
     result = run_apiglot("generate", "--format", "source", "--output", "out/{locale}.yaml", cwd=project, exit_code=3)
 
-    assert pattern in result.output
+    assert REFUSAL in result.output
     assert not (project / "out").exists()
 
 

@@ -1,4 +1,4 @@
-"""A strict build publishes no translation that `check` rejects, and stops no project that `check` passes."""
+"""No build or export publishes a translation that `check` rejects, or stops a project that `check` passes."""
 
 import pytest
 from apiglot.diagnostics.registry import CATEGORIES, CHECKS
@@ -70,15 +70,15 @@ def test_strict_build_finds_every_error_of_a_text(tmp_path):
     assert [] == [id_ for id_ in checks if CHECKS[id_].severity == "error" and id_ not in output]
 
 
-def test_check_of_an_export_fails_with_the_strict_setting(project):
+def test_each_output_stops_but_sync_writes_the_rest(project):
     edit_entry(project, "de", ENGLISH, msgstr=WRONG)
-    configure(project, site=False, outputs=[{"format": "markdown", "folder": "api/{locale}"}])
-    run(project, "generate")
-    run(project, "generate", "--check")
+    configure(project, outputs=[{"format": "markdown", "folder": "api/{locale}"}])
 
-    configure(project, strict=True)
+    for command in (["build"], ["generate"], ["generate", "--check"], ["schemas", "out"]):
+        assert "number-different" in run(project, *command, code=1)
+    assert "number-different" in run(project, "sync", code=1)
 
-    assert "number-different" in run(project, "generate", "--check", code=1)
+    assert ["en"] == [folder.name for folder in (project / "api").iterdir()]
 
 
 @pytest.mark.parametrize(

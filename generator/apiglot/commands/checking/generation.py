@@ -8,7 +8,7 @@ from apiglot.commands.checking.model.examples import check_examples
 from apiglot.commands.checking.model.rest_examples import format_warning
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.config import FILE_NAME
-from apiglot.diagnostics.finding import Finding, create_finding
+from apiglot.diagnostics.finding import Finding
 from apiglot.diagnostics.suppression import apply_ignores
 from apiglot.files.plan import relative_path
 from apiglot.workspace.state import ProjectState
@@ -16,8 +16,7 @@ from apiglot.workspace.state import ProjectState
 
 def check_settings_and_examples(project: ProjectState, settings_file: str) -> list[Finding]:
     """Return the findings that `checks.ignore` does not suppress. `settings_file` is the name to report."""
-    findings = [create_finding(check, FILE_NAME, advice) for check, advice in find_unused_settings(project)]
-    findings += check_examples(project)
+    findings = [*find_unused_settings(project), *check_examples(project)]
     if project.reads_sources_directly:
         findings = [replace(finding, file=_name_file(finding.file, project, settings_file)) for finding in findings]
     remaining = set(apply_ignores(findings, project.config.checks.ignore, {}, ()))

@@ -1,13 +1,18 @@
-"""Find the translations that readers see although `check` rejects them. A strict build stops at these."""
+"""Find the translations that readers see although `check` rejects them. Nothing publishes a locale that has one."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
 
 from msgspec.structs import replace
 
 from apiglot.commands.checking.settings import apply_check_settings
+from apiglot.diagnostics.finding import Finding
 from apiglot.diagnostics.registry import CATEGORIES, IDS_BY_NAME
+from apiglot.errors import RejectedTranslationError
 from apiglot.i18n.checks.locale import check_selected_translations
 from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.workspace.state import ProjectState
 
 _NOT_ABOUT_TEXTS = {*CATEGORIES["Model"], *CATEGORIES["Pages"], *CATEGORIES["Links and site settings"]}
@@ -20,15 +25,29 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     """
     stored = project.languages.catalogs.of(locale) if locale in project.languages.targets else ()
     catalogs = [catalog for catalog in stored if catalog.domain != ARCHIVE]
-    places: set[tuple[str, int]] = set()
-    for catalog in catalogs:
-        places.update((catalog.where, entry.lineno) for entry in catalog.entries if entry.is_published)
-    if not places:
+    published = [(catalog.where, entry) for catalog in catalogs for entry in catalog.entries if entry.is_published]
+    if not published:
         return []
     context = replace(project.languages.check_context(locale), errors_only=not _raises_text_checks(project))
+    # An old release shows no later message, and lacks the context in which `check` accepts it.
+    places = {(where, entry.lineno): entry for where, entry in published if entry.key in context.paths}
     findings = apply_check_settings(project, check_selected_translations(catalogs, places, context))
     errors = (finding for finding in findings if finding.severity == "error" and (finding.file, finding.line) in places)
-    return [f"{error.file}:{error.line}: {error.check}: {error.advice}" for error in errors]
+    return [_describe(error, places[error.file, error.line]) for error in errors]
+
+
+def _describe(error: Finding, entry: PoEntry) -> str:
+    # A model-written draft is published although it is fuzzy.
+    withdraw = "add the comment `# Doubtful:`" if entry.fuzzy else "flag it `fuzzy`"
+    ways_out = f"Correct it, or {withdraw} to leave it out. If it is right, add `# apiglot-ignore: {error.check}`"
+    return f"{error.file}:{error.line}: {error.check}: {error.advice.rstrip('.')}. {ways_out}"
+
+
+def refuse_rejected(lines: Sequence[str]) -> None:
+    """Raise a RejectedTranslationError if `list_rejected_translations` has returned any lines."""
+    if lines:
+        count = f" (1 of {len(lines)}; `apiglot check` lists all)" if len(lines) > 1 else ""
+        raise RejectedTranslationError(f"nothing was published, because a translation has an error{count}: {lines[0]}")
 
 
 def _raises_text_checks(project: ProjectState) -> bool:

@@ -70,12 +70,17 @@ def iter_unchecked_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
     for name, path in list_missing_sources(project).items():
         yield name, f"{path} does not exist; restore it, or import it from its new place"
     for source in project.imported.sources:
-        if source.name and source.name not in tracked:
+        if not source.name or source.name in tracked:
+            continue
+        if has_unselected_parts(source):
+            advice = f"list its kinds under `only` in {FILE_NAME}, and import it from the repository without --only"
+            yield source.name, f"a selection is not tracked; {advice}"
+        else:
             yield source.name, f"its files are unknown; import all of it from the repository, or list it in {FILE_NAME}"
 
 
 def iter_unchecked_whole_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
-    """Yield the unchecked sources that deserve a warning. A selection with `--only` is a deliberate snapshot."""
+    """Yield the unchecked sources that every diff names. It names a selection only if its document has changed."""
     snapshots = list_snapshots(project)
     return ((name, reason) for name, reason in iter_unchecked_sources(project) if name not in snapshots)
 

@@ -57,7 +57,8 @@ def check_conflict_markers(where: str, text: str) -> Iterator[Finding]:
     """Report the first conflict marker of a page or a template."""
     has_marker = "<<<<<<< " in text or ">>>>>>> " in text  # This is much faster than a search for `^`.
     if has_marker and (lines := _find_in_prose(_CONFLICT, text)):
-        yield create_finding(_CHECK, where, "has a merge conflict; resolve it, and delete its markers", line=lines[0])
+        message = "has a merge conflict; resolve it, and delete its markers"
+        yield create_finding(_CHECK, where, message, line=lines[0], severity="error")
 
 
 def _find_in_prose(pattern: re.Pattern[str], page: str) -> list[int]:
