@@ -17,6 +17,7 @@ from tests.compat.project_0_16 import LOCKER
 from tests.compat.project_0_17 import UMBRELLA
 from tests.compat.project_0_18 import STAYS_ON
 from tests.compat.project_0_19 import DOOR_NAME, DOUBT, DOUBTED
+from tests.compat.project_0_20 import FRAME_NAME, LOOM_OVERLAY
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
@@ -31,9 +32,10 @@ of_0_16 = pytest.mark.parametrize("release", ["0.16.0"])
 of_0_17 = pytest.mark.parametrize("release", ["0.17.0"])
 of_0_18 = pytest.mark.parametrize("release", ["0.18.0"])
 of_0_19 = pytest.mark.parametrize("release", ["0.19.0"])
+of_0_20 = pytest.mark.parametrize("release", ["0.20.0"])
 
 
-@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 20)])
+@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 21)])
 def release(request):
     return request.param
 
@@ -164,6 +166,15 @@ def test_a_patch_and_a_badge_still_override_the_source(built):
     article = read_article(built, "definitions/kiln")
 
     assert ("254" in article, "300" in article, "47" in article) == (True, False, True)
+
+
+@of_0_20
+def test_patches_that_wait_for_a_review_still_follow_the_source(frozen, built):
+    article = read_article(built, "definitions/loom")
+
+    assert [word for word in ("200", "254", "wool", "linen", "nettle") if word in article] == ["200", "wool"]
+    assert FRAME_NAME in article
+    assert (built / LOOM_OVERLAY).read_bytes() == (frozen / LOOM_OVERLAY).read_bytes()
 
 
 def test_no_page_is_rewritten(frozen, built):
