@@ -51,6 +51,9 @@ def _iter_outdated(overlay: Overlay, content: Content) -> Iterator[tuple[str, st
                 yield join_pointer(("texts", key)), advice, (f"- {previous}", f"+ {stated}")
 
     patched_keys = {patched.pointer: patched for patched in iter_patched_keys(overlay.file.patch, to_data(content))}
+    badges = {}
+    for name, overrides in overlay.file.badges.items():
+        badges |= {join_pointer(("badges", name, key)): (name, key) for key in to_data(overrides)}
     for pointer, recorded in based_on.items():
         if patched := patched_keys.get(pointer):
             if not patched.is_outdated(based_on):
@@ -59,6 +62,9 @@ def _iter_outdated(overlay: Overlay, content: Content) -> Iterator[tuple[str, st
             change = f"changed the {patched.key} of" if patched.entry else "no longer has"
             effect = _FOLLOWS if patched.follows_source(recorded.value) else _STAYS.format("value")
             yield pointer, f"the source {change} {name}; {effect}", (f"- {recorded}", f"+ {Json(patched.stated)}")
-        elif pointer.startswith("/"):  # A badge, or a key that the author has deleted.
-            *_, name, key = pointer.split("/")
+        elif pointer in badges:
+            name, key = badges[pointer]
             yield pointer, f"the source changed the {key} of {name}; {_FOLLOWS}", (f"- {recorded}",)
+        elif pointer.startswith("/"):
+            advice = f"the overlay no longer has {pointer}; delete its `based_on` entry"
+            yield join_pointer(("based_on", pointer)), advice, ()
