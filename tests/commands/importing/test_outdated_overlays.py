@@ -212,9 +212,80 @@ def test_a_badge_stays_when_the_source_changes_something_else(lamp):
     assert ("40", {}) == (str(lamp.field("watts").badges.default), lamp.check())
 
 
-def test_a_record_without_its_key_is_reported(lamp):
-    lamp.write(OVERLAY, "format: 2\nbased_on: {/badges/Lamp.spec.watts/default: 5}\n")
-    assert "delete its `based_on` entry" in lamp.check()["overlay-outdated"]
+@pytest.mark.parametrize("pointer", ["/badges/Lamp.spec.watts/default", f"/patch/definitions/{SPEC}/fields/watts/type"])
+def test_a_record_without_its_key_is_reported(lamp, pointer):
+    lamp.write(OVERLAY, f"format: 2\nbased_on: {{{pointer}: 5}}\n")
+    assert f"no longer has {pointer}; delete its `based_on` entry" in lamp.check()["overlay-outdated"]
+
+
+LAYOUT = f"""\
+examples:
+
+texts:
+    Lamp.spec.watts: >-
+        The power,
+        in watts.
+
+patch:
+    definitions:
+        {SPEC}:
+            fields:
+                watts: {{maximum: 60}}
+
+                colour:
+                    example: 2.10
+                    enum:
+                        - red    # warm
+                        # - green
+                        - blue   # cold
+"""
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_a_review_leaves_the_layout_of_an_overlay_alone(lamp, newline):
+    file, written = lamp.root / OVERLAY, LAYOUT.replace("\n", newline).encode()
+    lamp.write(OVERLAY, "")
+    file.write_bytes(written)
+
+    for old, new in [("1500", "40"), ("[red, blue]", "[red]"), ("maximum: 40", "maximum: 1500")]:
+        change_source(lamp, old, new)
+        assert file.read_bytes().startswith(written + f"format: 2{newline}based_on:{newline}".encode())
+    change_source(lamp, "[red]", "[red, blue]")
+
+    assert written == file.read_bytes()
+
+
+def test_a_review_keeps_the_comments_and_sections_around_its_record(lamp):
+    lamp.write(OVERLAY, LAYOUT)
+    change_source(lamp, "1500", "40")
+    later = "\n# Badges\nbadges:   {Lamp: {deprecated: true}}\n"
+    lamp.write(OVERLAY, lamp.read(OVERLAY).replace("based_on:\n", "based_on:\n# Ask the lab.\n") + later)
+
+    change_source(lamp, "The power of the bulb.", "The wattage.")
+    assert lamp.read(OVERLAY).startswith(f"{LAYOUT}{later}format: 2\nbased_on:\n  # Ask the lab.\n")
+    change_source(lamp, "maximum: 40", "maximum: 1500")
+    record = "based_on:\n  Lamp.spec.watts: The power of the bulb.\n"
+    assert f"{LAYOUT}{later}# Ask the lab.\n{record}" == lamp.read(OVERLAY)
+
+
+@pytest.mark.parametrize(("entry", "fields"), [("lumens: null", ["colour"]), ("", ["colour", "lumens"])])
+def test_an_import_stops_if_it_may_rename_a_removed_field(lamp, entry, fields):
+    patch_fields(lamp, "watts: null")
+    lamp.edit("lamp.yaml", "watts:", "lumens:")
+
+    assert "no longer has watts, and adds lumens" in lamp.run("sync", code=3)
+    assert ["colour"] == list_fields(lamp)
+    assert "source-changed" in lamp.check()
+
+    patch_fields(lamp, entry)
+    lamp.run("sync")
+    assert (fields, {}) == (list_fields(lamp), lamp.check())
+
+
+def test_an_import_passes_if_a_removed_field_has_no_public_successor(lamp):
+    patch_fields(lamp, "watts: null")
+    change_source(lamp, "watts:", f"lumens:{INDENT}x-internal: true")
+    assert lamp.field("lumens").internal
 
 
 def test_an_overlay_of_a_newer_format_is_refused(lamp):
@@ -321,3 +392,41 @@ def test_a_patch_that_replaces_a_named_type_also_withholds_its_successor(api):
     import_schema(api, {"land": {"$ref": "#/components/schemas/Token"}})
 
     assert ("string", True) == (str(api.field("land").type), "overlay-outdated" in api.check())
+
+
+def query(name, description="A filter.", **keys):
+    return {"name": name, "in": "query", "description": description, "schema": {"type": "string"}, **keys}
+
+
+def import_operations(api, operations, code=0):
+    """Import a document with the given keys in the `get` of each path."""
+    paths = {
+        path: {"get": {"responses": {"200": {"description": "Fine."}}, **keys}} for path, keys in operations.items()
+    }
+    api.write("api.json", json.dumps({"openapi": "3.0.3", "info": {"title": "Lamps", "version": "1"}, "paths": paths}))
+    return api.run("import", api.root / "api.json", code=code)
+
+
+def test_an_import_stops_if_it_may_rename_a_removed_operation(api):
+    import_operations(api, {"/lamps": {}, "/admin": {}, "/debug": {}})
+    api.write("model/overlay/discovery.yaml", "patch: {operations: {GET /admin: null, GET /debug: null}}")
+
+    import_operations(api, {"/lamps": {}, "/admin": {}})
+    assert "and adds GET /staff" in import_operations(api, {"/lamps": {}, "/staff": {}}, code=3)
+
+
+@pytest.mark.parametrize("by_hand", [False, True])
+def test_an_internal_mark_follows_a_parameter_to_its_new_key(api, by_hand):
+    operations = {path: {"parameters": [query("debug")]} for path in ("/a", "/b", "/c")}
+    import_operations(api, operations)
+    if by_hand:
+        api.edit("model/parameters.yaml", "  name: debug\n", "  name: debug\n  internal: true\n")
+    else:
+        api.write("model/overlay/parameters.yaml", "patch: {parameters: {debug: {internal: true}}}")
+    api.edit("api.json", "A filter.", "Reworded.")
+
+    output = api.run("import", api.root / "api.json", "--keep-edits")
+
+    assert "`internal`, for the changed parameter debug." in output
+    assert [True, True] == [parameter.internal for parameter in Project(api.root).api.parameters]
+    assert "review:" not in output

@@ -1,17 +1,23 @@
-"""Say when an import leaves an operation without the overlay of one of its parameters.
+"""Find the entries of overlays that stop applying because an import gives their part another name.
 
 An overlay names a parameter by its key. If a source gives `limit` a maximum in `GET /tarts` alone, that parameter gets
 the key `limit.tarts`, and the overlay stays with the other operations. Only the author knows if it still fits.
+
+The entry `debugMode: null` removes a field. A rename in the source would publish that field, so the import stops.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
 
 from apiglot.model.api import Api
-from apiglot.model.overlays.overlay import ATTRIBUTE_BY_SECTION, Overlay
+from apiglot.model.overlays.baseline import Entries
+from apiglot.model.overlays.overlay import ATTRIBUTE_BY_SECTION, EntryPath, Overlay
+from apiglot.model.overlays.patches import CHILDREN
 from apiglot.model.parameter_keys import find_changed_keys
+from apiglot.model.storage.yaml_reader import join_pointer
 from apiglot.output import format_list
 
 _MAX_LISTED = 3
@@ -39,6 +45,29 @@ def describe_lost_overlays(before: Api, after: Api, shown: Api, overlays: Iterab
             f"review: {overlay.where}: {old_key} no longer applies to {format_list(requests, _MAX_LISTED)}, where the "
             f"source changed the parameter; to keep it there, add an entry for {new_key}"
         )
+
+
+def refuse_renamed_removals(before: Entries, after: Entries, overlay: Overlay) -> None:
+    """Raise a ModelError if an import drops an entry that a patch removes, and adds a public one beside it."""
+    removed = set(_iter_removals(overlay.file.patch))
+    for old in sorted(location for location in removed if location in before and location not in after):
+        added = after.keys() - before.keys() - removed
+        siblings = [new for new in added if new[:-1] == old[:-1] and after[new].page == before[old].page]
+        if names := sorted(new[-1] for new in siblings if not after[new].attributes.get("internal")):
+            problem = f"the source no longer has {old[-1]}, and adds {format_list(names, _MAX_LISTED)}"
+            advice = "if that is a rename, rename this entry to keep the part unpublished; otherwise delete this entry"
+            raise overlay.error(f"{problem}; {advice}", join_pointer(("patch", *old)))
+
+
+def _iter_removals(patch: Mapping[str, Any], location: EntryPath = ()) -> Iterator[EntryPath]:
+    """Yield the location of each entry that a patch sets to null."""
+    for section in CHILDREN.get(location[-2] if location else "", ()):
+        if isinstance(patch.get(section), dict):
+            for name, changes in patch[section].items():
+                if changes is None:
+                    yield *location, section, name
+                elif isinstance(changes, dict):
+                    yield from _iter_removals(changes, (*location, section, name))
 
 
 def _list_sections(overlay: Overlay, key: str) -> set[str]:
