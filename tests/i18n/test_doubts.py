@@ -46,7 +46,7 @@ SOURCES = ["own", "empty entry", "copy", "approved copy", "model-written"]
 
 
 @pytest.mark.parametrize("source", SOURCES)
-@pytest.mark.parametrize("comment", [DOUBT, "Doubtful:", "doubtful"])
+@pytest.mark.parametrize("comment", [DOUBT, "Doubtful:", "doubtful", "# Doubtful - wrong"])
 @pytest.mark.parametrize("on_top", [False, True])
 @pytest.mark.ci_each_value
 def test_a_doubt_hides_the_text_until_someone_deletes_it(hall, source, comment, on_top):
@@ -328,6 +328,35 @@ def test_a_doubt_above_the_origin_holds_for_a_corrected_machine_draft(hall, serv
 
     assert BELL in hall.read_page()
     assert DOUBT in hall.find(BELL).tcomment
+
+
+@pytest.mark.parametrize(
+    ("comment", "reason"),
+    [
+        *(
+            (f"Doubtful{mark}wrong", "wrong")
+            for mark in (" - ", "; ", ", ", " : ", "\xa0: ", "\uff1a", "\u2014", "... ")
+        ),
+        *((f"{start}Doubtful: wrong", "wrong") for start in ("# ", "#", " ", "\t", "# # ", "Asked Ola.\n")),
+        *((f"DOUBTFUL{end}", "no reason given.") for end in ("", " ", ".", "?", "!!")),
+        ("Doubtful (wrong)", "(wrong)"),
+    ],
+)
+def test_a_doubt_counts_as_people_type_it(comment, reason):
+    assert [f"Doubtful: {reason}"] == interpret_notes(PoEntry(msgid=BELL, notes=comment)).objections
+
+
+@pytest.mark.parametrize(
+    "remark", ["Doubtful debts is the usual term", "Doubtful-looking, but right", "Doubtfully yes"]
+)
+def test_a_remark_that_starts_with_the_word_is_no_doubt(hall, remark):
+    hall.approve(BELL, BELL_UK)
+    hall.doubt(BELL, comment=remark)
+
+    hall.run("update", "--accept", "uk")
+
+    assert BELL_UK in hall.read_page()
+    assert remark == hall.find(BELL).tcomment
 
 
 def test_a_wrapped_alternative_is_no_doubt():
