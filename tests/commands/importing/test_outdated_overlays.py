@@ -5,6 +5,8 @@ import shutil
 
 import pytest
 import yaml
+from apiglot.model.overlays.patches import to_data
+from apiglot.model.types import Json
 from apiglot.project import Project
 
 from tests.commands.importing.workspace import PAGE, Workspace
@@ -95,7 +97,7 @@ def test_a_changed_fact_is_shown(lamp, fields, old, new, shown):
 def test_a_key_of_the_page_follows_the_source(lamp):
     lamp.write(OVERLAY, "patch: {short_names: [lp]}\n")
     change_source(lamp, "plural: lamps", "plural: lamps\n    shortNames: [la]")
-    assert ("la",) == Project(lamp.root).api.resources[0].short_names
+    assert ("la", "lp") == Project(lamp.root).api.resources[0].short_names
 
 
 def test_a_field_that_the_source_removes_is_not_brought_back(lamp):
@@ -114,10 +116,23 @@ def test_an_added_field_takes_the_facts_of_the_source_that_now_has_it(lamp):
     assert ("number", "Ours.") == (str(lamp.field("lumens").type), lamp.field("lumens").description)
 
 
-def test_an_enum_follows_the_source_without_the_values_that_the_patch_removed(lamp):
-    patch_fields(lamp, "colour: {enum: [red]}")
-    change_source(lamp, "[red, blue]", "[blue, green]")
-    assert ["green"] == [value.value for value in lamp.field("colour").enum]
+@pytest.mark.parametrize(
+    ("patched", "stated", "shown"),
+    [
+        ("[red]", "[blue, green]", ["green"]),
+        ("[red]", "[red, blue, secret]", ["red"]),
+        ("[red]", "[red, secret]", ["red"]),
+        ("[red, blue]", "[red, blue, secret]", ["red", "blue"]),
+        ("[red, blue, green]", "[red, blue, green, secret]", ["red", "blue", "green"]),
+        ("[red, blue, ours]", "[red, blue, green]", ["red", "blue", "green", "ours"]),
+        ("[red, blue, null]", "[red]", ["red", None]),
+        ("[red, blue, ours]", "[]", []),
+    ],
+)
+def test_an_enum_follows_the_source_and_keeps_additions_and_omissions(lamp, patched, stated, shown):
+    patch_fields(lamp, f"colour: {{enum: {patched}}}")
+    change_source(lamp, "[red, blue]", stated)
+    assert shown == [value.value for value in lamp.field("colour").enum]
 
 
 def test_a_removed_value_loses_its_meaning(lamp):
@@ -293,44 +308,21 @@ def test_an_overlay_of_a_newer_format_is_refused(lamp):
     assert "upgrade Apiglot" in lamp.run("update", code=3)
 
 
-OK = {"code": "200", "description": "Fine."}
-TEAPOT = {"code": "418", "description": "Secret."}
+@pytest.mark.parametrize("patch", [{"servers": ["https://public.example"]}, {"tag": "Staff"}, {"summary": "Ours"}])
+def test_a_patched_text_or_address_of_an_operation_stays(api, patch):
+    def import_version(word):
+        keys = {"summary": word, "tags": [word], "servers": [{"url": f"https://{word}.example"}]}
+        import_operations(api, {"/lamps": keys})
 
-
-@pytest.mark.parametrize(
-    ("patch", "follows"),
-    [
-        ({"responses": [OK, TEAPOT, {"code": "500", "description": "Broken."}]}, True),
-        ({"responses": [OK]}, False),
-        ({"responses": [OK, TEAPOT | {"internal": True}]}, False),
-        ({"responses": [OK, TEAPOT | {"description": "Public."}]}, False),
-        ({"parameters": ["debug", "room"]}, True),
-        ({"parameters": ["room"]}, False),
-        ({"servers": ["https://public.example"]}, False),
-        ({"tag": "Staff"}, False),
-        ({"summary": "Ours"}, False),
-    ],
-)
-def test_a_patch_of_an_operation_follows_the_source_unless_it_withholds_something(project, api, patch, follows):
-    def import_version(word, codes, names):
-        responses = {"200": {"description": "Fine."}} | {code: {"description": "Secret."} for code in codes}
-        parameters = [{"name": name, "in": "query", "schema": {"type": "string"}} for name in names]
-        operation = {"summary": word, "tags": [word], "responses": responses, "parameters": parameters}
-        document = {"openapi": "3.0.3", "info": {"title": "Lamps", "version": "1"}}
-        document |= {"servers": [{"url": f"https://{word}.example"}], "paths": {"/lamps": {"get": operation}}}
-        api.write("api.json", json.dumps(document))
-        api.run("import", project / "api.json")
-
-    import_version("one", ["418"], ["room", "debug"])
-    api.write("model/overlay/discovery.yaml", yaml.safe_dump({"patch": {"operations": {"GET /lamps": patch}}}))
+    import_version("one")
+    patch_operation(api, patch)
     (key,) = patch
-    patched = getattr(Project(project).api.standalone_operations[0], key)
+    patched = getattr(read_operation(api), key)
 
-    import_version("two", ["418", "404"], ["room", "debug", "floor"])
+    import_version("two")
 
-    stated = getattr(Project(project).imported.standalone_operations[0], key)
-    assert (stated if follows else patched) == getattr(Project(project).api.standalone_operations[0], key)
-    assert "overlay-outdated" in api.check()
+    assert patched == getattr(read_operation(api), key)
+    assert "review your value" in api.check()["overlay-outdated"]
 
 
 def test_updating_the_record_confirms_a_patch_as_it_confirms_a_text(lamp):
@@ -403,7 +395,9 @@ def import_operations(api, operations, code=0):
     paths = {
         path: {"get": {"responses": {"200": {"description": "Fine."}}, **keys}} for path, keys in operations.items()
     }
-    api.write("api.json", json.dumps({"openapi": "3.0.3", "info": {"title": "Lamps", "version": "1"}, "paths": paths}))
+    schemes = {name: {"type": "apiKey", "in": "header", "name": name} for name in ("key", "token", "staff")}
+    document = {"openapi": "3.0.3", "info": {"title": "Lamps", "version": "1"}, "paths": paths}
+    api.write("api.json", json.dumps(document | {"components": {"securitySchemes": schemes}}))
     return api.run("import", api.root / "api.json", code=code)
 
 
@@ -430,3 +424,145 @@ def test_an_internal_mark_follows_a_parameter_to_its_new_key(api, by_hand):
     assert "`internal`, for the changed parameter debug." in output
     assert [True, True] == [parameter.internal for parameter in Project(api.root).api.parameters]
     assert "review:" not in output
+
+
+def patch_operation(api, changes):
+    api.write("model/overlay/discovery.yaml", yaml.safe_dump({"patch": {"operations": {"GET /lamps": changes}}}))
+
+
+def read_operation(api):
+    """Return `GET /lamps` as it is published."""
+    operations = Project(api.root).internal.api.standalone_operations
+    return next(operation for operation in operations if operation.path == "/lamps")
+
+
+def parse_responses(text):
+    """Read `201:Made 409!` as two responses, of which the second is internal and has the description `Text`."""
+    for word in text.split():
+        code, _, description = word.removesuffix("!").partition(":")
+        yield code, description or "Text", word.endswith("!")
+
+
+def import_responses(api, text):
+    responses = {code: {"description": words, "x-internal": mark} for code, words, mark in parse_responses(text)}
+    import_operations(api, {"/lamps": {"responses": responses}})
+
+
+@pytest.mark.parametrize(
+    ("patched", "stated", "shown"),
+    [
+        ("201 409 429", "201:Fixed 409", "201:Fixed 409 429"),
+        ("201 409 503", "201:Fixed", "201:Fixed 503"),
+        ("201 409 503", "201 404 409", "201 404 409 503"),
+        ("201 409 503", "201 409!", "201 503"),
+        ("201 409 503:Ours", "201 409 503", "201 409 503:Ours"),
+        ("201 409 503:Ours", "201 409 503!", "201 409"),
+        ("201 503", "201:Fixed 409 418", "201:Fixed 503"),
+        ("201 503", "201! 409", "503"),
+        ("201", "200 409", "200"),
+        ("201", "201 410", "201"),
+        ("201 409!", "201:Fixed 409:Fixed", "201:Fixed"),
+        ("201 409! 503", "201 410", "201 503"),
+        ("201 409:Ours", "201:Fixed 409:Fixed", "201:Fixed 409:Ours"),
+        ("201 409:Ours", "201 409!", "201"),
+    ],
+)
+def test_patched_responses_follow_the_source_one_by_one(api, patched, stated, shown):
+    import_responses(api, "201 409")
+    responses = [
+        {"code": code, "description": words, "internal": mark} for code, words, mark in parse_responses(patched)
+    ]
+    patch_operation(api, {"responses": [{key: value for key, value in each.items() if value} for each in responses]})
+
+    import_responses(api, stated)
+
+    published = [(response.code, response.description, False) for response in read_operation(api).responses]
+    assert list(parse_responses(shown)) == published
+    assert "pages combine both values" in api.check()["overlay-outdated"]
+
+
+@pytest.mark.parametrize(
+    ("patched", "stated", "shown"),
+    [
+        ("room debug page", [query("room"), query("debug"), query("floor", required=True)], "room debug floor page"),
+        ("room debug page", [query("room"), query("debug"), query("page", "Its own.")], "room debug page"),
+        ("room", [query("room", "Reworded."), query("debug", "Reworded.")], "room.lamps"),
+        ("room", [query("area"), query("debug")], "area"),
+        ("room", [query("area"), query("trace")], ""),
+    ],
+)
+def test_patched_parameters_follow_the_source_one_by_one(api, patched, stated, shown):
+    def import_version(parameters):
+        others = {"parameters": [query("room"), query("debug"), query("page")]}
+        import_operations(api, {"/lamps": {"tags": ["lamps"], "parameters": parameters}, "/bulbs": others})
+
+    import_version([query("room"), query("debug")])
+    patch_operation(api, {"parameters": patched.split()})
+
+    import_version(stated)
+
+    assert sorted(shown.split()) == sorted(read_operation(api).parameters)
+
+
+def respond(*headers, **keys):
+    described = {name: {"schema": {"type": "string"}} for name in headers}
+    return {"responses": {"200": {"description": "Fine.", "headers": described, **keys}}}
+
+
+def accept(**examples):
+    return {"requestBody": {"content": {"text/plain": {"schema": {"type": "string"}, "examples": examples}}}}
+
+
+@pytest.mark.parametrize(
+    ("key", "public", "private"),
+    [
+        ("parameters", {"parameters": [query("room")]}, {"parameters": [query("room"), query("staff")]}),
+        ("parameters", {}, {"parameters": [query("staff")]}),
+        ("security", {"security": [{"key": []}]}, {"security": [{"key": []}, {"staff": []}]}),
+        ("responses", respond(), {"responses": respond()["responses"] | {"418": {"description": "For staff."}}}),
+        ("responses", respond("rate"), respond("rate", "staff")),
+        ("responses", respond(), respond("staff")),
+        ("body", accept(one={"value": "a"}), accept(one={"value": "a"}, two={"value": "staff"})),
+    ],
+)
+def test_a_part_that_a_patch_leaves_out_stays_out_when_the_source_drops_it_and_brings_it_back(
+    api, key, public, private
+):
+    import_operations(api, {"/lamps": public})
+    patch_operation(api, {key: Json(to_data(read_operation(api)).get(key, [])).value})
+
+    for version in (private, public, private):
+        import_operations(api, {"/lamps": version})
+        assert "staff" not in repr(read_operation(api))
+
+
+def test_a_patch_that_adds_a_credential_follows_a_change_of_security(api):
+    import_operations(api, {"/lamps": {"security": [{"key": []}]}})
+    patch_operation(api, {"security": [[{"scheme": "key"}], [{"scheme": "staff"}]]})
+
+    import_operations(api, {"/lamps": {"security": [{"token": []}]}})
+
+    assert ["token", "staff"] == [credential.scheme for (credential,) in read_operation(api).security]
+
+
+def test_a_patched_body_follows_the_mark_of_an_example(api):
+    import_operations(api, {"/lamps": accept(one={"value": "a"}, two={"value": "staff"})})
+    patch_operation(api, {"body": Json(to_data(read_operation(api))["body"] | {"description": "Ours."}).value})
+
+    import_operations(api, {"/lamps": accept(one={"value": "b"}, two={"value": "staff", "x-internal": True})})
+
+    body = read_operation(api).body
+    assert ("Ours.", ["b"]) == (body.description, [example.value.value for example in body.examples])
+
+
+def test_patched_items_follow_a_lower_limit_and_a_new_value(api):
+    def import_items(**keywords):
+        import_schema(api, {"land": {"type": "array", "items": {"type": "integer", **keywords}}})
+
+    import_items(maximum=300, enum=[1, 2])
+    patch_land(api, {"items": {"maximum": 254, "minimum": 1, "enum": [1, 2, 9]}})
+
+    import_items(maximum=10, enum=[1, 2, 3])
+
+    items = api.field("land").items
+    assert (10, 1, [1, 2, 3, 9]) == (items.maximum, items.minimum, [value.value for value in items.enum])

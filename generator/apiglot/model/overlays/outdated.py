@@ -1,10 +1,14 @@
-"""Suspend the keys of a patch whose fact the source has changed.
+"""Make the keys of a patch follow the source after it has changed their fact.
 
 A patch sets `max_length: 254` over the source's 300. The import that finds 10 there adds a line to `based_on`:
 
     /patch/definitions/org.example.v1.Lamp/fields/label/max_length: 300
 
 Pages say 10 until the author deletes that line. A key stays in force if the source's value could be private.
+
+A list or a record, such as `responses` or `body`, gets a three-way merge instead:
+
+    patch: 201, 409, 429    recorded: 201, 409    source: 201 reworded    pages: 201 reworded, 429
 """
 
 from __future__ import annotations
@@ -26,10 +30,10 @@ _SINGLE_FACTS = frozenset({
 })  # fmt: skip
 """Keys whose value a patch corrects as a whole. So is any key with a number or a boolean."""
 _COMPOSITE_FACTS = frozenset({
-    "items", "validations", "required_sets", "other_rules", "list_map_keys", "badges", "short_names", "categories",
-    "parameters", "body", "responses", "consumes", "produces", "security",
+    "enum", "items", "validations", "required_sets", "other_rules", "list_map_keys", "badges", "short_names",
+    "categories", "parameters", "body", "responses", "consumes", "produces", "security", "headers", "content", "facts",
 })  # fmt: skip
-"""Keys from whose value a patch can leave out a part. All other keys hold texts, examples, names or addresses."""
+"""Keys whose list or record is merged. All other keys hold texts, examples, names or addresses."""
 
 
 class PatchedKey(NamedTuple):
@@ -59,20 +63,23 @@ class PatchedKey(NamedTuple):
             return isinstance(self.stated, int | float | None)
         return self.key in _SINGLE_FACTS or isinstance(self.value, int | float)
 
+    @property
+    def is_merged(self) -> bool:
+        """Whether pages combine its value with the source's changes."""
+        return self.key in _COMPOSITE_FACTS and self.value is not None and self.entry is not None
+
     def is_outdated(self, based_on: Mapping[str, Json]) -> bool:
         """Return whether it was written for another value than the model file has."""
         return self.pointer in based_on and based_on[self.pointer] != Json(self.stated)
 
     def follows_source(self, previous: Any) -> bool:
-        """Return whether pages take the source's new value, given the value that the patch was written for."""
-        if self.entry is None or (self.key == "enum" and self.value is not None):
+        """Return whether pages take the source's change, given the value that the patch was written for."""
+        if self.entry is None or self.is_merged:
             return True
         if self.key == "type" and self.value is not None:
             replaced_types = _list_types(previous) - _list_types(self.value)
             # The source may have renamed the type that the patch keeps off the pages.
             return not replaced_types or _list_types(self.stated) <= _list_types(self.value)
-        if self.key in _COMPOSITE_FACTS and self.value is not None:
-            return not (_marks_internal(self.value) or _leaves_out(previous, self.value))
         return self.is_plain_correction
 
 
@@ -98,7 +105,7 @@ def iter_patched_keys(
 
 
 def omit_outdated_keys(patch: dict[str, Any], data: Mapping[str, Any], based_on: Mapping[str, Json]) -> dict[str, Any]:
-    """Return a patch without the keys in which pages follow the source. `data` is that of the model file."""
+    """Return a patch whose outdated keys are merged, or left to the source. `data` is that of the model file."""
     result = deepcopy(patch)
     # Fields come first, because their type can be removed too.
     for patched in sorted(iter_patched_keys(patch, data), key=lambda patched: -len(patched.location)):
@@ -111,20 +118,99 @@ def omit_outdated_keys(patch: dict[str, Any], data: Mapping[str, Any], based_on:
             reduce(getitem, patched.location[:-1], result)[patched.location[-1]] = None
             continue
         changes = reduce(getitem, patched.location, result)
-        if patched.key == "enum":
-            _update_enum(changes, previous if isinstance(previous, list) else (), patched.stated or ())
+        stated = Json(patched.stated).value  # A model has tuples where a patch has lists.
+        if patched.is_merged and patched.key in changes:
+            takes_new = _only_adds(patched.value, previous or type(patched.value)(), stated)
+            changes[patched.key] = _merge(patched.key, patched.value, previous, stated, takes_new=takes_new)
         else:
-            changes.pop(patched.key, None)
-            changes.pop(f"exclusive_{patched.key}", None)  # It was written for the patch's limit.
+            _suspend(changes, patched.key)
+        if patched.key == "enum" and changes.get("values") and (valid := changes.get("enum") or stated):
+            changes["values"] = [meaning for meaning in changes["values"] if meaning["value"] in valid]
     return result
 
 
-def _update_enum(changes: dict[str, Any], previous: Any, stated: Any) -> None:
-    """Take the source's values, except those that the patch removed. Drop the meanings of values that are gone."""
-    if "enum" in changes:
-        changes["enum"] = [value for value in stated if value in changes["enum"] or value not in previous]
-    if changes.get("values") and stated:
-        changes["values"] = [meaning for meaning in changes["values"] if meaning["value"] in stated]
+def _suspend(changes: dict[str, Any], key: str) -> None:
+    changes.pop(key, None)
+    changes.pop(f"exclusive_{key}", None)  # It was written for the patch's limit.
+
+
+def _only_adds(own: Any, old: Any, new: Any) -> bool:
+    """Return whether a patched value is the source's old one with additions that the source has never had.
+
+    Any other patch may be meant to leave a new item out. Even a mere copy may: the source can drop a private item and
+    bring it back.
+    """
+    return _leaves_out(own, old) and _leaves_out(own, new) and not (_leaves_out(old, own) or _marks_internal(own))
+
+
+def _merge(key: str, own: Any, old: Any, new: Any, *, takes_new: bool) -> Any:
+    """Return a patch's list or record with the source's changes from `old` to `new`."""
+    if not isinstance(old, type(own)):  # The source had none, or the author has edited `based_on`.
+        old = type(own)()
+    if key == "enum" and not (old and new):  # Without an enum, every value was valid, or is now.
+        return [value for value in new or () if takes_new or value in own]
+    if isinstance(own, list):
+        return _merge_items(key, own, old, new or [], takes_new=takes_new)
+    if key == "body" and new is None:
+        return None
+    return _merge_keys(own, old, new or {}, takes_new=takes_new)
+
+
+def _merge_keys(own: dict[str, Any], old: dict[str, Any], new: dict[str, Any], *, takes_new: bool) -> dict[str, Any]:
+    """Merge a record, such as one response. A key that both sides have changed is treated like a key of the patch."""
+    merged = dict(own)
+    for key in old | new:
+        patched, previous = PatchedKey((), key, own.get(key), new), old.get(key)
+        if previous == patched.stated or (key == "internal" and patched.value):
+            continue
+        is_copy = patched.value == previous
+        must_wait = previous is None and not takes_new and key not in _SINGLE_FACTS
+        if patched.is_merged or (key == "examples" and patched.value):  # The source can mark an example too.
+            only_replaces = is_copy and len(patched.stated or ()) <= len(patched.value)
+            value = _merge(key, patched.value, previous, patched.stated, takes_new=takes_new or only_replaces)
+        elif (is_copy and not must_wait) or patched.follows_source(previous):
+            value = patched.stated
+        else:
+            continue
+        merged[key] = value
+        if value is None:
+            del merged[key]
+    return merged
+
+
+def _merge_items(key: str, own: list[Any], old: list[Any], new: list[Any], *, takes_new: bool) -> list[Any]:
+    """Merge a list. The patch's additions and omissions stay, and the source's changes and removals apply."""
+    own_items, old_items, new_items = (_index_items(key, items, own, old, new) for items in (own, old, new))
+    dropped = old_items.keys() - new_items.keys()
+    # A new item may replace a dropped one. It is as public as that was, if the patch had copied that unchanged.
+    if dropped and own != old and all(own_items.get(name) == old_items[name] for name in dropped):
+        takes_new = True
+
+    merged = {name: item for name, item in new_items.items() if takes_new and name not in old_items}
+    for name, item in own_items.items():
+        if name in dropped:
+            continue
+        if isinstance(item, dict) and name in new_items:
+            merged[name] = _merge_keys(item, old_items.get(name, {}), new_items[name], takes_new=takes_new)
+        else:
+            merged[name] = new_items.get(name) if item == old_items.get(name) else item
+    order = new_items | own_items if takes_new else own_items
+    return [merged[name] for name in order if name in merged]
+
+
+def _index_items(key: str, items: list[Any], *versions: list[Any]) -> dict[Json, Any]:
+    """Return the items of a list by what identifies them in all its versions: a code, a name, or the whole item."""
+    if key == "parameters":
+        # A reworded `limit` can get the key `limit.tarts`. But `filter.age` and `filter.name` are two parameters.
+        stems = [[str(item).partition(".")[0] for item in version] for version in (items, *versions)]
+        shared = {stem for version in stems for stem in version if version.count(stem) > 1}
+        return {Json(item if stem in shared else stem): item for item, stem in zip(items, stems[0], strict=True)}
+    indexed = {}
+    for item in items:
+        is_record = isinstance(item, dict) and key != "enum"
+        name = item.get("code", item.get("name")) if is_record else None
+        indexed[Json([name, item.get("media_type")] if name else item)] = item
+    return indexed
 
 
 def _list_types(expression: Any) -> set[str]:
@@ -147,4 +233,5 @@ def _leaves_out(stated: Any, patched: Any, key: str = "") -> bool:
         return any(_leaves_out(value, patched.get(name), name) for name, value in stated.items())
     if isinstance(stated, list) and isinstance(patched, list):
         return any(all(_leaves_out(item, other) for other in patched) for item in stated)
-    return stated != patched and not isinstance(stated, int | float | None)
+    is_limit_or_flag = bool(key) and isinstance(stated, int | float | None)
+    return stated != patched and not is_limit_or_flag

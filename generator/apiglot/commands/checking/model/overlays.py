@@ -15,6 +15,7 @@ from apiglot.model.types import Json
 from apiglot.workspace.state import ProjectState
 
 _FOLLOWS = "pages follow the source until you delete its `based_on` entry"
+_MERGED = "pages combine both values; bring yours up to date, then delete its `based_on` entry"
 _STAYS = "review your {}, then delete its `based_on` entry"
 
 
@@ -61,6 +62,7 @@ def _iter_outdated(overlay: Overlay, content: Content) -> Iterator[tuple[str, st
             name = ".".join(patched.location[1::2]) or overlay.page
             change = f"changed the {patched.key} of" if patched.entry else "no longer has"
             effect = _FOLLOWS if patched.follows_source(recorded.value) else _STAYS.format("value")
+            effect = _MERGED if patched.is_merged else effect
             yield pointer, f"the source {change} {name}; {effect}", (f"- {recorded}", f"+ {Json(patched.stated)}")
         elif pointer in badges:
             name, key = badges[pointer]
