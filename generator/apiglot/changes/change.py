@@ -53,7 +53,7 @@ class Wording(Record, frozen=True, kw_only=True):
     page: str = ""
     """The title of the page of a common type."""
     reason: str = ""
-    """For a changed union, the difference inside it that breaks clients."""
+    """For a changed union, the difference inside it that breaks clients. For a new group, its kinds."""
     follows_alternative: bool = False
     """For a discriminator's value, whether it was added or removed together with the alternative that it selects."""
 

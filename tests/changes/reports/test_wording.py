@@ -5,6 +5,8 @@ import re
 import pytest
 from apiglot.changes.diff import find_changes
 from apiglot.changes.reports.content import Report, reaches_threshold
+from apiglot.changes.reports.html import render_html
+from apiglot.changes.reports.markdown import render_markdown
 from apiglot.changes.reports.text import render_text, strip_styles
 from apiglot.changes.verdicts.acknowledgements import apply_acknowledgements, parse_acks
 from apiglot.changes.verdicts.policy import apply_policy
@@ -229,6 +231,31 @@ def test_the_wording_leaves_the_fingerprints_that_0_9_0_reported():
     fingerprints = [change.fingerprint for change in find_changes(old, new) if change.level != "hidden"]
 
     assert ["cd93d4fcf55e", "7d162c8dc554", "475841e9438e", "6b657dc745ca"] == fingerprints
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "name"),
+    [
+        ("content: {a/json: {schema: {properties: {cpu: STR, io: STR}}}}", ("cpu: STR, ", ""), "get{}.response"),
+        ("headers: {X-GROUP: {schema: {type: string, enum: [hot]}}}", ("hot", "hot, cold"), "GET /{}"),
+    ],
+)
+def test_the_html_report_names_every_operation_that_may_break(old, new, name):
+    paths = [f"{group}{number}" for group in "AB" for number in range(6)]
+
+    def build_paths(response):
+        items = {}
+        for path in paths:
+            responses = {"200": parse(f"description: OK, {response.replace('GROUP', path[0])}")}
+            items[f"/{path}"] = {"get": {"operationId": f"get{path}", "responses": responses}}
+        return api(document({"openapi": "3.1.0", "paths": items}))
+
+    changes = find_changes(build_paths(old), build_paths(old.replace(*new)))
+    report = Report(base="a", revision="b", changes=tuple(changes))
+
+    (sentence,) = (line for line in render_html(report).split("<li") if "the same in" in line)
+    assert [] == [path for path in paths if name.format(path) not in sentence]
+    assert re.search(r" and \d more", render_markdown(report))
 
 
 def test_versions_of_a_common_type_are_told_apart():

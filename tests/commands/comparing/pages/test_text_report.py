@@ -118,7 +118,7 @@ def test_a_new_group(town: Path):
 Passed: no errors
 
 group parks.example.com
-  info    The group parks.example.com is new  [group-added e28da87151a0]
+  info    The group parks.example.com is new: Fountain  [group-added e28da87151a0]
 
 Pages
   en, uk, ko: 2 pages changed, 2 added in each
