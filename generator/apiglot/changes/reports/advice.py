@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from apiglot.changes.change import LEVELS, Change
+from apiglot.changes.pages import PageDiff
 from apiglot.changes.reports.content import Caller, ReleaseCheck, Report, format_location, list_failing_levels
 from apiglot.changes.rules import SUBTYPE_ADDED, SUBTYPE_ADDED_KEY
 from apiglot.changes.shared_changes import select_operations, split_by_operation
@@ -59,7 +60,18 @@ def list_advice(report: Report) -> list[str]:
         advice.append(advise_on_stability(report))
     for advise in (_advise_on_generator, _advise_on_subtypes, _advise_on_announcements, _advise_on_release):
         advice += advise(report)
-    return advice
+    return [*advice, *_advise_on_deletions(report)]
+
+
+def _advise_on_deletions(report: Report) -> Iterator[str]:
+    pages = report.pages or PageDiff()
+    failing = {problem.path for problem in pages.open_problems if problem.level in list_failing_levels(report.fail_on)}
+    if any(change.is_deleted and change.problem_path in failing for change in pages.translations):
+        yield (
+            "A published translation was deleted. If that was an accident, restore it from git. If the text is wrong, "
+            "restore it, and give it the `fuzzy` flag and a comment such as `# Doubtful: this says the opposite`. "
+            "That takes it off its pages, and passes unless `diff.levels` sets `translation-lost`."
+        )
 
 
 def _advise_on_subtypes(report: Report) -> Iterator[str]:

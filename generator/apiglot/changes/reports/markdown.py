@@ -166,7 +166,7 @@ def _render_within(report: Report, where: Locator, limit: int, measure: Measure)
         lines += [f"<details><summary>{title}</summary>", "", *tables, "</details>"]
     lines += ["", *footer]
     if left_out := room.count_missing():
-        lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
+        lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The HTML report has them."]
     if not report.has_news:
         lines += ["", NO_NEWS]
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).rstrip("\n") + "\n"
@@ -272,7 +272,7 @@ def _render_members(entry: ReportEntry) -> Iterator[str]:
     for member in members[:_LISTED_MEMBERS]:
         yield f"  - {_render_sentence(member)}"
     if rest := members[_LISTED_MEMBERS:]:
-        yield f"  - and {len(rest)} more, which the text and HTML reports list"
+        yield f"  - and {len(rest)} more, which the HTML report lists"
 
 
 def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> Item:
@@ -296,7 +296,7 @@ def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> Item:
 
 def _count_notes_without_effect(report: Report) -> Iterator[str]:
     if count := len(group_entries(filter(has_no_effect, report.changes))):
-        yield f"Not listed: {format_count(count, 'note')} without any effect. The text and JSON reports have them."
+        yield f"Not listed: {format_count(count, 'note')} without any effect. The HTML report has them."
         yield ""
 
 

@@ -17,7 +17,7 @@ class NewPage(NamedTuple):
 
 
 def list_new_pages(diff: PageDiff) -> list[NewPage]:
-    """Return each added page in its first language, without the lists of the places that use a type.
+    """Return each added page in its first language, abridged and without the lists of the places that use a type.
 
     The pages of shared types come last, after those of the kinds and operations that use them.
     """
@@ -26,7 +26,7 @@ def list_new_pages(diff: PageDiff) -> list[NewPage]:
     for added in diff.added:
         if added.src_uri not in new_pages:
             lines = []
-            for passage in added.passages:
+            for passage in added.abridged or added.passages:
                 if not passage.is_back_reference:
                     lines += [line for line in join_runs(passage.runs).splitlines() if line.strip()]
             new_pages[added.src_uri] = NewPage(pages[added.locale, added.src_uri], lines)

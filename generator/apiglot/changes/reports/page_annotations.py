@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from apiglot.changes.pages import PageDiff, PageProblem, TranslationChange
-from apiglot.changes.reports.page_summary import PROBLEM_TITLES, list_problems, name_languages
+from apiglot.changes.reports.page_summary import list_problems, name_languages, name_problem
 from apiglot.output import AnnotationLevel, format_annotation, format_count, sanitize_value, truncate_middle
 
 _MAX_ERRORS_AND_WARNINGS = 5
@@ -44,7 +44,7 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
         elif problem.rule == _EDITED:
             pages.append(_Loss(_describe(problem), diff.project_path + problem.path))
     for change in diff.translations:
-        if _is_replaced_by_inherited(change) and not change.is_loss:
+        if _is_replaced_by_inherited(change) and not (change.is_loss or change.doubts):
             translations.append(_locate(f"{_REPLACED}: {_shorten(change.problem_path)}", change, diff))
     yield from _annotate_losses(translations, _LOST, "lost translation")
     yield from _annotate_losses(pages, _EDITED, "edited page")
@@ -70,11 +70,13 @@ def _annotate_losses(losses: list[_Loss], rule: str, noun: str) -> Iterator[tupl
 
 
 def _locate(text: str, change: TranslationChange | None, diff: PageDiff) -> _Loss:
+    if change and any(change.doubts):
+        text += f" (reason: {_shorten(' '.join(change.doubts))})"
     return _Loss(text, diff.project_path + change.file, change.line) if change and change.file else _Loss(text)
 
 
 def _describe(problem: PageProblem) -> str:
-    return f"{PROBLEM_TITLES[problem.rule]}: {_shorten(problem.path + name_languages(problem))}"
+    return f"{name_problem(problem)}: {_shorten(problem.path + name_languages(problem))}"
 
 
 def _shorten(subject: str) -> str:

@@ -414,3 +414,64 @@ def test_a_new_language_is_named(tmp_path):
     comment = render_markdown(run_comparison(None, request, log=None).report)
 
     assert "; new language: French (fr) with 0% of the descriptions translated;" in comment.partition("<details")[0]
+
+
+TOY = """
+group: toys.example.com
+version: v1
+kind: NAME
+plural: PLURAL
+scope: Cluster
+operations:
+  extends: standard
+  change:
+    delete: {description: The NAME is washed first.}
+  add:
+    throw:
+      id: throwNAME
+      action: post
+      path: <<base>>/<<collection>>/{name}/throw
+      parameters: [dryRun, limit.pets, height]
+      body: {type: NAME, description: The NAME to throw.}
+      responses: [{code: 409, description: The NAME is in the air.}]
+definitions:
+- name: NAME
+  description: Keeps a pet busy.
+  fields: [{name: size, type: integer, description: The size of the NAME.}]
+"""
+
+
+def test_a_new_kind_is_named_and_has_only_its_own_texts_below_its_table_of_operations(tmp_path):
+    parameters = "parameters:\n- {key: limit.pets, name: pets, in: query, type: integer, description: How many.}\n"
+    base = {"apiglot.yml": "locales: [en, uk]\n", "model/pets/bowl-v1.yaml": BOWL, "model/parameters.yaml": parameters}
+    revision = dict(base)
+    revision["model/parameters.yaml"] += (
+        "- {key: height, name: height, in: query, type: integer, description: In ells.}"
+    )
+    for name in ("Ball", "Stick"):
+        toy = TOY.replace("NAME", name).replace("PLURAL", f"{name.lower()}s")
+        revision[f"model/toys/{name.lower()}-v1.yaml"] = toy
+    write(tmp_path / "base", base)
+    write(tmp_path / "revision", revision)
+    request = DiffRequest(base=str(tmp_path / "base"), revision=str(tmp_path / "revision"))
+    report = run_comparison(None, request, log=None).report
+
+    comment = render_markdown(report)
+
+    assert "The group `toys.example.com` is new: `Ball, Stick` (" in comment
+    kinds = "".join(re.findall(r"(?s)Added page: <code>(?:Ball|Stick) v1.*?</details>", comment))
+    own_texts = (
+        "The size of the {}.",
+        "kind: {}",
+        "The {} is washed first.",
+        "The {} to throw.",
+        "The {} is in the air.",
+    )
+    for name in ("Ball", "Stick"):
+        assert [] == [text for text in own_texts if text.format(name) not in kinds]
+    assert "Patch | PATCH /apis/toys.example.com/v1/sticks/{name}" in kinds
+    assert 1 == kinds.count("In ells.")
+    for shared_text in ("curl -X", "fieldValidation", "APISERVER=", "How many."):
+        assert shared_text not in kinds
+        assert shared_text in render_html(report)
+    assert "The HTML report has them." in render_markdown(report, limit=3000)

@@ -1,8 +1,9 @@
-"""By default, a pull request fails if it deletes a reviewed translation, and passes if it only hides one."""
+"""By default, a pull request fails if it deletes a published translation, and passes if it only hides one."""
 
 from __future__ import annotations
 
 import hashlib
+import re
 
 import pytest
 from apiglot.i18n.merging.prefilled import checksum_text
@@ -14,17 +15,20 @@ from tests.commands.comparing.pages.lamps import (
     configure,
     list_catalogs,
     read_diff,
+    regenerate,
     run,
     substitute,
     translate,
     write,
     write_catalog,
 )
+from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 CATALOG = "locales/uk/LC_MESSAGES/lights.po"
 TEXT = TRANSLATIONS["uk"][OFFSET]
 BUILT_IN = "The name of the actor"
+MODEL_WRITTEN = "draft, model-written"
 
 
 def add_comment(project, comment):
@@ -34,9 +38,17 @@ def add_comment(project, comment):
             catalog.save()
 
 
-def write_machine_draft(project, text):
+def write_machine_draft(project, text, origin="draft by tiny", doubt=""):
     translate(project, "uk", OFFSET, text, fuzzy=True)
-    add_comment(project, f"Origin: draft by tiny. [model:{checksum_text(OFFSET)}:{checksum_text(text)}]")
+    add_comment(project, f"Origin: {origin}. [model:{checksum_text(OFFSET)}:{checksum_text(text)}]\n{doubt}".strip())
+
+
+def commit_published_draft(project, origin):
+    if origin != MODEL_WRITTEN:
+        configure(project, "translations: {publish_drafts: true}")
+    write_machine_draft(project, TEXT, origin)
+    regenerate(project)
+    commit(project)
 
 
 def share(project):
@@ -73,6 +85,103 @@ def test_deleted_translation_fails(lamps, deletion):
     result = run(lamps, "diff", "HEAD")
 
     assert (1, True) == (result.exit_code, "[translation-lost " in result.stdout)
+
+
+@pytest.mark.parametrize("origin", [MODEL_WRITTEN, "draft by tiny"])
+@pytest.mark.parametrize("deletion", ["emptied", "file removed"])
+def test_deleted_draft_fails_if_it_was_published_and_passes_as_a_doubted_one(lamps, origin, deletion):
+    commit_published_draft(lamps, origin)
+    DELETIONS[deletion](lamps)
+    run(lamps, "sync")
+
+    result = run(lamps, "diff", "HEAD")
+
+    assert 1 == result.exit_code
+    assert f"Translation lost: uk: {OFFSET}" in result.stdout
+    assert "restore it, and give it the `fuzzy` flag and a comment such as `# Doubtful:" in " ".join(
+        result.stdout.split()
+    )
+
+    git(lamps, "checkout", "--", ".")
+    substitute(lamps, CATALOG, f"{checksum_text(TEXT)}]\n", f"{checksum_text(TEXT)}]\n# Doubtful: these are seconds.\n")
+    run(lamps, "sync")
+    result = run(lamps, "diff", "HEAD")
+
+    assert (0, True) == (result.exit_code, "1 translation withdrawn" in result.stdout)
+    assert "restore it" not in result.stdout
+
+
+HIDDEN_DRAFTS = {
+    "emptied with a doubt": lambda project: write_machine_draft(project, "", doubt="Doubtful: these are seconds."),
+    "replaced by a doubtful draft": lambda project: write_machine_draft(project, "30 хвилин.", doubt="Doubtful: 30"),
+    "outdated": lambda project: substitute(project, "lights.yaml", OFFSET, "Minutes before sunset."),
+    "field renamed": lambda project: substitute(project, "lights.yaml", "offset", "delay"),
+    "drafts turned off": lambda project: substitute(project, "apiglot.yml", "drafts: true", "drafts: false"),
+    "language removed": WITHDRAWALS["language removed"],
+}
+
+
+@pytest.mark.parametrize("edit", HIDDEN_DRAFTS)
+def test_published_draft_that_is_only_hidden_passes(lamps, edit):
+    commit_published_draft(lamps, "draft by tiny")
+    HIDDEN_DRAFTS[edit](lamps)
+    assert 0 == run(lamps, "sync").exit_code
+
+    assert "error" not in {problem["level"] for problem in read_diff(lamps)["problems"]}
+
+
+def test_draft_that_readers_did_not_see_may_be_deleted(lamps):
+    write_machine_draft(lamps, TEXT)
+    commit(lamps)
+    translate(lamps, "uk", OFFSET, "")
+
+    assert 0 == run(lamps, "diff", "HEAD").exit_code
+
+
+def test_published_draft_may_give_way_to_a_built_in_text(lamps):
+    configure(lamps, "translations: {publish_drafts: true}")
+    translate(lamps, "uk", BUILT_IN, "Імʼя клієнта.", fuzzy=True)
+    commit(lamps)
+    translate(lamps, "uk", BUILT_IN, "")
+
+    assert 0 == run(lamps, "diff", "HEAD").exit_code
+
+
+def test_draft_from_known_sentences_may_vanish_with_them(lamps):
+    configure(lamps, "translations: {publish_drafts: true}")
+    translate(lamps, "uk", OFFSET, TEXT, fuzzy=True)
+    add_comment(lamps, f"Origin: known sentences {checksum_text(TEXT)}")
+    commit(lamps)
+    translate(lamps, "uk", OFFSET, "")
+
+    assert [("translation-lost", "note")] == [(one["rule"], one["level"]) for one in read_diff(lamps)["problems"]]
+
+
+@pytest.mark.parametrize("report_format", ["text", "markdown", "html", "github"])
+def test_doubted_text_is_reported_as_withdrawn_with_its_reason(lamps, report_format):
+    translate(lamps, "uk", OFFSET, TEXT, fuzzy=True)
+    add_comment(lamps, "Doubtful: these are <b>seconds</b>.")
+
+    report = run(lamps, "diff", "HEAD", "--format", report_format).stdout
+
+    assert "withdrawn" in report
+    assert ("these are &lt;b&gt;seconds" if report_format == "html" else "these are <b>seconds") in report
+    assert not re.search(r"(?i)translation lost|\*\*lost|tag lost", report)
+
+
+def test_level_and_acknowledgement_of_translation_lost_still_cover_a_withdrawn_text(lamps):
+    configure(lamps, "diff: {levels: {translation-lost: error}}")
+    commit(lamps)
+    doubt(lamps)
+    result = run(lamps, "diff", "HEAD")
+    assert (1, True) == (result.exit_code, "Translation withdrawn: " in result.stdout)
+    (change,) = read_diff(lamps)["translations"]
+    assert ("lost", "withdrawn", ["these are seconds."]) == (change["state"], change["outcome"], change["doubts"])
+
+    released = hashlib.sha256(f"translation-lost\0uk: {OFFSET}\0{checksum_text(TEXT)}".encode()).hexdigest()[:12]
+    write(lamps, "ack.yml", f"acknowledgements: [{{fingerprint: '{released}', reason: It was wrong.}}]")
+
+    assert 0 == run(lamps, "diff", "HEAD", "--ack", lamps / "ack.yml").exit_code
 
 
 def test_published_draft_of_a_model_does_not_replace_a_reviewed_text(lamps):

@@ -71,7 +71,9 @@ def read_commit(name: str, base: Side, project: ProjectState | None, request: Di
         side = import_base(name, at_release, base.sources, newer)
         return _collect_apis([side], tree.revision)
     if project is None:
-        raise ConfigError("The sides are paths, so give the release as a path too.", where=name)
+        raise ConfigError(
+            "This diff compares files, not commits, so give the release as a file or folder too.", where=name
+        )
     model = load_git_revision(name, project, base)
     has_model_files = bool(model.texts)
     sides = [model] if has_model_files else []

@@ -30,6 +30,7 @@ from apiglot.changes.pages import (
     join_runs,
     sort_causes,
 )
+from apiglot.commands.comparing.pages.abridging import KindAbridger
 from apiglot.commands.comparing.pages.editions import EditionStep, blame_steps
 from apiglot.commands.comparing.pages.passages import (
     Hunk,
@@ -41,7 +42,7 @@ from apiglot.commands.comparing.pages.passages import (
 )
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
 from apiglot.commands.comparing.pages.sites import IncludingPage
-from apiglot.document.nodes import Outline, Page
+from apiglot.document.nodes import Outline, Page, ResourcePage
 from apiglot.document.structure.parameters import OPEN
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.usage import find_affected_pages
@@ -102,18 +103,20 @@ class LocaleComparison:
         ]
         return pages, passages
 
-    def read_added_pages(self) -> Iterator[AddedPage]:
-        """Yield the text of each page that only the revision has.
+    def read_added_pages(self, *, abridges: bool) -> Iterator[AddedPage]:
+        """Yield the text of each page that only the revision has and, if it `abridges`, a short version of each kind.
 
         Raises:
             RenderError: A template fails.
         """
+        abridger = KindAbridger(self._base.edition.outline)
         for src_uri in sorted(self._new_pages - self._old_pages):
-            html = _render_html(self._revision, src_uri, partials={})
-            passages = tuple(
-                AddedPassage(passage.runs, passage.role, passage.is_back_reference) for passage in split_passages(html)
-            )
-            yield AddedPage(locale=self._locale, src_uri=src_uri, passages=passages)
+            page = self._revision.document.page(src_uri)
+            passages = _read_added(_render_html(self._revision, src_uri, partials={}))
+            abridged: tuple[AddedPassage, ...] = ()
+            if abridges and isinstance(page, ResourcePage):
+                abridged = _read_added(self._revision.render_variant(abridger.abridge(page)))
+            yield AddedPage(locale=self._locale, src_uri=src_uri, passages=passages, abridged=abridged)
 
     def _find_candidates(self) -> set[str]:
         """Return the pages that can differ, without rendering any."""
@@ -224,9 +227,10 @@ class LocaleComparison:
         return self._partial_edits[path]
 
     def _find_collapsible_edit(self, path: str) -> _Edit | None:
-        """For an expanded partial, return the edit of the collapsible one, so that their pages are listed together.
+        """Given the path `open/dryRun.md`, return the edit of `dryRun.md`. Other paths give None.
 
-        Both have the same words, but a change to a template may affect only one of them.
+        The two files have the same description, unfolded and folded. With one edit for both, the report shows the
+        change once and lists all its pages. A template may change only one file, so its edits are not shared.
         """
         collapsible_path = path.replace(f"/{PARTIALS}/{OPEN}/", f"/{PARTIALS}/")
         is_expanded = collapsible_path != path
@@ -255,6 +259,10 @@ class LocaleComparison:
             return describe_page(self._revision, src_uri, "added", causes)
         redirect = _find_redirect(self._steps[-1].edition.outline, src_uri)
         return describe_page(self._base, src_uri, "removed", causes, redirect)
+
+
+def _read_added(html: str) -> tuple[AddedPassage, ...]:
+    return tuple(AddedPassage(one.runs, one.role, one.is_back_reference) for one in split_passages(html))
 
 
 def _name_partial(path: str) -> str:

@@ -103,6 +103,12 @@ class PageReader:
         has_built_in = self.document.shows_built_in((page, field) if field else page)
         return html + self._notices.format_built_in_notice() if has_built_in else html
 
+    def render_variant(self, page: Page) -> str:
+        """Return the HTML of a modified page, without translation notices."""
+        md = PageMarkdown(page.src_uri, self.document, jinja=self._jinja)
+        markdown = render_template(self._jinja, page.template, page.src_uri, md=md, page=page)
+        return convert_markdown(strip_front_matter(self.expand(markdown, partials={})))
+
     def render_home(self) -> str:
         """Return the HTML of the kinds and links on the home page, as the built-in theme shows them."""
         root = self.document.page(INDEX) if self.document.has_page(INDEX) else None
