@@ -46,7 +46,8 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
     for change in diff.translations:
         if _is_replaced_by_inherited(change) and not (change.is_loss or change.doubts):
             translations.append(_locate(f"{_REPLACED}: {_shorten(change.problem_path)}", change, diff))
-    yield from _annotate_losses(translations, _LOST, "lost translation")
+    noun = "lost or withdrawn" if any(problem.is_withdrawn for problem in minor) else "lost"
+    yield from _annotate_losses(translations, _LOST, f"{noun} translation")
     yield from _annotate_losses(pages, _EDITED, "edited page")
 
 
@@ -70,7 +71,7 @@ def _annotate_losses(losses: list[_Loss], rule: str, noun: str) -> Iterator[tupl
 
 
 def _locate(text: str, change: TranslationChange | None, diff: PageDiff) -> _Loss:
-    if change and any(change.doubts):
+    if change and change.doubts:
         text += f" (reason: {_shorten(' '.join(change.doubts))})"
     return _Loss(text, diff.project_path + change.file, change.line) if change and change.file else _Loss(text)
 
