@@ -290,6 +290,8 @@ def test_the_required_check_needs_the_doc_diff_of_the_reusable_workflow():
         ("locales/ko/LC_MESSAGES/storage.po", "content"),
         ("model/light/lamp-v1.yaml docs/uk/reference/index.md docs/pl/index.md apiglot.yml", "content"),
         ("docs/en/howto/trying.md docs/uk/howto/guides/trying.md docs/en/trying.md", "content"),
+        ("kubernetes-1.38.json model/.sources.json", "content"),
+        ("tests/specs/kubernetes-1.38.json", "program"),
         ("model/api.yaml generator/apiglot/model/api.py", "program"),
         ("generator/apiglot/bundled/locales/ui.pot", "program"),
         ("templates/resource.md.j2", "program"),
