@@ -70,6 +70,7 @@ def merge_import(
     common = kept.common + added.common
     operations = kept.standalone_operations + added.standalone_operations
     needed_keys = _used_keys(resources, operations) | handwritten_keys
+    needed_keys.update(key for _, key in current.group_additions)
     parameters = {parameter.key: parameter for parameter in (*current.parameters, *added.parameters)}
     needed_sources = set(replaced_sources)
     for entries in (resources, common, operations):
@@ -86,6 +87,8 @@ def merge_import(
         releases=current.releases,
         own_source=current.own_source,
         sorts_operations=current.sorts_operations,
+        group_additions=current.group_additions,
+        kinds_with_sets=current.kinds_with_sets,
     )
     api = record_urls(sort_model(merged), current)
     return MergedModel(api, added, replaced_sources, handwritten, frozenset(replacement_keys.values()))

@@ -1,6 +1,7 @@
 """A source cannot change unnoticed behind a hand-written part, and `--discard-edits` follows the model's format."""
 
 import json
+import re
 import shutil
 
 import pytest
@@ -125,9 +126,10 @@ def test_a_removed_field_fails_ci_until_it_is_dismissed(sea):
 
     annotations = sea.run("check", "--only", "model", "--format", "github", code=1)
     assert f"::error title=source-differs,file={BUOY},line=10::" in annotations
-    assert "Buoy.depth was removed" in sea.run("diff", "HEAD", "--api-only", code=1)
+    assert "the source lacks Buoy.depth" in sea.run("diff", "HEAD", "--api-only", code=1)
 
-    sea.write("apiglot.yml", SETTINGS + "checks: {ignore: [{id: source-differs, path: '*.Buoy/depth', reason: Soon.}]}")
+    (entry,) = re.findall(r"the source lacks Buoy.depth; .* `checks.ignore`: (.*)", sea.run("check", code=1))
+    sea.write("apiglot.yml", f"{SETTINGS}checks: {{ignore: [{entry}]}}")
 
     assert [("warning", BUOY, 8)] == list_differences(sea)
     assert "depth" not in sea.run("import")

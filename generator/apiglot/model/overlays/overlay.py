@@ -34,6 +34,7 @@ from apiglot.model.overlays.outdated import omit_outdated_keys
 from apiglot.model.overlays.patches import align_media_types, apply_patch, to_data
 from apiglot.model.paths import Stems
 from apiglot.model.rest import record_types_of_kinds
+from apiglot.model.short_forms.group_additions import add_group_parameters
 from apiglot.model.storage.files import DiscoveryFile, ParametersFile, sort_fields
 from apiglot.model.storage.spellings import OwnerTypes
 from apiglot.model.storage.yaml_reader import escape_pointer, join_pointer, parse_yaml
@@ -203,7 +204,7 @@ def follow_renames(api: Api, overlays: Iterable[Overlay]) -> tuple[Overlay, ...]
 
 
 def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
-    """Return the model with its overlays applied.
+    """Return the model with its overlays applied, and with the parameters that operations.yaml adds to every kind.
 
     An overlay's `patch` is applied first, so its other sections can name what the patch adds.
 
@@ -212,7 +213,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     """
     overlays = follow_renames(api, overlays)
     if not overlays:
-        return record_types_of_kinds(_add_own_source(api))
+        return record_types_of_kinds(_add_own_source(add_group_parameters(api)))
 
     contents = split_model(api)
     for overlay in overlays:
@@ -226,7 +227,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     for overlay in overlays:
         if overlay.file.patch:
             _check_parameter_keys(overlay, contents[overlay.page], result)
-    return record_types_of_kinds(_add_own_source(sort_fields(result)))
+    return record_types_of_kinds(_add_own_source(add_group_parameters(sort_fields(result))))
 
 
 def _omit_outdated(overlay: Overlay, content: Content) -> Overlay:
