@@ -58,6 +58,7 @@ def _edit_templates(reader: Reader) -> None:
     page = "templates/resource.md.j2"
     _, _, footer = examples[page].text.partition("\n")
     _replace(reader.folder / page, "{% block footer %}{% endblock %}\n", footer)
+    reader.follow(Block("jinja", "Add to templates/definition.md.j2", "\nAsk the storage team.\n"))
 
 
 def _replace(path: Path, old: str, new: str) -> None:
