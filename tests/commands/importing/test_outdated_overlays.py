@@ -135,6 +135,19 @@ def test_an_enum_follows_the_source_and_keeps_additions_and_omissions(lamp, patc
     assert shown == [value.value for value in lamp.field("colour").enum]
 
 
+def test_a_value_that_a_patch_leaves_out_loses_the_meaning_that_the_source_gives_it(api):
+    def import_values(*values):
+        meanings = [f"Means {value}." for value in values]
+        import_schema(api, {"land": {"type": "string", "enum": values, "x-enum-descriptions": meanings}})
+
+    import_values("DK", "staff")
+    patch_land(api, {"enum": ["DK"]})
+    assert ["Means DK."] == [meaning.description for meaning in api.field("land").values]
+
+    import_values("DK", "staff", "crew")
+    assert ["Means DK."] == [meaning.description for meaning in api.field("land").values]
+
+
 def test_a_removed_value_loses_its_meaning(lamp):
     patch_fields(lamp, "colour: {values: [{value: blue, description: Cold.}, {value: red, description: Warm.}]}")
     change_source(lamp, "[red, blue]", "[red]")

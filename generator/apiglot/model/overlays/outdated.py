@@ -34,6 +34,8 @@ _COMPOSITE_FACTS = frozenset({
     "categories", "parameters", "body", "responses", "consumes", "produces", "security", "headers", "content", "facts",
 })  # fmt: skip
 """Keys whose list or record is merged. All other keys hold texts, examples, names or addresses."""
+_NESTED_LISTS = ("examples", "values")
+"""Inside a merged record these are merged too: the source can mark an example, or describe a private value."""
 
 
 class PatchedKey(NamedTuple):
@@ -165,7 +167,7 @@ def _merge_keys(own: dict[str, Any], old: dict[str, Any], new: dict[str, Any], *
             continue
         is_copy = patched.value == previous
         must_wait = previous is None and not takes_new and key not in _SINGLE_FACTS
-        if patched.is_merged or (key == "examples" and patched.value):  # The source can mark an example too.
+        if patched.is_merged or (key in _NESTED_LISTS and patched.value):
             only_replaces = is_copy and len(patched.stated or ()) <= len(patched.value)
             value = _merge(key, patched.value, previous, patched.stated, takes_new=takes_new or only_replaces)
         elif (is_copy and not must_wait) or patched.follows_source(previous):

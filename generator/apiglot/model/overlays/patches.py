@@ -80,6 +80,7 @@ def apply_patch(record: _Record, patch: Mapping[str, Any]) -> _Record:
 
 def _patch_in_place(data: dict[str, Any], patch: Any, section: str, pointer: str) -> dict[str, Any]:
     """Patch one entry in place. `section` names the list that it is in, and is "" for the file itself."""
+    stated_enum = data.get("enum", ())
     for key, value in _require_mapping(patch, pointer).items():
         if key in IDENTITY.get(section, _PAGE_IDENTITY):
             raise ConversionError(f"a patch cannot change {key!r}; remove this key", f"{pointer}/{key}")
@@ -89,6 +90,10 @@ def _patch_in_place(data: dict[str, Any], patch: Any, section: str, pointer: str
             data[key] = _merge_entries(data.get(key, ()), value, key, f"{pointer}/{key}")
         else:
             data[key] = value
+    # Pages list each described value, so a value that the patch leaves out must lose its description.
+    if data.get("values") and isinstance(patch.get("enum"), list) and "values" not in patch:
+        omitted = [value for value in stated_enum if value not in patch["enum"]]
+        data["values"] = [meaning for meaning in data["values"] if meaning["value"] not in omitted]
     return data
 
 
