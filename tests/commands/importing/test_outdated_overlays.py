@@ -549,6 +549,22 @@ def test_a_part_that_a_patch_leaves_out_stays_out_when_the_source_drops_it_and_b
         assert "staff" not in repr(read_operation(api))
 
 
+def test_a_header_that_a_patch_leaves_out_stays_out_when_the_source_renames_it_and_a_response(api):
+    def import_version(header, code):
+        import_operations(
+            api, {"/lamps": {"responses": respond("rate", header)["responses"] | {code: {"description": "No."}}}}
+        )
+
+    import_version("staff", "409")
+    fine, refused = Json(to_data(read_operation(api))["responses"]).value
+    patch_operation(api, {"responses": [fine | {"headers": fine["headers"][:1]}, refused]})
+
+    import_version("crew", "410")
+
+    shown = {response.code: [header.name for header in response.headers] for response in read_operation(api).responses}
+    assert {"200": ["rate"], "410": []} == shown
+
+
 def test_a_patch_that_adds_a_credential_follows_a_change_of_security(api):
     import_operations(api, {"/lamps": {"security": [{"key": []}]}})
     patch_operation(api, {"security": [[{"scheme": "key"}], [{"scheme": "staff"}]]})

@@ -146,7 +146,10 @@ def _only_adds(own: Any, old: Any, new: Any) -> bool:
 
 
 def _merge(key: str, own: Any, old: Any, new: Any, *, takes_new: bool) -> Any:
-    """Return a patch's list or record with the source's changes from `old` to `new`."""
+    """Return a patch's list or record with the source's changes from `old` to `new`.
+
+    `takes_new` says whether to include the items and texts that only `new` has.
+    """
     if not isinstance(old, type(own)):  # The source had none, or the author has edited `based_on`.
         old = type(own)()
     if key == "enum" and not (old and new):  # Without an enum, every value was valid, or is now.
@@ -166,6 +169,7 @@ def _merge_keys(own: dict[str, Any], old: dict[str, Any], new: dict[str, Any], *
         if previous == patched.stated or (key == "internal" and patched.value):
             continue
         is_copy = patched.value == previous
+        # A response's first header waits like a new item. Its first type is a plain fact.
         must_wait = previous is None and not takes_new and key not in _SINGLE_FACTS
         if patched.is_merged or (key in _NESTED_LISTS and patched.value):
             only_replaces = is_copy and len(patched.stated or ()) <= len(patched.value)
@@ -185,10 +189,10 @@ def _merge_items(key: str, own: list[Any], old: list[Any], new: list[Any], *, ta
     own_items, old_items, new_items = (_index_items(key, items, own, old, new) for items in (own, old, new))
     dropped = old_items.keys() - new_items.keys()
     # A new item may replace a dropped one. It is as public as that was, if the patch had copied that unchanged.
-    if dropped and own != old and all(own_items.get(name) == old_items[name] for name in dropped):
-        takes_new = True
+    may_replace = dropped and own != old and all(own_items.get(name) == old_items[name] for name in dropped)
+    shown_new = new_items if takes_new or may_replace else {}
 
-    merged = {name: item for name, item in new_items.items() if takes_new and name not in old_items}
+    merged = {name: item for name, item in shown_new.items() if name not in old_items}
     for name, item in own_items.items():
         if name in dropped:
             continue
@@ -196,8 +200,7 @@ def _merge_items(key: str, own: list[Any], old: list[Any], new: list[Any], *, ta
             merged[name] = _merge_keys(item, old_items.get(name, {}), new_items[name], takes_new=takes_new)
         else:
             merged[name] = new_items.get(name) if item == old_items.get(name) else item
-    order = new_items | own_items if takes_new else own_items
-    return [merged[name] for name in order if name in merged]
+    return [merged[name] for name in shown_new | own_items if name in merged]
 
 
 def _index_items(key: str, items: list[Any], *versions: list[Any]) -> dict[Json, Any]:
