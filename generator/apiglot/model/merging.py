@@ -84,6 +84,7 @@ def merge_import(
         common=common,
         standalone_operations=operations,
         parameters=tuple(parameter for key, parameter in parameters.items() if key in needed_keys),
+        former=imported.former,
         releases=current.releases,
         own_source=current.own_source,
         sorts_operations=current.sorts_operations,

@@ -34,12 +34,14 @@ from apiglot.model.storage.files import sort_model
 from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.sources.api_types import classify_operation, find_independent_sources, find_kubernetes_sources
 from apiglot.sources.crds.crd import CustomResource
+from apiglot.sources.nested_definitions import settle_nested_definitions
 from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.ownership import Ownership, assign_pages
 from apiglot.sources.packages import label_pages
 from apiglot.sources.parameter_keys import drop_disputed_names, propose_keys
 from apiglot.sources.paths import Uses, group_by_resource, infer_kinds, parse_path
-from apiglot.sources.reading.documents import InputFile, ParsedDocument, named_schemas
+from apiglot.sources.reading.documents import ParsedDocument, named_schemas
+from apiglot.sources.reading.references import Registry
 from apiglot.sources.report import Notes
 from apiglot.sources.schemas.keywords import join_paragraphs, read_selectable_fields
 from apiglot.text.origins import merge_origins
@@ -66,8 +68,8 @@ class Parts:
         self.customs: dict[GroupVersionKind, CustomResource] = {}
         """What CRDs define; the parameters of their operations have the keys that built-in kinds use."""
         self.samples: defaultdict[GroupVersionKind, list[str]] = defaultdict(list)
-        self.traced_files: list[InputFile] = []
-        """The files that the documents of a traced import reference."""
+        self.registry = Registry((), ())
+        """The referenced files and the generated type names of the OpenAPI documents."""
         self._operation_origins: dict[tuple[str, str], ParsedDocument] = {}
         self._notes = notes
         self._trace = trace
@@ -224,7 +226,7 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> tuple[Api,
         standalone_operations=tuple(map(_drop_unshown_attributes, without_kind)),
         parameters=keyed.parameters,
     )
-    return sort_model(api), keyed.alternative_keys
+    return sort_model(settle_nested_definitions(api, parts.registry)), keyed.alternative_keys
 
 
 def _list_derived_operations(parts: Parts) -> list[ParsedOperation]:
