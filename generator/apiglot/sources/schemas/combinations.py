@@ -27,6 +27,7 @@ KEYWORDS = ("allOf", "oneOf", "anyOf", "not")
 _Prepare = Callable[[dict[str, Any]], dict[str, Any]]
 _DECLARATIONS = frozenset({"$ref", "type", "title", "description", "const", "allOf", "oneOf"})
 _TYPE_KEYWORDS = frozenset({"$ref", "type", "format", "items", "x-kubernetes-int-or-string"})
+_TEXTS_AND_EXAMPLES = ("title", "description", "externalDocs", "example", "examples")
 
 
 class Combined(NamedTuple):
@@ -49,7 +50,9 @@ class Combined(NamedTuple):
     """The groups of alternatives after the first, in a REST schema. Each is among the `other_rules` too."""
 
 
-def flatten_schema(schema: dict[str, Any], prepare: _Prepare, *, structural: bool, is_rest: bool = False) -> Combined:
+def flatten_schema(
+    schema: dict[str, Any], prepare: _Prepare, *, structural: bool, is_rest: bool, show_internal: bool
+) -> Combined:
     """Merge the `allOf` branches of a schema, and classify its other combinations.
 
     Args:
@@ -57,6 +60,7 @@ def flatten_schema(schema: dict[str, Any], prepare: _Prepare, *, structural: boo
         prepare: Normalizes the schema and each merged branch.
         structural: The schema is a CRD's. Its combinations only validate, and do not declare types or fields.
         is_rest: The schema is a REST API's. An `anyOf` with `{}` keeps its alternatives, because they document.
+        show_internal: Keep the texts and examples of a branch that has `x-internal`.
 
     Raises:
         ValueError: A combination is not a list of schemas.
@@ -64,7 +68,7 @@ def flatten_schema(schema: dict[str, Any], prepare: _Prepare, *, structural: boo
     schema = prepare(schema)
     if schema.keys().isdisjoint(KEYWORDS + CONDITION_KEYWORDS):
         return Combined(schema)
-    flattener = _Flattener(prepare, structural=structural, is_rest=is_rest)
+    flattener = _Flattener(prepare, structural=structural, is_rest=is_rest, show_internal=show_internal)
     flattener.merge(schema)
     # A choice that accepts anything comes last, so that a restrictive one has the first claim to the options.
     for keyword, value in sorted(flattener.choices, key=lambda choice: _accepts_anything(*choice)):
@@ -98,10 +102,11 @@ class _Flattener:
     Those are classified afterwards, because their form depends on the whole flat schema.
     """
 
-    def __init__(self, prepare: _Prepare, *, structural: bool, is_rest: bool) -> None:
+    def __init__(self, prepare: _Prepare, *, structural: bool, is_rest: bool, show_internal: bool) -> None:
         self._prepare = prepare
         self._is_crd = structural
         self._is_rest = is_rest
+        self._private_keys = () if show_internal else _TEXTS_AND_EXAMPLES
         self.choices: list[tuple[str, Any]] = []
         """Each keyword with its value."""
         self._flat: dict[str, Any] = {}
@@ -137,7 +142,7 @@ class _Flattener:
             if keyword in schema and (keyword, schema[keyword]) not in self.choices:
                 self.choices.append((keyword, schema[keyword]))
         for branch in schema.get("allOf", ()):
-            self.merge(_mark_fields(self._prepare(branch)))
+            self.merge(_mark_fields(self._prepare(branch), self._private_keys))
 
     def _merge_keyword(self, key: str, value: Any) -> bool:
         """Merge one keyword, and return whether the flat schema now fully expresses it."""
@@ -242,8 +247,11 @@ def _without_key(schema: dict[str, Any], removed: str) -> dict[str, Any]:
     return {key: value for key, value in schema.items() if key != removed}
 
 
-def _mark_fields(branch: dict[str, Any]) -> dict[str, Any]:
-    """Move `x-internal` from a branch of `allOf` to its fields, so that it does not hide those of the others."""
+def _mark_fields(branch: dict[str, Any], private_keys: tuple[str, ...]) -> dict[str, Any]:
+    """Move `x-internal` from a branch of `allOf` to its fields, so that it does not hide those of the others.
+
+    The branch loses its `private_keys`, because their values would become those of the public type.
+    """
     fields = branch.get("properties")
     if not (isinstance(fields, dict) and read_mark(branch.get(INTERNAL))):
         return branch
@@ -251,7 +259,8 @@ def _mark_fields(branch: dict[str, Any]) -> dict[str, Any]:
     for name, field in fields.items():
         schema = field if isinstance(field, dict) else {}
         marked[name] = schema | {INTERNAL: True}
-    return _without_key(branch, INTERNAL) | {"properties": marked}
+    kept = {key: value for key, value in branch.items() if key not in (INTERNAL, *private_keys)}
+    return kept | {"properties": marked}
 
 
 def _without_empty_fields(branch: dict[str, Any]) -> dict[str, Any]:

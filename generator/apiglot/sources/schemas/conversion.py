@@ -196,6 +196,7 @@ class SchemaReader:
                 self._prepare,
                 is_rest=self._is_rest,
                 structural=is_crd,
+                show_internal=self._context.show_internal,
             )
         except ValueError as error:
             raise path.at.error(str(error)) from None
