@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Api, Body, Credential, Definition, Keywords, Operation, Response, Source
+from apiglot.model.api import Api, Body, Credential, Definition, Keywords, Operation, Response, SecurityScheme, Source
 from apiglot.model.types import Type, iter_references
 
 TypeGraph = dict[str, set[str]]
@@ -112,16 +112,19 @@ class _Usage(NamedTuple):
     tags: set[str]
     server_urls: set[str]
     schemes: set[str]
+    scopes: set[tuple[str, str]]
+    """Each with the name of its scheme."""
 
 
 def _collect_usage(api: Api, source: Source) -> _Usage:
-    usage = _Usage(tags=set(), server_urls=set(), schemes=set())
+    usage = _Usage(tags=set(), server_urls=set(), schemes=set(), scopes=set())
     for operation in api.standalone_operations:
         if operation.source == source.name:
             usage.tags.update(operation.tags)
             usage.server_urls.update(operation.servers)
             for credentials in operation.security:
                 usage.schemes.update(_name_schemes(credentials))
+                usage.scopes.update((each.scheme, scope) for each in credentials for scope in each.scopes)
     return usage
 
 
@@ -136,7 +139,7 @@ def list_unused_schemes(source: Source, before: Api, after: Api) -> list[str]:
 
 
 def prune_source(source: Source, before: Api, after: Api, removed_requests: set[str], *, obeys_marks: bool) -> Source:
-    """Remove the tags, servers and security schemes that only removed operations used.
+    """Remove the tags, servers, security schemes and scopes that only removed operations used.
 
     With `obeys_marks`, an internal tag also goes if it never had an operation.
     """
@@ -146,7 +149,16 @@ def prune_source(source: Source, before: Api, after: Api, removed_requests: set[
     unused_tags = (old_usage.tags | internal_tags) - new_usage.tags
     unused_urls = old_usage.server_urls - new_usage.server_urls
     unused_schemes = old_usage.schemes - new_usage.schemes
+    unused_scopes = old_usage.scopes - new_usage.scopes
 
+    def prune_scheme(scheme: SecurityScheme) -> SecurityScheme:
+        flows = []
+        for flow in scheme.flows:
+            scopes = tuple(scope for scope in flow.scopes if (scheme.name, scope.name) not in unused_scopes)
+            flows.append(replace(flow, scopes=scopes))
+        return replace(scheme, flows=tuple(flows))
+
+    schemes = [prune_scheme(scheme) for scheme in source.security_schemes if scheme.name not in unused_schemes]
     tags = []
     for tag in source.tags:
         if tag.name not in unused_tags:
@@ -162,7 +174,7 @@ def prune_source(source: Source, before: Api, after: Api, removed_requests: set[
         tags=tuple(tags),
         tag_groups=tuple(groups),
         servers=tuple(server for server in source.servers if server.url not in unused_urls),
-        security_schemes=tuple(scheme for scheme in source.security_schemes if scheme.name not in unused_schemes),
+        security_schemes=tuple(schemes),
     )
 
 

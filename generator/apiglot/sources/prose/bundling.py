@@ -22,11 +22,12 @@ from msgspec import UNSET
 from apiglot.errors import SourceError
 from apiglot.model.storage.yaml_reader import escape_pointer
 from apiglot.sources.prose.comments import remove_comments
+from apiglot.sources.prose.copying import apply_changes
 from apiglot.sources.prose.files import Located, Pointer, SourceFile
 from apiglot.sources.prose.places import LIST, MAP, REF, TEXTS, ProseDocument, find_child_kind
 from apiglot.sources.prose.public_keys import DATA, PROSE, classify_key
 from apiglot.sources.prose.rewriting import Edits, apply_edits
-from apiglot.sources.prose.withholding import InternalParts, apply_changes
+from apiglot.sources.prose.withholding import InternalParts
 
 _SWAGGER_SECTIONS = ("definitions", "parameters", "responses")
 _EXAMPLES = ("example", "value", "dataValue")
@@ -260,7 +261,9 @@ class Bundler:
         owner = tuple(map(str, steps[: len(self._schema_section) + 1]))
         is_in_named_schema = target.file is self._root.file and owner[:-1] == self._schema_section
         is_owner_copied = is_in_named_schema and owner in self._used
-        if not is_owner_copied or self._is_removed(target):
+        containers = ((target.file, target.pointer[: end + 1]) for end in range(len(target.pointer)))
+        is_moved = self._withheld is not None and not self._withheld.moved.isdisjoint(containers)
+        if not is_owner_copied or is_moved or self._is_removed(target):
             return False
         # The copy may lack the earlier items of a list, or an extension.
         return all(isinstance(step, str) and not step.startswith("x-") for step in steps)

@@ -10,9 +10,10 @@ from msgspec import UNSET
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.commands.publishing.documents.written_document import finish_document
 from apiglot.fragments.theme_strings import load_attributions
+from apiglot.sources.prose.copying import apply_changes
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.rewriting import Rewriter, apply_edits, dump_documents, is_json, mark_as_generated
-from apiglot.sources.prose.withholding import apply_changes, collect_changes
+from apiglot.sources.prose.withholding import collect_changes
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.source_prose import SourceProse
 from apiglot.workspace.state import ProjectState
