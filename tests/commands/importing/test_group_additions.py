@@ -54,6 +54,18 @@ def test_an_imported_kind_gets_it_in_the_same_operations_as_a_handwritten_one(si
     assert list_users(site, "Lamp") == list_users(site, "Greenhouse") != []
 
 
+def test_it_has_the_same_place_among_the_parameters_of_both_kinds(site):
+    add_room(site)
+
+    deletions = {
+        operation.kind.kind: operation.parameters
+        for operation in site.api.operations()
+        if operation.action == "deletecollection"
+    }
+
+    assert deletions["Lamp"] == deletions["Greenhouse"]
+
+
 @pytest.mark.parametrize("layout", ["full", "compact"])
 def test_it_is_stored_and_translated_once_and_survives_an_import(site, layout):
     site.write("apiglot.yml", f"{site.read('apiglot.yml')}layout: {layout}\n")

@@ -30,14 +30,22 @@ def add_group_parameters(api: Api) -> Api:
         return api
     known = {parameter.key: parameter for parameter in api.parameters}
 
+    def is_in_path(key: str) -> bool:
+        return known[key].location == "path"
+
     def extend(operation: Operation, resource: Resource) -> Operation:
         groups = _list_groups(operation, resource)
         # An overlay may have removed the parameter.
         keys = [key for group, key in api.group_additions if group in groups and key in known]
         # If the source has a parameter of the same name, that one stays.
         slots = {known[key].slot for key in operation.parameters}
-        added = [key for key in merge_wordings(keys, known) if known[key].slot not in slots]
-        return replace(operation, parameters=(*operation.parameters, *sorted(added)))
+        parameters = list(operation.parameters)
+        for key in merge_wordings(keys, known):
+            if known[key].slot not in slots:
+                # Kubernetes sorts the parameters at the end of the list, as a set does.
+                earlier = (place for place, other in enumerate(parameters, 1) if other < key or is_in_path(other))
+                parameters.insert(max(earlier, default=0), key)
+        return replace(operation, parameters=tuple(parameters))
 
     resources = []
     for resource in api.resources:
