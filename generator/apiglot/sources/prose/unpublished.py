@@ -1,0 +1,152 @@
+"""Find the source positions of the parts that a model does not publish. withholding.py removes them from a copy."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from msgspec import UnsetType
+from msgspec.structs import replace
+
+from apiglot.model.api import Api, Keywords
+from apiglot.model.types import Json
+from apiglot.model.views.withholding import Withheld, iter_parts
+from apiglot.sources.positions import Positions
+from apiglot.text.origins import Origin, get_origins
+
+PartPath = tuple[str, ...]
+"""Names a part in any form of a model, such as `("GET /lamps", "200")` or `("type", "Lamp", "watts")`."""
+
+
+class Unpublished(NamedTuple):
+    """The model's decision, by position in the sources."""
+
+    parts: set[Origin]
+    """The objects to remove, such as operations, responses and fields."""
+    statements: set[Origin]
+    """The rules, list keys, columns, selectors and scale paths that name one of those fields, and unused scopes."""
+    types: set[Origin]
+    """The types that `hide` names. Their schemas are removed, but the fields that refer to them stay."""
+    exempt: set[Origin]
+    """The types and security schemes that are published despite a mark."""
+    values: Mapping[Json, Json | UnsetType]
+    """The examples that have unpublished fields, each with its replacement."""
+    obeys_marks: bool
+
+
+def locate_unpublished(
+    positions: Positions, internal: Withheld, hidden: Withheld, patched: set[PartPath], *, obeys_marks: bool
+) -> Unpublished:
+    """Return the positions of what `x-internal`, and then `hide`, removed from a traced model, and of `patched` parts.
+
+    A position stays if a published part has it too, such as a parameter that is hidden in only one of its operations.
+    """
+    public = hidden.api
+    type_names = list(dict.fromkeys(definition.name for definition in public.definitions()))
+    hidden_types = [positions.types[name].name for name in hidden.types]
+    exempt = [name for name in type_names if positions.types[name].internal]
+    for source in public.sources:
+        exempt += (scheme.name for scheme in source.security_schemes)
+
+    values = hidden.values | internal.values
+    # An example that `x-internal` has filtered may be filtered again by `hide`.
+    for original, filtered in internal.values.items():
+        if isinstance(filtered, Json) and filtered in hidden.values:
+            values[original] = hidden.values[filtered]
+    parts = _locate_removed_parts(positions, public, patched)
+    return Unpublished(
+        parts=parts,
+        statements=_locate_statements(positions.api) - _locate_statements(public),
+        types=_locate(hidden_types) - _locate(type_names),
+        exempt=_locate(exempt) - parts,
+        values=values,
+        obeys_marks=obeys_marks,
+    )
+
+
+def find_patched_parts(imported: Api, patched: Api, shown: Api, *, with_removals: bool) -> set[PartPath]:
+    """Return the parts that a patch marks or removes. `imported` and `shown` lack the internal parts."""
+    # A patch can rename a parameter, but cannot change its key.
+    parameters = (*patched.parameters, *imported.parameters)
+    before, after, published = (_index_parts(replace(api, parameters=parameters)) for api in (imported, patched, shown))
+    lost = before.keys() - published.keys()
+    # A patch that lacks a server or an inline type has corrected it, and a copy has nothing to put in its place.
+    return {path for path in lost if path in after or (with_removals and not _is_declaration(path))}
+
+
+def _locate_removed_parts(positions: Positions, public: Api, patched: set[PartPath]) -> set[Origin]:
+    """Return the positions that only removed parts have."""
+    parts = _index_parts(positions.api)
+    for request, parameters in positions.parameters.items():
+        parts |= {(request, each.location, each.name): get_origins(each.name) for each in parameters}
+    published = _index_parts(public).keys() - patched
+    # A field and its inline type have one position, so the two are judged apart.
+    kept: set[tuple[Origin, bool]] = set()
+    removed: set[tuple[Origin, bool]] = set()
+    for path, origins in parts.items():
+        owners = {path[:end] for end in range(1, len(path))}.intersection(parts)
+        if not owners <= published:
+            continue  # It goes with its owner, unless a public `$ref` leads to it.
+        places = {(origin, _is_declaration(path)) for origin in origins}
+        if path in published:
+            kept |= places
+        elif path in patched or not _is_declaration(path):
+            removed |= places
+    return {origin for origin, _ in removed - kept}
+
+
+def _is_declaration(path: PartPath) -> bool:
+    """Return whether a part is a type, server or tag. Unless an overlay marks it, the document decides if it stays."""
+    return path[0] in ("server", "tag") or path[:-1] == ("type",)
+
+
+def _index_parts(api: Api) -> dict[PartPath, Iterable[Origin]]:
+    """Return the parts of a model, with their positions if it is traced."""
+    parts: dict[PartPath, Iterable[Origin]] = {}
+    for source in api.sources:
+        parts |= {("scheme", source.name, scheme.name): get_origins(scheme.name) for scheme in source.security_schemes}
+        parts |= {("server", source.name, server.url): _locate_owners([server.url]) for server in source.servers}
+        parts |= {("tag", source.name, tag.name): _locate_owners([tag.name]) for tag in source.tags}
+    for definition in api.definitions():
+        path = "type", definition.name
+        parts[path] = get_origins(definition.name)
+        parts |= {(*path, field.name): get_origins(field.name) for field in definition.documented_fields}
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    for operation in api.operations():
+        request, origins = operation.request, get_origins(operation.id)
+        parts[request,] = origins
+        # Equal parameters share one record, so only `Positions.parameters` has their positions.
+        parts |= {(request, parameters[key].location, parameters[key].name): () for key in operation.parameters}
+        if operation.body:
+            # In Swagger 2, the body is a parameter, which only its description locates.
+            own = {origin.child("requestBody") for origin in origins}
+            parts[request, "body"] = own | _locate_owners([operation.body.description])
+        for response in operation.responses:
+            parts[request, response.code] = get_origins(response.code)
+            parts |= {(request, response.code, header.name): get_origins(header.name) for header in response.headers}
+    return parts
+
+
+def _locate_statements(api: Api) -> set[Origin]:
+    """Return the positions of OAuth scopes, and of what `remove_mentions` can remove."""
+    flows = [flow for source in api.sources for scheme in source.security_schemes for flow in scheme.flows]
+    scopes = _locate(scope.name for flow in flows for scope in flow.scopes)
+    texts: list[str] = []
+    for part in iter_parts(api):
+        if isinstance(part, Keywords):
+            texts += (*part.list_map_keys, *(validation.rule for validation in part.validations))
+    for kind in api.resources:
+        texts += (*kind.selectable_fields, *(column.json_path for column in kind.printer_columns))
+        if kind.scale_subresource:
+            texts.append(kind.scale_subresource.spec_replicas_path)
+    return scopes | _locate_owners(texts)
+
+
+def _locate(names: Iterable[str]) -> set[Origin]:
+    """Return the source positions that names carry as traced strings; see `text/origins.py`."""
+    return {origin for name in names for origin in get_origins(name)}
+
+
+def _locate_owners(texts: Iterable[str]) -> set[Origin]:
+    """Return the positions of the objects and lists that contain some traced strings."""
+    return {Origin(file, pointer[:-1]) for file, pointer in _locate(texts)}
