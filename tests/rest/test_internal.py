@@ -11,25 +11,9 @@ from tests.rest.downloads import open_sources, read_copy
 from tests.rest.internal_parts import DOCUMENT, MARK, SCHEMAS, STRING, create_project, read_pages
 from tests.rest.pages import OK, describe_api, json_body, ref
 from tests.sources.build import SPECS
-from tests.support.outputs import OUTPUTS
 from tests.support.small_sources import write
 
 SECRET = re.compile(r"\bzq|Zq[A-Z-]")
-
-
-@pytest.mark.slow
-def test_no_output_has_an_internal_part(tmp_path):
-    project = create_project(tmp_path)
-
-    for output in OUTPUTS:
-        output.produce(project)
-        files = [file for file in output.list_files(project, "uk") if "assets" not in file.parts]
-        texts = {file.name + str(index): file.read_text(errors="replace") for index, file in enumerate(files)}
-
-        assert [] == [name for name, text in texts.items() if SECRET.search(text)], output.name
-        if output.has_descriptions and output.name != "schemas":
-            assert all(word in "".join(texts.values()) for word in ("Plant a plot", "Pears", "Standalone")), output.name
-    assert not SECRET.search((project / "locales/common.pot").read_text())
 
 
 @pytest.mark.parametrize("mark", [MARK, {}])

@@ -94,6 +94,12 @@ def label_parts(document: dict[str, Any]) -> list[Part]:
         elif part.kind not in _WITHOUT_TEXT and "$ref" not in part.value and part.value.get("type") != "null":
             part.word = f"zq{number}z"
             part.value["description"] = f"About {part.word}."
+            if (
+                part.kind == "schema"
+                and part.value.keys() == {"type", "description"}
+                and part.value["type"] == "string"
+            ):
+                part.value["example"] = part.word  # Generated samples and manifests have it too.
     _link(parts)
     return parts
 
@@ -176,13 +182,17 @@ def judge(parts: list[Part], private: set[Part], way: str) -> tuple[dict[str, Pa
         near |= more
     public = _find_published(parts, near)
 
-    # The exceptions below are those of the manual: rest.md#internal, and overlays.md#patch for a removal.
+    # The exceptions below are those of the manual; see rest.md#internal and customizing.md#private.
     kept = {part for part in private if part.kind == "scheme" and _is_indispensable(part, parts, private)}
     secret = _reach(private) - _find_published(parts, private - kept)
     unused = [part for part in parts if part.key in _DEFINITIONS and not part.is_named]
     secret -= _reach(part for part in unused if way != "mark" or not part.is_inside(private))
-    if way == "overlay removal":
-        secret -= _reach(part for part in parts if part.is_named and part.kind == "schema" and part not in private)
+    if way == "hide":
+        # A named type keeps its page if a hidden type or field was its only user.
+        used = _reach(part for part in private if part.kind == "schema")
+        secret -= _reach({part for part in used if part.is_named} - private, private)
+    elif way == "overlay removal":
+        secret -= _reach({part for part in parts if part.is_named and part.kind == "schema"}, private)
         secret = {part for part in secret if part.is_inside(private)}
     return {part.word: part for part in secret if part.word}, {part.word: part for part in public if part.word}
 

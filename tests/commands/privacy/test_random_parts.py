@@ -217,13 +217,14 @@ def check(sample, way, seed, folder):
     found = publish(folder, FEW_OUTPUTS if seed else OUTPUTS)
 
     secret, public = expectations.judge(sample.parts, private, way)
-    problems = []
+    is_downloadable = way in ("mark", "hide") and any(part.kind == "operation" for part in public.values())
+    problems = ["no download"] if is_downloadable and "download" not in found else []
     for name, words in found.items():
         # A cluster would prune the fields that its CRD lacks, and the catalogs translate that export.
         keeps_fields = sample.is_crd and way in ("hide", "overlay removal") and name.startswith(("source", "catalogs"))
         if not keeps_fields:
             problems += (f"{name} leaks {secret[word]}" for word in words & secret.keys())
-        # The site has the download, unless that is refused.
+        # The site also has the download, which a patch makes Apiglot refuse.
         usual = sample.usual["pages" if name == "site" else name]
         problems += (f"{name} lost {public[word]}" for word in usual & public.keys() - words)
     assert not problems, "\n".join([f"private: {sorted(private, key=repr)}", *sorted(problems)])
