@@ -94,11 +94,7 @@ def label_parts(document: dict[str, Any]) -> list[Part]:
         elif part.kind not in _WITHOUT_TEXT and "$ref" not in part.value and part.value.get("type") != "null":
             part.word = f"zq{number}z"
             part.value["description"] = f"About {part.word}."
-            if (
-                part.kind == "schema"
-                and part.value.keys() == {"type", "description"}
-                and part.value["type"] == "string"
-            ):
+            if part.kind == "schema" and part.value == {"type": "string", "description": f"About {part.word}."}:
                 part.value["example"] = part.word  # Generated samples and manifests have it too.
     _link(parts)
     return parts
