@@ -6,7 +6,7 @@ import io
 import os
 import re
 import subprocess
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 _REPOSITORY_VARIABLES = re.compile(
@@ -92,14 +92,22 @@ def list_changed_files(folder: Path, *commits: str) -> set[Path]:
     )
 
 
-def list_commits_like_index(folder: Path, *selections: tuple[str, ...]) -> list[str]:
-    """If a folder's changes are all staged, return the commits that have exactly those files.
+def list_restored_commits(folder: Path, selections: Iterable[Sequence[str]], may_differ: Path) -> list[str]:
+    """Return the commits from which `git restore --staged` may have taken a folder: those with its staged files.
 
-    Each selection has arguments for `git rev-list`. The first that finds such a commit decides.
+    Args:
+        folder: The folder. If it has no staged change, or a merge has staged it, nothing was restored.
+        selections: Arguments for `git rev-list`. The first selection that has such a commit decides.
+        may_differ: A subfolder whose files may have been left as they are in HEAD.
     """
     staged = list_changed_files(folder, "--cached")
-    if not staged or list_changed_files(folder):
+    if not staged or find_incoming_commit(folder):
         return []
+
+    def has_staged_files(commit: str) -> bool:
+        differing = list_changed_files(folder, "--cached", commit)
+        return staged.isdisjoint(differing) and all(file.is_relative_to(may_differ) for file in differing)
+
     # The size of one changed file rules out most commits without a process for each.
     sample = max(sorted(staged), key=Path.exists).relative_to(folder).as_posix()
     for selection in selections:
@@ -108,8 +116,8 @@ def list_commits_like_index(folder: Path, *selections: tuple[str, ...]) -> list[
         lines = run_git(folder, "cat-file", "--batch-check", stdin=request).stdout.splitlines()
         sizes = [line.rpartition(b" ")[2] for line in lines]
         similar = (commit for commit, size in zip(commits, sizes[1:], strict=False) if size == sizes[0])
-        if same := [commit for commit in similar if not list_changed_files(folder, "--cached", commit)]:
-            return same
+        if restored := list(filter(has_staged_files, similar)):
+            return restored
     return []
 
 

@@ -49,6 +49,9 @@ def test_a_chain_of_references_is_limited(tmp_path, link, length, code):
     result = run_apiglot("generate", "api.json", "--single-file", "--output", "api.md", cwd=tmp_path, exit_code=code)
 
     assert bool(code) == ("api.json: S0 starts a chain" in result.output)
+    if code:
+        write_chain(tmp_path, 1, LINKS[link])
+        run_apiglot("generate", "api.json", "--single-file", "--output", "api.md", cwd=tmp_path)
 
 
 @pytest.mark.slow
@@ -65,11 +68,17 @@ def test_a_chain_of_references_is_limited(tmp_path, link, length, code):
     ],
 )
 def test_a_huge_file_is_refused(site, name):
-    enlarge(site / name)
+    file = site / name
+    content = file.read_bytes() if file.exists() else None
+    enlarge(file)
 
     result = run_apiglot("check", cwd=site, exit_code=3)
 
     assert f"apiglot: {name}: larger than 256 MiB; split or remove it\n" == result.output
+    file.unlink()
+    if content:
+        file.write_bytes(content)
+    run_apiglot("check", cwd=site)
 
 
 def test_a_file_that_is_only_copied_can_have_any_size(tmp_path):
@@ -86,6 +95,8 @@ def test_deeply_nested_front_matter_is_refused(site, command, value):
     result = run_apiglot(command, cwd=site, exit_code=3)
 
     assert "docs/en/fees.md: its front matter is nested more than 100 deep" in result.output
+    (site / "docs/en/fees.md").write_text("---\na: []\n---\n# Fees\n")
+    run_apiglot(command, cwd=site)
 
 
 @pytest.mark.parametrize(
@@ -109,3 +120,5 @@ def test_an_oversized_page_fails_the_diff(site):
     enlarge(site / "docs/en/fees.md")
 
     assert "docs/en/fees.md: larger than 256 MiB" in run_apiglot("diff", "HEAD", cwd=site, exit_code=1).output
+    (site / "docs/en/fees.md").unlink()
+    run_apiglot("diff", "HEAD", cwd=site)

@@ -81,6 +81,8 @@ def test_an_api_that_is_down_is_refused_unless_other_groups_are_selected(server,
     assert f"{METRICS}: this API is unavailable" in done.stderr
     assert not Project(project).api.resources
     assert 0 == run_import("--only=toys.example.org").exit_code
+    server.answers[f"/apis/{METRICS}"] = {"resources": []}
+    assert 0 == run_import().exit_code
 
 
 def test_an_api_that_is_down_does_not_matter_if_the_setting_leaves_it_out(server, project, run_import):
@@ -96,6 +98,7 @@ def test_an_old_kubectl_is_refused_if_the_url_has_a_path(project, run_import):
 
     assert (3, True) == (done.exit_code, "use kubectl 1.34 or newer" in done.stderr)
     assert not Project(project).api.resources
+    assert 0 == run_import(path="/clusters/sea", version="v1.34.0").exit_code
 
 
 @pytest.mark.parametrize(("path", "version"), [("", "v1.30.0"), ("/", "v1.33.2"), ("/clusters/sea", "v1.34.0")])

@@ -105,6 +105,7 @@ class _ZensicalPage(HostPage):
         self.source = self._docs / self._page.path
         self.language = self._config["theme"].get("language") or ENGLISH
         self.cache_inputs = [(self.root / path).resolve() for path in self._config["watch"]]
+        self.is_preview = sys.argv[1:2] == ["serve"]  # Zensical does not pass its command on to extensions.
 
     def read(self, src_uri: str) -> bytes:
         path = self._docs / src_uri

@@ -8,6 +8,7 @@ from apiglot.commands.checking.templates import check_templates
 from apiglot.workspace.state import ProjectState
 
 from tests.commands.checking.site_inputs import BASE, PROJECT, check
+from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
 
 CONFLICT = "<@ HEAD\nOne euro.\n=======\nTwo euros.\n>@ main\n".replace("<@", "<" * 7).replace(">@", ">" * 7)
@@ -56,6 +57,17 @@ def test_raw_text_is_reported_at_its_line(tmp_path: Path, page: str, line: int, 
 
     assert f"docs/en/fees.md:{line}" == place
     assert problem in advice
+
+
+@pytest.mark.slow
+def test_a_conflict_fails_the_check_until_it_is_resolved(tmp_path: Path):
+    run_apiglot("init", ".", "--locales", "en", cwd=tmp_path)
+    run_apiglot("sync", cwd=tmp_path)
+    write(tmp_path, {"docs/en/fees.md": f"# Fees\n\n{CONFLICT}"})
+    assert "resolve it, and delete its markers" in run_apiglot("check", cwd=tmp_path, exit_code=1).output
+
+    write(tmp_path, {"docs/en/fees.md": "# Fees\n\nTwo euros.\n"})
+    run_apiglot("check", cwd=tmp_path)
 
 
 def test_a_conflict_in_a_file_that_is_only_included_is_reported(tmp_path: Path):

@@ -55,6 +55,34 @@ def test_deleted_schema_that_is_still_referenced_fails(top, has_project, is_swag
     assert not report["verdict"]["passed"]
     assert [("not-checked", "Order")] == list_notices(report)
 
+    write_api(top, defined=("Order", "Purchase"), is_swagger=is_swagger)
+    if has_project:
+        run_apiglot("sync")
+    assert 0 == diff("HEAD", *(() if has_project else ("api.json",))).exit_code
+
+
+@pytest.mark.parametrize("has_project", [False, True])
+def test_reference_to_another_folder_is_compared_after_setting_the_source_root(top, has_project):
+    write(top, "common/errors.yaml", "Problem: {type: object, properties: {title: {type: string}}}")
+    write_api(top / "shop/api")
+    if has_project:
+        run_apiglot("init", ".", "shop/api/api.json", "--locales", "en")
+    commit(top)
+    write_api(top / "shop/api", extra="../../common/errors.yaml#/Problem")
+    words = ("HEAD",) if has_project else ("HEAD", "shop/api/api.json")
+    if has_project:
+        run_apiglot("sync")
+
+    refusal = diff(*words, "--format", "github")
+    assert (1, True, False) == (refusal.exit_code, "set `source_root`" in refusal.output, "`links`" in refusal.output)
+
+    with (top / "apiglot.yml").open("a") as settings:
+        settings.write("source_root: .\n")
+    if has_project:
+        run_apiglot("sync")
+    report = read_report(*words)
+    assert (True, []) == (report["verdict"]["passed"], report["not_compared"])
+
 
 @pytest.mark.parametrize(
     ("ref", "exit_code"),
@@ -73,6 +101,9 @@ def test_new_reference_needs_a_type_that_is_documented_somewhere(top, ref, exit_
     write_api(top, extra=ref)
 
     assert exit_code == diff("HEAD", "api.json", "--settings", "settings.yml").exit_code
+
+    write(top, "settings.yml", f"links: {{'{ref.removeprefix(SCHEMAS)}': 'https://example.org/type'}}")
+    assert 0 == diff("HEAD", "api.json", "--settings", "settings.yml").exit_code
 
 
 @pytest.mark.parametrize("has_project", [False, True])

@@ -94,6 +94,18 @@ def test_an_acknowledgement_of_0_6_accepts_its_own_breaks_and_no_others(compare,
     assert (0, 4) == (len(list_errors(same)), len(list_errors(worse)))
 
 
+def test_an_overlapping_one_of_in_a_request_fails_until_it_is_acknowledged(compare):
+    def describe(keyword):
+        body = {keyword: [{"properties": {"rye": STRING}}, {"properties": {"wheat": STRING}}]}
+        return describe_api({"/orders": {"post": {"requestBody": json_body(body), "responses": OK}}})
+
+    (change,) = compare(describe("anyOf"), describe("oneOf"))["changes"]
+
+    assert change["level"] == "error"
+    acks = [{"fingerprint": change["fingerprint"], "reason": "No client sends both."}]
+    assert compare(describe("anyOf"), describe("oneOf"), acks=acks)["verdict"]["passed"]
+
+
 @pytest.mark.parametrize(("minimum", "passes"), [(1, True), (2, False)])
 def test_a_limited_request_value_may_become_one_of_several(compare, minimum, passes):
     def describe(count):

@@ -47,7 +47,9 @@ def test_broken_document_stops_an_export_and_a_build(crds, fault):
 
     assert "crds/oven.yaml" in export(exit_code=3).stderr
     assert list(crds.parent.glob("api/*/oven-*.md"))
-    run_apiglot("build", "crds", "--site", "out", exit_code=3)
+    assert "pass a glob that leaves it out" in run_apiglot("build", "crds", "--site", "out", exit_code=3).stderr
+
+    run_apiglot("generate", "crds/m*.yaml", "--format", "markdown", "--output", "api")
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])

@@ -21,7 +21,7 @@ from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
 from tests.support.outputs import OUTPUTS
 from tests.support.programs import run_program
-from tests.support.small_sources import LAMP, snapshot, write
+from tests.support.small_sources import FAN, LAMP, snapshot, write
 
 pytestmark = pytest.mark.slow
 
@@ -78,6 +78,10 @@ def commit(project, tag):
     git(project, "tag", tag)
 
 
+def restore(project, *paths):
+    git(project, "restore", "--source", "v1.0", "--staged", "--worktree", *paths)
+
+
 @pytest.mark.parametrize("output", [output for output in OUTPUTS if output.name != "pages"], ids=str)
 def test_a_pattern_that_matches_nothing_stops_each_output(tmp_path, output):
     project = create_project(tmp_path, LAMP, "en,uk", hide=["*.Lamp.spec.misspelled"])
@@ -89,9 +93,12 @@ def test_a_pattern_that_matches_nothing_stops_each_output(tmp_path, output):
     assert f"{REFUSAL}, because it could include private parts: hide: *.Lamp.spec.misspelled" in result.output
     assert not output.list_files(project, "uk")
 
+    configure(project, hide=["*.Lamp.spec.watts"])
+    assert output.run(project).exit_code == 0
+
 
 def test_a_pattern_that_matches_nothing_stops_a_build_without_a_project_and_the_plugin(tmp_path):
-    settings = {"hide": ["Order.margin"]}
+    settings = {"hide": ["Order.zqmagrin"]}
     host = {"site_name": "Host", "plugins": [{"apiglot": {"sources": ["api.yaml"], "settings": settings}}]}
     write(tmp_path, {"api.yaml": WITH_MARGIN, "s.yml": yaml.safe_dump(settings), "mkdocs.yml": yaml.safe_dump(host)})
     write(tmp_path, {"docs/index.md": "# Host\n"})
@@ -141,6 +148,43 @@ def test_a_refused_build_keeps_the_previous_site(tmp_path):
     run_apiglot("build", cwd=project, exit_code=3)
 
     assert before == snapshot(project / "site")
+    configure(project, hide=["Order.zqmarkup"])
+    run_apiglot("build", cwd=project)
+    assert not find_private_words(read_files((project / "site").rglob("*")))
+
+
+@pytest.mark.parametrize("pattern", ["Invoice.margin", "*.margin", "GET /orders/{id} filter[[]name]"])
+def test_the_advised_ignore_excuses_one_pattern_of_shared_settings(tmp_path, pattern):
+    project = create_project(tmp_path, WITH_MARGIN, hide=[pattern, "Order.zqmargin"])
+
+    refusal = export(project, exit_code=3)
+    configure(project, checks={"ignore": [yaml.safe_load(re.search(r"add (\{id: .*\}) to", refusal)[1])]})
+    export(project)
+
+    assert not find_private_words(read_files((project / "out").rglob("*")))
+    configure(project, hide=[pattern, "Order.zqmagrin"])
+    assert "Order.zqmagrin" in export(project, exit_code=3)
+
+
+def test_a_deleted_field_is_not_taken_for_a_misspelled_one(tmp_path):
+    project = create_project(tmp_path, SHOP, hide=["Order.margin"])
+
+    assert "did you mean" not in export(project, exit_code=3)
+    configure(project, hide=[])
+    export(project)
+
+
+@pytest.mark.parametrize("hide", [[], ["*.Lamp.spec.watts"]], ids=["pattern deleted", "pattern kept"])
+def test_a_project_builds_after_deleting_the_file_of_a_kind(tmp_path, hide):
+    write(tmp_path, {"shop.yaml": SHOP})
+    sources = {"api": "api.yaml", "shop": "shop.yaml"}
+    project = create_project(tmp_path, LAMP, sources=sources, hide=["*.Lamp.spec.watts"])
+    (project / "model/light/lamp-v1.yaml").unlink()
+    configure(project, hide=hide)
+
+    run_apiglot("build", cwd=project)
+
+    assert not list(project.glob("site/**/lamp-v1"))
 
 
 @pytest.mark.parametrize(
@@ -167,6 +211,84 @@ def test_each_mark_that_the_model_lacks_stops_publishing(tmp_path, name):
     assert missed == []
 
 
+def test_a_marked_alternative_stops_publishing_although_its_type_is_public_elsewhere(tmp_path):
+    options = '[{$ref: "#/components/schemas/Drone"}, {type: string}]'
+    fields = f'        carrier: {{oneOf: {options}}}\n        scout: {{$ref: "#/components/schemas/Drone"}}\n'
+    text = SHOP + fields + "    Drone: {type: object, properties: {range: {type: integer}}}\n"
+    project = create_project(tmp_path, text)
+    write(project, {"api.yaml": text.replace('Drone"}, ', 'Drone", x-internal: true}, ')})
+
+    assert "the sources now mark Order.carrier" in export(project, exit_code=3)
+    run_apiglot("sync", cwd=project)
+    export(project)
+
+
+def test_a_held_back_model_is_published_although_only_a_new_internal_operation_uses_its_type(tmp_path):
+    project = create_project(tmp_path, SHOP)
+    write(project, {"api.yaml": SHOP.replace("/orders:\n    get:\n", "/audit:\n    get:\n      x-internal: true\n")})
+
+    export(project)
+
+    assert "list orders" in read_files((project / "out").rglob("*"))
+
+
+@pytest.mark.parametrize(("step", "words"), [("hide", set()), ("restore the sources", {"zqmargin"})])
+def test_an_old_release_with_a_part_that_became_internal_builds_after_either_step(tmp_path, step, words):
+    project = create_project(tmp_path, WITH_MARGIN)
+    git(project, "init", "--quiet")
+    commit(project, "v1.0")
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin: {", "zqmargin: {x-internal: true, ")})
+    run_apiglot("sync", cwd=project)
+    commit(project, "v1.1")
+    restore(project, "model")
+    assert "the sources now mark Order.zqmargin" in export(project, exit_code=3)
+
+    if step == "hide":
+        configure(project, hide=["Order.zqmargin"])
+    else:
+        restore(project, "api.yaml")
+    export(project)
+
+    assert words == find_private_words(read_files((project / "out").rglob("*")))
+
+
+def test_a_marked_document_in_a_source_folder_counts_as_read(tmp_path):
+    admin = "openapi: 3.1.0\ninfo: {title: Admin, version: '1'}\npaths: {/zqusers: {get: {responses: {}}}}\n"
+    project = write(tmp_path, {"specs/shop.yaml": SHOP, "specs/admin.yaml": admin})
+    run_apiglot("init", ".", "specs", "--locales", "en", cwd=project)
+    write(project, {"specs/admin.yaml": admin + "x-internal: true\n"})
+    assert "run `apiglot sync`" in export(project, exit_code=3)
+
+    for command in ("sync", "check", "build"):
+        run_apiglot(command, cwd=project)
+
+    assert not find_private_words(read_files((project / "site").rglob("*")))
+
+
+def test_a_marked_document_that_is_named_alone_is_compared(tmp_path):
+    marked = WITH_MARGIN + "x-internal: true\n"
+    write(tmp_path, {"old.yaml": marked, "new.yaml": marked.replace("/orders", "/purchases")})
+
+    run_apiglot("diff", "old.yaml", "old.yaml", cwd=tmp_path)
+    assert "GET /orders" in run_apiglot("diff", "old.yaml", "new.yaml", cwd=tmp_path, exit_code=1).output
+
+
+def test_a_selection_is_not_called_up_to_date_and_the_advice_tracks_it(tmp_path):
+    project = write(tmp_path, {"crds.yaml": f"{LAMP}---\n{FAN}"})
+    run_apiglot("init", ".", "--locales", "en", cwd=project)
+    run_apiglot("import", "crds.yaml", "--only", "light.example.com/v1/Lamp", "--update", cwd=project)
+    for command in ("sync", "check"):
+        assert "list its kinds under `only`" in run_apiglot(command, cwd=project).output
+
+    configure(project, only=["light.example.com/v1/Lamp"])
+    run_apiglot("import", "crds.yaml", "--update", cwd=project)
+
+    assert "not checked" not in run_apiglot("sync", cwd=project).output + run_apiglot("check", cwd=project).output
+    assert ["Lamp"] == [kind.kind for kind in Project.load(project).api.resources]
+    write(project, {"crds.yaml": f"{LAMP.replace('watts', 'power')}---\n{FAN}"})
+    assert "source-changed" in run_apiglot("check", cwd=project, exit_code=1).output
+
+
 def test_a_model_that_is_held_back_builds_strictly(tmp_path):
     project = create_project(tmp_path, SHOP, hide=[])
     write(project, {"api.yaml": WITH_MARGIN.replace("paths:\n", LATER_OPERATION)})
@@ -187,6 +309,9 @@ def test_a_pattern_for_a_later_name_of_a_published_field_stops_publishing(tmp_pa
     configure(project, hide=[pattern])
 
     assert f"hide: {pattern} matches nothing" in export(project, exit_code=3)
+    run_apiglot("sync", cwd=project)
+    export(project)
+    assert not find_private_words(read_files((project / "out").rglob("*")))
 
 
 def test_a_new_mark_is_published_with_show_internal(tmp_path):
@@ -225,6 +350,18 @@ def test_a_renamed_internal_tag_stops_publishing(tmp_path):
     project = create_project(tmp_path, LIBRARY.replace("name: Staff", "name: Back office"))
 
     assert "has the internal tag 'Back office'; if it was 'Staff'" in export(project, exit_code=3)
+    write_model(project, LIBRARY.replace("Staff", "Back office"))
+    export(project)
+    assert not find_private_words(read_files((project / "out").rglob("*")))
+
+
+def test_an_unused_internal_tag_beside_unlisted_tags_can_be_removed(tmp_path):
+    unused = LIBRARY.replace("[Books, ", "[").replace("zqwipe, tag: Staff", "Return, tag: Loans")
+    project = create_project(tmp_path, unused)
+
+    assert "if it was 'Books' or 'Loans'" in export(project, exit_code=3)
+    write_model(project, unused.replace("  tags: [{name: Staff, internal: true}]\n", ""))
+    export(project)
 
 
 def test_an_internal_tag_may_wait_for_its_first_operation(tmp_path):
@@ -256,7 +393,7 @@ def test_mike_deploys_an_older_model_although_a_later_field_is_hidden(tmp_path, 
     run_apiglot("sync", cwd=project)
     commit(project, "v1.1")
 
-    git(project, "restore", "--source", "v1.0", "--staged", "--worktree", *restored)
+    restore(project, *restored)
     run_program("mike", "deploy", "1.0", cwd=project)
 
     assert "1.0/en/reference/index.html" in git(project, "ls-tree", "-r", "--name-only", "gh-pages")
@@ -274,10 +411,81 @@ def test_an_older_model_hides_what_its_tag_hid(tmp_path, field, hide):
     configure(project, hide=hide)
     commit(project, "v1.1")
 
-    git(project, "restore", "--source", "v1.0", "--staged", "--worktree", "model")
+    restore(project, "model")
+    run_apiglot("build", cwd=project)
     export(project)
 
-    assert not find_private_words(read_files((project / "out").rglob("*")))
+    assert not find_private_words(read_files((*(project / "out").rglob("*"), *(project / "site").rglob("*"))))
+
+
+@pytest.fixture
+def released(tmp_path):
+    """A project whose second release replaces a public and a hidden field with another hidden one."""
+    project = create_project(tmp_path, WITH_MARGIN + "        legacy: {type: string}\n", hide=["Order.zqmargin"])
+    git(project, "init", "--quiet")
+    commit(project, "v1.0")
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin", "zqdebug")})
+    write(project, {"model/overlay/discovery.yaml": "# No corrections yet.\n{}\n"})
+    configure(project, hide=["Order.zqdebug"])
+    run_apiglot("sync", cwd=project)
+    commit(project, "v1.1")
+    return project
+
+
+@pytest.mark.parametrize("way", ["whole", "with its source", "without a tag", "with today's overlays"])
+def test_an_old_release_passes_a_later_pattern_but_no_typo(released, way):
+    restore(released, "model", *(["api.yaml"] if way == "with its source" else []))
+    if way == "without a tag":
+        git(released, "tag", "--delete", "v1.0")
+    if way == "with today's overlays":
+        git(released, "restore", "--source", "HEAD", "--staged", "--worktree", "model/overlay")
+
+    run_apiglot("build", cwd=released)
+
+    site = read_files((released / "site").rglob("*"))
+    assert ("legacy" in site, find_private_words(site)) == (True, set())
+    configure(released, hide=["Order.zqdebug", "Order.legcay"])
+    assert "did you mean Order.legacy?" in export(released, exit_code=3)
+
+
+def test_an_old_release_that_was_edited_still_hides_what_its_tag_hid(released):
+    restore(released, "model")
+    for file in released.glob("model/**/*.yaml"):
+        file.write_text(file.read_text().replace("List orders", "List all orders"))
+    configure(released, hide=[])
+
+    export(released)
+
+    assert not find_private_words(read_files((released / "out").rglob("*")))
+
+
+def test_a_model_that_a_merge_has_staged_is_no_old_release(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN)
+    git(project, "init", "--quiet", "--initial-branch", "main")
+    commit(project, "v1.0")
+    git(project, "switch", "--quiet", "--create", "rename")
+    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin", "zqmarkup")})
+    run_apiglot("import", cwd=project)
+    commit(project, "renamed")
+    git(project, "switch", "--quiet", "main")
+    configure(project, hide=["Order.zqmargin"])
+    commit(project, "hidden")
+
+    git(project, "merge", "--quiet", "--no-commit", "rename")
+
+    assert REFUSAL in export(project, exit_code=3)
+
+
+def test_the_history_does_not_name_a_hidden_field_that_was_deleted_with_its_pattern(released):
+    write(released, {"api.yaml": SHOP})
+    configure(released, hide=[])
+    run_apiglot("sync", cwd=released)
+    commit(released, "v1.2")
+
+    run_apiglot("history", cwd=released)
+
+    changes = read_files([released / "model/changes.yaml"])
+    assert ("legacy" in changes, find_private_words(changes)) == (True, set())
 
 
 @pytest.mark.parametrize("removed", ["        zqmargin: {type: string}\n", "  /zqaudit: {get: {responses: {}}}\n"])
@@ -328,7 +536,7 @@ def test_without_its_source_a_deleted_field_passes_and_a_renamed_one_does_not(tm
 
 
 def test_a_source_inside_a_project_whose_pattern_matches_nothing_is_not_published(tmp_path):
-    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.margin"])
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmagrin"])
 
     result = run_apiglot("generate", "api.yaml", "--single-file", "--output", "api.md", cwd=project, exit_code=3)
 
@@ -386,8 +594,10 @@ def test_a_source_that_is_ahead_of_the_model_is_exported_only_after_an_import(tm
     command = ("generate", "--format", "source", "--output", "out/{locale}.yaml")
 
     assert "run `apiglot sync`" in run_apiglot(*command, cwd=project, exit_code=3).output
-    configure(project, checks=IGNORED)
     run_apiglot("sync", cwd=project)
+    if "zqmargin" not in current and "checks" not in settings:
+        assert "if it was deleted, remove the pattern" in run_apiglot(*command, cwd=project, exit_code=3).output
+        configure(project, hide=settings["hide"][1:])
     run_apiglot(*command, cwd=project)
 
     exported = (project / "out/en.yaml").read_text(encoding="utf-8")

@@ -4,6 +4,7 @@ import json
 
 import pytest
 import yaml
+from apiglot.project import Project
 from jsonschema import Draft7Validator
 
 from tests.commands.privacy.projects import HIDE, configure, create_project, find_private_words, read_files, read_spec
@@ -28,6 +29,96 @@ def test_a_mark_on_a_container_is_refused_with_its_place(tmp_path, key, pointer,
     assert (f"{pointer}: x-internal has no effect here" in result.output) == is_refused
 
 
+def test_the_members_of_a_refused_container_can_be_marked(tmp_path):
+    text = "openapi: 3.1.0\ninfo: {title: Shop, version: '1'}\npaths: {/orders: {get: {responses: {}}}}\n"
+    text += "components: {x-internal: true, schemas: {Zqledger: {type: object, properties: {id: {type: string}}}}}\n"
+    command = ("generate", "api.yaml", "--single-file", "--output", "api.md")
+    refusal = run_apiglot(*command, cwd=write(tmp_path, {"api.yaml": text}), exit_code=3).output
+    assert "mark the parts inside" in refusal
+
+    write(
+        tmp_path,
+        {
+            "api.yaml": text.replace(
+                "x-internal: true, schemas: {Zqledger: {", "schemas: {Zqledger: {x-internal: true, "
+            )
+        },
+    )
+    run_apiglot(*command, cwd=tmp_path)
+
+    assert not find_private_words(read_files([tmp_path / "api.md"]))
+
+
+OVEN = """\
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: ovens.shop.example.org}
+spec:
+  group: shop.example.org
+  scope: Namespaced
+  names: {kind: Oven, plural: ovens}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      additionalPrinterColumns: COLUMNS
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              x-kubernetes-validations: RULES
+              properties:
+                name: {type: string}
+                host: {type: string}
+                door: {type: object, properties: {name: {type: string}, width: {type: integer}}}
+                trays: {type: array, items: {type: object, properties: {name: {type: string}, cost: {type: integer}}}}
+                racks:
+                  type: object
+                  additionalProperties: {type: object, properties: {cost: {type: integer}, lid: {type: object}}}
+"""
+PUBLIC_RULES = (
+    "!self.host.endsWith('.name')",
+    "self.door.name != 'back'",
+    "self.trays.all(t, t.name != 'all')",
+    "self.trays[0].name == oldSelf.trays[0].name",
+    "self.racks.cost.lid != null",
+)
+PRIVATE_RULES = (
+    "has(self.name)",
+    "self.?name.hasValue()",
+    "self['name'] != 'a'",
+    "oldSelf.value().name == self.host",
+    "[self].all(s, s.name != 'b')",
+    "self.door.width-self.name.size() > 0",
+    "self.trays.all(t, t.cost > 0)",
+    "self.trays.all(t, self.door.width-t.cost > 0)",
+    "self.racks.lid.cost > 0",
+    "self.racks.all(key, self.racks[key].cost > 0)",
+    "self.host != 'it\\'s' && self.name != 'c'",
+)
+PUBLIC_COLUMNS = (".spec.door.name", '.spec.trays[?(@.name=="top")].name')
+PRIVATE_COLUMNS = (".spec.name", ".spec.trays[0].cost", ".spec.trays[?(@.cost>1)].name")
+
+
+def test_only_the_rules_and_columns_that_select_a_hidden_field_go_with_it(tmp_path):
+    rules = [{"rule": rule} for rule in PUBLIC_RULES + PRIVATE_RULES]
+    paths = PUBLIC_COLUMNS + PRIVATE_COLUMNS
+    columns = [{"name": f"Column{number}", "type": "string", "jsonPath": path} for number, path in enumerate(paths)]
+    text = OVEN.replace("RULES", json.dumps(rules)).replace("COLUMNS", json.dumps(columns))
+    project = create_project(tmp_path, text, hide=["*.name", "*.cost"])
+
+    def list_shown():
+        api = Project.load(project).visible.api
+        shown = [validation.rule for definition in api.definitions() for validation in definition.validations]
+        return (*shown, *(column.json_path for column in api.resources[0].printer_columns))
+
+    assert (PUBLIC_RULES[0], PUBLIC_RULES[-1]) == list_shown()
+    configure(project, hide=["*.Oven.spec.name", "*.cost"])
+    assert list_shown() == PUBLIC_RULES + PUBLIC_COLUMNS
+
+
 def test_a_public_namesake_keeps_its_rule_and_its_column(tmp_path):
     text = read_spec("crds", is_marked=False).replace("zqkey", "watts")
     project = create_project(tmp_path, text, hide=["*.bulbs.watts"])
@@ -47,6 +138,11 @@ def test_a_strict_schema_accepts_any_value_of_a_hidden_field_and_checks_the_othe
         return validator.is_valid({"apiVersion": "light.example.com/v1", "kind": "Lamp", "spec": spec})
 
     assert (accepts(zqfield=[1]), accepts(watts="many"), accepts(unknown=1)) == (True, False, False)
+
+    run_apiglot("schemas", "whole", "api.yaml", "--settings", "empty.yml", cwd=write(project, {"empty.yml": ""}))
+    (path,) = (project / "whole").rglob("lamp*strict*.json")
+    validator = Draft7Validator(json.loads(path.read_text(encoding="utf-8")))
+    assert "zqfield" in {error.path[-1] for error in validator.iter_errors({"spec": {"zqfield": [1]}}) if error.path}
 
 
 def test_a_crd_keeps_its_hidden_fields_beside_a_rest_api_and_its_own_marks(tmp_path):

@@ -2,9 +2,11 @@
 
 import pytest
 from apiglot.diagnostics.registry import CATEGORIES, CHECKS
+from apiglot.i18n.po.entries import MODEL_WRITTEN
 
-from tests.i18n.projects import configure, edit_entry, make_project, run
+from tests.i18n.projects import configure, edit_entry, make_project, po_file, run, write_crd
 from tests.support.programs import run_program
+from tests.support.small_sources import snapshot
 
 pytestmark = pytest.mark.slow
 ENGLISH, RIGHT, WRONG = "Waits for 30 seconds.", "Wartet 30 Sekunden.", "Wartet 300 Sekunden."
@@ -16,19 +18,48 @@ def project(tmp_path):
     return make_project(tmp_path, "en,de", {"delay": ENGLISH})
 
 
-def test_strict_build_keeps_the_previous_site_until_the_text_is_corrected(project):
+@pytest.mark.parametrize("build", [("build",), ("build", "--strict")], ids=" ".join)
+def test_build_keeps_the_previous_site_until_the_text_is_corrected(project, build):
     edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
-    run(project, "build", "--strict")
+    run(project, *build)
     edit_entry(project, "de", ENGLISH, msgstr=WRONG)
 
     for _cache in ("cold", "warm"):
-        output = run(project, "build", "--strict", code=1)
+        output = run(project, *build, code=1)
+        assert "Correct it, or flag it `fuzzy`" in output
         assert ("de/LC_MESSAGES/light.po:" in output, "number-different" in output) == (True, True)
     assert RIGHT in (project / PAGE).read_text("utf-8")
 
-    run(project, "build", "--strict", "--locale", "en")
+    run(project, *build, "--locale", "en")
     edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
-    run(project, "build", "--strict")
+    run(project, *build)
+
+
+@pytest.mark.parametrize(
+    ("entry", "advice", "step", "shown"),
+    [
+        ({}, "flag it `fuzzy`", {"flags": ("fuzzy",)}, ENGLISH),
+        ({}, "`# apiglot-ignore: number-different`", {"notes": "apiglot-ignore: number-different"}, WRONG),
+        (
+            {"flags": ("fuzzy",), "notes": MODEL_WRITTEN},
+            "`# Doubtful:`",
+            {"notes": f"{MODEL_WRITTEN}\nDoubtful:"},
+            ENGLISH,
+        ),
+    ],
+    ids=["flagged", "dismissed", "a published draft is doubted"],
+)
+def test_each_advised_step_leads_out_even_if_drafts_are_published(project, entry, advice, step, shown):
+    configure(project, translations={"publish_drafts": True})
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG, **entry)
+    run(project, "sync")
+    assert advice in run(project, "build", code=1)
+
+    edit_entry(project, "de", ENGLISH, **step)
+    run(project, "sync")
+    run(project, "build")
+
+    assert shown in (project / PAGE).read_text("utf-8")
 
 
 @pytest.mark.parametrize(
@@ -44,10 +75,11 @@ def test_strict_build_keeps_the_previous_site_until_the_text_is_corrected(projec
     ],
     ids=["dismissed", "lowered", "ignored", "a draft", "raised", "a warning", "a raised warning"],
 )
-def test_strict_build_follows_the_settings_of_check(project, entry, settings, code):
+def test_build_follows_the_settings_of_check(project, entry, settings, code):
     edit_entry(project, "de", ENGLISH, **entry)
     configure(project, **settings)
 
+    run(project, "build", code=code)
     run(project, "build", "--strict", code=code)
 
 
@@ -79,12 +111,43 @@ def test_each_output_stops_but_sync_writes_the_rest(project):
     assert "number-different" in run(project, "sync", code=1)
 
     assert ["en"] == [folder.name for folder in (project / "api").iterdir()]
+    run(project, "generate", "--locale", "en")
+    run(project, "schemas", "out", "--locale", "en")
+
+    edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
+    run(project, "sync")
+    run(project, "check")
+
+
+@pytest.mark.parametrize("form", ["markdown", "source"])
+def test_sync_completes_an_import_and_keeps_the_only_export(project, form):
+    source = write_crd(project, {"delay": ENGLISH})
+    output = {"format": form, "folder": "api/{locale}", "locales": ["de"]}
+    configure(project, sources={"crd": source.name}, outputs=[output])
+    edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
+    run(project, "sync")
+    before = snapshot(project / "api")
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+    write_crd(project, {"delay": ENGLISH, "colour": "The colour."})
+
+    run(project, "sync", code=1)
+
+    assert "The colour." in po_file(project, "de").read_text("utf-8")
+    assert before == snapshot(project / "api") != {}
+
+
+def test_an_error_in_a_language_without_an_export_stops_no_export(project):
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+    configure(project, outputs=[{"format": "markdown", "folder": "api", "locales": ["en"]}])
+
+    run(project, "sync")
+    run(project, "generate", "--check")
 
 
 @pytest.mark.parametrize(
     ("language", "text", "fails"), [("de", WRONG, True), ("de", RIGHT, False), ("en", WRONG, False)]
 )
-def test_strict_build_of_a_host_site_fails_for_the_language_that_it_shows(project, tmp_path, language, text, fails):
+def test_build_of_a_host_site_fails_for_the_language_that_it_shows(project, tmp_path, language, text, fails):
     edit_entry(project, "de", ENGLISH, msgstr=text)
     (tmp_path / "docs").mkdir()
     (tmp_path / "docs/index.md").write_text("# Home\n")
@@ -92,7 +155,7 @@ def test_strict_build_of_a_host_site_fails_for_the_language_that_it_shows(projec
         f"site_name: A\nplugins: [apiglot: {{project: project, locale: {language}}}]\n"
     )
 
-    result = run_program("mkdocs", "build", "--strict", cwd=tmp_path, exit_code=int(fails))
+    result = run_program("mkdocs", "build", cwd=tmp_path, exit_code=int(fails))
 
     assert fails == ("number-different" in result.stderr)
 
@@ -100,20 +163,22 @@ def test_strict_build_of_a_host_site_fails_for_the_language_that_it_shows(projec
 @pytest.mark.parametrize(
     "setting", ["plugins: [apiglot: {project: project}]", "markdown_extensions: [apiglot.guest: {project: project}]"]
 )
-def test_strict_build_of_a_host_site_fails_for_the_locale_of_a_directive(project, tmp_path, setting):
+def test_build_of_a_host_site_fails_for_the_locale_of_a_directive(project, tmp_path, setting):
     edit_entry(project, "de", ENGLISH, msgstr=WRONG)
     (tmp_path / "docs").mkdir()
     (tmp_path / "docs/index.md").write_text("# Home\n\n::: apiglot Lamp\n    locale: de\n")
     (tmp_path / "mkdocs.yml").write_text(f"site_name: A\n{setting}\n")
 
-    result = run_program("mkdocs", "build", "--strict", cwd=tmp_path, exit_code=1)
+    result = run_program("mkdocs", "build", cwd=tmp_path, exit_code=1)
 
-    assert 1 == result.stderr.count("number-different")
+    assert 1 == result.stderr.count("number-different: ")
 
 
-def test_strict_mkdocs_build_of_the_project_fails(project):
+@pytest.mark.parametrize("options", [(), ("--strict",), ("--config-file", "mkdocs.de.yml")], ids=" ".join)
+def test_mkdocs_build_of_the_project_fails(project, options):
     edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+    (project / "mkdocs.de.yml").write_text("INHERIT: mkdocs.yml\ndocs_dir: docs/de\n")
 
-    result = run_program("mkdocs", "build", "--strict", cwd=project, exit_code=1)
+    result = run_program("mkdocs", "build", *options, cwd=project, exit_code=1)
 
     assert "number-different" in result.stderr

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shlex
@@ -315,6 +316,21 @@ def test_the_action_compares_a_project_with_the_base(pull_request, base, exit_co
     result = run_job("action", top, only=["Report API changes"], event=event, **given)
 
     assert (exit_code, bool(exit_code)) == (result.returncode, "door was removed" in result.stdout), result.stderr
+    if base:
+        return
+
+    shallow = top.parent / "shallow"
+    git(top.parent, "clone", "-q", "--depth", "1", top.as_uri(), shallow.name)
+    result = run_job("action", shallow, only=["Report API changes"], event=event, **given)
+    assert (3, True) == (result.returncode, "`fetch-depth: 0`" in result.stderr), result.stderr
+
+    git(shallow, "fetch", "-q", "--unshallow")
+    report = run_apiglot("diff", "HEAD^1", "--format", "json", cwd=shallow, exit_code=None).stdout
+    (change,) = json.loads(report)["changes"]
+    entry = f"{{fingerprint: '{change['fingerprint']}', reason: Unused.}}"
+    (shallow / "ack.yml").write_text(f"acknowledgements: [{entry}]\n")
+    result = run_job("action", shallow, only=["Report API changes"], event=event, ack="ack.yml", **given)
+    assert 0 == result.returncode, result.stdout + result.stderr
 
 
 @pytest.mark.slow

@@ -24,8 +24,18 @@ def test_lost_flags_fail_only_if_a_text_has_another_meaning(tmp_path, wording, i
         git(project, "init", "-q")
         git(project, "add", "-A")
         git(project, "commit", "-qm", "Release")
-    lines = po_file(project, "de").read_text("utf-8").splitlines(keepends=True)
+    flagged = po_file(project, "de").read_text("utf-8")
+    lines = flagged.splitlines(keepends=True)
     po_file(project, "de").write_text("".join(line for line in lines if not line.startswith("#")), "utf-8")
     run(project, "update")
 
     assert f"{severity} flags-lost" in run(project, "check", "--only", "catalogs", code=int(severity == "error"))
+    if severity != "error":
+        return
+
+    approved = po_file(project, "de").read_text("utf-8")
+    restored, corrected = flagged, approved.replace("ist kalt", "ist niemals kalt")
+    dismissed = approved.replace("\n\n", "\n\n# apiglot-ignore: negation-missing\n")
+    for text in (dismissed, corrected, restored):
+        po_file(project, "de").write_text(text, "utf-8")
+        run(project, "check", "--only", "catalogs")

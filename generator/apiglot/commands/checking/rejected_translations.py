@@ -10,7 +10,6 @@ from apiglot.commands.checking.settings import apply_check_settings
 from apiglot.diagnostics.finding import Finding
 from apiglot.diagnostics.registry import CATEGORIES, IDS_BY_NAME
 from apiglot.errors import RejectedTranslationError
-from apiglot.i18n.checks.locale import check_selected_translations
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.workspace.state import ProjectState
@@ -28,6 +27,8 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     published = [(catalog.where, entry) for catalog in catalogs for entry in catalog.entries if entry.is_published]
     if not published:
         return []
+    from apiglot.i18n.checks.locale import check_selected_translations  # noqa: PLC0415 - slow to load
+
     context = replace(project.languages.check_context(locale), errors_only=not _raises_text_checks(project))
     # An old release shows no later message, and lacks the context in which `check` accepts it.
     places = {(where, entry.lineno): entry for where, entry in published if entry.key in context.paths}

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from apiglot.commands.checking.model.handwritten import check_handwritten_files
-from apiglot.commands.checking.model.stored import check_types
+from apiglot.commands.checking.model.stored import check_types, report_unchecked_source
 from apiglot.commands.checking.model.written_files import list_written_files
 from apiglot.commands.checking.site.description_links import check_description_links
 from apiglot.commands.checking.source_status import list_release_warnings
-from apiglot.commands.importing.tracking import list_missing_sources
-from apiglot.diagnostics.suppression import apply_ignores
+from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources
+from apiglot.diagnostics.suppression import apply_ignores, apply_levels
 from apiglot.workspace.state import ProjectState
 
 
@@ -19,8 +19,15 @@ def list_sync_warnings(project: ProjectState, *, has_imported: bool) -> list[str
     findings = apply_ignores(written, project.config.checks.ignore, {}, ())
     mistakes = [finding for finding in findings if finding.line and finding.severity != "notice"]
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
+    missing = list_missing_sources(project)
+    # "Up to date" says nothing about an untracked source, which `sync` does not read.
+    untracked = [(name, reason) for name, reason in iter_unchecked_sources(project) if name not in missing]
+    checks = project.config.checks
+    unchecked = [report_unchecked_source(project, name, reason) for name, reason in untracked]
+    unchecked = list(apply_levels(apply_ignores(unchecked, checks.ignore, {}, ()), checks.levels))
+    warnings += [each.advice for each in unchecked if each.check == "source-unchecked" and each.severity != "notice"]
     if not has_imported:
-        if missing_paths := list_missing_sources(project).values():
+        if missing_paths := missing.values():
             advice = "restore it, or correct its path"
             warnings.append(f"nothing was imported, because {min(missing_paths)} does not exist; {advice}")
         # An import reports the release itself.

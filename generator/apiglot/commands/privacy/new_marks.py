@@ -45,7 +45,7 @@ def describe_new_marks(project: ProjectState, *, has_unknown_files: bool) -> lis
     if complete != newer:  # The import omits the marked objects that have no flag, such as code samples.
         omitted = _collect_facts(complete) - _collect_facts(newer)
         names.update(name for name, _, _ in omitted & _collect_facts(shown))
-    advice = "run `apiglot sync`, or restore the sources that belong to this model"
+    advice = "run `apiglot sync`. For an old release, add them to `hide`, or restore its sources if it may show them"
     return [f"the sources now mark {format_list(sorted(names), 3)} as internal; {advice}"] if names else []
 
 

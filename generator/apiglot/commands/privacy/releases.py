@@ -6,7 +6,7 @@ from contextlib import suppress
 
 from apiglot.config import FILE_NAME, compile_globs, parse_config
 from apiglot.errors import ApiglotError, ConfigError
-from apiglot.git_process import list_commits_like_index, read_committed_file
+from apiglot.git_process import list_restored_commits, read_committed_file
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.workspace.state import ProjectState
 
@@ -18,7 +18,8 @@ def read_released_patterns(project: ProjectState) -> set[str] | None:
     """
     settings = project.root.resolve() / FILE_NAME
     tags, history = ("--no-walk", "--tags"), ("--all", "--", ".", str(settings))
-    commits = list_commits_like_index(project.root / project.config.paths.model, tags, history)
+    model = project.root / project.config.paths.model
+    commits = list_restored_commits(model, (tags, history), may_differ=model / "overlay")
     patterns: set[str] = set()
     for commit in commits:
         with suppress(ApiglotError):  # Nothing was published with settings that cannot be read.
