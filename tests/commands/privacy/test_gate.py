@@ -278,7 +278,7 @@ def test_a_selection_is_not_called_up_to_date_and_the_advice_tracks_it(tmp_path)
     run_apiglot("init", ".", "--locales", "en", cwd=project)
     run_apiglot("import", "crds.yaml", "--only", "light.example.com/v1/Lamp", "--update", cwd=project)
     for command in ("sync", "check"):
-        assert "list its kinds under `only`" in run_apiglot(command, cwd=project).output
+        assert "list all kinds to keep under `only`" in run_apiglot(command, cwd=project).output
 
     configure(project, only=["light.example.com/v1/Lamp"])
     run_apiglot("import", "crds.yaml", "--update", cwd=project)

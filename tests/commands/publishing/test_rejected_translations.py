@@ -5,6 +5,7 @@ from apiglot.diagnostics.registry import CATEGORIES, CHECKS
 from apiglot.i18n.po.entries import MODEL_WRITTEN
 
 from tests.i18n.projects import configure, edit_entry, make_project, po_file, run, write_crd
+from tests.support.installed_commands import serving, wait_for_text
 from tests.support.programs import run_program
 from tests.support.small_sources import snapshot
 
@@ -138,7 +139,7 @@ def test_sync_completes_an_import_and_keeps_the_only_export(project, form):
 
 def test_an_error_in_a_language_without_an_export_stops_no_export(project):
     edit_entry(project, "de", ENGLISH, msgstr=WRONG)
-    configure(project, outputs=[{"format": "markdown", "folder": "api", "locales": ["en"]}])
+    configure(project, site=False, strict=True, outputs=[{"format": "markdown", "folder": "api", "locales": ["en"]}])
 
     run(project, "sync")
     run(project, "generate", "--check")
@@ -182,3 +183,28 @@ def test_mkdocs_build_of_the_project_fails(project, options):
     result = run_program("mkdocs", "build", *options, cwd=project, exit_code=1)
 
     assert "number-different" in result.stderr
+
+
+@pytest.mark.parametrize(
+    "command",
+    [("apiglot", "serve", "--port", "{port}"), ("mkdocs", "serve", "--dev-addr", "127.0.0.1:{port}")],
+    ids=str,
+)
+def test_the_preview_of_the_project_shows_the_text(project, command):
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+
+    with serving(*command, cwd=project) as url:
+        wait_for_text(url + PAGE.removeprefix("site/"), WRONG)
+
+
+@pytest.mark.parametrize("program", ["mkdocs", "zensical"])
+def test_a_host_site_has_a_preview_but_no_build(project, tmp_path, program):
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+    (tmp_path / "docs").mkdir()
+    (tmp_path / "docs/index.md").write_text("# Home\n\n::: apiglot Lamp\n    locale: de\n")
+    (tmp_path / "mkdocs.yml").write_text("site_name: A\nmarkdown_extensions: [apiglot.guest: {project: project}]\n")
+
+    with serving(program, "serve", "--dev-addr", "127.0.0.1:{port}", cwd=tmp_path) as url:
+        wait_for_text(url, WRONG)
+
+    assert "number-different" in run_program(program, "build", "--clean", cwd=tmp_path, exit_code=1).stderr

@@ -73,8 +73,8 @@ def iter_unchecked_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
         if not source.name or source.name in tracked:
             continue
         if has_unselected_parts(source):
-            advice = f"list its kinds under `only` in {FILE_NAME}, and import it from the repository without --only"
-            yield source.name, f"a selection is not tracked; {advice}"
+            advice = f"list all kinds to keep under `only` in {FILE_NAME}, and import it from the repository"
+            yield source.name, f"a selection is not tracked; {advice} without --only"
         else:
             yield source.name, f"its files are unknown; import all of it from the repository, or list it in {FILE_NAME}"
 

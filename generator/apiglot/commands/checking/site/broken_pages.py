@@ -38,19 +38,19 @@ def check_written_pages(files: LocaleFiles, source_locale: str) -> Iterator[Find
         body, _ = get_data(f"{page}\n")  # A section's index can end with its front matter, and has no text to lose.
         if _FRONT_MATTER.match(body):
             advice = "write valid YAML between two `---` lines at the very top, and quote a text that has a colon"
-            yield create_finding(_CHECK, where, f"the front matter is shown as text; {advice}", line=1)
+            yield _warn(where, f"the front matter is shown as text; {advice}", line=1)
 
         if "8<" in page:
             for line in _find_in_prose(_PARTIAL_INCLUDE, INCLUDE.sub("", page)):
                 advice = 'write `--8<-- "path"` alone on its line, with straight quotes and no space after them'
-                yield create_finding(_CHECK, where, f"this include is shown as text; {advice}", line=line)
+                yield _warn(where, f"this include is shown as text; {advice}", line=line)
 
         # A conversion is slow, so it is not for a page that only quotes a few foreign words.
         prose = LinkReader().read_prose(body) if name_foreign_script(body, files.locale, source_locale, 1 / 20) else ""
         # With more than half, a table of terms in two languages is in neither.
         if language := name_foreign_script(prose, files.locale, source_locale, 2 / 3):
             advice = f"translate it, or move it out of the folder of {files.locale}"
-            yield create_finding(_CHECK, where, f"this page looks like {language}; {advice}", line=1)
+            yield _warn(where, f"this page looks like {language}; {advice}", line=1)
 
 
 def check_conflict_markers(where: str, text: str) -> Iterator[Finding]:
@@ -58,7 +58,11 @@ def check_conflict_markers(where: str, text: str) -> Iterator[Finding]:
     has_marker = "<<<<<<< " in text or ">>>>>>> " in text  # This is much faster than a search for `^`.
     if has_marker and (lines := _find_in_prose(_CONFLICT, text)):
         message = "has a merge conflict; resolve it, and delete its markers"
-        yield create_finding(_CHECK, where, message, line=lines[0], severity="error")
+        yield create_finding(_CHECK, where, message, line=lines[0])
+
+
+def _warn(where: str, message: str, line: int) -> Finding:
+    return create_finding(_CHECK, where, message, line=line, severity="warning")
 
 
 def _find_in_prose(pattern: re.Pattern[str], page: str) -> list[int]:
