@@ -52,7 +52,7 @@ def _iter_outdated(overlay: Overlay, content: Content) -> Iterator[tuple[str, st
                 yield join_pointer(("texts", key)), advice, (f"- {previous}", f"+ {stated}")
 
     patched_keys = {patched.pointer: patched for patched in iter_patched_keys(overlay.file.patch, to_data(content))}
-    badges = {}
+    badges: dict[str, tuple[str, str]] = {}
     for name, overrides in overlay.file.badges.items():
         badges |= {join_pointer(("badges", name, key)): (name, key) for key in to_data(overrides)}
     for pointer, recorded in based_on.items():
