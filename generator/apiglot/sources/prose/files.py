@@ -20,6 +20,8 @@ from msgspec.structs import replace
 from apiglot.errors import SourceError
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.storage.limits import Limits, LimitUsage
+from apiglot.model.storage.spellings import PlainScalar
+from apiglot.model.storage.yaml_reader import ScalarsByLine
 from apiglot.sources.crds.xrd import is_xrd
 from apiglot.sources.reading.documents import InputFile, parse_values
 from apiglot.sources.reading.path_guard import PathGuard
@@ -41,12 +43,14 @@ class SourceFile:
         document: Its name and content.
         path: Its absolute path, or only a name if it came from standard input.
         yaml_1_2: The YAML version of the document that references it. None if its own content decides.
+        scalars: The unquoted numbers and booleans of each of `values`, once those are read.
     """
 
     def __init__(self, document: InputFile, limits: Limits, *, yaml_1_2: bool | None = None) -> None:
         self.document = document
         self.path = document.origin.file
         self.yaml_1_2 = yaml_1_2
+        self.scalars: list[list[PlainScalar]] = []
         self._limits = limits
 
     @property
@@ -68,7 +72,12 @@ class SourceFile:
     @cached_property
     def values(self) -> list[Any]:
         """The documents in the file, as plain data."""
-        return [self.text] if self.is_text else self.parse(self.document.data)
+        if self.is_text:
+            return [self.text]
+        scalars: ScalarsByLine = {}
+        parsed = parse_values(self.document, self._limits, LimitUsage(), yaml_1_2=self.yaml_1_2, scalars=scalars)
+        self.scalars = [scalars.get(line, []) for _, line in parsed]
+        return [value for value, _ in parsed]
 
     def parse(self, content: bytes) -> list[Any]:
         """Return the documents in a version of this file.
