@@ -136,6 +136,9 @@ def test_a_wrong_answer_is_retried_with_the_findings(lamps, server):
         (completion("Вузол чекає 30 секунд", "abort"), "cut off by an error in the server"),
         (completion("Вузол чекає 30 секунд", "aborted"), "cut off by an error in the server"),
         (completion("Вузол чекає 30 секунд", "insufficient_system_resource"), "cut off by an error in the server"),
+        (completion("Вузол чекає 30 секунд", "network_error"), "cut off by an error in the server"),
+        (completion("Вузол чекає 30 секунд", "sensitive"), "cut off by the server's content filter"),
+        (completion("Вузол чекає 30 секунд", "model_context_window_exceeded"), "at the model's context length"),
         ((200, '{"error": {"code": 502, "message": "Overloaded."}}'), "reported an error: Overloaded."),
         ((200, '{"error": "No such route.", "choices": null}'), "reported an error: No such route."),
         (
