@@ -301,6 +301,27 @@ def test_the_action_compares_the_whole_pull_request(pull_request, checked_out):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("has_base_moved", [False, True])
+def test_the_action_does_not_blame_a_fork_that_is_behind(pull_request, tmp_path, has_base_moved):
+    top, _ = pull_request
+    fork = tmp_path / "fork"
+    git(top, "clone", "-q", ".", str(fork))
+    git(top, "merge", "-q", "--no-edit", "topic")  # The base accepts a breaking change.
+    git(fork, "fetch", "-q", str(top), "main:note")
+    git(fork, "switch", "-q", "note")
+    git(fork, "commit", "-qm", "Add a note", "--allow-empty")
+    if has_base_moved:
+        git(top, "commit", "-qm", "Move on", "--allow-empty")
+    event = {"base.sha": git(top, "rev-parse", "HEAD").strip(), "head.sha": git(fork, "rev-parse", "HEAD").strip()}
+    event |= {"base.ref": "main", "base.repo.clone_url": str(top)}
+    given = {"project": ".", "base": "", "source": "crds", "stability": "stable"}
+
+    result = run_job("action", fork, only=["Report API changes"], event=event, **given)
+
+    assert (0, False) == (result.returncode, "door" in result.stdout), result.stdout + result.stderr
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("base", "exit_code"), [("", 1), ("HEAD", 0)], ids=["by default", "opted out"])
 def test_the_action_compares_a_project_with_the_base(pull_request, base, exit_code):
     top, event = pull_request
