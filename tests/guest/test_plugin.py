@@ -18,6 +18,7 @@ THEME = """<!doctype html><meta charset="utf-8">
 <nav>{% for item in nav recursive %}{{ item.title }}{% if item.children %}({{ loop(item.children) }}){% endif %}
 {%- if not loop.last %}, {% endif %}{% endfor %}</nav>
 <footer>{{ page.next_page.title }}</footer><main>{{ page.content }}</main>"""
+FIRING = "reference/pottery/firing-v1"
 LIGHTS = "Lamp, Lamp v1beta1, SunsetTimer, Common query parameters"
 
 
@@ -153,13 +154,48 @@ def test_markup_in_a_source_stays_text(build_site):
 
 
 @pytest.mark.slow
-def test_a_split_kind_has_a_section_among_the_kinds(build_site):
-    firing = write_large_crd("Firing", branches=("bisque", "glaze", "raku"), description="Heat. " * 80)
-
-    site = build_site({"sources": ["crds"]}, {"crds/firing.json": firing, "crds/kiln.json": KILN_CRD})
+def test_a_split_kind_has_a_section_among_the_kinds(build_site, split_kind):
+    site = build_site({"sources": ["crds"]}, split_kind | {"crds/kiln.json": KILN_CRD})
 
     navigation = read_page(site, "").findtext(".//nav")
     assert re.search(r"API groups, Firing\(Firing, [^()]*spec\.[^()]*\), Kiln", navigation), navigation
+
+
+@pytest.fixture
+def split_kind():
+    firing = write_large_crd("Firing", branches=("bisque", "glaze", "raku"), description="Heat. " * 80)
+    return {"crds/firing.json": firing}
+
+
+@pytest.mark.slow
+def test_a_split_kind_keeps_its_file_and_the_url_of_its_index_page(build_site, split_kind):
+    links = {"docs/faq.md": f"[A]({FIRING}.md#Firing.spec.glaze-step1), [B]({FIRING}.md#Firing.spec.raku-step1)"}
+
+    site = build_site({"sources": ["crds"]}, split_kind | links, use_directory_urls=False)
+
+    assert 'url=../firing-v1.html"' in (site / FIRING / "index.html").read_text()
+    assert (site / f"{FIRING}.html").is_file()
+
+
+@pytest.mark.slow
+def test_the_warning_about_a_link_to_the_index_page_names_the_file(build_site, split_kind, caplog):
+    with pytest.raises(Abort):
+        build_site({"sources": ["crds"]}, split_kind | {"docs/faq.md": f"[Firing]({FIRING}/index.md)"})
+
+    assert f"The file of that page is '{FIRING}.md'." in caplog.text
+
+
+@pytest.mark.slow
+def test_a_page_in_place_of_the_index_page_works_once_it_is_moved(build_site, split_kind, tmp_path, caplog):
+    page = {f"docs/{FIRING}/index.md": "# Firing\n\nAsk us.\n\n::: apiglot page:pottery/firing-v1/index\n"}
+    with pytest.raises(Abort):
+        build_site({"sources": ["crds"]}, split_kind | page)
+    assert f"is now {FIRING}.md. Move it there." in caplog.text
+
+    (tmp_path / f"docs/{FIRING}/index.md").rename(tmp_path / f"docs/{FIRING}.md")
+    text = read_page(build_site({"sources": ["crds"]}), FIRING).text_content()
+
+    assert ("Ask us." in text, "spec.glaze" in text) == (True, True)
 
 
 @pytest.mark.slow

@@ -5,6 +5,7 @@ from apiglot.cli import main
 from click.testing import CliRunner
 
 from tests.guest.hosts import CRDS, write_files
+from tests.support.pottery import write_large_crd
 
 TOML = (
     '[project]\nsite_name = "Site"\n[project.markdown_extensions."apiglot.guest"]\nsources = ["crds"]\npath = "api"\n'
@@ -31,6 +32,21 @@ def test_it_writes_pages_and_assets_and_names_the_missing_settings(site):
     assert "add crds to `watch`" in output
     assert "add assets/apiglot/apiglot.css to `extra_css`" in output
     assert stubs("--check").exit_code == 0
+
+
+@pytest.mark.slow
+def test_a_split_kind_keeps_the_url_and_the_edit_of_its_index_page(site):
+    firing = write_large_crd("Firing", branches=("bisque", "glaze", "raku"), description="Heat. " * 80)
+    kind, edited = site / "docs/api/pottery/firing-v1", "Ask us.\n\n::: apiglot page:pottery/firing-v1/index\n"
+    settings = TOML.replace("[project]\n", "[project]\nuse_directory_urls = false\n")
+    write_files(site, {"zensical.toml": settings, "crds/firing.json": firing, kind / "index.md": edited})
+    assert "is now api/pottery/firing-v1.md; move it there" in stubs().output
+
+    (kind / "index.md").rename(kind.with_suffix(".md"))
+
+    assert (0, 0) == (stubs().exit_code, stubs("--check").exit_code)
+    assert edited == kind.with_suffix(".md").read_text()
+    assert 'url=../firing-v1.html"' in (kind / "index.html").read_text()
 
 
 def test_it_removes_obsolete_stubs_and_keeps_what_users_wrote(site):

@@ -6,6 +6,7 @@ Independent of the site generator:
     renderer.py     renders an excerpt through the templates and conversion.py; links.py adapts its ids and links
     extension.py    inserts the result into a Markdown document, with embedding.py
     stubs.py        one-line pages for a whole reference; assets.py has their styles and scripts
+    split_kinds.py  keeps the former URL of a kind that has subpages
 
 Specific to a site generator:
 

@@ -26,8 +26,14 @@ _LARGE_PAGE = 250_000
 _INDENTATION = re.compile(r"\n\s+(?=<)")
 
 
-def insert_reference(
-    nav: Navigation, files: Files, title: str, titles: Mapping[str, str], shared: Mapping[str, SharedSection]
+def insert_reference(  # noqa: PLR0913 - the last three describe the reference
+    nav: Navigation,
+    files: Files,
+    title: str,
+    titles: Mapping[str, str],
+    shared: Mapping[str, SharedSection],
+    *,
+    split_kinds: Collection[str],
 ) -> None:
     """Expand the entry of the reference's index page into a section, or else append that section.
 
@@ -39,6 +45,7 @@ def insert_reference(
         title: The title of the section, unless the navigation gives it one.
         titles: The title of each page by its path, in reading order, starting with the index page.
         shared: The sections that API groups share, by the path of a group's page.
+        split_kinds: The pages that become a section with their subpages.
     """
     pages = {}
     for uri in titles:
@@ -52,13 +59,19 @@ def insert_reference(
     root = _create_root(nav, index, title)
     sections = {posixpath.dirname(index_uri): root}
     shared_sections: dict[str, Section] = {}
+    section_titles = {posixpath.dirname(uri): titles[uri] for uri in titles if uri.endswith("/index.md")}
+    section_titles |= {uri.removesuffix(".md"): titles[uri] for uri in split_kinds}
     for uri, page in added.items():
         directory = posixpath.dirname(uri)
+        if uri in split_kinds:
+            directory = uri.removesuffix(".md")
+            # Material takes an index page for the link of its section. The page's URL is already settled.
+            page.file.name = "index"
         if group := shared.get(uri):
             if group.title not in shared_sections:
                 shared_sections[group.title] = _add_section(root, escape(group.title))
             sections[directory] = _add_section(shared_sections[group.title], escape(group.subtitle))
-        _append(_ensure_section(directory, sections, titles), page)
+        _append(_ensure_section(directory, sections, section_titles), page)
     nav.pages = list(iter_pages(nav.items))
     ours = {id(page) for page in (index, *added.values())}
     # MkDocs has set the previous and next links already. Change only those beside a page of the reference.
@@ -163,13 +176,13 @@ def unindent_navigation(html: str) -> str:
 
 
 def _ensure_section(directory: str, sections: dict[str, Section], titles: Mapping[str, str]) -> Section:
-    """Return the section of the nearest directory that has an index page, and create it and its parents if needed."""
+    """Return the section of the nearest directory that has a title, and create it and its parents if needed."""
     if directory in sections:
         return sections[directory]
     parent = _ensure_section(posixpath.dirname(directory), sections, titles)
-    if f"{directory}/index.md" not in titles:
+    if directory not in titles:
         return parent
-    sections[directory] = _add_section(parent, titles[f"{directory}/index.md"])
+    sections[directory] = _add_section(parent, titles[directory])
     return sections[directory]
 
 

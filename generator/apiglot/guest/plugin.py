@@ -6,6 +6,7 @@ expands. `on_files` runs in four steps, because other plugins need to see differ
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -24,6 +25,7 @@ from mkdocs.structure.pages import Page
 
 from apiglot.document.structure.sitemap import find_parent
 from apiglot.errors import ApiglotError
+from apiglot.fragments.former_files import add_file_advice
 from apiglot.fragments.forwarded_links import accept_forwarded_links
 from apiglot.fragments.originals import move_originals_to_files
 from apiglot.fragments.theme_strings import API_REFERENCE
@@ -40,6 +42,7 @@ from apiglot.guest.navigation import (
     unindent_navigation,
 )
 from apiglot.guest.reference import load_reference
+from apiglot.guest.split_kinds import list_split_kinds, render_former_page
 from apiglot.guest.stubs import iter_titles, render_stubs
 from apiglot.hosting.directive import embeds_page
 from apiglot.hosting.settings import parse_settings
@@ -53,6 +56,7 @@ _BEFORE_OTHER_PLUGINS = 50
 _BEFORE_STATIC_I18N = -99
 _AFTER_STATIC_I18N = -101
 _AFTER_LITERATE_NAV = -102
+_LINK_LOGGERS = (logging.getLogger("mkdocs.structure.pages"), logging.getLogger("mkdocs.structure.nav"))
 
 
 class _NoOptions(Config):
@@ -73,6 +77,8 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     """The stubs and forwarding pages for which the host has no file."""
     _replaced: dict[str, str]
     """The forwarding pages whose adopted page is still on disk."""
+    _split_kinds: list[str]
+    """The kinds that have subpages."""
     _parents: dict[str, str]
     """The page that each subpage belongs to."""
 
@@ -111,6 +117,9 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             self._document = renderer.document
             self._stubs = render_stubs(self._document, self._settings)
             self._forwarding = renderer.render_forwarding_pages(self._settings)
+        self._split_kinds = list_split_kinds(self._document, self._settings)
+        for logger in _LINK_LOGGERS:
+            logger.addFilter(self._advise)
         self._announced = {}
         for src_uri, content in (self._stubs | self._forwarding).items():
             if files.get_file_from_path(src_uri) is None:
@@ -158,6 +167,8 @@ class GuestPlugin(BasePlugin[_NoOptions]):
                 f"apiglot: {host_page.src_uri} has the same URL as the adopted page {src_uri}. "
                 f"Correct the path under `pages` in {self._reference.project.adoption_name}."
             )
+        if embeds_page(host_page.content_bytes):
+            return PluginError(f"apiglot: {host_page.src_uri} shows a page that is now {src_uri}. Move it there.")
         return PluginError(
             f"apiglot: {host_page.src_uri} has the same URL as a page of the API reference. "
             "Set the plugin's `path` to another directory."
@@ -190,17 +201,20 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             return
         host_uri = self._settings.host_uri
         groups = self._document.groups
-        # Most themes repeat the whole navigation on every page, so it omits subpages. Their parent links to them.
+        # Most themes repeat the whole navigation on every page, so it omits the many subpages of a tag or a type.
         titles = {}
+        unlisted = {}
         for src_uri, title in iter_titles(self._document):
-            if parent := find_parent(self._document.page(src_uri)):
+            parent = find_parent(self._document.page(src_uri))
+            if parent:
                 self._parents[host_uri(src_uri)] = host_uri(parent)
+            if parent and host_uri(parent) not in self._split_kinds:
+                unlisted[host_uri(src_uri)] = host_uri(parent)
             else:
                 titles[host_uri(src_uri)] = title
         index_uri = next(iter(titles))
         replace_old_entries(nav, files, self._forwarding, index_uri)
 
-        unlisted = dict(self._parents)
         # The index lists the kinds of a single group already, so that needs no section.
         if len(groups) == 1:
             group_uri = host_uri(groups[0].src_uri)
@@ -208,12 +222,24 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             unlisted[group_uri] = index_uri
         shared = {host_uri(src_uri): section for src_uri, section in find_shared_sections(groups).items()}
         reference_title = escape(self._document.locale.translations.ui(API_REFERENCE))
-        insert_reference(nav, files, reference_title, titles, shared)
+        insert_reference(nav, files, reference_title, titles, shared, split_kinds=self._split_kinds)
         place_subpages(files, unlisted)
 
     def on_env(self, _env: object, /, *, files: Files, **_: Any) -> None:
         """Accept the site's links to fields that are now on subpages."""
         accept_forwarded_links(files, self._parents)
+        self._stop_advising()
+
+    def _advise(self, record: logging.LogRecord) -> bool:
+        """Complete MkDocs' report of a missing file. This is a filter of its loggers, which drops nothing."""
+        record.msg, record.args = add_file_advice(record.getMessage(), self._split_kinds), ()
+        return True
+
+    def _stop_advising(self, **_: Any) -> None:
+        for logger in _LINK_LOGGERS:
+            logger.removeFilter(self._advise)
+
+    on_build_error = _stop_advising
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, **_: Any) -> str:
         """Let the page load its originals and large trees on demand, and keep the search results of languages apart."""
@@ -221,8 +247,11 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         html = move_tree_types_to_files(html, partial(_publish_data, "trees", page, config))
         return label_search_entries(html, config)
 
-    def on_post_page(self, output: str, /, *, page: Page, **_: Any) -> str:
-        """Make the largest pages of the reference smaller. The host's own pages stay as they are."""
+    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig, **_: Any) -> str:
+        """Keep a split kind's former URL, and make the largest pages of the reference smaller."""
+        if page.file.src_uri in self._split_kinds and not config.use_directory_urls:
+            former_file = Path(page.file.abs_dest_path.removesuffix(".html"), "index.html")
+            write_file(former_file, render_former_page(page.file.src_uri, site_language(config)))
         return unindent_navigation(output) if page.file.src_uri in self._stubs else output
 
     def _choose_inclusion(self, src_uri: str, config: MkDocsConfig) -> InclusionLevel:

@@ -28,6 +28,7 @@ class _Values(msgspec.Struct, frozen=True):
     """The settings that matter here. Others are ignored."""
 
     docs_dir: str = "docs"
+    use_directory_urls: bool = True
     theme: str | dict[str, Any] = ""
     markdown_extensions: tuple[str | dict[str, Any], ...] | dict[str, Any] = ()
     plugins: tuple[str | dict[str, Any], ...] | dict[str, Any] = ()
@@ -54,6 +55,7 @@ class SiteConfig:
             self._values = _read_values(path)
             self.settings = parse_settings(self._find_options(with_plugin=with_plugin))
         self.docs_dir = self._values.docs_dir
+        self.has_directory_urls = self._values.use_directory_urls
         theme = self._values.theme if isinstance(self._values.theme, dict) else {}
         self.language = str(theme.get("language") or theme.get("locale") or ENGLISH)
 

@@ -16,6 +16,7 @@ import yaml
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.structure.sitemap import ROOT
+from apiglot.errors import OutputError
 from apiglot.files.ownership import plan_output
 from apiglot.files.ownership.signatures import is_asset
 from apiglot.files.plan import Plan, locate_errors_in, read_files, read_tree
@@ -23,9 +24,11 @@ from apiglot.files.writing import apply_plan
 from apiglot.guest.assets import read_assets
 from apiglot.guest.renderer import Renderer
 from apiglot.guest.site_config import SiteConfig
+from apiglot.guest.split_kinds import list_split_kinds, render_former_page
 from apiglot.hosting.directive import embeds_page, is_stub, page_target
 from apiglot.hosting.settings import GuestSettings
 from apiglot.indexes.navigation import build_navigation
+from apiglot.site.assembly.redirects import is_redirect
 from apiglot.writers.pages.forwarding import is_forwarding_page
 
 
@@ -53,16 +56,23 @@ def render_stubs(document: Document, settings: GuestSettings) -> dict[str, str]:
     return stubs
 
 
-def plan_stubs(renderer: Renderer, settings: GuestSettings, docs: Path) -> Plan:
+def plan_stubs(renderer: Renderer, site: SiteConfig) -> Plan:
     """Plan the update of the stubs, forwarding pages and assets in `docs_dir`. Edited stubs are kept.
 
     Raises:
-        OutputError: An unrelated page has the path of a stub.
+        OutputError: An unrelated page has the path of a stub, or an edited stub has the URL of another.
     """
+    settings, docs = site.settings, site.root / site.docs_dir
     stubs = render_stubs(renderer.document, settings) | renderer.render_forwarding_pages(settings)
+    for kind in list_split_kinds(renderer.document, settings):
+        former = f"{kind.removesuffix('.md')}/index"
+        for path, content in read_files(docs, [f"{former}.md"]).items():
+            if _is_edited(content):
+                raise OutputError(f"shows a page that is now {kind}; move it there", where=path)
+        if not site.has_directory_urls:
+            stubs[f"{former}.html"] = render_former_page(kind, site.language)
     for path, content in read_files(docs, stubs).items():
-        is_edited = embeds_page(content) and not is_stub(content)
-        if is_edited:
+        if _is_edited(content):
             del stubs[path]
     return plan_output(
         docs,
@@ -70,9 +80,13 @@ def plan_stubs(renderer: Renderer, settings: GuestSettings, docs: Path) -> Plan:
         "stubs",
         stubs | read_assets(),
         recognize=lambda: read_tree(docs, settings.path, suffixes=(".md",)),
-        has_marker=lambda content: is_stub(content) or is_asset(content) or is_forwarding_page(content),
+        has_marker=lambda content: any(test(content) for test in (is_stub, is_asset, is_forwarding_page, is_redirect)),
         find_unlisted=partial(_find_unlisted_stubs, docs, settings),
     )
+
+
+def _is_edited(content: bytes) -> bool:
+    return embeds_page(content) and not is_stub(content)
 
 
 def _find_unlisted_stubs(docs: Path, settings: GuestSettings, known: set[str]) -> dict[str, bool]:
@@ -92,7 +106,7 @@ def update_stubs(site: SiteConfig, renderer: Renderer, *, dry_run: bool = False)
         OutputError: An unrelated page has the path of a stub, or a file cannot be written.
     """
     with locate_errors_in(site.docs_dir):
-        plan = plan_stubs(renderer, site.settings, site.root / site.docs_dir)
+        plan = plan_stubs(renderer, site)
     if not dry_run:
         apply_plan(plan, site.root, site.docs_dir, project=site.root / site.settings.project)
     return plan

@@ -18,6 +18,7 @@ from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import Document
 from apiglot.document.nodes import DefinitionPage, Entry, Link, Page, ResourcePage, Section
 from apiglot.document.query import Reference, build_reference, resolve_query
+from apiglot.document.structure.sitemap import find_parent
 from apiglot.errors import QueryError, UnknownKindError
 from apiglot.hosting.directive import PAGE_PREFIX, Options, page_target
 from apiglot.model.api import Api
@@ -59,6 +60,8 @@ class ExcerptBuilder:
         self._pages = {page_target(page.src_uri): page for page in document.pages}
         for redirect in document.outline.redirects:  # A stub keeps working after its page has moved.
             self._pages.setdefault(page_target(redirect.uri.rstrip("/")), document.page(redirect.target))
+        for parent in set(map(find_parent, document.pages)) - {""}:  # Up to 0.20.0, a split kind was an index page.
+            self._pages.setdefault(f"{page_target(parent)}/index", document.page(parent))
         self._sections: dict[PageAnchor, Section] = {}
         for page in document.pages:
             for section in getattr(page, "sections", ()):

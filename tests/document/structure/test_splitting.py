@@ -107,7 +107,7 @@ def test_fields_that_read_alike_have_addresses_of_their_own():
 
 def test_links_follow_and_the_old_anchor_links_on():
     found = pages(api(tree()), max_page_size=LIGHT)
-    page, part = found["reference/g/tree-v1/index.md"], found["reference/g/tree-v1/branches.md"]
+    page, part = found["reference/g/tree-v1.md"], found["reference/g/tree-v1/branches.md"]
 
     assert isinstance(page, ResourcePage)
     assert isinstance(part, SplitPage)
@@ -123,7 +123,7 @@ def test_a_part_that_is_whole_again_or_shares_a_page_leads_to_where_its_types_ar
     """Pages were split by the fields of the spec alone, each of which had an address."""
     found = build_outline(api(tree()), max_page_size=LIGHT)
 
-    assert {"reference/g/tree-v1/roots/": "reference/g/tree-v1/index.md"}.items() <= {
+    assert {"reference/g/tree-v1/roots/": "reference/g/tree-v1.md"}.items() <= {
         redirect.uri: redirect.target for redirect in found.redirects
     }.items()
 
@@ -148,8 +148,8 @@ def test_a_part_says_where_it_belongs():
     text = rendered(build_outline(api(tree(), common=(common(definition("m.Other")),)), max_page_size=LIGHT))
 
     assert "The types under `spec.branches` in `Tree`.\n{ .summary }" in text["reference/g/tree-v1/branches.md"]
-    assert "This page belongs to [`Tree`](index.md)." in text["reference/g/tree-v1/branches.md"]
-    assert "[`Branch`](branches.md#Branch){#Branch}" in text["reference/g/tree-v1/index.md"]
+    assert "This page belongs to [`Tree`](../tree-v1.md)." in text["reference/g/tree-v1/branches.md"]
+    assert "[`Branch`](tree-v1/branches.md#Branch){#Branch}" in text["reference/g/tree-v1.md"]
 
 
 def test_a_page_is_split_only_where_it_weighs_too_much():

@@ -148,16 +148,13 @@ class SiteMap:
             self._links[definition.name] = Link(text=text, src_uri=src_uri, anchor=anchor)
 
     def page(self, page: Page) -> str:
-        """Return a page's path, such as `reference/storage/csi-driver-v1.md`. A split kind gets an `index.md`."""
+        """Return a page's path, such as `reference/storage/csi-driver-v1.md`."""
         shared = self.shared_pages.get(page.definitions[0].name)
         return f"{ROOT}/{shared.stem}.md" if shared else self.own_page(page)
 
     def own_page(self, page: Page) -> str:
         """Return the path that a page has unless its types are on a shared page."""
-        stem = self._stems.of(page)
-        if isinstance(page, Resource) and self.splits[page.gvk].parts:
-            return f"{ROOT}/{stem}/index.md"
-        return f"{ROOT}/{stem}.md"
+        return f"{ROOT}/{self._stems.of(page)}.md"
 
     def part(self, resource: Resource, slug: str) -> str:
         """Return a subpage's path, such as `reference/core/pod-v1/containers.md`."""
@@ -186,13 +183,10 @@ def locate_subpage(src_uri: str, slug: str) -> str:
 
 
 def find_parent(page: nodes.Page) -> str:
-    """Return the `src_uri` of the tag or shared type that a subpage belongs to, or "".
-
-    A split kind needs none, because it is the index page of its subpages' folder.
-    """
+    """Return the `src_uri` of the tag, kind or shared type that a subpage belongs to, or ""."""
     if isinstance(page, nodes.OperationPage):
         return page.tag.src_uri
-    if isinstance(page, nodes.SplitPage) and not page.kind.src_uri.endswith("/index.md"):
+    if isinstance(page, nodes.SplitPage):
         return page.kind.src_uri
     return ""
 

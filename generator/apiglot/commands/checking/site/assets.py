@@ -58,7 +58,7 @@ def _advise(project: ProjectState, files: LocaleFiles, src_uri: str) -> str:
     path = f"{files.locale}/{src_uri}"
     if files.is_excluded(path) or src_uri in files.listing.left_in_source:
         return "which `exclude_docs` or `draft_docs` keeps out of the site; publish it, or remove the entry"
-    if fix := files.suggest_fallback(path):
+    if fix := files.suggest_fix(path):
         return f"which only the source language has; {fix}"
     needs_setting = len(config.locale_codes) > 1 and not config.page_fallback
     home = files.locate(f"{config.source_locale}/{src_uri}")

@@ -245,7 +245,7 @@ class _LocalePages:
         # Beside a navigation plugin, that link is a released warning, which must not become an error.
         effects = Effect.TEXT | Effect.NAV_SYNTAX if "{" in target else Effect.PAGES
         plugin = files.plugins.find(effects, page.removeprefix(f"{files.locale}/"))
-        fix = files.suggest_fallback(page) or _FIX
+        fix = files.suggest_fix(page) or _FIX
         yield report_missing(where, line, f"{link} points to a missing {noun}", fix, unless=plugin)
 
     def _has_anchor(self, page: str, anchor: str) -> bool:

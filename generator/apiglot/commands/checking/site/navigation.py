@@ -80,7 +80,7 @@ def _check_entries(project: ProjectState, files: LocaleFiles, entries: list[str]
         where, line = relative_path(file, project.root), read_lines(file).find_value("nav", entry)
         if not files.is_excluded(path):
             problem = f"`nav` lists {entry}, but {files.locate(path)} is missing"
-            fix = files.suggest_fallback(path) or "add the page, or correct the entry"
+            fix = files.suggest_fix(path) or "add the page, or correct the entry"
             # Many plugins give `nav` a syntax of their own, such as `...` or `guides/*.md`.
             plugin = files.plugins.find(Effect.NAV_SYNTAX, entry.lstrip("/"))
             yield report_missing(where, line, problem, fix, unless=plugin)

@@ -1,0 +1,68 @@
+"""A kind keeps its file when it grows into several pages, and the URLs that it had as an index page still work."""
+
+import pytest
+
+from tests.compat.editing import replace_text
+from tests.support.command_line import run_apiglot
+from tests.support.pottery import write_large_crd
+from tests.support.small_sources import write
+
+pytestmark = pytest.mark.slow
+
+KIND = "reference/pottery/firing-v1"
+
+
+@pytest.fixture
+def project(tmp_path):
+    firing = write_large_crd("Firing", branches=("bisque", "glaze", "raku"), description="Heat. " * 80)
+    write(tmp_path, {"firing.json": firing})
+    run_apiglot("init", ".", "firing.json", "--locales", "en", cwd=tmp_path)
+    replace_text(tmp_path / "apiglot.yml", "layout: compact", "layout: full")  # That one shows equal types once.
+    run_apiglot("sync", cwd=tmp_path)
+    return tmp_path
+
+
+def link_to(project, file):
+    nav = f"nav: [index.md, guide.md, {file}]\n"
+    link = f"[A step]({file}#Firing.spec.glaze-step1), [another]({file}#Firing.spec.raku-step1)"
+    write(project, {"docs/en/guide.md": f"# Guide\n\n{link}\n", "mkdocs.en.yml": nav})
+
+
+def test_links_to_the_fields_of_a_split_kind_name_its_usual_file(project):
+    link_to(project, f"{KIND}.md")
+
+    run_apiglot("check", cwd=project)
+    run_apiglot("build", "--strict", cwd=project)
+
+    assert list((project / "docs/en" / KIND).glob("*.md"))
+
+
+@pytest.mark.parametrize("command", [["check"], ["build", "--strict"]])
+def test_the_error_of_a_link_to_the_index_page_names_the_file(project, command):
+    link_to(project, f"{KIND}/index.md")
+
+    failed = run_apiglot(*command, exit_code=None, cwd=project)
+
+    advised = [line for line in failed.output.splitlines() if f"{KIND}.md" in line]
+    assert (failed.exit_code, len(advised)) == (1, 3), failed.output
+    link_to(project, f"{KIND}.md")
+    run_apiglot(*command, cwd=project)
+
+
+def test_without_directory_urls_the_index_page_redirects(project):
+    write(project, {"mkdocs.en.yml": "use_directory_urls: false\n"})
+
+    run_apiglot("build", "--strict", cwd=project)
+
+    assert 'url=../firing-v1.html"' in (project / "site/en" / KIND / "index.html").read_text()
+    assert "Firing.spec" in (project / f"site/en/{KIND}.html").read_text()
+
+
+@pytest.mark.parametrize(("format_", "index"), [("markdown", "index.md"), ("hugo", "_index.md")])
+def test_an_export_keeps_its_index_page(project, format_, index):
+    run_apiglot("generate", "--format", format_, "--output", "out", cwd=project)
+
+    assert [f"firing-v1/{index}"] == [
+        f"{path.parent.name}/{path.name}" for path in (project / "out").rglob("firing-v1/*index.md")
+    ]
+    assert not list((project / "out").rglob("firing-v1.md"))
