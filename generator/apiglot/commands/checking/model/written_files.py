@@ -43,7 +43,7 @@ class WrittenFile:
             yield ("parameters", parameter.key), parameter
 
     def states(self, path: EntryPath) -> bool:
-        """Return whether the text has an entry or key. It lacks those that are implied or built in."""
+        """Return whether the author wrote an entry or key in this file, and it is not a default or a built-in part."""
         return self._spell(path) in self._lines
 
     def find_line(self, path: EntryPath) -> int:
