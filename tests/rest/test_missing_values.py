@@ -102,6 +102,17 @@ def test_other_required_values_come_from_the_example(method, location):
     assert "top" in print_command("/tags", method, parameters=[parameter])
 
 
-def test_a_variable_in_the_base_path_is_guarded():
-    servers = [{"url": "https://shop.example/{tenant}", "variables": {"tenant": {"default": ""}}}]
-    assert print_command("/tags", "delete", servers=servers) == 'curl -X DELETE "https://shop.example/${TENANT:?}/tags"'
+@pytest.mark.parametrize(
+    ("url", "variable", "start"),
+    [
+        ("https://shop.example/{part}", {}, "https://shop.example/${PART:?}"),
+        ("https://{part}-shop.example", {}, "https://${PART:?}-shop.example"),
+        ("https://shop.example/api{part}", {"enum": ["-beta"]}, "https://shop.example/api${PART:?}"),
+        ("https://shop.example/api{part}", {}, "https://shop.example/api"),
+        ("https://shop{part}.example", {}, "https://shop.example"),
+        ("https://shop.example/{part}", {"enum": ["", "beta"]}, "https://shop.example"),
+    ],
+)
+def test_an_empty_server_variable_is_guarded_unless_the_document_allows_it(url, variable, start):
+    servers = [{"url": url, "variables": {"part": {"default": "", **variable}}}]
+    assert print_command("/tags", "delete", servers=servers) == f'curl -X DELETE "{start}/tags"'

@@ -5,8 +5,8 @@
     inline_types.py the page for the small inline types of a tag
     operations.py   one operation, with summaries.py, payloads.py, body_fields.py, sample_entries.py and code_samples.py
     bodies/         the samples of bodies
-    request_builder.py  the request that sends one, with parameter_styles.py, request_bodies.py, variables.py and
-                    receiving.py; curl.py prints it
+    request_builder.py  the request that sends one, with parameter_styles.py, request_bodies.py, variables.py,
+                    server_urls.py and receiving.py; curl.py prints it
     callbacks.py    links callbacks to their operations; links.py resolves the links in descriptions
 
 templates/parts/exchange.md.j2 lays an operation out. A page contains every choice of media type and sample, and a

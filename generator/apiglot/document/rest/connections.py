@@ -7,8 +7,6 @@ alternative of `security` gives one entry of the credentials menu.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import product
-from math import prod
 
 from msgspec.structs import replace
 
@@ -25,9 +23,6 @@ from apiglot.model.api import Server
 from apiglot.text.blocks import Paragraph
 from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
-
-_MAX_COMBINATIONS = 64
-"""If the variables of a server have more combinations of values, each choice changes only one of them."""
 
 
 def build_connection(builder: RequestBuilder, request: Request, section: OperationSection, source: str) -> Connection:
@@ -97,28 +92,14 @@ def _list_servers(builder: RequestBuilder, request: Request) -> Iterator[ServerC
     # A command that writes has `${REGION:?}` in its URL, where the menu shows `$REGION`.
     unguarded = replace(request, writes=False)
     seen = set()
-    for server in builder.list_servers():
-        title = _read_title(server)
-        for values in _list_values(server):
-            pieces = builder.fill_server(server.url, values)
-            if pieces not in seen:
-                seen.add(pieces)
-                url = curl.format_server(pieces, request)
-                menu_url = curl.format_server(pieces, unguarded)
-                choice = ServerChoice(pieces=pieces, url=url, title=read_short_title(title), source_title=title)
-                yield choice if menu_url == url else replace(choice, key=menu_url)
-
-
-def _list_values(server: Server) -> list[dict[str, str]]:
-    """Return the values that the variables of a server can have together, starting with the defaults."""
-    allowed = {variable.name: tuple(dict.fromkeys((variable.default, *variable.enum))) for variable in server.variables}
-    if prod(map(len, allowed.values())) <= _MAX_COMBINATIONS:
-        return [dict(zip(allowed, values, strict=True)) for values in product(*allowed.values())]
-    defaults = {variable.name: variable.default for variable in server.variables}
-    combinations = [defaults]
-    for name, (_default, *others) in allowed.items():
-        combinations += (defaults | {name: value} for value in others)
-    return combinations
+    for server, pieces in builder.iter_server_urls():
+        if pieces not in seen:
+            seen.add(pieces)
+            title = _read_title(server)
+            url = curl.format_server(pieces, request)
+            menu_url = curl.format_server(pieces, unguarded)
+            choice = ServerChoice(pieces=pieces, url=url, title=read_short_title(title), source_title=title)
+            yield choice if menu_url == url else replace(choice, key=menu_url)
 
 
 def _read_title(server: Server) -> str:
