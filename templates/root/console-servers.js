@@ -1,14 +1,11 @@
-// The server that the reader chose last, on a page or in the console's menu. Both write the record of
-// operations/preferences.js, which names a server by its key in the pages' menu: `https://eu.example.com/v1` for
-// `https://{region}.example.com/v1`, with `$REGION` for a missing value and `$APISERVER` for a missing host.
+// The server that the reader chose last. Only the record of operations/preferences.js holds that choice, and the menus of
+// the pages and of the console both write it. Scalar gets finished URLs, so it has no variable that could differ from it.
 "use strict";
 {
   const KEY = "apiglot.connection.1";
-  const ORIGIN = /^(https?:\/\/[^/]*|\$APISERVER)/;
+  const ORIGIN = /^(?:[^/]*\/\/)?[^/]*/;
   const VARIABLE = /\{(.*?)\}/g;
   let preferred = { servers: [], credentials: [], typed: [] };
-  /** By key, the values that the reader entered in the console. They can be private, so they are not stored. */
-  const enteredValues = new Map();
 
   function percentDecode(text) {
     try {
@@ -27,70 +24,55 @@
     }
   }
 
-  const fillUrl = (url, findValue) => url.replace(VARIABLE, (_, name) => findValue(name)).replace(/\/+$/, "");
-  const mapValues = (object, convert) => Object.fromEntries(Object.entries(object).map(([name, value]) => [name, convert(value, name)]));
+  /** Returns a key to compare. A missing value can be `$REGION` on one page, and `${SERVER_REGION}` on another. */
+  const normalizeKey = (key) => percentDecode(key.replace(/\$?\{.*?\}|(?<!\\)\$(?!APISERVER)[A-Z_\d]+/g, "{}")).replace(/\\|\/+$/g, "");
 
-  /**
-   * Returns a copy with an absolute URL, which Scalar then leaves as it is, and with a field for each variable.
-   * A final slash puts a relative token URL below the server. FastAPI needs that for its `/api` and `token`.
-   */
-  function completeServer(server) {
-    let url = String(server.url || "/").trim();
-    if (url.startsWith("//")) url = (/^\/\/(localhost|127\.)/.test(url) ? "http:" : "https:") + url;
-    else if (!/^(https?:|\{)/i.test(url)) url = `${location.origin}/${url.replace(/^[./]+/, "")}/`;
-    const variables = [...url.matchAll(VARIABLE)].map(([, name]) => [name, { default: "", ...server.variables?.[name] }]);
-    return { ...server, url: url.replace(/\/+$/, "/"), variables: Object.fromEntries(variables) };
+  /** Returns whether a URL is on one of some origins, such as `https://*.example.com`. */
+  function isOnOrigin(url, origins) {
+    const createPattern = (origin) => origin.replace(/^(https:.*):443$|^(http:.*):80$/, "$1$2").replaceAll(".", "\\.").replace("*", ".+");
+    return URL.canParse(url) && origins.some((origin) => new RegExp(`^${createPattern(origin)}$`).test(new URL(url).origin));
   }
 
-  /** Returns the values with which a server has a key, or null. A typed key can have any value where there is no enum. */
-  function matchServer({ url, variables }, key, isTyped = false) {
-    const quote = (text) => percentDecode(text).replace(/\W/g, "\\$&");
-    const listValues = (name) => [variables[name].default, ...(variables[name].enum ?? [])].map(String);
-    const describeValues = (name) => {
-      const patterns = listValues(name).map((value) => quote(value) || "\\$\\{?\\w+\\}?");
-      return `(${patterns.join("|")}${isTyped && !variables[name].enum ? "|[^/]+" : ""})`;
-    };
-    const pattern = url.split(VARIABLE).map((part, index) => (index % 2 ? describeValues(part) : quote(part))).join("");
-    // A value can be a relative URL, and can end in a slash, which a key never does.
-    const found = new RegExp(`^(?:${quote(location.origin)})?${pattern}/?$`).exec(`${percentDecode(key).replace("$APISERVER", location.origin)}/`);
-    const readValue = (name, text) => listValues(name).find((value) => percentDecode(value) === text) ?? text.replace(/^\$.*/, "");
-    return found && Object.fromEntries([...url.matchAll(VARIABLE)].map(([, name], index) => [name, readValue(name, found[index + 1])]));
+  /** Returns an entry of the build's menu with an absolute URL, which Scalar then leaves as it is. */
+  function completeServer({ url: written, key, description, variables }) {
+    // If the page is older than this script or than the document, the entry is an OpenAPI server, which has no key.
+    let url = String(written || "/").trim().replace(VARIABLE, (text, name) => variables?.[name]?.default || text);
+    if (url.startsWith("//")) url = (/^\/\/(localhost|127\.)/.test(url) ? "http:" : "https:") + url;
+    // A final slash puts a relative token URL below the server. FastAPI needs that for its `/api` and `token`.
+    else if (!/^(https?:|\{)/i.test(url)) url = `$APISERVER/${url.replace(/^[./]+/, "")}/`;
+    return { url: url.replace("$APISERVER", location.origin).replace(/\/+$/, "/"), key: key ?? url.replace(/\/+$/, ""), description };
   }
 
   /** The servers of a document, or those of an operation that has its own. */
   class ServerList {
-    #servers;
     #source;
-    #first = {};
+    #origins;
+    #first;
     /** The key that the last link named, and whether the stored choice has agreed with it since. */
     #link = { key: null, isConfirmed: true };
 
     /** Without any server, the menu offers the site's own host, but only the reader can know that the API is there. */
-    constructor(servers, source) {
+    constructor(servers, { source, server_origins: origins = JSON.parse(document.getElementById("console").dataset.origins ?? "[]") }) {
+      this.listed = (servers.length ? servers : [{}]).map(completeServer);
       this.#source = source;
-      this.#servers = (servers.length ? servers : [{}]).map(completeServer);
-      if (servers.length) this.#first = this.#match(this.#formatKey(this.#servers[0], {})) ?? {};
+      this.#origins = this.listed.some(({ url }) => isOnOrigin(url, [location.origin])) ? [...origins, location.origin] : origins;
+      this.#first = servers.length ? this.listed[0] : {};
     }
 
-    /** Returns the server objects for Scalar, which keeps the value of a variable as its default. */
-    describe({ server: chosen, values }) {
-      const fill = (variable, name) => ({ ...variable, default: values[name] });
-      return structuredClone(this.#servers.map((server) => (server === chosen ? { ...server, variables: mapValues(server.variables, fill) } : server)));
-    }
-
-    /** Returns the `server`, its `index`, `values` and filled `url`. A typed server that is not listed has only a `url`. */
+    /** Returns one of `listed`, or a typed server, which `isForeign` on another host than theirs, or an empty object. */
     findChoice() {
-      let choice = preferred.servers.map((key) => this.#match(key)).find(Boolean) ?? this.#first;
+      let choice = preferred.servers.map((key) => this.#find(key)).find(Boolean) ?? this.#first;
       const [, typed] = preferred.typed.find(([api]) => this.#isFor(api)) ?? [];
-      if (typed) {
-        enteredValues.delete(choice.key);
-        // As on the pages, a bare host gets the base path of the listed server.
-        const url = typed.replace(ORIGIN, "") ? typed.replace(/\/$/, "") : typed + (choice.key ?? "").replace(ORIGIN, "");
-        choice = this.#match(url, true) ?? { url };
-      }
-      this.#link.isConfirmed ||= this.#link.key === "typed" ? typed : choice.url && this.#match(this.#link.key)?.url === choice.url;
-      if (!this.#link.isConfirmed) return {};
-      return !typed && enteredValues.has(choice.key) ? this.#createChoice(choice.server, choice.key, enteredValues.get(choice.key)) : choice;
+      if (typed) choice = this.#completeTyped(typed, choice);
+      this.#link.isConfirmed ||= this.#link.key === "typed" ? typed : this.#find(this.#link.key) === choice;
+      return this.#link.isConfirmed ? choice : {};
+    }
+
+    /** As on the pages, a bare host gets the base path of the listed server. Any other URL gets its final slash. */
+    #completeTyped(typed, { url: listedUrl = "", key = "" }) {
+      const isHost = !typed.replace(ORIGIN, "");
+      const url = isHost ? typed + listedUrl.replace(ORIGIN, "") : typed.replace(/\/?$/, listedUrl.endsWith("/") ? "/" : "");
+      return this.#find(isHost ? typed + key.replace(ORIGIN, "") : typed) ?? { url, isForeign: !isOnOrigin(url, this.#origins) };
     }
 
     /** Takes the server that a link names. Anyone can write a link, so one that disagrees only unselects the server. */
@@ -98,19 +80,12 @@
       if (key && key !== this.#link.key) this.#link = { key, isConfirmed: false };
     }
 
-    /** Records the selection of the server with a `url`, or the `value` of a variable `key`, as Scalar reports them. */
-    choose({ url, index, key: name, value }) {
-      const server = this.#servers[index] ?? this.#servers.find((other) => other.url === url);
+    /** Records the selection of a listed server in Scalar's menu. */
+    choose(url) {
+      const server = this.listed.find((other) => other.url === url);
       if (!server) return;
-      const current = this.findChoice();
-      const values = current.server === server ? { ...current.values } : mapValues(server.variables, (variable) => String(variable.default));
-      if (name) values[name] = value;
-      const key = this.#formatKey(server, values);
-      enteredValues.set(key, values);
       this.#link.isConfirmed = true;
-      // The pages spell a relative server, or one with other letters than ASCII, in the second way.
-      const spellings = [key, encodeURI(percentDecode(key)).replace(location.origin, () => "$APISERVER")];
-      preferred.servers = [...new Set([...spellings, ...preferred.servers])];
+      preferred.servers = [...new Set([server.key, ...preferred.servers])];
       preferred.typed = preferred.typed.filter(([api]) => !this.#isFor(api));
       try {
         localStorage.setItem(KEY, JSON.stringify(preferred));
@@ -119,22 +94,9 @@
       }
     }
 
-    /** The pages' menu has each value of an enum, but only the default of another variable. */
-    #formatKey({ url, variables }, values) {
-      const findValue = (name) => (variables[name].enum && values[name]) || String(variables[name].default) || `$${name.replace(/\W/g, "_").toUpperCase()}`;
-      return fillUrl(url, findValue);
-    }
-
-    #match(key, isTyped) {
-      for (const server of this.#servers) {
-        const values = matchServer(server, key, isTyped);
-        if (values) return this.#createChoice(server, key, values);
-      }
-      return null;
-    }
-
-    #createChoice(server, key, values) {
-      return { server, key, values, index: this.#servers.indexOf(server), url: fillUrl(server.url, (name) => values[name]) };
+    #find(key) {
+      const wanted = normalizeKey(key);
+      return this.listed.find((server) => normalizeKey(server.key) === wanted);
     }
 
     /** operations/server.js files a typed server under the site, the source and the first listed server. */
@@ -142,9 +104,9 @@
       const [site, source, firstKey] = JSON.parse(api);
       // The page of a locale that a build has kept can be older than this script, and then names no source.
       const isOfSource = this.#source === undefined || this.#source === (source ?? "");
-      return isOfSource && location.href.startsWith(`${site}/`) && Boolean(matchServer(this.#servers[0], firstKey));
+      return isOfSource && location.href.startsWith(`${site}/`) && this.#find(firstKey) === this.listed[0];
     }
   }
 
-  window.apiglotConsole = { ServerList, loadPreferences, percentDecode };
+  window.apiglotConsole = { ServerList, isOnOrigin, loadPreferences, percentDecode };
 }

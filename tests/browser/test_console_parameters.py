@@ -158,7 +158,7 @@ class Reader:
         """Return the request that the server receives, or None if Scalar refuses to send it."""
         refusals = self.console.get_by_text(REFUSAL)
         refusals.evaluate_all("earlier => earlier.forEach((each) => (each.textContent = ''))")
-        self.form.get_by_role("button", name="Send").first.dispatch_event("click")
+        self.form.get_by_role("button", name="Send").locator("visible=true").first.click()
         for _ in range(600):
             if self._server.received:
                 return self._server.received.pop()

@@ -17,7 +17,11 @@ from apiglot.commands.publishing.documents.download_servers import (
     list_operations,
 )
 from apiglot.config import FILE_NAME
-from apiglot.model.api import Server, Source
+from apiglot.document.requests import Request
+from apiglot.document.rest.curl import format_server
+from apiglot.document.rest.server_urls import fill_server, find_server, iter_values, list_servers
+from apiglot.document.rest.variables import VariableNames
+from apiglot.model.api import Operation, Server, Source
 from apiglot.model.views.servers import add_scheme, order_urls
 from apiglot.site.records import Download
 
@@ -26,29 +30,59 @@ _ORIGIN = re.compile(r"https?://(\*\.)?[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?")
 _MAX_COMBINATIONS = 256
 
 
-def add_console_data(download: Download, bundle: JsonObject, source: Source, configured: tuple[str, ...]) -> Download:
-    """Return a download with its `requests`, `source`, `servers` and `origins`.
+def add_console_data(
+    download: Download, bundle: JsonObject, source: Source, operations: Iterable[Operation], configured: tuple[str, ...]
+) -> Download:
+    """Return a download with the data of its console.
 
     Args:
         download: The download.
         bundle: Its parsed content.
         source: Its source, as pages show it.
+        operations: The operations of all sources, as pages show them.
         configured: The URLs of the `servers` setting.
     """
     declared = index_servers(bundle)
     # A Swagger document has only the first server of the setting.
     uses_setting = configured and configured[0] in declared
-    urls = configured if uses_setting else order_urls(declared)
+    servers = [find_server(url, source) for url in (configured if uses_setting else order_urls(declared))]
+    calls = [operation for operation in operations if not operation.webhook]
+    shown = {call.request: call for call in calls if call.source == source.name}
     requests: list[str] = []
+    own_servers = {}
     for path, item in iter_paths(bundle):
-        requests += (f"{method} {path}" for method in list_operations(item))
+        for method, written in list_operations(item).items():
+            request = f"{method} {path}"
+            requests.append(request)
+            if request in shown and shown[request].servers:
+                own = list_servers(shown[request], source)
+                # Without a declaration, they can still differ, as when a Swagger operation has its own `schemes`.
+                if written.get("servers") or item.get("servers") or (servers and own != servers):
+                    own_servers[request] = _list_menu_entries(own, source, {})
+    server_urls = [url for server in source.servers for url in _expand_variables(server)]
     return replace(
         download,
         requests=tuple(requests),
         source=source.name,
-        servers=tuple(declared.get(url, {}) | {"url": url} for url in urls),
-        origins=_list_origins(_iter_called_urls(source)),
+        servers=_list_menu_entries(servers, source, declared),
+        own_servers=own_servers,
+        server_origins=_list_origins(server_urls),
+        origins=_list_origins([*server_urls, *_iter_login_urls(source)]),
     )
+
+
+def _list_menu_entries(
+    servers: Iterable[Server], source: Source, declared: dict[str, JsonObject]
+) -> tuple[dict[str, str], ...]:
+    """Return the entries that a page's menu has for some servers, with the descriptions of the `declared` ones."""
+    variables = VariableNames(source.security_schemes)
+    entries: dict[str, dict[str, str]] = {}
+    for server in servers:
+        description = declared.get(server.url, {}).get("description", "")
+        for values in iter_values(server, source):
+            key = format_server(fill_server(server.url, values, variables), Request(method="GET", path=()))
+            entries.setdefault(key, {"url": _fill_values(server.url, values), "key": key, "description": description})
+    return tuple(entries.values())
 
 
 def find_server_notice(bundle: JsonObject, source: str) -> str:
@@ -76,15 +110,17 @@ def _fill_defaults(url: str, server: JsonObject) -> str:
     variables = server.get("variables")
     if not isinstance(variables, dict):
         return add_scheme(url)
-    for name, variable in variables.items():
-        if isinstance(variable, dict):
-            url = url.replace(f"{{{name}}}", str(variable.get("default", "")))
-    return add_scheme(url)
+    defaults = {name: str(each.get("default", "")) for name, each in variables.items() if isinstance(each, dict)}
+    return add_scheme(_fill_values(url, defaults))
 
 
-def _iter_called_urls(source: Source) -> Iterator[str]:
-    for server in source.servers:
-        yield from _expand_variables(server)
+def _fill_values(url: str, values: dict[str, str]) -> str:
+    for name, value in values.items():
+        url = url.replace(f"{{{name}}}", value)
+    return url
+
+
+def _iter_login_urls(source: Source) -> Iterator[str]:
     for scheme in source.security_schemes:
         yield scheme.discovery_url
         for flow in scheme.flows:
@@ -93,19 +129,16 @@ def _iter_called_urls(source: Source) -> Iterator[str]:
 
 def _expand_variables(server: Server) -> Iterator[str]:
     """Yield a server's URL with each listed value. A free subdomain, such as a customer's name, is also `*`."""
-    choices = []
+    choices = {}
     for variable in server.variables:
         # As in `https://{customer}.example.com`.
         is_subdomain = re.search(rf"//\{{{re.escape(variable.name)}\}}\.[^/]+\.", server.url)
         options = [variable.default, *variable.enum]
         if is_subdomain and not variable.enum:
             options.append("*")
-        choices.append(dict.fromkeys(options))
-    for values in islice(product(*choices), _MAX_COMBINATIONS):
-        url = server.url
-        for variable, value in zip(server.variables, values, strict=True):
-            url = url.replace(f"{{{variable.name}}}", value)
-        yield url
+        choices[variable.name] = dict.fromkeys(options)
+    for values in islice(product(*choices.values()), _MAX_COMBINATIONS):
+        yield _fill_values(server.url, dict(zip(choices, values, strict=True)))
 
 
 def _list_origins(urls: Iterable[str]) -> tuple[str, ...]:
