@@ -20,7 +20,7 @@ from apiglot.text import sentinels
 from apiglot.text.sentences import split_sentences
 
 from tests.commands.loaded_modules import list_loaded_modules
-from tests.i18n.projects import DESCRIPTIONS, make_project, run, write_crd
+from tests.i18n.projects import DESCRIPTIONS, edit_entry, make_project, run, write_crd
 
 
 @pytest.mark.parametrize("language", ["uk", "ko"])
@@ -56,6 +56,19 @@ def test_a_repeated_sync_and_check_load_only_the_parts_that_have_work(sample, tm
     assert text_checks <= by_first_check
     assert by_sync & (never_needed | text_checks) == set()
     assert by_second_check & (never_needed | text_checks | renderer | {"pymdownx.snippets"}) == set()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_translated", [False, True])
+def test_a_build_loads_the_checks_of_translations_only_for_new_ones(tmp_path, is_translated):
+    project = make_project(tmp_path, "en,de", {"colour": "The colour."})
+    if is_translated:
+        edit_entry(project, "de", "The colour.", msgstr="Die Farbe.")
+
+    first, second = (list_loaded_modules(project, "build") for _ in range(2))
+
+    assert is_translated == ("i18n.checks.text_checks" in first)
+    assert second & {"i18n.checks.locale", "commands.checking.rejected_translations"} == set()
 
 
 @pytest.mark.slow

@@ -244,3 +244,6 @@ def test_acknowledgement_excuses_only_the_loss_that_it_was_written_for(lamps, fo
     translate(lamps, "uk", OFFSET, "")
 
     assert 1 == run(lamps, *command).exit_code
+    (problem,) = read_diff(lamps)["problems"]
+    write(lamps, "ack.yml", f"acknowledgements: [{{fingerprint: '{problem['fingerprint']}', reason: Wrong again.}}]")
+    assert 0 == run(lamps, *command).exit_code
