@@ -148,13 +148,14 @@ def test_an_undefined_member_stops_a_project_of_imported_kinds_until_it_is_defin
     site.run("check")
 
 
-def test_a_kind_that_lists_its_operations_falls_back_to_a_built_in_parameter(site):
+def test_a_kind_that_lists_its_operations_falls_back_to_the_built_in_parameters(site):
     site.edit(GREENHOUSE, "source: crd.yaml\n", "")
     (site.root / "model/light/lamp-v1.yaml").unlink()
-    before = site.list_parameters("pretty")
-    site.edit(PARAMETERS, "key: pretty", "key: unused")
+    before = site.api
 
-    assert before["pretty"] == site.list_parameters("pretty")["pretty"]
+    (site.root / PARAMETERS).unlink()
+
+    assert before == site.api
 
 
 @pytest.mark.usefixtures("data")
