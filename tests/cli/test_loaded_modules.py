@@ -6,13 +6,17 @@ import tomllib
 
 import pytest
 
+from tests.model.short_forms.lamp import LAMP, PAGE
+from tests.support.command_line import run_apiglot
 from tests.support.paths import ROOT
+from tests.support.small_sources import write
+
+pytestmark = pytest.mark.slow
 
 SCRIPT = """
 import sys
 from apiglot.cli import main
 
-main(["init", ".", sys.argv[1], "--locales", "en,uk"], standalone_mode=False)
 for command in ("sync", "check", "stats", "diff ."):
     try:
         main(command.split())
@@ -20,17 +24,30 @@ for command in ("sync", "check", "stats", "diff ."):
         assert not end.code, command
 print(*sys.modules)
 """
+CONTRACTS = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"]
+OPTIONAL, IMPORTER = (set(each["protected_modules"]) for each in CONTRACTS if each["type"] == "protected")
 
 
-@pytest.mark.slow
-def test_the_core_runs_without_the_optional_parts(tmp_path):
-    contracts = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"]
-    (optional,) = (each["protected_modules"] for each in contracts if each["type"] == "protected")
-    command = [sys.executable, "-c", SCRIPT, ROOT / "tests/guest/lights.yaml"]
-
-    run = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
-
+def list_loaded_modules(folder):
+    run = subprocess.run([sys.executable, "-c", SCRIPT], cwd=folder, capture_output=True, text=True, check=False)
     assert run.returncode == 0, run.stderr
-    loaded = set(run.stdout.splitlines()[-1].split())
+    return set(run.stdout.splitlines()[-1].split())
+
+
+def test_a_project_with_a_crd_loads_at_most_the_importer(tmp_path):
+    run_apiglot("init", tmp_path, ROOT / "tests/guest/lights.yaml", "--locales", "en,uk")
+
+    loaded = list_loaded_modules(tmp_path)
+
     assert "apiglot.commands.checking.runner" in loaded
-    assert loaded.intersection(optional) == set()
+    assert loaded & OPTIONAL == set()
+
+
+def test_a_hand_written_project_loads_no_optional_part(tmp_path):
+    run_apiglot("init", tmp_path, "--locales", "en,uk")
+    write(tmp_path, {f"model/{PAGE}": LAMP})
+
+    loaded = list_loaded_modules(tmp_path)
+
+    assert "A lamp lights a room." in (tmp_path / "locales/light.pot").read_text("utf-8")
+    assert loaded & (OPTIONAL | IMPORTER) == set()

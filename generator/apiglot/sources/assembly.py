@@ -30,6 +30,7 @@ from apiglot.model.api import (
     Source,
     Tag,
 )
+from apiglot.model.conventions import go_import
 from apiglot.model.storage.files import sort_model
 from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.sources.api_types import classify_operation, find_independent_sources, find_kubernetes_sources
@@ -46,9 +47,6 @@ from apiglot.sources.report import Notes
 from apiglot.sources.schemas.keywords import join_paragraphs, read_selectable_fields
 from apiglot.text.origins import merge_origins
 
-# Groups such as snapshot.storage.k8s.io give names with the same prefix, so only the known repositories count.
-_GO_PACKAGE = re.compile(r"io\.k8s\.((?:api|apimachinery|[a-z-]+\.pkg)\.[a-z0-9.-]+)\Z")
-"""Matches `io.k8s.api.storage.v1` and `io.k8s.kube-aggregator.pkg.apis.apiregistration.v1`."""
 _APIMACHINERY_TYPE = re.compile(r"io\.k8s\.apimachinery\.pkg\.apis\.(?P<group>[^.]+)\.(?P<version>[^.]+)\.[^.]+\Z")
 """Matches `io.k8s.apimachinery.pkg.apis.meta.v1.Status`."""
 
@@ -190,12 +188,6 @@ class _Page:
         self.plural = plural
         self.namespaced = False
         self.operations: list[Operation] = []
-
-
-def go_import(name: str) -> str:
-    """The Go package of a definition: `k8s.io/api/storage/v1` for `io.k8s.api.storage.v1.CSIDriver`, else ''."""
-    match = _GO_PACKAGE.match(name.rpartition(".")[0])
-    return f"k8s.io/{match[1].replace('.', '/')}" if match else ""
 
 
 def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> tuple[Api, dict[str, tuple[str, ...]]]:

@@ -12,30 +12,9 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from apiglot.model.api import Definition
+from apiglot.model.conventions import is_common, is_kind
 from apiglot.model.order import find_item_type, sort_for_reading, used_types
 from apiglot.model.types import Ref
-
-_COMMON_PACKAGES = ("io.k8s.apimachinery.", "k8s.io.apimachinery.")
-_COMMON_CORE = frozenset(
-    f"io.k8s.api.core.v1.{name}"
-    for name in ("LocalObjectReference", "TypedLocalObjectReference", "NodeSelector", "NodeSelectorTerm")
-)
-
-
-def is_common(name: str) -> bool:
-    """Whether a definition is common to all kinds by convention, whoever uses it."""
-    return name.startswith(_COMMON_PACKAGES) or name in _COMMON_CORE
-
-
-def is_object(definition: Definition) -> bool:
-    """Whether a type is that of a Kubernetes object: it has `apiVersion`, `kind` and `metadata`, and is no list."""
-    types = {field.name: str(field.type) for field in definition.fields}
-    return {"apiVersion", "kind", "metadata"} <= types.keys() and not types["metadata"].endswith(".ListMeta")
-
-
-def is_kind(definition: Definition) -> bool:
-    """Return whether a type is a kind, even one without a known group. Shared types such as Status are not."""
-    return (bool(definition.kinds) or is_object(definition)) and not is_common(definition.name)
 
 
 class Ownership(NamedTuple):

@@ -15,10 +15,10 @@ from typing import NamedTuple
 import msgspec
 
 from apiglot.model.api import Definition, Operation
+from apiglot.model.conventions import is_object
 from apiglot.model.order import find_item_type
 from apiglot.model.types import GroupVersionKind, Ref
 from apiglot.sources.openapi.reader import ParsedOperation
-from apiglot.sources.ownership import is_object
 
 _PATH = re.compile(
     r"/(?:api|apis/(?P<group>[^/{}]+))/(?P<version>[^/{}]+)/"  # /api/v1/, /apis/apps/v1/
