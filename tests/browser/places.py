@@ -1,4 +1,4 @@
-"""Scroll as a reader does, and wait for an element to be at a place on the screen."""
+"""Scroll and point as a reader does, and wait for an element to be at a place on the screen."""
 
 from __future__ import annotations
 
@@ -23,6 +23,19 @@ _SCROLL_TO = """async (element, wanted) => {
   }
   return element.getBoundingClientRect().top;
 }"""
+_FIND_POINT = """async (control) => {
+  const deadline = performance.now() + 20000;
+  let [point, earlier] = [];
+  while (performance.now() < deadline) {
+    await new Promise(requestAnimationFrame);
+    const {left, top, width, height} = control.getClientRects()[0] ?? {left: -1, top: -1, width: 0, height: 0};
+    [point, earlier] = [[left + width / 2, top + height / 2], point];
+    const isSeen = control.checkVisibility({opacityProperty: true, visibilityProperty: true});
+    if (isSeen && `${point}` === `${earlier}` && control.contains(document.elementFromPoint(...point))) return point;
+  }
+  return null;
+}"""
+"""Returns the middle of a control, once it is on the screen, at rest and not covered."""
 
 
 def scroll_to(element: Locator, top: float) -> float:
@@ -37,7 +50,26 @@ def expect_at(element: Locator, top: float, tolerance: float = 3) -> None:
     assert abs(found - top) <= tolerance, f"the element is at {found} px, not at {top} px"
 
 
+def point_at(control: Locator) -> None:
+    """Move the pointer to a control that the reader can see."""
+    point = control.evaluate(_FIND_POINT)
+    assert point, f"a reader cannot point at {control}"
+    control.page.mouse.move(*point)
+
+
+def click_in_place(control: Locator) -> None:
+    """Click a control that the reader can see. Playwright's own click scrolls the page to reach a sticky header."""
+    point_at(control)
+    control.page.mouse.down()
+    control.page.mouse.up()
+
+
+def switch_version(page: Page, title: str) -> None:
+    point_at(page.locator(".md-version__current"))
+    click_in_place(page.locator(".md-version__link", has_text=title))
+
+
 def switch_language(page: Page, locale: str) -> None:
-    """Use the switcher. Playwright's own click would scroll the page to reach the sticky header."""
-    page.locator(f".md-select__link[hreflang={locale}]").evaluate("link => link.click()")
+    point_at(page.locator(".md-select button"))
+    click_in_place(page.locator(f".md-select__link[hreflang={locale}]"))
     page.wait_for_url(f"**/{locale}/**")

@@ -39,7 +39,7 @@ def results(shown: Page, query: str) -> Results:
     box.focus()
     shown.evaluate(f"document.querySelector('{meta}').textContent = ''")
     box.fill(query)
-    box.dispatch_event("keyup")
+    box.press("End")  # The theme reads the query when a key is released.
     shown.wait_for_function(f"document.querySelector('{meta}').textContent.trim() !== ''")
     return Results(shown)
 

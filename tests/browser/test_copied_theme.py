@@ -93,7 +93,11 @@ def test_a_reader_can_use_the_site(tab):
     assert tab.troubles == []
 
 
-def test_a_copy_of_the_policy_still_allows_the_script_of_long_pages():
+def test_the_inline_script_of_long_pages_keeps_the_hash_that_owners_have_copied():
+    """Owners copy the Content Security Policy into their server's settings, and it allows this script by its hash.
+
+    After any change to the script's code, browsers would block it there.
+    """
     current = bundled_path("templates", "theme", BATCH_SCRIPT).read_text(encoding="utf-8")
 
     assert shorten_script(current) == shorten_script(FILES[BATCH_SCRIPT].decode())

@@ -9,6 +9,7 @@ from tests.browser.accessibility import barriers
 from tests.browser.chromium import Opener, Tab, serving
 from tests.browser.field_tree import arrived, click_name, row
 from tests.browser.page_types import RESOURCE
+from tests.browser.places import switch_language
 from tests.support.real_sites import built
 
 AUDIENCE = "spec.tokenRequests[].audience"
@@ -99,9 +100,7 @@ def test_path_and_link_are_copied(opened: Opener):
 def test_another_language_opens_the_tree_at_the_same_path(opened: Opener):
     shown = opened().open(f"en/{RESOURCE}#path={AUDIENCE}")
     arrived(shown, AUDIENCE)
-    shown.locator(".md-select button").focus()
-    shown.locator(".md-select__link[hreflang=ko]").evaluate("link => link.click()")
-    shown.wait_for_url("**/ko/**")
+    switch_language(shown, "ko")
 
     arrived(shown, AUDIENCE)
 

@@ -5,7 +5,7 @@ import yaml
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.browser.places import expect_at, scroll_to
+from tests.browser.places import click_in_place, expect_at, scroll_to
 from tests.guest.hosts import CRDS, ENGLISH, MATERIAL, UKRAINIAN, built_site, read_page, run, write_files
 from tests.support.pottery import write_large_crd
 
@@ -71,8 +71,10 @@ def test_a_reload_and_back_keep_the_place(tab):
     expect(find_row(page, "spec.tls.issuers[].fingerprint")).to_be_attached()
     expect_at(term, top)
 
-    page.locator("a[href*='guides/tls/']").first.evaluate("link => link.click()")
-    expect(page.locator("#troubleshooting")).to_be_attached()
+    link_in_view = page.locator(".md-header .md-logo, .navbar-brand, .wy-menu a[href*='guides/tls/']")
+    title = page.title()
+    click_in_place(link_in_view)
+    expect(page).not_to_have_title(title)
     page.go_back()
     expect(find_row(page, "spec.tls.issuers[].fingerprint")).to_be_attached()
     expect_at(term, top)

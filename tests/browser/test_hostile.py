@@ -13,6 +13,7 @@ from apiglot.site.csp import POLICY_FILE
 from playwright.sync_api import Browser, Page
 
 from tests.browser.chromium import Tab
+from tests.browser.places import switch_language
 from tests.security.hostile import built_hostile_project
 from tests.support.shared_folders import Once
 
@@ -137,8 +138,7 @@ def test_language_switcher_and_root_page_work_under_the_policy(page: Page, stric
     shown = Tab(page, strict).open("", "networkidle")
     assert shown.url.startswith(f"{strict}uk/")
     shown.goto(f"{strict}uk/{KIND}#Hostile")
-    shown.locator(".md-select button").focus()
-    shown.locator(".md-select__link[hreflang=en]").evaluate("link => link.click()")
+    switch_language(shown, "en")
     shown.wait_for_url(f"{strict}en/{KIND}#Hostile")
 
 

@@ -10,8 +10,7 @@ from tests.support.real_sites import built
 
 POD = "en/reference/core/pod-v1/"
 HIDDEN = ".batch:not(.shown)"
-FOLLOW_LINK = """async (link) => {
-  link.click();
+MEASURE_LANDING = """async () => {
   for (let frame = 0; frame < 8; frame += 1) await new Promise(requestAnimationFrame);
   const heading = document.querySelector(":target");
   return Math.round(heading.getBoundingClientRect().top - parseFloat(getComputedStyle(heading).scrollMarginTop));
@@ -36,9 +35,10 @@ def test_links_land_on_their_heading_without_scroll_anchoring(tabs, tmp_path):
         expect(page.locator(HIDDEN)).to_have_count(0)
         # Chromium makes up for text that changes its height above the heading. WebKit does not.
         page.add_style_tag(content="* { overflow-anchor: none }")
-        link = page.locator(".md-sidebar--secondary a[href$=row20]")
+        page.locator(".md-sidebar--secondary .toc-fold:has(a[href$=row20]):not([open]) > summary").click()
+        page.locator(".md-sidebar--secondary a[href$=row20]").click()
 
-        assert link.evaluate(FOLLOW_LINK) == pytest.approx(0, abs=1)
+        assert page.evaluate(MEASURE_LANDING) == pytest.approx(0, abs=1)
 
 
 @pytest.mark.parametrize("anchor", ["Container-restartPolicy", "SecretVolumeSource", "read-log-query-follow"])

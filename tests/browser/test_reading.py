@@ -7,6 +7,7 @@ from axe_playwright_python.base import AXE_SCRIPT
 
 from tests.browser.chromium import Opener
 from tests.browser.page_types import RESOURCE
+from tests.browser.places import switch_language
 from tests.browser.sample_site import LOCALES
 
 PHONE = {"width": 360, "height": 760}
@@ -38,9 +39,7 @@ def test_switcher_leads_to_what_is_read_without_an_anchor(opened: Opener):
     tab = opened(viewport=DESK)
     shown = tab.open(f"en/{RESOURCE}")
     shown.locator("[id='CSIDriverSpec-podInfoOnMount']").evaluate("term => term.scrollIntoView()")
-    shown.locator(".md-select button").focus()
-    shown.locator(".md-select__link[hreflang=uk]").evaluate("link => link.click()")
-    shown.wait_for_url("**/uk/**")
+    switch_language(shown, "uk")
 
     assert f"uk/{RESOURCE}#CSIDriverSpec-podInfoOnMount" == tab.path
 

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from tests.browser.accessibility import SCHEMES, barriers
 from tests.browser.chromium import serving
 from tests.browser.field_tree import click_name, row
-from tests.browser.places import expect_at, scroll_to
+from tests.browser.places import click_in_place, expect_at, scroll_to
 from tests.guest.hosts import find_with_materialx, read_page, run, write_files
 from tests.support import installed_commands
 from tests.support.command_line import run_apiglot
@@ -225,7 +225,7 @@ def test_back_keeps_the_place_with_instant_navigation(tab):
     field = row(page, "spec.cone15")
     top = scroll_to(field, 150)
 
-    page.locator(".md-tabs a").first.evaluate("link => link.click()")
+    click_in_place(page.locator(".md-tabs a").first)
     expect(field).not_to_be_attached()
     page.go_back()
 
