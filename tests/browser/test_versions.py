@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.browser.places import expect_at, scroll_to
+from tests.browser.places import expect_at, point_at, scroll_to, switch_language, switch_version
 from tests.site.projects import write_files
 from tests.support.git_commands import git
 from tests.support.installed_commands import create_lanterns
@@ -37,11 +38,6 @@ def visit(published, browser):
         yield context.new_page()
 
 
-def choose_version(page, title):
-    page.locator(".md-version__current").focus()
-    page.locator(".md-version__link", has_text=title).click()
-
-
 def test_urls_have_the_version_before_the_locale(published):
     url = f"https://example.org/api/1.0/uk/{PAGE}"
 
@@ -55,36 +51,48 @@ def test_both_switchers_keep_the_page(visit):
     visit.goto(f"latest/uk/{PAGE}")
     assert "1.1latest" == visit.locator(".md-version__current").text_content()
 
-    choose_version(visit, "1.0")
+    switch_version(visit, "1.0")
     visit.wait_for_url(f"**/1.0/uk/{PAGE}")
-    visit.locator(".md-select button").focus()
-    visit.locator(".md-select [hreflang=en]").click()
+    switch_language(visit, "en")
     visit.wait_for_url(f"**/1.0/en/{PAGE}*")
-    choose_version(visit, "1.1")
+    switch_version(visit, "1.1")
     visit.wait_for_url(f"**/1.1/en/{PAGE}*")
 
     assert [] == failed
 
 
-def test_the_version_switcher_keeps_the_place(visit):
-    visit.set_viewport_size({"width": 1280, "height": 300})
+@pytest.mark.parametrize("width", [320, 390, 1280])
+def test_the_version_switcher_keeps_the_place(visit, width):
+    visit.set_viewport_size({"width": width, "height": 300})
     visit.goto(f"1.1/uk/{PAGE}")
     term = visit.locator("dt[id]:visible").nth(2)
     top = scroll_to(term, 20)
 
-    visit.locator(".md-version__current").evaluate("button => button.focus({preventScroll: true})")
-    link = visit.locator(".md-version__link", has_text="1.0")
-    assert link.evaluate("link => link.hash")
-    link.evaluate("link => link.click()")
-    visit.wait_for_url(f"**/1.0/uk/{PAGE}#*")
+    expect(visit.locator(".md-header__title--active")).to_be_attached()
+    switch_version(visit, "1.0")
+    visit.wait_for_url(f"**/1.0/uk/{PAGE}#{term.get_attribute('id')}")
 
     expect_at(term, top)
+
+
+def test_a_long_title_leaves_the_menu_and_the_search_on_a_phone(visit):
+    releases = [
+        {"version": version, "title": f"{version}.0-rc.1 (in development)", "aliases": []} for version in ("1.1", "1.0")
+    ]
+    visit.route("**/versions.json", lambda route: route.fulfill(json=releases))
+    visit.set_viewport_size({"width": 320, "height": 600})
+    visit.goto(f"1.1/uk/{PAGE}")
+
+    point_at(visit.locator(".md-version__current"))
+
+    expect(visit.locator(".md-version__link").last).to_be_in_viewport(ratio=0.99)
+    expect(visit.locator(".md-header__button[for=__search]")).to_be_in_viewport(ratio=1)
 
 
 def test_page_that_a_version_lacks_leads_to_its_home_page(visit):
     visit.goto("1.1/uk/new/")
 
     with visit.expect_navigation():
-        choose_version(visit, "1.0")
+        switch_version(visit, "1.0")
 
     assert visit.url.endswith("/1.0/uk/")
