@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import SCREEN, serving
 from tests.browser.field_tree import arrived, click_name, row
-from tests.browser.places import expect_at, scroll_to, switch_language
+from tests.browser.places import click_in_place, expect_at, scroll_to, switch_language
 from tests.browser.search_box import ready
 from tests.i18n.projects import invoke
 from tests.rest.pages import describe_api
@@ -31,18 +31,18 @@ def find(page, anchor):
 
 
 def show_originals(page):
-    page.locator(".apiglot-switch button").evaluate("button => button.click()")
+    click_in_place(page.locator(".apiglot-switch button"))
     expect(page.locator("dd .original").first).to_be_attached()
 
 
 def follow_result(page, query, end):
     if page.viewport_size == PHONE:
-        page.locator(".md-header__button[for=__search]").evaluate("label => label.click()")
+        click_in_place(page.locator(".md-header__button[for=__search]"))
         expect(page.locator("body")).to_have_attribute("data-md-scrolllock", "")
     ready(page)
-    page.locator(".md-search__input").evaluate("input => input.focus({preventScroll: true})")
+    click_in_place(page.locator(".md-search__input"))
     page.keyboard.insert_text(query)
-    page.locator(f".md-search-result__link[href$='{end}']").first.evaluate("link => link.click()")
+    click_in_place(page.locator(f".md-search-result__link[href$='{end}']").first)
     page.wait_for_url(lambda url: url.endswith(end))
 
 
@@ -77,6 +77,57 @@ def test_the_originals_do_not_move_a_paragraph_deep_in_an_entry(opened):
     expect_at(item, top)
 
 
+@pytest.mark.parametrize("link", [TERM, "path=spec.volumeLifecycleModes"])
+def test_the_originals_do_not_move_the_text_above_the_target_of_a_link(opened, link):
+    page = opened().open(f"uk/{DRIVER}#{link}", "networkidle")
+    target = find(page, TERM) if link == TERM else arrived(page, "spec.volumeLifecycleModes")
+    for distance in range(560, 700, 30):  # The top of the screen has a paragraph, a name or a gap.
+        scroll_to(target, distance)
+        text = page.locator(".apiglot :is(h1, h2, dt, p, [role=treeitem])")
+        tops = text.evaluate_all("all => all.map(each => each.getBoundingClientRect().top)")
+        position = max(position for position, top in enumerate(tops) if 0 != top < 120)
+        read = text.nth(position).element_handle()
+
+        show_originals(page)
+
+        assert read.bounding_box()["y"] == pytest.approx(tops[position], abs=OTHER_TEXT)
+        click_in_place(page.locator(".apiglot-switch button"))
+        expect(page.locator("dd .original:visible")).to_have_count(0)
+
+
+def test_the_originals_do_not_move_a_row_that_was_opened_low_on_the_screen(opened):
+    page = opened().open(f"uk/{DRIVER}")
+    field = row(page, "spec.storageCapacity")
+    top = scroll_to(field, 550)
+    click_in_place(field.locator(".term > a"))
+
+    show_originals(page)
+
+    expect_at(field, top)
+
+
+@pytest.mark.parametrize("way", ["reload", "back", "back on the page"])
+def test_keys_scroll_from_where_the_reader_has_returned(opened, way):
+    tab = opened()
+    page = tab.open(f"uk/{DRIVER}" if way == "back on the page" else f"uk/{DRIVER}#path={AUDIENCE}", "networkidle")
+    top = scroll_to(find(page, TERM), 50)
+    if way == "reload":
+        page.reload()
+    elif way == "back":
+        tab.open("uk/")
+        page.go_back()
+    else:
+        follow_result(page, "fsGroupPolicy", "#path=spec.fsGroupPolicy")
+        arrived(page, "spec.fsGroupPolicy")
+        page.go_back()
+    page.wait_for_load_state("networkidle")
+    expect_at(find(page, TERM), top)
+
+    page.keyboard.press("ArrowDown")
+
+    expect_at(find(page, TERM), top - 40, tolerance=20)
+
+
 def test_a_reload_stays_where_an_edit_has_removed_the_entry(opened):
     page = opened().open(f"uk/{DRIVER}#path={AUDIENCE}")
     arrived(page, AUDIENCE)
@@ -89,7 +140,7 @@ def test_a_reload_stays_where_an_edit_has_removed_the_entry(opened):
     page.route(f"**/{DRIVER}", rename)
     page.reload()
 
-    arrived(page, AUDIENCE)
+    expect(row(page, AUDIENCE)).to_have_attribute("aria-selected", "true")
     expect_at(find(page, "renamed"), top)
 
 
@@ -200,7 +251,7 @@ def test_back_from_another_page_returns_with_the_originals(opened):
     tab.open("ko/")
     page.go_back()
 
-    arrived(page, AUDIENCE)
+    expect(row(page, AUDIENCE)).to_have_attribute("aria-selected", "true")
     expect_at(find(page, TERM), top)
 
 
@@ -217,13 +268,33 @@ def test_another_language_opens_at_the_row_that_is_read(opened, screen, start):
     expect_at(row(page, "spec.requiresRepublish"), top, OTHER_TEXT)
 
 
-def test_another_language_drops_a_filter_whose_words_it_lacks(opened):
-    page = opened().open(f"uk/{DRIVER}#filter=аудиторія")
-    click_name(page, AUDIENCE)
+@pytest.mark.parametrize("is_open", [False, True], ids=["closed", "open"])
+def test_another_language_drops_a_filter_whose_words_it_lacks_and_keeps_its_field(opened, is_open):
+    page = opened().open(f"uk/{DRIVER}#filter=аудиторія", "networkidle")
+    if is_open:
+        click_name(page, AUDIENCE)
 
     switch_language(page, "en")
 
     expect(arrived(page, AUDIENCE)).to_be_in_viewport()
+    expect(row(page, AUDIENCE).locator("> .text")).to_have_count(int(is_open))
+    assert page.url.endswith(f"#path={AUDIENCE}")
+
+
+def test_another_language_drops_such_a_filter_for_a_reader_below_the_tree(opened):
+    page = opened().open(f"uk/{DRIVER}#filter=аудиторія", "networkidle")
+    top = scroll_to(find(page, TERM), 50)
+
+    switch_language(page, "en")
+
+    expect_at(find(page, TERM), top)
+    expect(row(page, "spec")).to_be_visible()
+
+
+def test_a_link_opens_its_field_although_its_filter_is_in_another_language(opened):
+    page = opened().open(f"en/{DRIVER}#path={AUDIENCE}&filter=аудиторія")
+
+    expect(arrived(page, AUDIENCE).locator("> .text")).to_be_in_viewport()
 
 
 def test_another_language_has_the_same_folds_open(opened):
