@@ -47,6 +47,14 @@ def test_an_old_link_opens_the_page_of_its_operation(opened, address, fragment, 
     assert tab.page.url == f"{address}en/{KILNS}{page}/#{fragment}"
 
 
+def test_a_missing_page_proposes_the_page_of_an_operation(tabs, address):
+    with tabs.lent(address) as tab:
+        link = tab.open_missing(f"uk/{KILNS}post-frie/").locator("[data-nearest] a:visible").first
+
+        expect(link).to_have_text("Розпалити піч")
+        expect(link).to_have_js_property("href", f"{address}uk/{KILNS}post-fire/")
+
+
 def test_the_sidebar_lists_the_operations_and_marks_the_current_one(opened, address):
     tab = opened()
     sidebar = tab.page.locator(".md-sidebar--primary")

@@ -226,6 +226,28 @@ def test_missing_page_proposes_the_nearest_and_has_a_search(opened: Opener, loca
     assert FIELD in Results(shown).all_hrefs()
 
 
+@pytest.mark.parametrize(
+    ("missing", "nearest"),
+    [
+        ("reference/stroage/csi-driver-v1/", DRIVER),
+        ("reference/storage/csi-driver-v1beta1/", DRIVER),
+        ("reference/CSIDriver.html", DRIVER),
+        ("reference/storage/csi-driver-v1%/", DRIVER),
+        ("reference/defniitions/", "reference/definitions/"),
+        ("reference/quux/", None),
+    ],
+)
+def test_missing_page_proposes_by_address_in_any_language(opened: Opener, missing: str, nearest: str | None):
+    tab = opened()
+    tab.expect_errors("404")
+    links = tab.open(f"uk/{missing}", "networkidle").locator("[data-nearest] a:visible")
+
+    if nearest:
+        expect(links.first).to_have_js_property("href", f"{tab.host}uk/{nearest}")
+    else:
+        expect(links).to_have_count(0)
+
+
 def test_arrow_keys_lead_through_the_results_and_escape_closes_them(fresh: Searchable):
     shown = fresh("ko").page
     shown.keyboard.press("/")
