@@ -1,6 +1,7 @@
 """Any number of tabs can show the live preview, and each shows the project's present state."""
 
 import contextlib
+from urllib.parse import quote
 
 import pytest
 from apiglot.site.assembly.preview import ROOT_PAGES, Preview
@@ -75,6 +76,24 @@ def test_a_page_reloads_however_its_url_is_written(window, tmp_path, name, opene
 
         expect(tab.get_by_role("heading")).to_have_text("Second")
         assert {"ko": url} == preview.opened
+
+
+@pytest.mark.parametrize("file", ["", "tree.json", "originals.json?v=1"])
+def test_a_page_reloads_with_another_one_from_which_it_has_loaded_text(window, tmp_path, file):
+    with serve(tmp_path, "First") as preview:
+        tab = open_tab(window, preview, is_hidden=False)
+        # A browser lists only the first 250 downloads of a page.
+        tab.evaluate("performance.setResourceTimingBufferSize(0)")
+        tab.evaluate("url => fetch(url).then(response => response.text())", f"/안내/{file}")
+        (tmp_path / "index.html").write_text("<!doctype html><h1>Second</h1>")
+        preview.notify(pages=("/other/",))
+        preview.notify(error="a mistake")
+        expect(tab.get_by_role("alert")).to_be_visible()
+        expect(tab.get_by_role("heading")).to_have_text("First")
+
+        preview.notify(pages=(f"/{quote('안내')}/",))
+
+        expect(tab.get_by_role("heading")).to_have_text("Second")
 
 
 def test_an_error_is_on_new_and_reloaded_pages_until_it_is_repaired(window, tmp_path):
