@@ -63,8 +63,8 @@ checks:
 
 ## All checks {#all}
 
-Each entry starts with the check's highest default severity. Checks marked "English source" read the words of the source
-text, so they skip a text in [another source language](source-language.md).
+Each entry starts with the check's default severity, and its text names any exception. Checks marked "English source"
+read the words of the source text, so they skip a text in [another source language](source-language.md).
 """
 _LANGUAGES = {"uk": "Ukrainian only", "ko": "Korean only"}
 
