@@ -54,8 +54,9 @@ site serve diff check docs golden test test-site test-quick test-extended test-a
 
 setup: $(VENV)/.ready ## install the development tools into .venv; site, serve, diff and wheel do not need them
 
-docs: setup ## regenerate the manual's reference pages, the built-in catalogs, and the site's catalogs and pages
+docs: setup ## regenerate the manual's reference pages, the editors' schemas, the built-in catalogs, and the site's catalogs and pages
 	@$(BIN)/python -m tools.reference_pages
+	@$(BIN)/python -m tools.editor_schemas
 	@$(BIN)/python -m tools.built_in_catalogs
 	@$(BIN)/apiglot sync
 
@@ -95,7 +96,7 @@ test-all: setup ## run the fast and the extended tests, including the repetition
 
 KEYWORD_TESTS = tests/sources/test_parameters.py tests/sources/schemas/test_schema.py tests/compat/test_model_format.py tests/compat/test_overlays.py tests/writers/test_every_fact.py \
 	tests/document/fields/test_legend.py tests/changes/test_attributes.py tests/changes/test_rules.py tests/i18n/test_interface.py tests/manual/test_docs.py \
-	tests/writers/openapi/test_document.py
+	tests/writers/openapi/test_document.py tests/model/test_jsonschema.py
 .PHONY: keyword-tests
 keyword-tests: setup ## run the tests that guard a new schema keyword, badge, diff rule or label
 	@$(BIN)/python -m pytest -m "not extended or maintainer" $(KEYWORD_TESTS) $(ARGS)

@@ -19,7 +19,8 @@ from apiglot.config import (
     parse_config,
 )
 from apiglot.errors import ConfigError
-from apiglot.model.jsonschema import build_schema
+
+from tools.editor_schemas import build_schema
 
 
 @pytest.mark.parametrize("text", ["", "# nothing yet\n", "{}"])

@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.diagnostics.registry import IDS_BY_NAME
-from apiglot.workspace.model_writing import SETTINGS_SCHEMA, build_editor_schemas
+from apiglot.workspace.model_writing import read_editor_schemas
 
 from tests.editor.language_server import LanguageServer, program
 
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.editor
 
 def test_the_checks_under_levels_are_completed_and_validated(tmp_path):
     schema = tmp_path / "apiglot.json"
-    schema.write_text(build_editor_schemas(has_operation_sets=False)[SETTINGS_SCHEMA], encoding="utf-8")
+    schema.write_text(read_editor_schemas(has_operation_sets=False)[".schema/apiglot.json"], encoding="utf-8")
 
     with LanguageServer(program(), schemas={schema.as_uri(): "*.yml"}) as editor:
         editor.problems("empty.yml", "checks:\n  levels:\n    ")

@@ -6,15 +6,26 @@ import json
 import re
 from pathlib import PurePosixPath
 
-from apiglot.model.jsonschema import build_model_schemas
+from apiglot.bundled import bundled_path
+from apiglot.workspace.model_writing import read_editor_schemas
 
 from tests.model.apis import dump_model, small_api
+from tools.editor_schemas import format_schemas
 
-SCHEMAS = {path: json.loads(text) for path, text in build_model_schemas()}
+SCHEMAS = {path: json.loads(text) for path, text in read_editor_schemas(has_operation_sets=True).items()}
+
+
+def test_the_shipped_schemas_are_up_to_date():
+    shipped = {file.name: file.read_text("utf-8") for file in bundled_path("schemas").glob("*.json")}
+    current = format_schemas()
+
+    stale = [name for name in sorted(shipped | current) if shipped.get(name) != current.get(name)]
+
+    assert [] == stale, "run `make docs`"
 
 
 def test_every_kind_of_file_has_a_schema():
-    names = ["api", "changes", "definition", "discovery", "operations", "overlay", "parameters", "resource"]
+    names = ["api", "apiglot", "changes", "definition", "discovery", "operations", "overlay", "parameters", "resource"]
 
     assert [f".schema/{name}.json" for name in names] == list(SCHEMAS)
 

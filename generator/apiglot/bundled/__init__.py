@@ -2,9 +2,11 @@
 
     model/      standard parameters, common Kubernetes types, and the kinds that `explain` shows without a project
     locales/    the labels, the glossaries and the translations of that model; built-in/ has the other translations
+    schemas/    the JSON Schemas of model files and of apiglot.yml, for editors
     templates/  only in a wheel. In a checkout, the one copy is at the top level
 
-An edit here changes every project. `make docs` updates the catalogs, and CONTRIBUTING.md says how to edit them.
+An edit here changes every project. `make docs` writes the schemas, and updates the catalogs.
+CONTRIBUTING.md says how to edit the catalogs.
 """
 
 from __future__ import annotations

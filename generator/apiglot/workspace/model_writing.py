@@ -11,11 +11,9 @@ from collections.abc import Mapping
 
 import yaml
 
-from apiglot.config import ConfigFile
-from apiglot.diagnostics.registry import IDS_BY_NAME
+from apiglot.bundled import bundled_path
 from apiglot.files.plan import Plan, plan_files
 from apiglot.model.api import Api, Page, Resource
-from apiglot.model.jsonschema import FOLDER, build_model_schemas, build_schema
 from apiglot.model.overlays import baseline
 from apiglot.model.short_forms.editing import edit_shared_file, edit_short_file
 from apiglot.model.short_forms.expansion import names_operation_set
@@ -24,6 +22,7 @@ from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.files import (
     FORMAT,
     OPERATION_SETS,
+    SCHEMA_FOLDER,
     ApiFile,
     DiscoveryFile,
     ParametersFile,
@@ -36,28 +35,17 @@ from apiglot.model.storage.yaml_reader import Loader
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 
-SETTINGS_SCHEMA = f"{FOLDER}/apiglot.json"
-"""The JSON Schema that editors use for apiglot.yml."""
-
 
 def has_editor_schemas(project: ProjectState) -> bool:
     """Return whether the model folder has any JSON Schemas. A fresh clone has none if git ignores them."""
-    return any(path.startswith(f"{FOLDER}/") for path in project.model_files)
+    return any(path.startswith(f"{SCHEMA_FOLDER}/") for path in project.model_files)
 
 
-def build_editor_schemas(*, has_operation_sets: bool) -> dict[str, str]:
+def read_editor_schemas(*, has_operation_sets: bool) -> dict[str, str]:
     """Return the JSON Schemas for editors, by path in the model folder. Few projects need that of operations.yaml."""
-    schemas = dict(build_model_schemas()) | {SETTINGS_SCHEMA: _build_settings_schema()}
-    if not has_operation_sets:
-        del schemas[f"{FOLDER}/{OPERATION_SETS}.json"]
-    return schemas
-
-
-def _build_settings_schema() -> str:
-    """Return the schema of apiglot.yml, with the keys of `checks.levels`, which the layer of config.py cannot know."""
-    schema = json.loads(build_schema(ConfigFile))
-    schema["$defs"]["Checks"]["properties"]["levels"]["propertyNames"] = {"enum": sorted(IDS_BY_NAME)}
-    return json.dumps(schema, ensure_ascii=False, indent=2) + "\n"
+    files = sorted(bundled_path("schemas").glob("*.json"))
+    needed = (file for file in files if has_operation_sets or file.stem != OPERATION_SETS)
+    return {f"{SCHEMA_FOLDER}/{file.name}": file.read_text("utf-8") for file in needed}
 
 
 def plan_model(
@@ -80,7 +68,7 @@ def plan_model(
     # Only authors write the file of operation sets, so it is never removed.
     operation_sets_path = paths.pop(OPERATION_SETS, None)
     if with_schemas:
-        desired.update(build_editor_schemas(has_operation_sets=bool(operation_sets_path)))
+        desired.update(read_editor_schemas(has_operation_sets=bool(operation_sets_path)))
     # A JSON file that differs only in layout keeps its bytes.
     for path, stored in project.model_files.items():
         if path.endswith(".json") and path in desired and is_same_json(stored, desired[path]):

@@ -5,9 +5,9 @@ import json
 import pytest
 from apiglot.errors import ModelError
 from apiglot.model.api import Tag, TagGroup
-from apiglot.model.jsonschema import build_model_schemas
 from apiglot.model.storage.files import load_model
 from apiglot.model.types import Json
+from apiglot.workspace.model_writing import read_editor_schemas
 
 from tests.model.short_forms.lamp import LAMP, PAGE
 
@@ -86,7 +86,7 @@ def test_write_only_in_an_example_is_data():
 
 
 def test_editors_offer_write_only_where_it_is_accepted():
-    schemas = {path: json.loads(text) for path, text in build_model_schemas()}
+    schemas = {path: json.loads(text) for path, text in read_editor_schemas(has_operation_sets=True).items()}
 
     assert "write_only" in schemas[".schema/definition.json"]["$defs"]["Field"]["properties"]
     assert "write_only" not in json.dumps(schemas[".schema/overlay.json"])

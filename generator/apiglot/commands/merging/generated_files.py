@@ -15,7 +15,7 @@ from apiglot.files.ownership.file_lists import FileLists
 from apiglot.files.ownership.signatures import is_signed
 from apiglot.files.plan import is_inner_path, relative_path
 from apiglot.git_process import read_git_output
-from apiglot.model.jsonschema import FOLDER
+from apiglot.model.storage.files import SCHEMA_FOLDER
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import PARTIALS
 
@@ -74,7 +74,7 @@ def _list_output_folders(project: ProjectState) -> Iterator[str]:
     """Yield the folders into which `sync` generates files. Another project of the repository has its own."""
     config = project.config
     root = project.root.resolve()
-    folders = [f"{config.paths.model}/{FOLDER}", config.paths.docs]
+    folders = [f"{config.paths.model}/{SCHEMA_FOLDER}", config.paths.docs]
     for output in config.outputs:
         folder = posixpath.dirname(output.folder) if output.is_file else output.folder
         folders += [folder.replace("{locale}", locale) for locale in config.select_locales(output.locales)]
@@ -85,7 +85,7 @@ def _list_output_folders(project: ProjectState) -> Iterator[str]:
 def _is_generated(root: Path, conflict: Conflict, listings: FileLists) -> bool:
     """Return whether both sides of a file are a generated page, a partial or a schema of the model."""
     file = (root / conflict.path).resolve()
-    if file.parent.name == FOLDER:
+    if file.parent.name == SCHEMA_FOLDER:
         return all(is_signed(file.as_posix(), side) for side in conflict.sides)
     is_partial = any(listing.folder.name == PARTIALS for listing in listings.find_listings(file))
     return is_partial or all(map(is_generated_page, conflict.sides))

@@ -32,7 +32,7 @@ from apiglot.files.writing import apply_plan
 from apiglot.git_process import run_git
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.suggestions import suggest_name
-from apiglot.workspace.model_writing import build_editor_schemas
+from apiglot.workspace.model_writing import read_editor_schemas
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _SETTINGS = "mkdocs.yml"
@@ -73,7 +73,7 @@ def create_project(folder: Path, new: NewProject, finish: Callable[[], object] =
 
 def add_editor_schemas(folder: Path) -> None:
     """Write the missing JSON Schemas of a new project, so that editors can complete the first draft of its model."""
-    schemas = build_editor_schemas(has_operation_sets=False)
+    schemas = read_editor_schemas(has_operation_sets=False)
     missing = {path: text for path, text in schemas.items() if not (folder / "model" / path).exists()}
     apply_plan(plan_new_files(missing), folder, "model")
 

@@ -1,7 +1,7 @@
-"""JSON Schemas of Apiglot's own files, for completion and validation in editors.
+"""Write the JSON Schemas of Apiglot's own files, which ship with it, for completion and validation in editors.
 
-The schemas are written to `model/.schema/`, so that editors find them offline. They are committed and compared by
-`apiglot check`. That is why this module builds them itself: the output of `msgspec.json.schema` varies by version.
+Apiglot copies them to a project's `model/.schema/`, so that editors find them offline. They are committed and compared
+by `apiglot check`. That is why this module builds them itself: the output of `msgspec.json.schema` varies by version.
 
 Each record becomes an object in `$defs`, and the docstring of each attribute becomes its `description`.
 """
@@ -18,8 +18,9 @@ from itertools import pairwise
 from typing import Any
 
 import msgspec
-from msgspec import inspect as info
-
+from apiglot.bundled import bundled_path
+from apiglot.config import ConfigFile
+from apiglot.diagnostics.registry import IDS_BY_NAME
 from apiglot.model.api import Keywords, Resource, Response
 from apiglot.model.overlays.overlay import OverlayFile
 from apiglot.model.short_forms import write_only
@@ -28,9 +29,7 @@ from apiglot.model.short_forms.rest_api import RestDefaults, RestFile, RestOpera
 from apiglot.model.storage.files import SCHEMAS, DiscoveryFile
 from apiglot.model.types import Type
 from apiglot.record import Record
-
-FOLDER = ".schema"
-"""The location of the schemas in the model folder."""
+from msgspec import inspect as info
 
 _SCALARS: dict[type, str] = {
     info.StrType: "string",
@@ -47,24 +46,24 @@ _TYPE = {
 }
 
 
-@cache
-def build_model_schemas() -> tuple[tuple[str, str], ...]:
-    """Return the path and text of the schema for each kind of model file, sorted by path."""
+def format_schemas() -> dict[str, str]:
+    """Return the up-to-date text of each schema, by file name."""
     names: dict[type[Record], str] = {OverlayFile: "overlay", **SCHEMAS}
     names[RestFile] = names.pop(DiscoveryFile)
-    # The files share most of their records, which one call inspects only once.
-    schemas = map(_format_schema, info.multi_type_info(names))
-    paths = (f"{FOLDER}/{name}.json" for name in names.values())
-    return tuple(sorted(zip(paths, schemas, strict=True)))
+    schemas = {f"{name}.json": build_schema(record) for record, name in names.items()}
+    return schemas | {"apiglot.json": _build_settings_schema()}
 
 
-@cache
+def _build_settings_schema() -> str:
+    """Return the schema of apiglot.yml, with the keys of `checks.levels`, which the layer of config.py cannot know."""
+    schema = json.loads(build_schema(ConfigFile))
+    schema["$defs"]["Checks"]["properties"]["levels"]["propertyNames"] = {"enum": sorted(IDS_BY_NAME)}
+    return _format_json(schema)
+
+
 def build_schema(type_: type[Record]) -> str:
     """Return the JSON Schema of a record, in draft 7, which editors support best."""
-    return _format_schema(info.type_info(type_))
-
-
-def _format_schema(record: info.Type) -> str:
+    record = info.type_info(type_)
     assert isinstance(record, info.StructType)
     records: dict[str, Any] = {}
     _convert(record, records)
@@ -74,8 +73,11 @@ def _format_schema(record: info.Type) -> str:
     document = {"$schema": "http://json-schema.org/draft-07/schema#", **records.pop(_name_record(record.cls))}
     if records:
         document["$defs"] = dict(sorted(records.items()))
-    # With `indent`, the json module would use its slow encoder.
-    return msgspec.json.format(json.dumps(document, ensure_ascii=False), indent=2) + "\n"
+    return _format_json(document)
+
+
+def _format_json(document: dict[str, Any]) -> str:
+    return json.dumps(document, ensure_ascii=False, indent=2) + "\n"
 
 
 def _add_write_only(records: dict[str, Any]) -> None:
@@ -193,3 +195,8 @@ def _class_hints(node: ast.ClassDef) -> Iterator[tuple[str, str]]:
             case ast.AnnAssign(target=ast.Name(id=name)), _:
                 # A redeclared attribute does not inherit the base class's docstring.
                 yield name, ""
+
+
+if __name__ == "__main__":
+    for file_name, schema_text in format_schemas().items():
+        bundled_path("schemas", file_name).write_bytes(schema_text.encode())
