@@ -14,7 +14,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import Literal
 
 from apiglot.record import Record
@@ -133,7 +133,7 @@ _ALTERNATIVES = (
 )
 _FIRST_CHARACTER = rf"[`\[hl<*_{OPENING}{LINE_BREAK}{IMAGE_START}]"
 """The start of any alternative, to fail quickly elsewhere."""
-_MARKUP = re.compile(f"(?={_FIRST_CHARACTER})(?:{'|'.join(_ALTERNATIVES)})", re.DOTALL)
+_MARKUP = f"(?={_FIRST_CHARACTER})(?:{'|'.join(_ALTERNATIVES)})"
 
 _LINK_GROUPS = {
     "target": ("label", "target"),
@@ -157,16 +157,17 @@ _HINTS = re.compile(
     r"|\]\["  # `[Role][google.iam.v1.Role]`
     rf"|{sentinels.ANY}"
 )
-_CODE_OR_URL = re.compile(
+_CODE_OR_URL = (
     r"(?<!`)(?P<fence>`+)(?!`).{1,1000}?(?<!`)(?P=fence)(?!`)"  # Code in backticks.
     r"|<(?P<tag>(?i:code|tt|kbd|samp|var))>[^<>]*</(?P=tag)>"  # `<code>a</code>`
     r"|(?<=\]\()[^\s()]+(?=\))"  # The target of `[a](/b)`.
     rf"|(?<=\]\(){_TARGET}"  # A target with parentheses.
     rf"|<{ENCLOSED_URL}>"  # `<https://host/x>`
     r"|<[A-Za-z]+ [\w-]+=[^<>]*>"  # `<a href="/b">`
-    rf"|(?P<address>{BARE_URL})",
-    re.DOTALL,
+    rf"|(?P<address>{BARE_URL})"
 )
+# These two take milliseconds to compile, and many commands need neither. Unlike `re`, this never drops a result.
+_compile_once = cache(re.compile)
 # `matches *foo*`, `e.g. *foo* or *bar*`: patterns for names.
 _WILDCARD_LEAD = re.compile(
     r"(?:\b(?:globs?|wildcards?|patterns?|match(?:es|ing)?|like)|e\.g\.),?[ :(]+\*\w", re.IGNORECASE
@@ -263,7 +264,7 @@ def parse_spans(text: str) -> tuple[Span, ...]:
     is_escaped = resolves_escapes(text)
     spans: list[Span] = []
     end = 0
-    for match in _MARKUP.finditer(text):
+    for match in _compile_once(_MARKUP, re.DOTALL).finditer(text):
         span = _make_markup_span(match, text)
         if span is None:
             continue
@@ -330,14 +331,15 @@ def mask_code_and_urls(text: str) -> str:
         hidden = strip_url_punctuation(match[0]) if match["address"] else match[0]
         return MASK * len(hidden) + match[0][len(hidden) :]
 
-    return _CODE_OR_URL.sub(mask, text)
+    return _compile_once(_CODE_OR_URL, re.DOTALL).sub(mask, text)
 
 
 def mask_markup(text: str) -> str:
     """Return a text of the same length, with letters in place of code, links with a label, bold and emphasis."""
     if not _HINTS.search(text):
         return text
-    return _MARKUP.sub(lambda match: match[0] if match["address"] else "x" * len(match[0]), text)
+    markup = _compile_once(_MARKUP, re.DOTALL)
+    return markup.sub(lambda match: match[0] if match["address"] else "x" * len(match[0]), text)
 
 
 def locate_links(text: str) -> Iterator[tuple[int, Span]]:

@@ -51,7 +51,6 @@ BARE_URL = rf"{_HOST}(?:[/?#]{_ASCII}*(?:{_NON_ASCII_END})?)?"
 ENCLOSED_URL = rf"{_HOST}(?:[/?#](?:{_ASCII}|[^\x00-\x7f\s])*)?"
 """A regular expression for a URL in angle brackets."""
 
-_BARE_URL = re.compile(BARE_URL)
 _ASCII_START = re.compile(r"[!-~]*")
 _FINAL = frozenset(".,;:!?*_~(")
 # The language in `/zh-cn/docs`. A translation may link to the same page in its own language.
@@ -131,7 +130,7 @@ def end_known_urls(translation: str, source_urls: Collection[str]) -> str:
             return f"{ascii_url}{URL_END}{word}"
         return url
 
-    return _BARE_URL.sub(mark_end, translation)
+    return re.sub(BARE_URL, mark_end, translation)
 
 
 def has_unclear_end(url: str, text: str) -> bool:

@@ -53,9 +53,9 @@ _PAIRED_UNDERSCORES = (
     rf"(?P<underscores>__?){_WORDS}(?<!_)(?P=underscores)"
     rf"(?![_/])(?:(?!{_SPACED_LETTER})|(?<={_UNSPACED_CHARACTER}_)|(?<={_UNSPACED_CHARACTER}__))"  # after the pair
 )
-_PAIRED_MARKS = re.compile(f"{_PAIRED_STARS}|{_PAIRED_UNDERSCORES}")
 _RUN = re.compile(r"\*+|_+")
 # The wide ranges of these are slow to compile, and few texts need them, so `re` compiles them on first use.
+_PAIRED_MARKS = f"{_PAIRED_STARS}|{_PAIRED_UNDERSCORES}"
 _TOUCHING_LITERAL = f"{_UNSPACED_CHARACTER}{make_literal('*')}[{UNSPACED}]"
 _SINGLE_OPENING = f"{_UNSPACED_CHARACTER}{make_opening('*')}(?!{make_opening('*')})"
 _UNSPACED_LETTER = f"[{UNSPACED}]"
@@ -153,7 +153,7 @@ def _mask_values(prose: str, source_prose: str) -> str:
 
 def _find_pairs(prose: str, start: int, end: int) -> Iterator[tuple[int, int, str]]:
     """Yield the start, the end and the mark of each pair of marks, and of the pairs inside it."""
-    for match in _PAIRED_MARKS.finditer(prose[start:end]):
+    for match in re.finditer(_PAIRED_MARKS, prose[start:end]):
         mark = match["stars"] or match["underscores"]
         first, last = start + match.start(), start + match.end()
         yield first, last, mark
