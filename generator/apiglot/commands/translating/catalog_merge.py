@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from apiglot.commands.translating.lost_drafts import find_lost_drafts
+from apiglot.commands.translating.lost_drafts import Losses, collect_lost_drafts
 from apiglot.commands.translating.mixed_entries import repair_mixed_entries
 from apiglot.config import FILE_NAME
 from apiglot.errors import CatalogError
@@ -38,7 +38,7 @@ def merge_project(
     arriving: Arriving | None = None,
     unused_labels: set[MessageKey] | None = None,
     *,
-    restore_drafts: bool = False,
+    losses_to_restore: Losses | None = None,
 ) -> Merged:
     """Merge a project's messages into its catalogs, in memory. See `list_catalog_messages` and lost_drafts.py."""
     languages = project.languages
@@ -46,13 +46,12 @@ def merge_project(
     stored = languages.catalogs.readable()
     catalogs = repair_mixed_entries(project.root, stored)
     arriving = dict(arriving or {})
-    if restore_drafts:
-        for locale in languages.targets:
-            lost = find_lost_drafts(project.root, stored, locale)
-            if lost.entries:
-                # The stored archive comes later, so that its header stays.
-                catalogs = (lost, *catalogs)
-                arriving[locale] = {*arriving.get(locale, ()), *lost.by_key}
+    for locale, losses in (losses_to_restore or {}).items():
+        lost = collect_lost_drafts(losses, stored, locale)
+        if lost.entries:
+            # The stored archive comes later, so that its header stays.
+            catalogs = (lost, *catalogs)
+            arriving[locale] = {*arriving.get(locale, ()), *lost.by_key}
     messages = list_catalog_messages(languages, catalogs, arriving, unused_labels)
     return merge_catalogs(stored.pots, catalogs, messages, languages.layout, languages.find_earlier_text)
 
