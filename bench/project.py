@@ -88,17 +88,6 @@ class Workspace:
         return self._import_kubernetes(self.apiglot)
 
     @cached_property
-    def whole_api_reviewed(self) -> BenchProject:
-        """The same with approved copies of those translations in the project's own catalogs."""
-        project = self._import_kubernetes(self.apiglot)
-        project.run("update", "--review", "*")
-        for file in project.root.glob("locales/*/LC_MESSAGES/*.po"):
-            approved = file.read_text("utf-8").replace("#, fuzzy\n", "").replace("#, fuzzy, ", "#, ")
-            file.write_text(approved, "utf-8")
-        project.run("generate")
-        return project
-
-    @cached_property
     def whole_api_previous(self) -> BenchProject:
         """`whole_api` with the previous release."""
         return self._import_kubernetes(self.apiglot_previous)

@@ -12,13 +12,15 @@ from bench.edits import find_edits
 from bench.large_rest import measure_github, measure_opening, measure_tag_opening
 from bench.measure import BenchError, run
 from bench.own_pages import measure_fallback, measure_guides_behind, measure_own_pages
-from bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
+from bench.project import LOCALES, PREVIOUS_VERSION, REPOSITORY, BenchProject, Workspace, copy_repository
 from bench.report import Figure, compare, compare_scaled
 from bench.sizes import measure_sizes
 from bench.tags import measure_tag_search
 
 _MIB = 1 << 20
-_MODEL_SENTENCE = "The volume that should be attached."
+_MODEL_FILE = "model/storage/volume-attachment-v1.yaml"
+_MODEL_EDIT = ("The volume that should be attached.", "The volume to attach.")
+_CRD_EDIT = ("The color of the light.", "The tint of the light.")
 _PEER_CONFIG = """site_name: Peer
 theme: {name: material}
 plugins: [search, crd-viewer, macros: {modules: [mkdocs_crd_viewer.macros]}]
@@ -133,20 +135,6 @@ def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         yield compare(f"{name}, relative to a cold build", pairs, target)
 
 
-def measure_strict_build(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `build --strict` of the whole API against the same build without that option."""
-    project = workspace.whole_api_reviewed
-    seconds: defaultdict[str, list[float]] = defaultdict(list)
-    for _ in range(rounds):
-        for options in (("--strict",), ()):
-            project.remove_build()
-            for step in ("cold", "with nothing changed"):
-                seconds[step].append(project.run("build", *options).cpu_seconds)
-    for step, target in (("cold", 1.2), ("with nothing changed", 1.1)):
-        pairs = list(zip(seconds[step][::2], seconds[step][1::2], strict=True))
-        yield compare(f"Strict build of the whole API, {step}, relative to a plain one", pairs, target)
-
-
 def measure_model_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time the build of this repository's site after one sentence of its model changed, against its cold build."""
     pairs = []
@@ -154,7 +142,7 @@ def measure_model_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         project = BenchProject(workspace.folder / f"model-edit-{number}", workspace.apiglot, workspace.log)
         copy_repository(project.root)
         cold = project.run("build").cpu_seconds
-        _reword_sentence(project)
+        _reword(project.root / _MODEL_FILE, *_MODEL_EDIT)
         pairs.append((project.run("build").cpu_seconds, cold))
     # The first build compiles the templates.
     yield compare("Build after one sentence of the model changed, relative to a cold build", pairs[1:], 0.5)
@@ -175,9 +163,30 @@ def count_sync_and_check(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Compare the instructions of each of those two commands with the previous release's."""
     projects = [_prepare_edited_site(workspace, program) for program in (workspace.apiglot, workspace.apiglot_previous)]
     for command in ("sync", "check"):
-        billions = [project.count_instructions(command) / 1e9 for project in projects]
-        name = f"`{command}` after one sentence of the model changed, instructions, relative to {PREVIOUS_VERSION}"
-        yield compare(name, [billions], 1.03, "billion")
+        yield _count_command(f"`{command}` after one sentence of the model changed", projects, 1.03, command)
+
+
+def count_small_project(workspace: Workspace, _: int) -> Iterator[Figure]:
+    """Do the same for a project with one small CRD in two languages, where loading the program takes the most."""
+    projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_previous)]
+    for project in projects:
+        crd = Path(shutil.copy(REPOSITORY / "tests/specs/lamp.yaml", project.root))
+        project.run("init", ".", crd.name, "--locales", "en,uk")
+        _time_sync_and_check(project)
+        _commit(project)
+        _reword(crd, *_CRD_EDIT)
+    for command in ("sync", "check"):
+        yield _count_command(f"`{command}` of one CRD after one description changed", projects, 0.85, command)
+
+
+def count_site_builds(workspace: Workspace, _: int) -> Iterator[Figure]:
+    """Compare the instructions of a plain `build` of the previous release's site with that release's."""
+    projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_previous)]
+    for project in projects:
+        copy_repository(project.root, workspace.previous_checkout)
+        project.run("sync")
+    yield _compare_instructions("This site, cold", projects, 1.1)
+    yield _count_command("This site, with nothing changed", projects, 1.03, "build")
 
 
 def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...]) -> BenchProject:
@@ -185,7 +194,7 @@ def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...]) -> Benc
     project = workspace.new_project(program)
     copy_repository(project.root, workspace.previous_checkout)
     _time_sync_and_check(project)
-    _reword_sentence(project)
+    _reword(project.root / _MODEL_FILE, *_MODEL_EDIT)
     return project
 
 
@@ -193,26 +202,38 @@ def _time_sync_and_check(project: BenchProject) -> float:
     return project.run("sync").cpu_seconds + project.run("check").cpu_seconds
 
 
-def _reword_sentence(project: BenchProject) -> None:
-    file = project.root / "model/storage/volume-attachment-v1.yaml"
+def _reword(file: Path, sentence: str, reworded: str) -> None:
     text = file.read_text("utf-8")
-    if _MODEL_SENTENCE not in text:
-        raise BenchError(f"{file.name} no longer has {_MODEL_SENTENCE!r}; choose another sentence in bench/rows.py")
-    file.write_text(text.replace(_MODEL_SENTENCE, "The volume to attach."), "utf-8")
+    if sentence not in text:
+        raise BenchError(f"{file.name} no longer has {sentence!r}; choose another sentence in bench/rows.py")
+    file.write_text(text.replace(sentence, reworded), "utf-8")
 
 
 def measure_whole_api_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Compare the instructions for a cold build of the whole API with those of the previous release."""
-    yield _compare_instructions("Cold build", (workspace.whole_api, workspace.whole_api_previous), 1.02)
+    # 0.20.0 checks translations only with `--strict`, and later releases always do.
+    counts = (_count_cold_build(workspace.whole_api), _count_cold_build(workspace.whole_api_previous, "--strict"))
+    yield _compare_counts("Cold build", counts, 1.02)
 
 
 def _compare_instructions(name: str, projects: Sequence[BenchProject], target: float, *arguments: object) -> Figure:
-    """Compare a cold build in the current project with one in the previous release's. One count of each is enough."""
-    billions = []
-    for project in projects:
-        project.run("build", *arguments)  # The first build compiles the templates.
-        project.remove_build()
-        billions.append(project.count_instructions("build", *arguments) / 1e9)
+    """Compare a cold build in the current project with one in the previous release's."""
+    return _compare_counts(name, [_count_cold_build(project, *arguments) for project in projects], target)
+
+
+def _count_cold_build(project: BenchProject, *arguments: object) -> int:
+    project.run("build", *arguments)  # The first build compiles the templates.
+    project.remove_build()
+    return project.count_instructions("build", *arguments)
+
+
+def _count_command(name: str, projects: Sequence[BenchProject], target: float, command: str) -> Figure:
+    return _compare_counts(name, [project.count_instructions(command) for project in projects], target)
+
+
+def _compare_counts(name: str, counts: Sequence[int], target: float) -> Figure:
+    """Compare the current instructions with the previous release's. One count of each is enough."""
+    billions = [count / 1e9 for count in counts]
     return compare(f"{name}, instructions, relative to {PREVIOUS_VERSION}", [billions], target, "billion")
 
 
@@ -338,10 +359,11 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     # Before `whole`, which makes only the current project a git repository.
     "whole-instructions": measure_whole_api_instructions,
     "whole": measure_whole_api,
-    "strict": measure_strict_build,
     "model-edit": measure_model_edit,
     "sync-check": measure_sync_and_check,
     "sync-check-instructions": count_sync_and_check,
+    "small-instructions": count_small_project,
+    "site-instructions": count_site_builds,
     "fallback": measure_fallback,
     "guides-behind": measure_guides_behind,
     "own-pages": measure_own_pages,
