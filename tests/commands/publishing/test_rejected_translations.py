@@ -73,8 +73,9 @@ def test_each_advised_step_leads_out_even_if_drafts_are_published(project, entry
         ({"msgstr": f"{RIGHT} "}, {"checks": {"levels": {"space-stray": "error"}}}, 1),
         ({"msgstr": f"{RIGHT} https://example.org"}, {}, 0),
         ({"msgstr": f"{RIGHT} https://example.org"}, {"checks": {"levels": {"link-different": "error"}}}, 1),
+        ({"msgstr": "Чекає протягом 30 секунд."}, {"checks": {"levels": {"language-wrong": "error"}}}, 1),
     ],
-    ids=["dismissed", "lowered", "ignored", "a draft", "raised", "a warning", "a raised warning"],
+    ids=["dismissed", "lowered", "ignored", "a draft", "raised", "a warning", "a raised warning", "another language"],
 )
 def test_build_follows_the_settings_of_check(project, entry, settings, code):
     edit_entry(project, "de", ENGLISH, **entry)

@@ -14,7 +14,9 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.workspace.state import ProjectState
 
-_NOT_ABOUT_TEXTS = {*CATEGORIES["Model"], *CATEGORIES["Pages"], *CATEGORIES["Links and site settings"]}
+_NOT_ABOUT_TEXTS = {
+    id_ for name in ("Model", "Catalogs", "Pages", "Links and site settings") for id_ in CATEGORIES[name]
+}
 
 
 def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
@@ -28,8 +30,12 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     if not published:
         return []
     from apiglot.i18n.checks.locale import check_selected_translations  # noqa: PLC0415 - slow to load
+    from apiglot.i18n.checks.text_checks import SEPARATE_CHECKS  # noqa: PLC0415
 
-    context = replace(project.languages.check_context(locale), errors_only=not _raises_text_checks(project))
+    context = project.languages.check_context(locale)
+    raised = _list_raised_text_checks(project)
+    if raised <= SEPARATE_CHECKS.keys():
+        context = replace(context, errors_only=True, raised=tuple(sorted(raised)))
     # An old release shows no later message, and lacks the context in which `check` accepts it.
     places = {(where, entry.lineno): entry for where, entry in published if entry.key in context.paths}
     findings = apply_check_settings(project, check_selected_translations(catalogs, places, context))
@@ -51,7 +57,7 @@ def refuse_rejected(lines: Sequence[str]) -> None:
         raise RejectedTranslationError(f"nothing was published, because a translation has an error{count}: {lines[0]}")
 
 
-def _raises_text_checks(project: ProjectState) -> bool:
-    """Return whether `checks.levels` may turn a warning about a translation into an error."""
+def _list_raised_text_checks(project: ProjectState) -> set[str]:
+    """Return the checks of translations that `checks.levels` turns into errors."""
     raised = (name for name, level in project.config.checks.levels.items() if level == "error")
-    return not all(_NOT_ABOUT_TEXTS.issuperset(IDS_BY_NAME.get(name, ())) for name in raised)
+    return {id_ for name in raised for id_ in IDS_BY_NAME.get(name, ())} - _NOT_ABOUT_TEXTS

@@ -44,6 +44,8 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
     publish_drafts: bool = False
     errors_only: bool = False
     """Whether to skip the checks of a text that by default give at most a warning. They take most of the time."""
+    raised: tuple[str, ...] = ()
+    """The checks to run despite `errors_only`. Each is a key of `SEPARATE_CHECKS`."""
 
     @cached_property
     def language(self) -> str:

@@ -37,6 +37,12 @@ _COMMON_CHECKS: tuple[_PairCheck, ...] = (
 )
 """These see the pair as `drop_unrepeated_opening` shortens it."""
 _WHOLE_TEXT_CHECKS: tuple[_PairCheck, ...] = (check_language, check_formatting, check_raw_markup)
+SEPARATE_CHECKS: dict[str, _PairCheck] = {
+    "language-wrong": check_language,
+    "commentary-added": check_language,
+    "markup-raw": check_raw_markup,
+}
+"""The warnings that one function gives alone. Raising one to an error needs no other check."""
 _LANGUAGE_CHECKS: dict[str, tuple[_PairCheck, ...]] = {"uk": (check_spelling,), "ko": (check_particles,)}
 _PARAGRAPH = re.compile(r"\S.*?(?=\n\s*\n|\Z)", re.DOTALL)
 
@@ -57,10 +63,11 @@ def check_text(pair: Pair, shortened: Pair, context: CheckContext, alignment: Al
 
 
 def check_for_errors(pair: Pair, shortened: Pair, context: CheckContext) -> Iterator[Hit]:
-    """Run the part of `check_text` that can give an error by default."""
+    """Run the part of `check_text` that can give an error by default, and the checks in `context.raised`."""
     for check in (check_placeholders, check_numbers, check_code):
         yield from check(shortened, context)
-    yield from check_formatting(pair, context)
+    for check in dict.fromkeys((check_formatting, *(SEPARATE_CHECKS[name] for name in context.raised))):
+        yield from check(pair, context)
 
 
 def check_paragraphs(prose: str, original: str, context: CheckContext) -> Iterator[Hit]:
