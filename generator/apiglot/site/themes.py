@@ -7,7 +7,6 @@ uninstalling either removes the files of both.
 from __future__ import annotations
 
 from functools import cache
-from importlib.metadata import distributions
 from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -50,6 +49,8 @@ def find_installed_theme() -> str:
 
 def explain_missing_theme() -> ConfigError:
     """Return the error for a theme that is not installed, or only partly."""
+    from importlib.metadata import distributions  # noqa: PLC0415 - slow to load, and `sync` does not need it
+
     for package in ("mkdocs-materialx", "mkdocs-material"):
         if any(distributions(name=package)):
             return ConfigError(f"{package} has lost its files; run `pip install --force-reinstall --no-deps {package}`")

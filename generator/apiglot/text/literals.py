@@ -33,7 +33,6 @@ _FENCED_BLOCK = re.compile(
 
 _WEB_SCHEME = re.compile(r"https?://")
 _OTHER_SCHEME = re.compile(r"(?<![A-Za-z0-9])(?!https?://)[A-Za-z][A-Za-z0-9]*+://")
-_BARE_URL = re.compile(BARE_URL)
 _WHOLE_URL = re.compile(r"https?://[^\s<>\"]+")
 _ENCLOSED_URL = re.compile(
     r"(?<=<)[^\s<>\"`]+(?=>)"  # in angle brackets
@@ -170,7 +169,7 @@ def _read_url(text: str, scheme: re.Match[str]) -> str:
     start = scheme.start()
     if enclosed := _ENCLOSED_URL.match(text, start):
         return enclosed[0]
-    bare = _BARE_URL.match(text, start)
+    bare = re.compile(BARE_URL).match(text, start)  # Too slow to compile at import.
     end = (bare or scheme).end()
     may_continue = not bare or _CONTINUATION.match(text, end)
     if may_continue and (rest := _REST_OF_URL.match(text, end)):
