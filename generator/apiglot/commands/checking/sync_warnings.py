@@ -24,8 +24,9 @@ def list_sync_warnings(project: ProjectState, *, has_imported: bool) -> list[str
     untracked = [(name, reason) for name, reason in iter_unchecked_sources(project) if name not in missing]
     checks = project.config.checks
     unchecked = [report_unchecked_source(project, name, reason) for name, reason in untracked]
-    unchecked = list(apply_levels(apply_ignores(unchecked, checks.ignore, {}, ()), checks.levels))
-    warnings += [each.advice for each in unchecked if each.check == "source-unchecked" and each.severity != "notice"]
+    for finding in apply_levels(apply_ignores(unchecked, checks.ignore, {}, ()), checks.levels):
+        if finding.check == "source-unchecked" and finding.severity != "notice":  # Faulty settings add other findings.
+            warnings.append(finding.advice)
     if not has_imported:
         if missing_paths := missing.values():
             advice = "restore it, or correct its path"
