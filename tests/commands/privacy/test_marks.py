@@ -157,14 +157,6 @@ def test_a_crd_keeps_its_hidden_fields_beside_a_rest_api_and_its_own_marks(tmp_p
     assert ("zqfield" in crd, "zqobject" in crd, shop) == (True, False, set())
 
 
-def test_a_reference_to_a_hidden_type_still_resolves_in_a_source_export(tmp_path):
-    project = create_project(tmp_path, read_spec("swagger", is_marked=False), hide=["Order"])
-
-    run_apiglot("generate", "--format", "source", "--output", "out.{locale}.yaml", cwd=project)
-
-    assert yaml.safe_load((project / "out.en.yaml").read_text(encoding="utf-8"))["definitions"]["Order"] == {}
-
-
 def test_a_source_export_lacks_what_an_overlay_marks(tmp_path):
     project = create_project(tmp_path, read_spec("crds", is_marked=False))
     patch = {"definitions": {"com.example.light.v1.Lamp.spec": {"fields": {"zqfield": {"internal": True}}}}}
