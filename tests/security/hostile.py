@@ -8,6 +8,7 @@ from pathlib import Path
 import polib
 import yaml
 from apiglot.bundled import bundled_path
+from apiglot.diagnostics.registry import CATEGORIES
 
 from tests.security.documents import GROUP, crd, openapi
 from tests.security.payloads import TEXTS
@@ -18,6 +19,9 @@ from tests.support.small_sources import use_full_layout
 LOCALE = "uk"
 WORD = "слово <script>pwned(100)</script> | [x](javascript:pwned(101)) {{{{ 7*191 }}}} {{onclick=pwned(102) .pwned}}"
 COMMENT = "TRANSLATORS <script>pwned(110)</script>"
+TEXT_CHECKS = [
+    check for name in ("Meaning", "Code, names and numbers", "Placeholders", "Formatting") for check in CATEGORIES[name]
+]
 
 
 def diff_in_formats(folder: Path, printed: str, written: tuple[str, ...], *words: object) -> dict[str, str]:
@@ -61,6 +65,8 @@ def _settings(folder: Path) -> None:
             "https://example.org/a_(b)": 'https://example.org/"onclick="pwned(123)',
             "io.missing.<b>.Type": "https://example.org/)](javascript:pwned(124))",
         },
+        # A build would refuse these translations, but an owner can turn the checks off.
+        "checks": {"levels": dict.fromkeys(TEXT_CHECKS, "warning")},
         "repo_url": 'https://github.com/o/r"onclick="pwned(125)',
     }
     path.write_text(path.read_text(encoding="utf-8") + yaml.safe_dump(settings), encoding="utf-8")
