@@ -246,9 +246,9 @@ def test_a_crd_publishes_exactly_its_public_texts(open_sample, tmp_path, way, se
 
 
 @pytest.mark.data
-@pytest.mark.repeats("test_an_openapi_document_publishes_exactly_its_public_texts")
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("way", WAYS)
 @pytest.mark.parametrize("name", REAL)
+@pytest.mark.repeats("test_an_openapi_document_publishes_exactly_its_public_texts")
 def test_a_real_document_publishes_exactly_its_public_texts(open_sample, tmp_path, name, way, seed):
     check(open_sample(require_data(name)), way, seed, tmp_path)
