@@ -16,22 +16,10 @@ def test_the_most_used_wording_comes_first():
 
     (limit,) = pages(api(*kinds, parameters=parameters))[PARAMETERS].entries
 
-    assert [each.entry.anchor for each in limit.wordings] == ["limit-b", "limit", "limit-a"]
+    assert [each.entry.anchor for each in limit.shared_wordings] == ["limit-b", "limit", "limit-a"]
 
 
-ALL_WORDINGS = """\
-{{ md.front_matter(page.title, page.blocks) }}
-{% for parameter in page.entries %}{% for wording in parameter.wordings %}
-{{ md.heading(wording.entry.name, 2, wording.entry.anchor) }}
-
-{{ md.all(wording.entry.details.blocks) }}
-
-{% endfor %}{% endfor %}
-"""
-
-
-def test_an_override_can_show_the_wording_of_a_single_operation(tmp_path):
-    (tmp_path / "parameters.md.j2").write_text(ALL_WORDINGS)
+def test_the_wording_of_a_single_operation_is_only_linked():
     keys = {"/bills": "q", "/orders": "q", "/coupons": "q.coupons"}
     operations = tuple(operation("", "GET", path, key, tag="Shop") for path, key in keys.items())
     parameters = (parameter("q", description="A number."), parameter("q", "q.coupons", description="A code."))
@@ -40,10 +28,7 @@ def test_an_override_can_show_the_wording_of_a_single_operation(tmp_path):
     document = document_of(outline, Translations("uk", [catalog]))
 
     built_in = to_html(render(document, "site")[PARAMETERS], "site")
-    overridden = to_html(render(document, "site", tmp_path)[PARAMETERS], "site")
 
-    assert "q.coupons" in overridden.xpath("//@id")
-    assert "Код." in overridden.text_content()
     assert "q.coupons" in built_in.xpath("//a/@id")
     assert "Код." not in built_in.text_content()
     (page,) = (each for each in document.pages if each.src_uri == PARAMETERS)
