@@ -13,7 +13,7 @@ or `_` that an earlier step has found to be emphasis, and replaced with a sentin
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import cache, lru_cache
 from typing import Literal
 
@@ -167,7 +167,7 @@ _CODE_OR_URL = (
     rf"|(?P<address>{BARE_URL})"
 )
 # These two take milliseconds to compile, and many commands need neither. Unlike `re`, this never drops a result.
-_compile_once = cache(re.compile)
+_compile_once: Callable[[str, re.RegexFlag], re.Pattern[str]] = cache(re.compile)
 # `matches *foo*`, `e.g. *foo* or *bar*`: patterns for names.
 _WILDCARD_LEAD = re.compile(
     r"(?:\b(?:globs?|wildcards?|patterns?|match(?:es|ing)?|like)|e\.g\.),?[ :(]+\*\w", re.IGNORECASE

@@ -66,8 +66,8 @@ def check_for_errors(pair: Pair, shortened: Pair, context: CheckContext) -> Iter
     """Run the part of `check_text` that can give an error by default, and the checks in `context.raised`."""
     for check in (check_placeholders, check_numbers, check_code):
         yield from check(shortened, context)
-    for check in dict.fromkeys((check_formatting, *(SEPARATE_CHECKS[name] for name in context.raised))):
-        yield from check(pair, context)
+    for whole_text_check in dict.fromkeys((check_formatting, *(SEPARATE_CHECKS[name] for name in context.raised))):
+        yield from whole_text_check(pair, context)
 
 
 def check_paragraphs(prose: str, original: str, context: CheckContext) -> Iterator[Hit]:
