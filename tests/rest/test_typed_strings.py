@@ -12,6 +12,7 @@ GET = "{get: {parameters: [%s], responses: {'204': {description: Done.}}}}"
 POST = "{post: {requestBody: {content: {application/json: %s}}, responses: {'204': {description: Done.}}}}"
 FILES = {
     "types/zip.yaml": "type: string",
+    "types/kilos.yaml": "type: number",
     "types/address.yaml": "{type: object, properties: {zip: {$ref: zip.yaml}, kilos: {type: number}}}",
     "examples/zip.yaml": "value: 01006",
     "examples/all.yaml": "{Home: {value: {zip: 01006, kilos: 2.50}}, Again: {$ref: '#/Home'}}",
@@ -63,6 +64,20 @@ def test_a_body_keeps_its_strings_and_its_numbers(tmp_path, example):
 
     assert ('"zip": "01006"' in pages, '"kilos": 2.5' in pages) == (True, True)
     assert '{"zip": "01006", "kilos": 2.5}' in download
+
+
+def test_a_value_stays_a_number_if_an_alternative_in_another_file_is_one(tmp_path):
+    schema = "{oneOf: [{$ref: types/kilos.yaml}, {type: string, enum: [any]}], default: 2.50}"
+    pages, download = publish(tmp_path, GET % f"{{name: kilos, in: query, schema: {schema}}}")
+
+    assert ("2.50" in pages, '"default": 2.5' in download) == (False, True)
+
+
+def test_a_value_is_a_string_if_the_alternatives_in_all_files_are(tmp_path):
+    schema = "{oneOf: [{$ref: types/zip.yaml}, {type: string, enum: [any]}], default: 01006}"
+    pages, download = publish(tmp_path, GET % f"{{name: zip, in: query, schema: {schema}}}")
+
+    assert ("01006" in pages, '"default": "01006"' in download) == (True, True)
 
 
 def test_a_server_variable_is_sent_as_typed(tmp_path):

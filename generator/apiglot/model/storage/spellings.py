@@ -133,8 +133,10 @@ class Spellings:
                 for key in ("allOf", "anyOf", "oneOf"):
                     with suppress(LookupError, TypeError):  # The importer reports what is malformed.
                         pending += [(member, file) for member in schema[key]]
-                if isinstance(schema.get("$ref"), str) and (target := self._follow(schema["$ref"], file)):
-                    pending.append(target)
+                if isinstance(schema.get("$ref"), str):
+                    # An unread target may be a number, as in `oneOf: [{$ref: price.yaml}, {type: string}]`.
+                    unread = {"type": schema.get("type", ["string", "number"])}
+                    pending.append(self._follow(schema["$ref"], file) or (unread, file))
         return list(layers.values())
 
 
