@@ -15,7 +15,8 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(
-    ("key", "pointer"), [("paths:", "#/paths"), ("components:", "#/components"), ("      flows:", "/login/flows")]
+    ("key", "pointer"),
+    [("paths:", "#/paths"), ("components:", "#/components"), ("  schemas:", "/schemas"), ("      flows:", "/flows")],
 )
 @pytest.mark.parametrize("value", ["true", "false"])
 def test_a_mark_on_a_container_is_refused_with_its_place(tmp_path, key, pointer, value):
@@ -29,21 +30,15 @@ def test_a_mark_on_a_container_is_refused_with_its_place(tmp_path, key, pointer,
     assert (f"{pointer}: x-internal has no effect here" in result.output) == is_refused
 
 
-def test_the_members_of_a_refused_container_can_be_marked(tmp_path):
+@pytest.mark.parametrize("marked", ["x-internal: true, schemas: {", "schemas: {x-internal: true, "])
+def test_the_members_of_a_refused_container_can_be_marked(tmp_path, marked):
     text = "openapi: 3.1.0\ninfo: {title: Shop, version: '1'}\npaths: {/orders: {get: {responses: {}}}}\n"
-    text += "components: {x-internal: true, schemas: {Zqledger: {type: object, properties: {id: {type: string}}}}}\n"
+    text += "components: {" + marked + "Zqledger: {type: object, properties: {id: {type: string}}}}}\n"
     command = ("generate", "api.yaml", "--single-file", "--output", "api.md")
     refusal = run_apiglot(*command, cwd=write(tmp_path, {"api.yaml": text}), exit_code=3).output
     assert "mark the parts inside" in refusal
 
-    write(
-        tmp_path,
-        {
-            "api.yaml": text.replace(
-                "x-internal: true, schemas: {Zqledger: {", "schemas: {Zqledger: {x-internal: true, "
-            )
-        },
-    )
+    write(tmp_path, {"api.yaml": text.replace(f"{marked}Zqledger: {{", "schemas: {Zqledger: {x-internal: true, ")})
     run_apiglot(*command, cwd=tmp_path)
 
     assert not find_private_words(read_files([tmp_path / "api.md"]))
@@ -83,7 +78,7 @@ PUBLIC_RULES = (
     "self.door.name != 'back'",
     "self.trays.all(t, t.name != 'all')",
     "self.trays[0].name == oldSelf.trays[0].name",
-    "self.racks.cost.lid != null",
+    "self.racks.top.lid != null",
 )
 PRIVATE_RULES = (
     "has(self.name)",
@@ -117,6 +112,22 @@ def test_only_the_rules_and_columns_that_select_a_hidden_field_go_with_it(tmp_pa
     assert (PUBLIC_RULES[0], PUBLIC_RULES[-1]) == list_shown()
     configure(project, hide=["*.Oven.spec.name", "*.cost"])
     assert list_shown() == PUBLIC_RULES + PUBLIC_COLUMNS
+
+
+def test_a_rule_about_the_values_of_a_map_goes_with_their_hidden_field(tmp_path):
+    rules = [{"rule": "self.zqcost > 0"}, {"rule": "self.width > 0"}]
+    values = {"allOf": [{"$ref": "#/components/schemas/Tray"}], "x-kubernetes-validations": rules}
+    schemas = {
+        "Oven": {"type": "object", "properties": {"trays": {"type": "object", "additionalProperties": values}}},
+        "Tray": {"type": "object", "properties": {"zqcost": {"type": "integer"}, "width": {"type": "integer"}}},
+    }
+    document = {"openapi": "3.1.0", "info": {"title": "Shop", "version": "1"}, "components": {"schemas": schemas}}
+    project = create_project(tmp_path, json.dumps(document), hide=["Tray.zqcost"])
+
+    run_apiglot("generate", "--single-file", "--output", "api.md", cwd=project)
+
+    page = read_files([project / "api.md"])
+    assert ("self.width" in page, find_private_words(page)) == (True, set())
 
 
 def test_a_public_namesake_keeps_its_rule_and_its_column(tmp_path):
