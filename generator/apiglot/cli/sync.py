@@ -33,6 +33,6 @@ def sync(run: Run) -> None:
     print_intake(run, project, intake)
     for line in describe_pending_pages(project):
         run.info(sanitize_line(line))
-    for warning in list_sync_warnings(project, has_imported=bool(intake.imported)):
+    for warning in list_sync_warnings(project, has_imported=bool(intake.imported), has_changes=intake.has_changes):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
     refuse_unwritten_exports(intake)

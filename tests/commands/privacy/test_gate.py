@@ -279,8 +279,11 @@ def test_a_selection_is_not_called_up_to_date_and_the_advice_tracks_it(tmp_path)
     run_apiglot("import", "crds.yaml", "--only", "light.example.com/v1/Lamp", "--update", cwd=project)
     for command in ("sync", "check"):
         assert "list all kinds to keep under `only`" in run_apiglot(command, cwd=project).output
+    configure(project, hide=["*.Lamp.spec.watts"])
+    report = run_apiglot("sync", cwd=project).output
+    assert ("up to date" in report.splitlines(), "not checked" in report) == (False, False)
 
-    configure(project, only=["light.example.com/v1/Lamp"])
+    configure(project, hide=[], only=["light.example.com/v1/Lamp"])
     run_apiglot("import", "crds.yaml", "--update", cwd=project)
 
     assert "not checked" not in run_apiglot("sync", cwd=project).output + run_apiglot("check", cwd=project).output

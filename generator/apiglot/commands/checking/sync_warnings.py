@@ -12,7 +12,7 @@ from apiglot.diagnostics.suppression import apply_ignores, apply_levels
 from apiglot.workspace.state import ProjectState
 
 
-def list_sync_warnings(project: ProjectState, *, has_imported: bool) -> list[str]:
+def list_sync_warnings(project: ProjectState, *, has_imported: bool, has_changes: bool) -> list[str]:
     """Return each warning as a line, without `warning: `."""
     contents = {file.stem: file.content for file in list_written_files(project)}
     written = (*check_types(project, contents), *check_handwritten_files(project), *check_description_links(project))
@@ -21,9 +21,9 @@ def list_sync_warnings(project: ProjectState, *, has_imported: bool) -> list[str
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
     missing = list_missing_sources(project)
     # "Up to date" says nothing about an untracked source, which `sync` does not read.
-    untracked = [(name, reason) for name, reason in iter_unchecked_sources(project) if name not in missing]
+    sources = () if has_changes else iter_unchecked_sources(project)
     checks = project.config.checks
-    unchecked = [report_unchecked_source(project, name, reason) for name, reason in untracked]
+    unchecked = [report_unchecked_source(project, name, reason) for name, reason in sources if name not in missing]
     for finding in apply_levels(apply_ignores(unchecked, checks.ignore, {}, ()), checks.levels):
         if finding.check == "source-unchecked" and finding.severity != "notice":  # Faulty settings add other findings.
             warnings.append(finding.advice)
