@@ -1,5 +1,6 @@
 """A kind keeps its file when it grows into several pages, and the URLs that it had as an index page still work."""
 
+import lxml.html
 import pytest
 
 from tests.compat.editing import replace_text
@@ -35,6 +36,18 @@ def test_links_to_the_fields_of_a_split_kind_name_its_usual_file(project):
     run_apiglot("build", "--strict", cwd=project)
 
     assert list((project / "docs/en" / KIND).glob("*.md"))
+
+
+def test_the_sidebar_has_the_subpages_below_the_kind_and_the_contents_of_the_current_one(project):
+    run_apiglot("build", "--strict", cwd=project)
+
+    (sidebar,) = (
+        lxml.html.parse(project / "site/en" / KIND / "glaze/index.html").getroot().find_class("md-nav--primary")
+    )
+    links = [" ".join(link.text_content().split()) for link in sidebar.iter("a")]
+    start = links.index("Firing")
+    # A phone has no other table of contents.
+    assert ["Firing", "spec.bisque", "spec.glaze", "Firing.spec.glaze"] == links[start : start + 4]
 
 
 @pytest.mark.parametrize("command", [["check"], ["build", "--strict"]])

@@ -164,10 +164,23 @@ def _nest_subpages(
         if isinstance(item, Section):
             item.children = _nest_subpages(item.children, subpages, indexes)
         if isinstance(item, Page) and item.file.src_uri in subpages:
-            nested.append(_SubpageSection(item, subpages[item.file.src_uri], indexes))
+            is_kind = not item.file.src_uri.startswith((OPERATIONS, DEFINITIONS.removesuffix("index.md")))
+            create_section = _create_kind_section if is_kind else _SubpageSection
+            nested.append(create_section(item, subpages[item.file.src_uri], indexes))
         else:
             nested.append(item)
     return nested
+
+
+def _create_kind_section(page: Page, subpages: list[Page], indexes: Indexes) -> Section:
+    """List a kind's few subpages as pages, not plain links, so that the sidebar on a phone has their contents."""
+    section = Section(str(page.title), [page, *subpages])
+    section.parent, page.parent = page.parent, section
+    page.file.name = "index"  # As in `_SubpageSection`.
+    for subpage in subpages:
+        subpage.title = _title_subpage(subpage, indexes[subpage.file.src_uri])
+        subpage.parent = section
+    return section
 
 
 def _title_subpage(page: Page, index: PageIndex) -> str:
