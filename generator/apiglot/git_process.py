@@ -148,6 +148,12 @@ def read_blobs(folder: Path, names: Iterable[str], *, may_fetch: bool = True) ->
     return blobs
 
 
+def has_uncommitted_merge(folder: Path) -> bool:
+    """Return whether a merge awaits its commit. `merge --squash` and `cherry-pick -n` leave only their message."""
+    git_folder = os.fsdecode(read_git_output(folder, "rev-parse", "--absolute-git-dir").rstrip(b"\r\n"))
+    return any(Path(git_folder, name).exists() for name in ("MERGE_MSG", "SQUASH_MSG"))
+
+
 def find_incoming_commit(folder: Path) -> tuple[str, str] | None:
     """Return the commit that a stopped merge, cherry-pick or rebase brings in, and the base of that merge."""
     git_folder = read_git_output(folder, "rev-parse", "--absolute-git-dir").rstrip(b"\r\n")

@@ -462,7 +462,8 @@ def test_an_old_release_that_was_edited_still_hides_what_its_tag_hid(released):
     assert not find_private_words(read_files((released / "out").rglob("*")))
 
 
-def test_a_model_that_a_merge_has_staged_is_no_old_release(tmp_path):
+@pytest.mark.parametrize("command", ["merge --no-commit", "merge --squash", "cherry-pick --no-commit"])
+def test_a_model_that_a_merge_has_staged_is_no_old_release(tmp_path, command):
     project = create_project(tmp_path, WITH_MARGIN)
     git(project, "init", "--quiet", "--initial-branch", "main")
     commit(project, "v1.0")
@@ -474,7 +475,7 @@ def test_a_model_that_a_merge_has_staged_is_no_old_release(tmp_path):
     configure(project, hide=["Order.zqmargin"])
     commit(project, "hidden")
 
-    git(project, "merge", "--quiet", "--no-commit", "rename")
+    git(project, *command.split(), "rename")
 
     assert REFUSAL in export(project, exit_code=3)
 

@@ -18,7 +18,7 @@ from apiglot.commands.privacy.new_marks import import_newer_model
 from apiglot.commands.privacy.releases import read_released_patterns
 from apiglot.config import compile_globs
 from apiglot.errors import ApiglotError
-from apiglot.git_process import list_changed_files
+from apiglot.git_process import has_uncommitted_merge, list_changed_files
 from apiglot.model.overlays.baseline import flatten_model
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.workspace.state import ProjectState
@@ -29,8 +29,9 @@ def list_failing_selectors(project: ProjectState, *, is_behind: bool) -> list[st
     names = collect_hideable_names(project.api)
     with suppress(ApiglotError):  # A model that cannot be read excuses nothing.
         released = read_released_patterns(project)
-        # After a later import or edit, the model is no longer that release, and may have renamed the part.
-        if released is not None and not list_changed_files(project.root / project.config.paths.model):
+        model = project.root / project.config.paths.model
+        # A model that was imported, edited or merged since is not that release, and may have renamed the part.
+        if released is not None and not (list_changed_files(model) or has_uncommitted_merge(model)):
             later = compile_globs(tuple(set(project.config.hide) - released))
             names.update(filter(later, collect_hideable_names(load_git_revision("HEAD", project).api)))
         elif is_behind:
