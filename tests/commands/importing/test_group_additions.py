@@ -126,6 +126,15 @@ def test_a_rewording_of_a_built_in_parameter_is_no_addition(site):
     assert [] == list_users(site, "Greenhouse", "mine")
 
 
+@pytest.mark.parametrize(("members", "actions"), [("room", []), ("dryRun, room", ["post", "put"])])
+def test_a_group_that_keeps_no_built_in_member_is_a_replacement_and_stays_off_imported_kinds(site, members, actions):
+    add_room(site)
+    site.write(GROUPS, f"parameter_groups: {{write: [{members}]}}\n")
+
+    assert actions == sorted(set(list_users(site, "Greenhouse")))
+    assert list_users(site, "Lamp")
+
+
 def test_a_group_of_a_rest_api_with_a_built_in_name_stays_off_imported_kinds(site):
     add_room(site)
     site.write(GROUPS, "parameter_groups: {list: [limit, room]}\n")
