@@ -39,7 +39,7 @@
     let url = String(written || "/").trim().replace(VARIABLE, (text, name) => variables?.[name]?.default || text);
     if (url.startsWith("//")) url = (/^\/\/(localhost|127\.)/.test(url) ? "http:" : "https:") + url;
     // A final slash puts a relative token URL below the server. FastAPI needs that for its `/api` and `token`.
-    else if (!/^(https?:|\{)/i.test(url)) url = `$APISERVER/${url.replace(/^[./]+/, "")}/`;
+    else if (!/^([\w+.-]+:\/\/|\{)/.test(url)) url = `$APISERVER/${url.replace(/^[./]+/, "")}/`;
     return { url: url.replace("$APISERVER", location.origin).replace(/\/+$/, "/"), key: key ?? url.replace(/\/+$/, ""), description };
   }
 

@@ -142,10 +142,11 @@ def describe_documents(url):
         "other": {"type": "oauth2", "flows": {"clientCredentials": {"tokenUrl": f"{alias(url)}/token", "scopes": {}}}},
     }
     crew["paths"] |= describe("robots", security=[{"other": []}])
+    old_paths = describe("rafts") | describe("ropes", schemes=["https"]) | describe("radios", schemes=["ws", "http"])
     swagger = {"swagger": "2.0", "info": {"title": "Old", "version": "1"}, "host": url.removeprefix("http://")}
     return {
         "api/a.json": ferries,
-        "api/b.json": swagger | {"basePath": "/old", "paths": describe("rafts") | describe("ropes", schemes=["https"])},
+        "api/b.json": swagger | {"basePath": "/old", "paths": old_paths},
         "api/c.json": describe_api(describe("nowhere")),
         "crew.json": crew,
     }
@@ -384,6 +385,11 @@ def test_the_authorization_code_flow_logs_in_at_the_chosen_server(reader, api, i
     assert {"code": "c0de", "client_id": "harbour"}.items() <= exchange.value.post_data_json.items()
     assert answer.value.request.headers["authorization"] == "Bearer boarding-pass"
     assert "boarding" not in reader.console.evaluate("JSON.stringify([localStorage, sessionStorage, document.cookie])")
+
+
+def test_a_server_with_another_protocol_is_not_taken_for_a_path_on_the_site(reader, api):
+    reader.read("radios").try_it().expect_refusal(f"cannot call ws://127.0.0.1:{api.server_port}/old.")
+    assert reader.pick(f"{api.url}/old").send() == "/old/radios"
 
 
 def test_the_site_is_called_only_for_a_relative_server_or_on_request(reader):
