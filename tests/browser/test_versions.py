@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.browser.places import expect_at, point_at, scroll_to, switch_language, switch_version
+from tests.compat.archives import NEWEST, read_folder
 from tests.site.projects import write_files
 from tests.support.git_commands import git
 from tests.support.installed_commands import create_lanterns
@@ -87,6 +88,16 @@ def test_a_long_title_leaves_the_menu_and_the_search_on_a_phone(visit):
 
     expect(visit.locator(".md-version__link").last).to_be_in_viewport(ratio=0.99)
     expect(visit.locator(".md-header__button[for=__search]")).to_be_in_viewport(ratio=1)
+
+
+def test_the_switcher_is_in_line_under_a_copy_of_the_last_style_sheet(visit):
+    copy = read_folder(f"{NEWEST}/templates/theme")["assets/reference.css"]
+    visit.route("**/assets/reference.css*", lambda route: route.fulfill(body=copy, content_type="text/css"))
+    visit.goto(f"1.1/uk/{PAGE}")
+
+    version, language = (visit.locator(name).bounding_box() for name in (".md-version__current", ".md-select button"))
+
+    assert version["y"] + version["height"] / 2 == pytest.approx(language["y"] + language["height"] / 2, abs=3)
 
 
 def test_page_that_a_version_lacks_leads_to_its_home_page(visit):
