@@ -66,6 +66,16 @@ def test_it_has_the_same_place_among_the_parameters_of_both_kinds(site):
     assert deletions["Lamp"] == deletions["Greenhouse"]
 
 
+def test_the_page_of_common_parameters_keeps_those_of_the_only_handwritten_kind(site):
+    site.write("apiglot.yml", f"{site.read('apiglot.yml')}layout: compact\n")
+    add_room(site)
+
+    site.run("sync")
+
+    page = site.read("docs/en/reference/query-parameters.md")
+    assert ("## room " in page, "## fieldManager " in page) == (True, True)
+
+
 @pytest.mark.parametrize("layout", ["full", "compact"])
 def test_it_is_stored_and_translated_once_and_survives_an_import(site, layout):
     site.write("apiglot.yml", f"{site.read('apiglot.yml')}layout: {layout}\n")
