@@ -10,6 +10,7 @@ from tests.rest.downloads import create_project, read_copy, translate, write_sou
 from tests.rest.internal_parts import MARK, read_pages
 from tests.rest.pages import OK, describe_api, json_body, ref
 from tests.support.command_line import run_apiglot
+from tests.support.small_sources import write
 
 pytestmark = pytest.mark.slow
 
@@ -106,3 +107,39 @@ def test_a_marked_reference_in_all_of_takes_its_type_out_of_the_copies_too(tmp_p
 
     for copy in (export(tmp_path)[1]["api.yaml"], read_copy(project)):
         assert copy["components"]["schemas"].keys() == {"Trip", "Port"}
+
+
+def patch_trips(folder, operation, changes):
+    """Return `GET /trips` in the export of a project whose overlay patches it."""
+    create_project(folder, describe_api({"/trips": {"get": operation}}))
+    write(folder, {"model/overlay/discovery.yaml": yaml.safe_dump({"patch": {"operations": {"GET /trips": changes}}})})
+    configure(folder, outputs=[{"format": "source", "folder": "out/{locale}"}])
+    run_apiglot("sync", cwd=folder)
+    return yaml.safe_load((folder / "out/uk/api.yaml").read_text(encoding="utf-8"))["paths"]["/trips"]["get"]
+
+
+@pytest.mark.parametrize(
+    ("stated", "patched", "exported"),
+    [
+        ("200 418", "201", "200"),
+        ("default", "200", "default"),
+        ("200 202", "200 201", "200"),
+        ("200 418", "200 429", "200"),
+    ],
+)
+def test_an_export_keeps_the_success_response_that_a_patch_replaces(tmp_path, stated, patched, exported):
+    response = json_body(PORT) | {"description": "Fine.", "headers": {"Rate": {"schema": {"type": "integer"}}}}
+    changes = {"responses": [{"code": code, "description": "Fine."} for code in patched.split()]}
+    is_replaced = exported not in patched
+
+    operation = patch_trips(tmp_path, {"responses": dict.fromkeys(stated.split(), response)}, changes)
+
+    assert list(operation["responses"]) == [exported]
+    assert (operation["responses"][exported] == response) is is_replaced
+
+
+def test_an_export_keeps_the_fields_of_an_inline_type_that_a_patch_replaces(tmp_path):
+    responses = {"200": json_body({"properties": {"size": {"type": "integer"}}}) | {"description": "Fine."}}
+    changes = {"responses": [{"code": "200", "description": "Fine.", "type": "string"}]}
+
+    assert patch_trips(tmp_path, {"responses": responses}, changes)["responses"] == responses

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
@@ -69,9 +70,21 @@ def find_patched_parts(imported: Api, patched: Api, shown: Api, *, with_removals
     # A patch can rename a parameter, but cannot change its key.
     parameters = (*patched.parameters, *imported.parameters)
     before, after, published = (_index_parts(replace(api, parameters=parameters)) for api in (imported, patched, shown))
-    lost = before.keys() - published.keys()
-    # A patch that lacks a server or an inline type has corrected it, and a copy has nothing to put in its place.
-    return {path for path in lost if path in after or (with_removals and not _is_declaration(path))}
+    marked = (before.keys() & after.keys()) - published.keys()
+    if not with_removals:
+        return marked
+    # A copy lacks what a patch adds. So it keeps the whole of a corrected server or inline type, and of a response 200
+    # that the patch has changed to 201.
+    dropped = before.keys() - after.keys()
+    outermost = {path for path in dropped if path[:-1] not in dropped and not _is_declaration(path)}
+    kept_requests = {path[0] for path in before.keys() & published.keys() if _is_success(path)}
+    corrected = {path[0] for path in published if _is_success(path)} - kept_requests
+    return marked | {path for path in outermost if not (_is_success(path) and path[0] in corrected)}
+
+
+def _is_success(path: PartPath) -> bool:
+    """Return whether a part is a response other than an error."""
+    return re.fullmatch("[23]..|default", " ".join(path[1:])) is not None
 
 
 def _locate_removed_parts(positions: Positions, public: Api, patched: set[PartPath]) -> set[Origin]:
