@@ -5,7 +5,7 @@ import yaml
 from apiglot.project import Project
 
 from tests.commands.privacy.projects import configure
-from tests.rest.internal_parts import MARK, create_project, read_pages
+from tests.rest.internal_parts import MARK, create_project
 from tests.rest.pages import describe_api, json_body, ref
 from tests.support.command_line import run_apiglot
 from tests.support.small_sources import write
@@ -85,16 +85,28 @@ def test_the_url_of_a_duplicate_forwards_to_the_only_page(tmp_path):
     assert "leg-quay/" in (project / "site/en/reference/definitions/quay/index.html").read_text()
 
 
-def test_a_hide_pattern_for_a_duplicate_stops_the_build_until_it_is_deleted(tmp_path):
+@pytest.mark.parametrize("has_overlay", [False, True])
+def test_hide_and_overlays_can_still_name_a_duplicate(tmp_path, has_overlay):
     # With a declared type of that name, the model is that of 0.20.0, which read the definition twice.
     project = create_project(tmp_path, describe_trips(**MERGED["components"]["schemas"], Quay=describe("")))
-    configure(project, hide=["Quay"])
+    if has_overlay:
+        write(project, {"model/overlay/definitions/quay.yaml": "texts: {Quay.size: About the length.}"})
+    else:
+        configure(project, hide=["Quay"])
     run_apiglot("sync", cwd=project)
     write(project, {"api.yaml": yaml.safe_dump(MERGED)})
-    run_apiglot("sync", cwd=project, exit_code=None)
 
-    assert "Quay" in run_apiglot("build", "--locale", "en", cwd=project, exit_code=3).output
-    configure(project, hide=[])
-    run_apiglot("sync", cwd=project)
+    assert "x-internal" not in run_apiglot("sync", cwd=project).output
+
     run_apiglot("build", "--strict", "--locale", "en", cwd=project)
-    assert "About quay." in read_pages(project)
+    assert index_pages(project) == {"leg-quay": "quay", "trip": ""}
+    assert (project / "site/en/openapi.json").is_file()
+
+
+def test_the_redirect_of_a_duplicate_survives_the_import_of_another_source(tmp_path):
+    project = create_project(tmp_path, MERGED)
+    write(project, {"boats.yaml": yaml.safe_dump(describe_api({}, {"Boat": describe("")}))})
+
+    run_apiglot("import", "boats.yaml", cwd=project)
+
+    assert [(page.stem, page.type) for page in Project.load(project).api.former] == [("definitions/quay", "LegQuay")]

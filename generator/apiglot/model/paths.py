@@ -180,14 +180,19 @@ def record_urls(api: Api, before: Api) -> Api:
     """Return the model with its group folders recorded, and with the pages of `before` that need a redirect.
 
     `before` is the model before an import. A stem that it had, or redirected, needs one unless `api` has a page there.
-    The redirects that `api` already has stay.
+    An internal page keeps a redirect to another type: it is a duplicate, see `sources/nested_definitions.py`.
     """
     stems = Stems(api)
     current_stems = {stem for stem, _ in stems.pages(api)}
     for operation in api.standalone_operations:
         current_stems.update(stem for stem, _ in iter_tag_stems(operation))
 
-    old_pages = _index_published_pages(before) | {page.stem: page for page in api.former}
+    internal = {stem: page.definitions[0].name for stem, page in stems.pages(api) if page.definitions[0].internal}
+    redirects = (*before.former, *api.former)
+    duplicates = {page.stem: page for page in redirects if page.stem in internal and internal[page.stem] != page.type}
+    current_stems -= duplicates.keys()
+
+    old_pages = _index_published_pages(before) | duplicates
     former = tuple(old_pages[stem] for stem in sorted(old_pages.keys() - current_stems))
     return msgspec.structs.replace(api, groups=stems.groups(), former=former)
 

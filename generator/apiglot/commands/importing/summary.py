@@ -23,7 +23,7 @@ from apiglot.model.api import Api, Definition, Keywords, Page, Resource
 from apiglot.model.handwritten import match_types
 from apiglot.model.merging import MergedModel
 from apiglot.model.parameter_identity import list_schema_differences
-from apiglot.model.paths import operation_stem
+from apiglot.model.paths import locate_types, operation_stem
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.views.withholding import Withheld, has_internal_parts, list_incomplete_operations, withhold_internal
 from apiglot.output import StatusLine, create_warning, format_count, format_list
@@ -92,10 +92,11 @@ def _warn_of_incomplete_operations(api: Api, public: Api) -> Iterator[str]:
 
 
 def _describe_internal_parts(api: Api, withheld: Withheld) -> Iterator[str]:
+    stems, duplicates = locate_types(api), {page.stem for page in api.former}  # A duplicate has no mark in the source.
     parts: dict[str, Collection[str]] = {
         "operation": withheld.operations,
         "parameter": withheld.parameters,
-        "type": withheld.types,
+        "type": [name for name in withheld.types if stems[name] not in duplicates],
         "field": withheld.fields,
         "server": _list_servers(api) - _list_servers(withheld.api),
         "security scheme": _list_schemes(api) - _list_schemes(withheld.api),
