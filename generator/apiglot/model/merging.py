@@ -6,7 +6,7 @@ share parameters.yaml, so an imported `limit` gets another key if the model stil
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple, TypeVar
 
 from msgspec.structs import replace
@@ -37,12 +37,14 @@ class MergedModel(NamedTuple):
     """The keys of the hand-written parameters that take the place of the source's."""
 
 
-def merge_import(
+def merge_import(  # noqa: PLR0913 - only an import into a project has overlays
     current: Api,
     imported: Api,
     replaced_sources: frozenset[str],
     is_handwritten: Callable[[EntryPath], bool],
     alternative_keys: Mapping[str, Sequence[str]],
+    *,
+    marked_keys: Container[str] = (),
 ) -> MergedModel:
     """Return the model after an import. A hand-written part wins over an imported one, and that over a built-in one.
 
@@ -53,10 +55,11 @@ def merge_import(
             import with `--only`.
         is_handwritten: Tells whether a user wrote an entry of the shared files. Such entries stay.
         alternative_keys: See `ImportResult.alternative_keys`.
+        marked_keys: The keys of the parameters that an overlay marks as internal.
     """
     handwritten = select_handwritten(current, is_handwritten)
     handwritten_keys = {parameter.key for parameter in handwritten.parameters}
-    with_stored_keys = restore_keys(imported, current, handwritten, alternative_keys)
+    with_stored_keys = restore_keys(imported, current, handwritten, alternative_keys, marked_keys)
     replacement_keys = match_parameters(with_stored_keys, current, handwritten_keys)
     without_handwritten = omit_handwritten(with_stored_keys, handwritten)
     incoming = set_since(without_handwritten, _collect_since(current))

@@ -16,7 +16,7 @@ The importer knows only the documents, so its keys are called "proposed". For a 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from itertools import chain, count
 
 from msgspec.structs import replace
@@ -28,7 +28,9 @@ _Use = tuple[str, str]
 """A parameter in one operation of an import: the operation's request, and the key that the importer proposed."""
 
 
-def restore_keys(imported: Api, current: Api, handwritten: Api, alternatives: Mapping[str, Sequence[str]]) -> Api:
+def restore_keys(
+    imported: Api, current: Api, handwritten: Api, alternatives: Mapping[str, Sequence[str]], marked: Container[str]
+) -> Api:
     """Return an import whose operations have the parameter keys that they have in the model.
 
     Args:
@@ -36,6 +38,7 @@ def restore_keys(imported: Api, current: Api, handwritten: Api, alternatives: Ma
         current: The model before the import.
         handwritten: The part of `current` that the project has written itself.
         alternatives: Other keys for a new parameter, by its proposed key.
+        marked: The keys that an overlay marks as internal.
     """
     if not current.parameters:
         return imported
@@ -48,6 +51,15 @@ def restore_keys(imported: Api, current: Api, handwritten: Api, alternatives: Ma
     new_keys = _NewKeys(imported, current, set(kept_keys.values()), handwritten_keys)
     newcomers = [parameter for parameter in imported.parameters if parameter.key not in usual_keys]
     usual_keys |= new_keys.choose(newcomers, alternatives)
+
+    # A mark follows its parameter to a new key, so that must not be the key of a public parameter.
+    public = {proposed for (_, proposed), old in stored.items() if old.key not in marked}
+    taken = {key.lower() for key in (*usual_keys.values(), *_index_by_key(current))}
+    private_keys: dict[str, str] = {}
+    for (request, proposed), old in stored.items():
+        if old.key in marked and proposed in public and (request, proposed) not in kept_keys:
+            private_keys[proposed] = private_keys.get(proposed) or take_free_key([old.key], taken)
+            kept_keys[request, proposed] = private_keys[proposed]
 
     def choose_key(operation: Operation, proposed: str) -> str:
         return kept_keys.get((operation.request, proposed), usual_keys[proposed])

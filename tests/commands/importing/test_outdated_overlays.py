@@ -439,6 +439,18 @@ def test_an_internal_mark_follows_a_parameter_to_its_new_key(api, by_hand):
     assert "review:" not in output
 
 
+def test_an_internal_mark_does_not_spread_to_an_equal_public_parameter(api):
+    def import_version(*texts):
+        import_operations(api, {f"/{n}": {"parameters": [query("debug", text)]} for n, text in enumerate(texts)})
+        return Project(api.root).internal.parameters
+
+    import_version("Private.", "Private.", "Public.")
+    api.write("model/overlay/parameters.yaml", "patch: {parameters: {debug: {internal: true}}}")
+
+    for _ in range(2):
+        assert import_version("Private.", "Public.", "Public.") == ("GET /0 debug", "GET /1 debug")
+
+
 def patch_operation(api, changes):
     api.write("model/overlay/discovery.yaml", yaml.safe_dump({"patch": {"operations": {"GET /lamps": changes}}}))
 

@@ -78,6 +78,12 @@ def apply_patch(record: _Record, patch: Mapping[str, Any]) -> _Record:
         raise ConversionError(error.message, _name_steps(error.pointer, data)) from None
 
 
+def list_marked_parameters(patch: Mapping[str, Any]) -> set[str]:
+    """Return the keys of the parameters that a patch marks as internal."""
+    entries = patch["parameters"].items() if isinstance(patch.get("parameters"), dict) else ()
+    return {key for key, changes in entries if isinstance(changes, dict) and changes.get("internal")}
+
+
 def _patch_in_place(data: dict[str, Any], patch: Any, section: str, pointer: str) -> dict[str, Any]:
     """Patch one entry in place. `section` names the list that it is in, and is "" for the file itself."""
     stated_enum = data.get("enum", ())
