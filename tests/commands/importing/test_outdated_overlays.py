@@ -503,7 +503,7 @@ def test_patched_responses_follow_the_source_one_by_one(api, patched, stated, sh
 
     published = [(response.code, response.description, False) for response in read_operation(api).responses]
     assert list(parse_responses(shown)) == published
-    assert "pages combine both values" in api.check()["overlay-outdated"]
+    assert "pages may lack its new items" in api.check()["overlay-outdated"]
 
 
 @pytest.mark.parametrize(

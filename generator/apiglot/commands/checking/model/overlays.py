@@ -15,7 +15,7 @@ from apiglot.model.types import Json
 from apiglot.workspace.state import ProjectState
 
 _FOLLOWS = "pages follow the source until you delete its `based_on` entry"
-_MERGED = "pages combine both values; bring yours up to date, then delete its `based_on` entry"
+_MERGED = "pages may lack its new items; bring your value up to date, then delete its `based_on` entry"
 _STAYS = "review your {}, then delete its `based_on` entry"
 
 
