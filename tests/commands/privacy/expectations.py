@@ -169,6 +169,14 @@ def _depends_on(part: Part, used: Part) -> bool:
     return is_value and used.key not in ("properties", "examples", *_DEFINITIONS)
 
 
+def _is_in_rule_about(part: Part, fields: set[Part]) -> bool:
+    """Return whether a part is in a rule such as `oneOf: [{required: [a]}, ...]`, which goes with the field `a`."""
+    if part.key not in ("oneOf", "anyOf"):
+        return False
+    required = {name for choice in part.parent.value[part.key] for name in choice.get("required", ())}
+    return any(each.parent is part.parent and each.pointer[-1] in required for each in fields)
+
+
 def judge(parts: list[Part], private: set[Part], way: str) -> tuple[dict[str, Part], dict[str, Part]]:
     """Return the secret words and the public words, if some parts are private in one of the ways of the test."""
     near = set(private)
@@ -176,7 +184,7 @@ def judge(parts: list[Part], private: set[Part], way: str) -> tuple[dict[str, Pa
         part for part in set(parts) - near if any(_depends_on(part, u) for u in near.intersection(part.uses))
     }:
         near |= more
-    public = _find_published(parts, near)
+    public = _find_published(parts, near | {part for part in parts if _is_in_rule_about(part, near)})
 
     # The exceptions below are those of the manual; see rest.md#internal and customizing.md#private.
     kept = {part for part in private if part.kind == "scheme" and _is_indispensable(part, parts, private)}
