@@ -4,6 +4,7 @@ import lxml.html
 import pytest
 
 from tests.compat.editing import replace_text
+from tests.guest.hosts import find_with_plugins, run
 from tests.support.command_line import run_apiglot
 from tests.support.pottery import write_large_crd
 from tests.support.small_sources import write
@@ -60,6 +61,25 @@ def test_the_error_of_a_link_to_the_index_page_names_the_file(project, command):
     assert (failed.exit_code, len(advised)) == (1, 3), failed.output
     link_to(project, f"{KIND}.md")
     run_apiglot(*command, cwd=project)
+
+
+@pytest.mark.plugins
+@pytest.mark.parametrize(
+    ("plugins", "entry"), [(["literate-nav", "section-index"], "API: reference/"), (["awesome-pages"], "...")]
+)
+def test_a_plugin_that_lists_folders_shows_the_kind_once(project, plugins, entry):
+    replace_text(
+        project / "mkdocs.yml", "  apiglot: {}\n", "".join(f"  {name}: {{}}\n" for name in ["apiglot", *plugins])
+    )
+    write(project, {"mkdocs.en.yml": f"nav:\n- index.md\n- {entry}\n"})
+
+    run(project, find_with_plugins("apiglot"), "build", "--strict")
+
+    page = lxml.html.parse(project / "site/en" / KIND / "index.html").getroot()
+    [kind] = page.find_class("md-nav--primary")[0].xpath(
+        ".//li[starts-with(normalize-space(a | div | label), 'Firing')]"
+    )
+    assert kind.xpath("nav//a[starts-with(normalize-space(), 'spec.')]")
 
 
 def test_without_directory_urls_the_index_page_redirects(project):

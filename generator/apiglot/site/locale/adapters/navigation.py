@@ -80,22 +80,27 @@ def arrange_navigation(
 
     `order` replaces the passes that lift, sort and title the items, for a navigation that a plugin has ordered.
     """
-    subpages = _find_subpages(nav, indexes)
+    subpages = find_subpages(nav, indexes)
     nested = {page.file.src_uri for pages in subpages.values() for page in pages}
 
     items = _drop_unlisted_pages(nav.items, nested)
     items = order(items) if order else _arrange(_list_top_level(items, indexes), None, indexes, translate)
     items = _nest_subpages(items, subpages, indexes)
     nav.items = [_collapse_definitions(item) for item in items]
-    nav.pages = list(iter_pages(nav.items))
     if nav.homepage:
         nav.homepage.title = translate(phrases.OVERVIEW.msgid if INTRODUCTION in nav.homepage.meta else HOME)
+    link_pages(nav)
+
+
+def link_pages(nav: Navigation) -> None:
+    """List the pages in the order of the items, and give each its previous and next one."""
+    nav.pages = list(iter_pages(nav.items))
     for number, page in enumerate(nav.pages):
         page.previous_page = nav.pages[number - 1] if number > 0 else None
         page.next_page = nav.pages[number + 1] if number + 1 < len(nav.pages) else None
 
 
-def _find_subpages(nav: Navigation, indexes: Indexes) -> dict[str, list[Page]]:
+def find_subpages(nav: Navigation, indexes: Indexes) -> dict[str, list[Page]]:
     """Return the pages that belong below another, such as a tag's operations, by that page's `src_uri`."""
     pages = {page.file.src_uri: page for page in iter_pages(nav.items)}
     subpages: dict[str, list[Page]] = {}
@@ -164,15 +169,19 @@ def _nest_subpages(
         if isinstance(item, Section):
             item.children = _nest_subpages(item.children, subpages, indexes)
         if isinstance(item, Page) and item.file.src_uri in subpages:
-            is_kind = not item.file.src_uri.startswith((OPERATIONS, DEFINITIONS.removesuffix("index.md")))
-            create_section = _create_kind_section if is_kind else _SubpageSection
+            create_section = create_kind_section if is_kind(item) else _SubpageSection
             nested.append(create_section(item, subpages[item.file.src_uri], indexes))
         else:
             nested.append(item)
     return nested
 
 
-def _create_kind_section(page: Page, subpages: list[Page], indexes: Indexes) -> Section:
+def is_kind(parent: Page) -> bool:
+    """Return whether a page with subpages is a kind, and not a tag or a shared type."""
+    return not parent.file.src_uri.startswith((OPERATIONS, DEFINITIONS.removesuffix("index.md")))
+
+
+def create_kind_section(page: Page, subpages: list[Page], indexes: Indexes) -> Section:
     """List a kind's few subpages as pages, not plain links, so that the sidebar on a phone has their contents."""
     section = Section(str(page.title), [page, *subpages])
     section.parent, page.parent = page.parent, section

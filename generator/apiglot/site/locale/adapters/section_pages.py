@@ -11,10 +11,29 @@ from mkdocs.structure import StructureItem
 from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
+from apiglot.indexes.records import Indexes
+from apiglot.mkdocs_helpers import dirname_to_title
+from apiglot.site.locale.adapters.navigation import create_kind_section, find_subpages, is_kind, iter_pages, link_pages
 from apiglot.site.locale.adapters.private_api import merge_section_page, split_section_page
 
 _Merged = dict[Section, tuple[Page, type]]
 """For each section, the page that stood for it, and the class that the plugin gave that page."""
+
+
+def join_kind_folders(nav: Navigation, indexes: Indexes) -> None:
+    """Join a split kind with the folder of its subpages, which a plugin such as literate-nav lists beside it."""
+    pages = {page.file.src_uri: page for page in iter_pages(nav.items)}
+    for src_uri, subpages in find_subpages(nav, indexes).items():
+        kind = pages[src_uri]
+        siblings = kind.parent.children if kind.parent else nav.items
+        title = dirname_to_title(kind.file.name)
+        folder = next((item for item in siblings if isinstance(item, Section) and item.title == title), None)
+        if is_kind(kind) and folder and len(list(iter_pages([folder]))) == len(subpages):
+            siblings[:] = [item for item in siblings if item is not folder]
+            if isinstance(folder, Page):  # section-index has made the first subpage stand for the folder.
+                split_section_page(folder)
+            siblings[siblings.index(kind)] = create_kind_section(kind, subpages, indexes)
+            link_pages(nav)
 
 
 @contextmanager
