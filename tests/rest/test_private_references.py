@@ -109,13 +109,17 @@ def test_a_marked_reference_in_all_of_takes_its_type_out_of_the_copies_too(tmp_p
         assert copy["components"]["schemas"].keys() == {"Trip", "Port"}
 
 
+def export_with_overlays(folder):
+    configure(folder, outputs=[{"format": "source", "folder": "out/{locale}"}])
+    run_apiglot("sync", cwd=folder)
+    return yaml.safe_load((folder / "out/uk/api.yaml").read_text(encoding="utf-8"))
+
+
 def patch_trips(folder, operation, changes):
     """Return `GET /trips` in the export of a project whose overlay patches it."""
     create_project(folder, describe_api({"/trips": {"get": operation}}))
     write(folder, {"model/overlay/discovery.yaml": yaml.safe_dump({"patch": {"operations": {"GET /trips": changes}}})})
-    configure(folder, outputs=[{"format": "source", "folder": "out/{locale}"}])
-    run_apiglot("sync", cwd=folder)
-    return yaml.safe_load((folder / "out/uk/api.yaml").read_text(encoding="utf-8"))["paths"]["/trips"]["get"]
+    return export_with_overlays(folder)["paths"]["/trips"]["get"]
 
 
 @pytest.mark.parametrize(
@@ -123,7 +127,7 @@ def patch_trips(folder, operation, changes):
     [
         ("200 418", "201", "200"),
         ("default", "200", "default"),
-        ("200 202", "200 201", "200"),
+        ("200 202", "200", "200"),
         ("200 418", "200 429", "200"),
     ],
 )
@@ -143,3 +147,14 @@ def test_an_export_keeps_the_fields_of_an_inline_type_that_a_patch_replaces(tmp_
     changes = {"responses": [{"code": "200", "description": "Fine.", "type": "string"}]}
 
     assert patch_trips(tmp_path, {"responses": responses}, changes)["responses"] == responses
+
+
+@pytest.mark.parametrize(("patched", "exported"), [("login", {"key", "token"}), ("token", {"token"})])
+def test_an_export_keeps_the_security_scheme_that_a_patch_replaces(tmp_path, patched, exported):
+    scheme = {"type": "http", "scheme": "bearer"}
+    document = describe_api({"/trips": {"get": {"responses": OK}}}, security=[{"key": []}, {"token": []}])
+    create_project(tmp_path, document | {"components": {"securitySchemes": {"key": scheme, "token": scheme}}})
+    patch = {"sources": {"api": {"security_schemes": [scheme | {"name": patched}]}}}
+    write(tmp_path, {"model/overlay/api.yaml": yaml.safe_dump({"patch": patch})})
+
+    assert {name for requirement in export_with_overlays(tmp_path)["security"] for name in requirement} == exported

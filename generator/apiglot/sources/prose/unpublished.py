@@ -73,18 +73,18 @@ def find_patched_parts(imported: Api, patched: Api, shown: Api, *, with_removals
     marked = (before.keys() & after.keys()) - published.keys()
     if not with_removals:
         return marked
-    # A copy lacks what a patch adds. So it keeps the whole of a corrected server or inline type, and of a response 200
-    # that the patch has changed to 201.
+    # A copy lacks what a patch adds. So it keeps the whole of a corrected server or inline type, and of a part whose
+    # role a new one has taken, such as a response 200 that the patch has changed to 201.
     dropped = before.keys() - after.keys()
     outermost = {path for path in dropped if path[:-1] not in dropped and not _is_declaration(path)}
-    kept_requests = {path[0] for path in before.keys() & published.keys() if _is_success(path)}
-    corrected = {path[0] for path in published if _is_success(path)} - kept_requests
-    return marked | {path for path in outermost if not (_is_success(path) and path[0] in corrected)}
+    taken_roles = set(map(_name_role, after.keys() - before.keys()))
+    return marked | {path for path in outermost if _name_role(path) not in taken_roles}
 
 
-def _is_success(path: PartPath) -> bool:
-    """Return whether a part is a response other than an error."""
-    return re.fullmatch("[23]..|default", " ".join(path[1:])) is not None
+def _name_role(path: PartPath) -> PartPath:
+    """Return one name for all security schemes of a source, and one for all successful responses of an operation."""
+    is_success = re.fullmatch("[23]..|default", " ".join(path[1:]))
+    return path[:-1] if is_success or path[0] == "scheme" else path
 
 
 def _locate_removed_parts(positions: Positions, public: Api, patched: set[PartPath]) -> set[Origin]:
