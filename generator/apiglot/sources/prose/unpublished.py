@@ -78,13 +78,18 @@ def find_patched_parts(imported: Api, patched: Api, shown: Api, *, with_removals
     dropped = before.keys() - after.keys()
     outermost = {path for path in dropped if path[:-1] not in dropped and not _is_declaration(path)}
     taken_roles = set(map(_name_role, after.keys() - before.keys()))
+    # Beside a successful response that stays, a dropped one is not needed, and may be private.
+    taken_roles -= {_name_role(path) for path in before.keys() & published.keys() if _is_success(path)}
     return marked | {path for path in outermost if _name_role(path) not in taken_roles}
 
 
 def _name_role(path: PartPath) -> PartPath:
     """Return one name for all security schemes of a source, and one for all successful responses of an operation."""
-    is_success = re.fullmatch("[23]..|default", " ".join(path[1:]))
-    return path[:-1] if is_success or path[0] == "scheme" else path
+    return path[:-1] if _is_success(path) or path[0] == "scheme" else path
+
+
+def _is_success(path: PartPath) -> bool:
+    return re.fullmatch("[23]..|default", " ".join(path[1:])) is not None
 
 
 def _locate_removed_parts(positions: Positions, public: Api, patched: set[PartPath]) -> set[Origin]:
