@@ -4,6 +4,7 @@ import json
 from concurrent.futures import ThreadPoolExecutor
 
 import yaml
+from apiglot.diagnostics.registry import CATEGORIES
 from apiglot.i18n.po.files import format_po, read_po
 from apiglot.i18n.po.stored_entries import interpret_entry
 from msgspec.structs import replace
@@ -16,6 +17,9 @@ DESCRIPTIONS = {
     "delay": "The node waits 30 seconds.",
     "watts": "The power of the bulb.",
 }
+TEXT_CATEGORIES = ("Meaning", "Code, names and numbers", "Placeholders", "Formatting")
+LOWERED_CHECKS = {"levels": {check: "warning" for name in TEXT_CATEGORIES for check in CATEGORIES[name]}}
+"""The `checks` of an owner who publishes translations that a build refuses by default."""
 
 
 def invoke(*words, code=0):

@@ -8,8 +8,8 @@ from pathlib import Path
 import polib
 import yaml
 from apiglot.bundled import bundled_path
-from apiglot.diagnostics.registry import CATEGORIES
 
+from tests.i18n.projects import LOWERED_CHECKS
 from tests.security.documents import GROUP, crd, openapi
 from tests.security.payloads import TEXTS
 from tests.support.command_line import run_apiglot
@@ -19,9 +19,6 @@ from tests.support.small_sources import use_full_layout
 LOCALE = "uk"
 WORD = "слово <script>pwned(100)</script> | [x](javascript:pwned(101)) {{{{ 7*191 }}}} {{onclick=pwned(102) .pwned}}"
 COMMENT = "TRANSLATORS <script>pwned(110)</script>"
-TEXT_CHECKS = [
-    check for name in ("Meaning", "Code, names and numbers", "Placeholders", "Formatting") for check in CATEGORIES[name]
-]
 
 
 def diff_in_formats(folder: Path, printed: str, written: tuple[str, ...], *words: object) -> dict[str, str]:
@@ -65,8 +62,7 @@ def _settings(folder: Path) -> None:
             "https://example.org/a_(b)": 'https://example.org/"onclick="pwned(123)',
             "io.missing.<b>.Type": "https://example.org/)](javascript:pwned(124))",
         },
-        # A build would refuse these translations, but an owner can turn the checks off.
-        "checks": {"levels": dict.fromkeys(TEXT_CHECKS, "warning")},
+        "checks": LOWERED_CHECKS,
         "repo_url": 'https://github.com/o/r"onclick="pwned(125)',
     }
     path.write_text(path.read_text(encoding="utf-8") + yaml.safe_dump(settings), encoding="utf-8")

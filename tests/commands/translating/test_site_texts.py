@@ -8,7 +8,7 @@ import pytest
 from apiglot import Project
 
 from tests.commands.loaded_modules import list_loaded_modules
-from tests.i18n.projects import configure, run
+from tests.i18n.projects import LOWERED_CHECKS, configure, run
 from tests.support.installed_commands import serving, wait_for_text
 from tests.support.site_texts import NAV, TITLE, announce, create_site, edit, list_msgids, set_nav, translate
 from tests.support.small_sources import snapshot, write
@@ -165,7 +165,7 @@ def test_the_settings_of_a_host_site_give_no_messages(project):
 
 
 @pytest.mark.parametrize("is_new_style", [False, True])
-def test_every_gettext_form_is_translated_and_no_mistake_stops_the_build(project, is_new_style):
+def test_every_gettext_form_is_translated_and_a_tolerated_mistake_shows_the_source(project, is_new_style):
     forms = {
         "{% trans %}\n  We close\n  soon.\n{% endtrans %}": "<i>休業</i>",
         "{% trans who='A&B' %}Sale for {{ who }}{% endtrans %}": "A&B 50% off",
@@ -200,11 +200,13 @@ def on_env(env, **_):
     texts |= {"Now 20% off": "20%引き", "Open for %(who)s": "%(who)sに開く"}
     mistakes = {"Hello %(who)s": "%(dare)s", "Ask %(who)s": "%(dare)s", "Bye {who}": "{dare}"}
     translate(project, "ja", {**texts, **mistakes, "May": "五月", "Until {day}": "{day}まで"})
+    assert "placeholder-unknown" in run(project, "check", "--only", "catalogs", code=1)
+    run(project, "build", "--locale", "ja", code=1)
+    configure(project, checks=LOWERED_CHECKS)
 
     run(project, "build", "--locale", "ja")
 
     assert list_texts(read_page(project), "form") == list(forms.values())
-    assert "placeholder-unknown" in run(project, "check", "--only", "catalogs", code=1)
 
 
 @pytest.mark.parametrize(("folder", "counted"), [("templates/theme", 1), ("templates/overrides", 0), ("a b/theme", 0)])
