@@ -173,7 +173,8 @@ def write_overlays(project, entries, *, removes):
         else:
             key = "responses" if entry.kind in ("response", "header") else entry.kind
             owner[key] = edit(entry.owner[key])
-    write(project / "model/overlay", {file: json.dumps({"patch": patch}) for file, patch in patches.items()})
+    overlays = {file: json.dumps({"patch": patch}, ensure_ascii=False) for file, patch in patches.items()}
+    write(project / "model/overlay", overlays)
 
 
 def publish(project, outputs):
