@@ -126,14 +126,10 @@ def list_servers(operation: Operation, index: Index) -> set[str]:
         servers = [server for server in declared if server.url == template]
         # Several servers can share a URL template and differ in the defaults of its variables.
         if position == 0 and operation.server_defaults:  # An operation stores them only for its first server.
-            with_same_defaults = [server for server in servers if _list_defaults(server) == operation.server_defaults]
+            with_same_defaults = [server for server in servers if server.defaults == operation.server_defaults]
             servers = with_same_defaults or servers
         urls |= _expand_variables(servers[0] if servers else Server(url=template))
     return urls
-
-
-def _list_defaults(server: Server) -> tuple[tuple[str, str], ...]:
-    return tuple((variable.name, variable.default) for variable in server.variables)
 
 
 @lru_cache(maxsize=64)
