@@ -19,7 +19,7 @@ from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
 from apiglot.indexes.navigation import SharedSection
-from apiglot.site.locale.adapters.navigation import iter_pages
+from apiglot.site.locale.adapters.navigation import iter_pages, link_pages
 
 _LARGE_PAGE = 250_000
 """In characters."""
@@ -99,10 +99,7 @@ def replace_old_entries(nav: Navigation, files: Files, old_uris: Collection[str]
         siblings = index.parent.children if index.parent else nav.items
         siblings.insert(siblings.index(old_pages[0]), index)
     _remove_entries(nav.items, set(map(id, old_pages)))
-    pages = list(iter_pages(nav.items))
-    for number, page in enumerate(pages):
-        page.previous_page = pages[number - 1] if number > 0 else None
-        page.next_page = pages[number + 1] if number + 1 < len(pages) else None
+    link_pages(nav)
 
 
 def _remove_entries(items: list[StructureItem], unwanted: set[int]) -> None:
