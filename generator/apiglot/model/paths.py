@@ -183,11 +183,12 @@ def record_urls(api: Api, before: Api) -> Api:
     An internal page keeps a redirect to another type: it is a duplicate, see `sources/nested_definitions.py`.
     """
     stems = Stems(api)
-    current_stems = {stem for stem, _ in stems.pages(api)}
+    main_types = [(stem, page.definitions[0]) for stem, page in stems.pages(api)]
+    current_stems = {stem for stem, _ in main_types}
     for operation in api.standalone_operations:
         current_stems.update(stem for stem, _ in iter_tag_stems(operation))
 
-    internal = {stem: page.definitions[0].name for stem, page in stems.pages(api) if page.definitions[0].internal}
+    internal = {stem: definition.name for stem, definition in main_types if definition.internal}
     redirects = (*before.former, *api.former)
     duplicates = {page.stem: page for page in redirects if page.stem in internal and internal[page.stem] != page.type}
     current_stems -= duplicates.keys()

@@ -50,10 +50,14 @@ def describe_lost_overlays(before: Api, after: Api, shown: Api, overlays: Iterab
 def refuse_renamed_removals(before: Entries, after: Entries, overlay: Overlay) -> None:
     """Raise a ModelError if an import drops an entry that a patch removes, and adds a public one beside it."""
     removed = set(_iter_removals(overlay.file.patch))
-    for old in sorted(location for location in removed if location in before and location not in after):
-        added = after.keys() - before.keys() - removed
-        siblings = [new for new in added if new[:-1] == old[:-1] and after[new].page == before[old].page]
-        if names := sorted(new[-1] for new in siblings if not after[new].attributes.get("internal")):
+    dropped = (before.keys() & removed).difference(after)
+    if not dropped:
+        return
+    added = after.keys() - before.keys() - removed
+    public = [new for new in added if not after[new].attributes.get("internal")]
+    for old in sorted(dropped):
+        siblings = (new for new in public if new[:-1] == old[:-1] and after[new].page == before[old].page)
+        if names := sorted(new[-1] for new in siblings):
             problem = f"the source no longer has {old[-1]}, and adds {format_list(names, _MAX_LISTED)}"
             advice = "if that is a rename, rename this entry to keep the part unpublished; otherwise delete this entry"
             raise overlay.error(f"{problem}; {advice}", join_pointer(("patch", *old)))

@@ -126,9 +126,15 @@ def omit_outdated_keys(patch: dict[str, Any], data: Mapping[str, Any], based_on:
             changes[patched.key] = _merge(patched.key, patched.value, previous, stated, takes_new=takes_new)
         else:
             _suspend(changes, patched.key)
-        if patched.key == "enum" and changes.get("values") and (valid := changes.get("enum") or stated):
-            changes["values"] = [meaning for meaning in changes["values"] if meaning["value"] in valid]
+        if patched.key == "enum":
+            _drop_invalid_meanings(changes, valid=changes.get("enum") or stated)
     return result
+
+
+def _drop_invalid_meanings(changes: dict[str, Any], valid: Any) -> None:
+    """Remove a patch's descriptions of the values that an enum lacks, because pages list each described value."""
+    if valid and changes.get("values"):
+        changes["values"] = [meaning for meaning in changes["values"] if meaning["value"] in valid]
 
 
 def _suspend(changes: dict[str, Any], key: str) -> None:
@@ -153,7 +159,8 @@ def _merge(key: str, own: Any, old: Any, new: Any, *, takes_new: bool) -> Any:
     if not isinstance(old, type(own)):  # The source had none, or the author has edited `based_on`.
         old = type(own)()
     if key == "enum" and not (old and new):  # Without an enum, every value was valid, or is now.
-        return [value for value in new or () if takes_new or value in own]
+        stated = list(new or ())
+        return stated if takes_new else [value for value in stated if value in own]
     if isinstance(own, list):
         return _merge_items(key, own, old, new or [], takes_new=takes_new)
     if key == "body" and new is None:
