@@ -40,3 +40,11 @@ def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path
 
     assert "Контрольна сума." in read_page(site, f"uk/{LAMP}").text_content()
     assert ENGLISH in read_page(site, f"en/{LAMP}").text_content()
+
+
+def test_each_recipe_clears_the_cache_in_which_a_preview_leaves_unchecked_translations(root):
+    guides = "".join(path.read_text(encoding="utf-8") for path in root.glob("docs/*/guides/*.md"))
+    commands = [line.split() for line in guides.splitlines() if line.lstrip().startswith("zensical build")]
+
+    assert commands
+    assert [] == [command for command in commands if "--clean" not in command]

@@ -6,6 +6,7 @@ from urllib.parse import urlsplit
 
 from tests.guest.hosts import CRDS, UKRAINIAN, translate, write_files
 from tests.support.command_line import run_apiglot
+from tests.support.guide_runner import read_section
 from tests.support.small_sources import use_full_layout
 
 LAMP = "reference/lights/lamp-v1"
@@ -14,8 +15,8 @@ OWN_PAGE = "# Notes\n\n!!! note\n    Hot.\n\n??? tip\n    Wait.\n\nLumen\n:   A 
 
 def follow_recipe(root, tmp_path, site_url="https://example.org/"):
     """Create a project and move it to Zensical. Return the commands that build it."""
-    guide = (root / "docs/en/guides/building.md").read_text(encoding="utf-8").partition("{#zensical}")[2]
-    ukrainian, commands = re.findall(r"^```\w[^\n]*\n(.*?)^```", guide, re.DOTALL | re.MULTILINE)[:2]
+    guide = (root / "docs/en/guides/existing-site.md").read_text(encoding="utf-8").partition("{#zensical-project}")[2]
+    ukrainian, commands = (block.text for block in read_section("existing-site", "zensical-project"))
     ukrainian = ukrainian.replace("https://example.org/", site_url)
     ukrainian = ukrainian.replace('link="/', f'link="{urlsplit(site_url).path}')
     english = re.sub(r'^((?:\w+_dir|site_url|theme\.language) = .*)uk(/?")', r"\1en\2", ukrainian, flags=re.MULTILINE)
