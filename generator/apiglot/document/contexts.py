@@ -6,7 +6,7 @@ also carries the contexts of its blocks, so that the code which builds pages nee
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterator
+from collections.abc import Callable, Container, Iterator, Mapping
 from typing import Any, TypeVar
 
 from msgspec.structs import replace
@@ -21,7 +21,7 @@ from apiglot.i18n.extraction.texts import (
 )
 from apiglot.model.api import Api, Definition, Link, Operation, Parameter, Source, Tag, TagGroup
 from apiglot.record import Record
-from apiglot.text.contexts import Contextual, create_contextual, read_contexts
+from apiglot.text.contexts import create_contextual, read_contexts
 
 _TEXTS = frozenset({"description", "summary", "message", "deprecation_warning"})
 _Node = TypeVar("_Node", Api, Parameter)
@@ -80,22 +80,21 @@ def list_tag_titles(api: Api, contexts: Contexts, *, of_groups: bool) -> tuple[s
 def _attach(node: _Node, iter_texts: Callable[[_Node], Iterator[tuple[str, tuple[str, ...]]]]) -> _Node:
     """Return a copy of a node whose texts carry the contexts that `iter_texts` yields for them.
 
-    This takes two passes. Equal strings can be one object, so the first gives each occurrence its own `Contextual`. The
-    second visits those with their paths, and sets their contexts in place.
+    Equal strings can be one object, so a first copy gives each occurrence an object of its own. `iter_texts` visits
+    those with their paths, and a second copy replaces each by one that has its contexts.
     """
     affected = {str(text) for text, contexts in iter_texts(node) if any(contexts)}
     if not affected:
         return node
-    copy: _Node = _copy_texts(node, affected)
-    for text, contexts in iter_texts(copy):
-        if isinstance(text, Contextual) and any(contexts):
-            text.contexts = contexts
+    distinct: _Node = _copy_texts(node, affected, {})
+    contexts_by_id = {id(text): contexts for text, contexts in iter_texts(distinct) if any(contexts)}
+    copy: _Node = _copy_texts(distinct, affected, contexts_by_id)
     return copy
 
 
-def _copy_texts(value: Any, affected: Container[str]) -> Any:
+def _copy_texts(value: Any, affected: Container[str], contexts_by_id: Mapping[int, tuple[str, ...]]) -> Any:
     if isinstance(value, tuple):
-        return tuple(_copy_texts(item, affected) for item in value)
+        return tuple(_copy_texts(item, affected, contexts_by_id) for item in value)
     if not isinstance(value, Record) or isinstance(value, TagGroup):
         return value
 
@@ -103,9 +102,9 @@ def _copy_texts(value: Any, affected: Container[str]) -> Any:
     for name in value.__struct_fields__:
         child = getattr(value, name)
         if not isinstance(child, str):
-            changes[name] = _copy_texts(child, affected)
+            changes[name] = _copy_texts(child, affected, contexts_by_id)
         elif _is_message(value, name) and str(child) in affected:
-            changes[name] = create_contextual(child, read_contexts(child))
+            changes[name] = create_contextual(child, contexts_by_id.get(id(child), read_contexts(child)))
     return replace(value, **changes)
 
 

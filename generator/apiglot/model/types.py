@@ -11,7 +11,7 @@ import re
 import sys
 from collections.abc import Callable, Iterator
 from functools import lru_cache
-from typing import Any
+from typing import Any, Final
 
 from apiglot.record import Record
 
@@ -28,10 +28,9 @@ class Type:
     """The type of a field, parameter, body or response. `str()` gives its expression."""
 
     __slots__ = ("expression",)
-    expression: str
 
     def __init__(self, expression: str) -> None:
-        self.expression = expression
+        self.expression: Final = expression
 
     def __str__(self) -> str:
         return self.expression
@@ -245,7 +244,8 @@ class Json:
     __slots__ = ("_written", "text")
 
     def __init__(self, value: Any, *, keep_order: bool = False) -> None:
-        self.text = self._written = json.dumps(value, ensure_ascii=False, sort_keys=True)
+        self.text: Final = json.dumps(value, ensure_ascii=False, sort_keys=True)
+        self._written = self.text
         if keep_order and isinstance(value, dict | list):
             self._written = json.dumps(value, ensure_ascii=False)
 

@@ -10,7 +10,8 @@ from apiglot.text.commonmark import CommonMark
 class Contextual(str):  # noqa: SLOT000 - a subclass of str cannot have slots with content
     """A description whose blocks are translated apart from the same words elsewhere.
 
-    It equals only a text with the same contexts, so no cache takes one place's blocks for another's.
+    It equals only a text with the same contexts, so no cache takes one place's blocks for another's. It is
+    immutable, because it may already be the key of a cache.
 
     Attributes:
         contexts: The msgctxt of each block, or "".
@@ -26,6 +27,9 @@ class Contextual(str):  # noqa: SLOT000 - a subclass of str cannot have slots wi
 
     __hash__ = str.__hash__
 
+    def __setattr__(self, name: str, value: object) -> None:
+        raise AttributeError(f"cannot set {name}; use create_contextual")
+
 
 class ContextualCommonMark(Contextual, CommonMark):
     """Such a description of a REST API."""
@@ -34,7 +38,7 @@ class ContextualCommonMark(Contextual, CommonMark):
 def create_contextual(text: str, contexts: Iterable[str] = ()) -> Contextual:
     """Return a new copy of a description, with the same syntax and the given contexts."""
     copy = ContextualCommonMark(text) if isinstance(text, CommonMark) else Contextual(text)
-    copy.contexts = tuple(contexts)
+    vars(copy)["contexts"] = tuple(contexts)
     return copy
 
 

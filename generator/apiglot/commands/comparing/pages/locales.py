@@ -60,6 +60,11 @@ class _Edit(NamedTuple):
     is_back_reference: bool = False
 
 
+class _Include(NamedTuple):
+    name: str
+    is_shortened: bool
+
+
 class LocaleComparison:
     """Compares the pages of one locale that both sides have, given a reader for each step."""
 
@@ -272,22 +277,23 @@ def _name_partial(path: str) -> str:
 def _find_swapped_partials(old: Page, new: Page) -> set[str]:
     """Return the old and the new partial of each parameter that now includes a different one.
 
-    Two parameters of one name can swap their partials.
+    Two parameters of one name can swap their partials. A description that grows is also shortened where it is repeated.
     """
     before, after = _map_partials(old), _map_partials(new)
     swapped: set[str] = set()
     for anchor in before.keys() & after.keys():
         if before[anchor] != after[anchor]:
-            swapped.update((before[anchor], after[anchor]))
+            swapped.update((before[anchor].name, after[anchor].name))
     return swapped
 
 
-def _map_partials(page: Page) -> dict[str, str]:
-    """Return the name of each parameter's partial, by the parameter's anchor."""
-    partials: dict[str, str] = {}
+def _map_partials(page: Page) -> dict[str, _Include]:
+    """Return the partial that each parameter includes, by the parameter's anchor."""
+    partials: dict[str, _Include] = {}
     for operation in getattr(page, "operations", ()):
         for group in operation.groups:
-            partials |= {entry.anchor: _name_partial(entry.partial) for entry in group.entries}
+            for entry in group.entries:
+                partials[entry.anchor] = _Include(_name_partial(entry.partial), is_shortened=bool(entry.whole))
     return partials
 
 
