@@ -18,6 +18,7 @@ from tests.compat.project_0_17 import UMBRELLA
 from tests.compat.project_0_18 import STAYS_ON
 from tests.compat.project_0_19 import DOOR_NAME, DOUBT, DOUBTED
 from tests.compat.project_0_20 import FRAME_NAME, LOOM_OVERLAY
+from tests.compat.project_0_21 import CASK_SIZE, STACK_SIZE
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
@@ -33,9 +34,10 @@ of_0_17 = pytest.mark.parametrize("release", ["0.17.0"])
 of_0_18 = pytest.mark.parametrize("release", ["0.18.0"])
 of_0_19 = pytest.mark.parametrize("release", ["0.19.0"])
 of_0_20 = pytest.mark.parametrize("release", ["0.20.0"])
+of_0_21 = pytest.mark.parametrize("release", ["0.21.0"])
 
 
-@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 21)])
+@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 22)])
 def release(request):
     return request.param
 
@@ -175,6 +177,20 @@ def test_patches_that_wait_for_a_review_still_follow_the_source(frozen, built):
     assert [word for word in ("200", "254", "wool", "linen", "nettle") if word in article] == ["200", "wool"]
     assert FRAME_NAME in article
     assert (built / LOOM_OVERLAY).read_bytes() == (frozen / LOOM_OVERLAY).read_bytes()
+
+
+@of_0_21
+def test_a_flag_and_a_comment_still_dismiss_an_error(built):
+    article = read_article(built, "definitions/cask")
+
+    assert (CASK_SIZE in article, STACK_SIZE in article) == (True, True)
+
+
+@of_0_21
+def test_a_patch_that_only_adds_still_gets_the_new_item_of_the_source(built):
+    article = read_article(built, "definitions/cask")
+
+    assert ("cherry" in article, "acacia" in article) == (True, True)
 
 
 def test_no_page_is_rewritten(frozen, built):

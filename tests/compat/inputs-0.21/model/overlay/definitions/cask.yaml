@@ -1,0 +1,5 @@
+patch:
+  definitions:
+    Cask:
+      fields:
+        wood: {enum: [oak, chestnut, cherry]}
