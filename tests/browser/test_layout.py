@@ -256,5 +256,8 @@ def test_a_long_parameter_breaks_between_its_words(opened: Opener):
 def test_each_delete_operation_highlights_its_warning_unfolded(opened: Opener):
     warnings = opened().open(f"en/{RESOURCE}#delete").locator(".facts.warn:not(details *)")
 
-    assert ["does not prevent the deletion" in text for text in warnings.all_text_contents()] == [True, True]
+    of_delete, deletes_all, of_collection = warnings.all_text_contents()
+    assert "does not prevent the deletion" in of_delete
+    assert "deletes every object" in deletes_all
+    assert of_collection == of_delete
     assert warnings.first.evaluate("note => getComputedStyle(note).backgroundColor") != "rgba(0, 0, 0, 0)"

@@ -44,6 +44,11 @@ class Deletion:
         assert answer.ok, answer.message
         return answer.body
 
+    def send_to_collection(self, query):
+        answer = self._cluster.request("DELETE", f"{self._cluster.collection_path(self.manifest)}?{query}")
+        assert answer.ok, answer.message
+        return {item["metadata"]["name"] for item in answer.body["items"]}
+
     def read_state(self):
         """An object with a finalizer stays pending, because no controller runs."""
         answer = self._cluster.get(self.manifest)
@@ -53,6 +58,17 @@ class Deletion:
 
     def has_finalizer(self, name):
         return name in self._cluster.get(self.manifest).body["metadata"].get("finalizers", ())
+
+
+def confirm_deletes_all(create, values):
+    labelled, other = create(labels={"deleted": "yes"}), create()
+    names = {deletion.manifest["metadata"]["name"] for deletion in (labelled, other)}
+    # This is a dry run, because other tests use the same collections.
+    assert names <= other.send_to_collection("dryRun=All")
+    labelled.send_to_collection(f"{values['labels']}=deleted=yes")
+    assert labelled.read_state() != "kept"
+    other.send_to_collection(f"{values['fields']}=metadata.name=another")
+    assert other.read_state() == "kept"
 
 
 def confirm_dry_run(create, values):
@@ -92,6 +108,7 @@ def confirm_object(create, values):
 
 
 CONFIRMATIONS = {
+    phrases.DELETES_ALL.msgid: confirm_deletes_all,
     phrases.DRY_RUN_IGNORED.msgid: confirm_dry_run,
     phrases.GRACE_PERIOD_IGNORED.msgid: confirm_grace_period,
     phrases.DELETE_RETURNS_LIST.msgid: confirm_list,
@@ -133,7 +150,7 @@ def built_in():
 def test_the_notes_of_a_custom_resource_are_true(cluster, namespace, lamp_api):
     lamp = {"apiVersion": "deletion.example.com/v1", "kind": "Lamp", "metadata": {"namespace": namespace}}
 
-    assert confirm_notes(cluster, build_outline(lamp_api), lamp) == 6
+    assert confirm_notes(cluster, build_outline(lamp_api), lamp) == 7
 
 
 @pytest.mark.parametrize("kind", BUILT_IN_KINDS)
@@ -141,7 +158,7 @@ def test_the_notes_of_a_built_in_kind_are_true(cluster, built_in, kind):
     outline, examples = built_in
     cluster.create_namespace(examples[kind]["metadata"].get("namespace", "default"))
 
-    assert confirm_notes(cluster, outline, examples[kind]) >= 3
+    assert confirm_notes(cluster, outline, examples[kind]) >= 4
 
 
 def test_a_custom_resource_in_the_openapi_document_of_a_cluster_is_recognized(cluster, lamp_api):
@@ -151,5 +168,6 @@ def test_a_custom_resource_in_the_openapi_document_of_a_cluster_is_recognized(cl
     imported = build.api(build.document(cluster.request("GET", path).body))
 
     # That document has neither a body nor delete options for Delete Collection.
-    expected = list_delete_notes(lamp_api, "Lamp") | {"delete-collection": [phrases.DELETE_RETURNS_LIST.msgid]}
+    notes = [phrases.DELETES_ALL.msgid, phrases.DELETE_RETURNS_LIST.msgid]
+    expected = list_delete_notes(lamp_api, "Lamp") | {"delete-collection": notes}
     assert list_delete_notes(imported, "Lamp") == expected

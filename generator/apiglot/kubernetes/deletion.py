@@ -14,7 +14,9 @@ from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Body, Operation, Resource, Response
 from apiglot.model.types import Ref
 
-DeletePitfall = Literal["dry-run-ignored", "options-ignored", "grace-period-ignored", "returns-list", "returns-object"]
+DeletePitfall = Literal[
+    "deletes-all", "dry-run-ignored", "options-ignored", "grace-period-ignored", "returns-list", "returns-object"
+]
 
 _OPTIONS = frozenset(
     {"gracePeriodSeconds", "ignoreStoreReadErrorWithClusterBreakingPotential", "orphanDependents", "propagationPolicy"}
@@ -28,6 +30,10 @@ def find_delete_pitfalls(operation: Operation, resource: Resource, query: Collec
     """Yield the pitfalls of a kind's Delete or Delete Collection. `query` has the names of its query parameters."""
     if operation.action not in ("delete", "deletecollection") or subresource_path(operation, resource):
         return
+    if operation.action == "deletecollection":
+        yield "deletes-all"
+    if not operation.responses:
+        return  # It is only a row in the table of operations, with no parameter or response to correct.
     # The library that reads the options also serves aggregated APIs.
     if _has_type(operation.body, "DeleteOptions"):
         if "dryRun" in query:

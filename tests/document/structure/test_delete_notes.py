@@ -12,9 +12,11 @@ from apiglot.workspace.state import ProjectState
 from msgspec.structs import replace
 
 from tests.document.builders import list_delete_notes
+from tests.i18n.projects import configure, make_project, render_page
 from tests.model.short_forms.lamp import LAMP, PAGE, build_crd
 from tests.support.small_sources import write
 
+ALL = phrases.DELETES_ALL.msgid
 DRY_RUN = phrases.DRY_RUN_IGNORED.msgid
 OPTIONS = phrases.DELETE_OPTIONS_IGNORED.msgid
 GRACE = phrases.GRACE_PERIOD_IGNORED.msgid
@@ -33,11 +35,11 @@ def test_only_the_delete_operations_of_a_custom_resource_get_the_notes():
 
     assert list_delete_notes(api, "Lamp") == {
         "delete": [DRY_RUN, GRACE, OBJECT],
-        "delete-collection": [DRY_RUN, GRACE, LIST],
+        "delete-collection": [ALL, DRY_RUN, GRACE, LIST],
     }
     sections = [section for page in build_outline(api).pages for section in getattr(page, "operations", ())]
     others = {note.msgid for section in sections if section.method != "DELETE" for note in section.notes}
-    assert others.isdisjoint({DRY_RUN, OPTIONS, GRACE, LIST, OBJECT})
+    assert others.isdisjoint({ALL, DRY_RUN, OPTIONS, GRACE, LIST, OBJECT})
 
 
 @pytest.mark.parametrize(
@@ -56,6 +58,29 @@ def test_a_note_needs_the_parameter_or_response_that_it_mentions(change, notes):
     assert list_delete_notes(load_lamp(delete=change), "Lamp")["delete"] == notes
 
 
+@pytest.mark.parametrize("change", [{"parameter_groups": []}, {"body": None}, {"responses": []}])
+def test_delete_collection_always_says_that_it_deletes_everything(change):
+    api = load_lamp(**{"delete-collection": change})
+
+    assert list_delete_notes(api, "Lamp")["delete-collection"][0] == ALL
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("layout", "above"), [("full", "{ .http data-method=DELETE }"), ("compact", "|")], ids=["section", "table"]
+)
+def test_that_warning_follows_the_request_line_or_else_the_table(tmp_path, layout, above):
+    project = make_project(tmp_path, "en")
+    configure(project, layout=layout)
+
+    blocks = render_page(project, "en").strip().split("\n\n")
+
+    (index,) = (index for index, block in enumerate(blocks) if "deletes every object" in block)
+    assert blocks[index].endswith("{ .facts .warn }")
+    assert blocks[index - 1].endswith(above)
+    assert "deletecollection" in blocks[index - 1]
+
+
 def test_the_delete_of_a_subresource_gets_no_note():
     api = load_lamp(delete={"path": "<<base>>/<<collection>>/{name}/bulb"})
 
@@ -63,33 +88,34 @@ def test_the_delete_of_a_subresource_gets_no_note():
 
 
 @pytest.mark.parametrize("source", ["", "cluster"], ids=["hand-written", "imported"])
-def test_a_kind_of_an_aggregated_server_gets_only_the_warning(source):
+def test_a_kind_of_an_aggregated_server_gets_only_the_warnings(source):
     api = load_lamp(patch={"consumes": ["application/merge-patch+json", "application/strategic-merge-patch+json"]})
     api = replace(api, resources=(replace(api.resources[0], source=source),))
 
-    assert list_delete_notes(api, "Lamp") == {"delete": [DRY_RUN], "delete-collection": [DRY_RUN]}
+    assert list_delete_notes(api, "Lamp") == {"delete": [DRY_RUN], "delete-collection": [ALL, DRY_RUN]}
 
 
 @pytest.mark.parametrize(("kind", "notes"), [("FlowSchema", [DRY_RUN, OBJECT]), ("StorageClass", [DRY_RUN])])
 def test_a_built_in_kind_gets_no_note_about_custom_resources(kind, notes):
     api = ProjectState(bundled_path()).api
 
-    assert list_delete_notes(api, kind) == {"delete": notes, "delete-collection": [DRY_RUN, LIST]}
+    assert list_delete_notes(api, kind) == {"delete": notes, "delete-collection": [ALL, DRY_RUN, LIST]}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("source", "options", "count"),
+    ("source", "options", "counts"),
     [
-        ("lamp.json", "--format markdown --layout full", 2),
-        ("lamp.json", "--format hugo --layout full", 2),
-        ("lamp.json", "--format markdown --layout compact", 0),
-        ("kubernetes.json", "--format markdown", 1),
-        ("kubernetes.json", "--format hugo", 0),
+        ("lamp.json", "--format markdown --layout full", (2, 1)),
+        ("lamp.json", "--format hugo --layout full", (2, 1)),
+        ("lamp.json", "--format markdown --layout compact", (0, 1)),
+        ("lamp.json", "--format hugo --layout compact", (0, 1)),
+        ("kubernetes.json", "--format markdown", (1, 1)),
+        ("kubernetes.json", "--format hugo", (0, 0)),
     ],
-    ids=["markdown", "hugo", "compact", "kubernetes", "kubernetes.io"],
+    ids=["markdown", "hugo", "compact", "compact hugo", "kubernetes", "kubernetes.io"],
 )
-def test_the_exports_that_show_the_warning(apiglot, tmp_path, source, options, count):
+def test_the_exports_that_show_the_warnings(apiglot, tmp_path, source, options, counts):
     documents = {"lamp.json": build_crd(yaml.safe_load(LAMP)), "kubernetes.json": describe_lease()}
     write(tmp_path, {source: json.dumps(documents[source])})
 
@@ -98,7 +124,7 @@ def test_the_exports_that_show_the_warning(apiglot, tmp_path, source, options, c
     assert result.exit_code == 0, result.output
     pages = "".join(path.read_text("utf-8") for path in tmp_path.glob("out/**/*.md"))
     assert "DELETE" in pages
-    assert pages.count("does not prevent the deletion") == count
+    assert (pages.count("does not prevent the deletion"), pages.count("deletes every object")) == counts
 
 
 def describe_lease():
