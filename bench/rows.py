@@ -53,7 +53,7 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
     yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.5)
     yield compare("25 CRDs to a site in the compact layout, relative to mkdocs-crd-viewer", compact, 0.5)
-    yield compare("25 CRDs through a project, by the README's commands", in_project, None)
+    yield compare("25 CRDs through a project, by the README's commands", in_project, 0.5)
 
 
 def measure_peer_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
@@ -176,7 +176,7 @@ def count_small_project(workspace: Workspace, _: int) -> Iterator[Figure]:
         _commit(project)
         _reword(crd, *_CRD_EDIT)
     for command in ("sync", "check"):
-        yield _count_command(f"`{command}` of one CRD after one description changed", projects, 0.85, command)
+        yield _count_command(f"`{command}` of one CRD after one description changed", projects, 1.02, command)
 
 
 def count_site_builds(workspace: Workspace, _: int) -> Iterator[Figure]:
@@ -185,8 +185,8 @@ def count_site_builds(workspace: Workspace, _: int) -> Iterator[Figure]:
     for project in projects:
         copy_repository(project.root, workspace.previous_checkout)
         project.run("sync")
-    yield _compare_instructions("This site, cold", projects, 1.1)
-    yield _count_command("This site, with nothing changed", projects, 1.03, "build")
+    yield _compare_instructions("This site, cold", projects, 1.02)
+    yield _count_command("This site, with nothing changed", projects, 1.02, "build")
 
 
 def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...]) -> BenchProject:
@@ -211,9 +211,7 @@ def _reword(file: Path, sentence: str, reworded: str) -> None:
 
 def measure_whole_api_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Compare the instructions for a cold build of the whole API with those of the previous release."""
-    # 0.20.0 checks translations only with `--strict`, and later releases always do.
-    counts = (_count_cold_build(workspace.whole_api), _count_cold_build(workspace.whole_api_previous, "--strict"))
-    yield _compare_counts("Cold build", counts, 1.02)
+    yield _compare_instructions("Cold build", (workspace.whole_api, workspace.whole_api_previous), 1.02)
 
 
 def _compare_instructions(name: str, projects: Sequence[BenchProject], target: float, *arguments: object) -> Figure:
