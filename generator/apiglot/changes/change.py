@@ -106,10 +106,12 @@ class Change(Record, frozen=True, kw_only=True):
     """The name of the last release, if no release has the field, version or operation."""
     embedded: str = ""
     """If Kubernetes made the change: the full name of its type that the CRD embeds."""
+    by_overlay: bool = False
+    """An overlay made the change, and not the source. It is a warning at most, and no release records it."""
     group: str = ""
     """The fingerprint of all changes with the same `embedded`, or else of all that a newer generator may have made."""
     lowered_from: Level | None = None
-    """The level that it would have without the limits `unreleased`, `embedded` and `deprecated`, if that is higher."""
+    """Its level if `unreleased`, `embedded`, `by_overlay` and `deprecated` set no limit, if higher."""
     deprecated: bool = False
     """For a removal, whether the base marks its subject as deprecated."""
     deprecated_since: str = ""

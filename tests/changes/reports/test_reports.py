@@ -399,6 +399,7 @@ def test_the_keys_of_the_json_report_are_the_promised_ones():
         *("graduated_to", "graduated_from", "cause", "operations", "file", "line", "fingerprint"),
         *("effect", "direction", "adjustment", "detail", "stage", "counterexample"),
         *("unreleased", "embedded", "group", "lowered_from", "deprecated", "deprecated_since", "sunset", "unstable"),
+        "by_overlay",
     }
 
     assert {

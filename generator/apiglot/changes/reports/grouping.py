@@ -68,7 +68,7 @@ def _identify_difference(change: Change, new_values: frozenset[str]) -> tuple[ob
     if change.rule == ENUM_GROWTH:
         # All new values of an enum count as one. In a REST API, the names of the fields do not matter.
         is_rest = bool(change.direction)
-        return change.rule, change.adjustment, "" if is_rest else change.field, new_values
+        return change.rule, change.adjustment, change.by_overlay, "" if is_rest else change.field, new_values
 
     # Equal descriptions are grouped everywhere, equal constraints only for fields of the same name.
     field: object = "" if change.rule == "description-changed" else change.field
@@ -81,7 +81,7 @@ def _identify_difference(change: Change, new_values: frozenset[str]) -> tuple[ob
         operands = shown["base"], shown["revision"]
     verdict = (change.rule, change.variant, change.adjustment, change.effect, change.detail, change.wording.reason)
     announcement = (change.unreleased, change.deprecated, change.deprecated_since, change.sunset, change.unstable)
-    return (*verdict, *announcement, field, *operands)
+    return (*verdict, *announcement, change.by_overlay, field, *operands)
 
 
 def find_aspects(changes: Sequence[Change]) -> dict[Change, Change]:
@@ -107,7 +107,7 @@ def find_aspects(changes: Sequence[Change]) -> dict[Change, Change]:
 
 def _identify_value(change: Change) -> object:
     """The type of a list is that of the list, and its discriminator is that of the items."""
-    return change.path.rstrip("[]"), change.gvk, change.operations
+    return change.path.rstrip("[]"), change.gvk, change.operations, change.by_overlay
 
 
 def _is_as_severe(change: Change, other: Change) -> bool:

@@ -37,13 +37,15 @@ def check_policy(policy: Diff, *, where: str) -> None:
 
 
 def _limit_level(change: Change, policy: Diff) -> Change:
-    """Limit the level of a change that is unreleased, announced, or made by Kubernetes."""
+    """Limit the level of a change that is unreleased, announced, or made by Kubernetes or an overlay."""
     # `LEVELS` starts with the most severe, so `max` picks the milder level.
     level = change.level
     if change.unreleased:
         level = max(level, policy.unreleased, key=LEVELS.index)
     if change.embedded:
         level = max(level, policy.embedded, key=LEVELS.index)
+    if change.by_overlay:  # An overlay corrects the reference. The server that clients use stays as it is.
+        level = max(level, "warning", key=LEVELS.index)
     if change.is_due:
         level = max(level, policy.deprecated, key=LEVELS.index)
     return change if level == change.level else replace(change, level=level, lowered_from=change.level)

@@ -191,13 +191,23 @@ class ModelLines:
         """Return the file and line of a change, or None if this model does not contain it."""
         if change.rule == "operation-removed" and not is_base and change.path in self._operations:
             return None  # The same path on another server is another operation.
-        for path, entry in self._iter_entries(change):
+        for path, entry in self._iter_overlay_entries(change) if change.by_overlay else self._iter_entries(change):
             if path in self._side.texts and entry in self._lines(path):
                 return path, self._lines(path).find(entry) if entry else 1
         return None
 
+    def _iter_overlay_entries(self, change: Change) -> Iterator[tuple[str, _EntryPath]]:
+        """Yield the candidates in overlays. A patch has the shape of its model file, but names a parameter by key."""
+        for path, entry in self._iter_entries(change):
+            steps = ("parameters", entry[1].partition(" ")[0]) if path == "parameters.yaml" else entry
+            yield OVERLAYS + path, ("patch", *steps)
+            yield from ((OVERLAYS + path, (section, change.label)) for section in ("badges", "texts"))
+        yield f"{OVERLAYS}api.yaml", ("patch",)
+
     def _iter_entries(self, change: Change) -> Iterator[tuple[str, _EntryPath]]:
         """Yield candidate files and entries, most specific first."""
+        if change.operations:
+            yield from self._find_parameter(change)
         if change.page in self._pages:
             path, page = self._pages[change.page]
             may_come_from_overlay = change.rule in TEXT_RULES and change.adjustment != "under-overlay"
@@ -207,16 +217,23 @@ class ModelLines:
         elif change.operations:
             yield from self._find_operation(change)
 
+    def _find_parameter(self, change: Change) -> Iterator[tuple[str, _EntryPath]]:
+        """Yield the place of a changed parameter. If an operation only takes up an existing one, it is what changed."""
+        api = self._side.api
+        operation = self._operations.get(change.operations[0])
+        keys = set(operation.parameters if operation else ())
+        if change.rule in ("parameter-added", "parameter-removed") and (change.page or not change.owners):
+            keys &= {key for _, key in api.group_additions}
+        for parameter in api.parameters:
+            if parameter.key in keys and is_at_or_below(get_part(change), f"{parameter.location} {parameter.name}"):
+                yield "parameters.yaml", ("parameters", f"{parameter.key} {parameter.name}")
+
     def _find_operation(self, change: Change) -> Iterator[tuple[str, _EntryPath]]:
-        """Yield the place of a parameter that several operations share, then that of the first operation."""
+        """Yield the place of the first operation of a change."""
         api = self._side.api
         operation = self._operations.get(change.operations[0])
         if operation is None:
             return
-        for parameter in api.parameters:
-            is_changed = is_at_or_below(change.path, f"{parameter.location} {parameter.name}")
-            if is_changed and parameter.key in operation.parameters:
-                yield "parameters.yaml", ("parameters", f"{parameter.key} {parameter.name}")
         if operation in api.standalone_operations:
             yield "discovery.yaml", ("operations", operation.request)
         for path, page in self._pages.values():
