@@ -25,6 +25,11 @@ def list_steps(guide: str, locale: str = "en", files: tuple[str, ...] = ()) -> l
     return [block for block in blocks(guide, locale) if block.language in ("console", "diff") or block.title in files]
 
 
+def read_session(guide: str, anchor: str, locale: str = "en") -> Block:
+    """Return the first console session after a heading."""
+    return next(block for block in read_section(guide, anchor, locale) if block.language == "console")
+
+
 def translate(reader: Reader, locale: str, old: str, new: str) -> None:
     edit = f' msgid "How many robots water the beds."\n-msgstr "{old}"\n+msgstr "{new}"\n'
     reader.follow(Block("diff", f"locales/{locale}/LC_MESSAGES/garden.po", edit))
@@ -44,7 +49,7 @@ def started(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("everyday")
     shutil.copy(ROOT / "docs/en/guides/greenhouse.yaml", folder)
     reader = Reader(folder, in_process=True)
-    reader.follow(list_steps("tutorial")[0])
+    reader.follow(read_session("tutorial", "start"))
     for locale, text in ROBOTS.items():
         translate(reader, locale, "", text)
     return folder
@@ -63,9 +68,8 @@ def reader(started: Path, tmp_path: Path) -> Reader:
 def test_a_first_site_is_built_without_a_project(tmp_path: Path):
     reader = Reader(tmp_path, in_process=True)
     reader.follow(Block("yaml", "crds/greenhouse.yaml", (ROOT / "docs/en/guides/greenhouse.yaml").read_text("utf-8")))
-    (build,) = list_steps("installation")
 
-    reader.follow(build)
+    reader.follow(read_session("installation", "first-site"))
 
     assert (tmp_path / "out/index.html").is_file()
 
@@ -136,16 +140,15 @@ def test_a_renamed_field_is_reported_without_a_project(reader: Reader):
 
 
 def test_a_lower_maximum_is_not_checked_in_the_project_and_has_a_counterexample_in_the_source(reader: Reader):
-    not_checked, _, _, counterexample = list_steps("diff-details")
     reader.follow(Block("diff", "../greenhouse.yaml", "-maximum: 100\n+maximum: 90\n"))
 
-    reader.follow(not_checked)
+    reader.follow(read_session("diff-details", "not-checked"))
     reader.run("cd ..")
-    reader.follow(counterexample)
+    reader.follow(read_session("diff-details", "search"))
 
 
 def test_a_narrower_enum_breaks_only_the_request(tmp_path: Path):
-    _, report, _, _ = list_steps("diff-details")
+    report = read_session("diff-details", "direction")
     schema = {"type": "object", "properties": {"color": {"type": "string", "enum": ["red", "blue"]}}}
     body = {"description": "The lamp.", "content": {"application/json": {"schema": schema}}}
     operations = {"get": {"responses": {"200": body}}, "put": {"requestBody": body, "responses": {}}}
@@ -160,7 +163,7 @@ def test_a_narrower_enum_breaks_only_the_request(tmp_path: Path):
 
 
 def test_an_unreleased_field_can_be_removed(reader: Reader):
-    _, _, report, _ = list_steps("diff-details")
+    report = read_session("diff-details", "unreleased")
     reader.run("cd ..; git tag v1.0.0")
     indent = " " * 20
     add_lights = f"+{indent}lights: {{type: boolean}}\n {indent}humidity:\n"
@@ -189,48 +192,45 @@ def test_a_rest_operation_gets_its_sample_and_an_internal_one_is_withheld(tmp_pa
     assert "DELETE" not in page
 
 
-def test_two_translations_of_a_message_stop_the_merge(reader: Reader):
-    (sync,) = list_steps("msgids")
-    paragraphs, conflict, *_ = (block.text for block in blocks("msgids") if block.language == "po")
-    catalog = reader.folder / "locales/uk/LC_MESSAGES/garden.po"
-    assert paragraphs in catalog.read_text("utf-8")
-    translate(reader, "uk", ROBOTS["uk"], "")
-    reader.commit()
-    reader.run("git branch robots")
-    translate(reader, "uk", "", "Кількість роботів, що поливають грядки.")
-    reader.commit()
-    reader.run("git switch robots")
-    translate(reader, "uk", "", ROBOTS["uk"])
-    reader.commit()
-    reader.run("git -c user.name=A -c user.email=a@example.org merge main", exit_code=1)
+def test_a_doubt_takes_a_translation_off_its_page(reader: Reader):
+    (example,) = read_section("translating", "withdraw")
+    marks, _, _ = example.text.partition("msgid ")
+    added = "".join(f"+{line}\n" for line in marks.splitlines())
+    page = reader.folder / "docs/uk/reference/garden/greenhouse-v1.md"
+    reader.run("apiglot sync")
+    assert ROBOTS["uk"] in page.read_text("utf-8")
 
-    reader.follow(sync)
-    assert conflict in catalog.read_text("utf-8")
+    reader.follow(
+        Block("diff", "locales/uk/LC_MESSAGES/garden.po", f'{added} msgid "How many robots water the beds."\n')
+    )
+    reader.run("apiglot sync")
+
+    assert ROBOTS["uk"] not in page.read_text("utf-8")
+    reader.run("apiglot check\napiglot diff main...")
 
 
 @pytest.mark.parametrize(("page", "locale"), [("en", "uk"), ("ko", "ko")])
 def test_a_translator_finds_a_sentence_and_a_mistake(reader: Reader, page: str, locale: str):
-    *steps, finding = list_steps("translating", page)
-    for step in steps:
-        reader.follow(step)
+    for anchor in ("correct", "start", "send"):
+        reader.follow(read_session("translating", anchor, page))
 
     translate(reader, locale, ROBOTS[locale], WITH_NUMBER[locale])
-    reader.follow(finding)
+    reader.follow(read_session("translating", "checks", page))
 
 
 @pytest.mark.parametrize("page", ["en", "ko"])
 def test_a_reworded_sentence_keeps_its_translations(reader: Reader, page: str):
-    (reword,) = (step for step in list_steps("tutorial") if step.title == "../greenhouse.yaml")
+    (reword,) = (block for block in read_section("tutorial", "keep") if block.language == "diff")
     reader.follow(reword)
     reader.run("apiglot sync")
 
-    reader.follow(list_steps("reviewing", page)[-1])
+    reader.follow(read_session("reviewing", "release", page))
 
 
 @pytest.mark.data
 @pytest.mark.parametrize(("page", "locale"), [("en", "uk"), ("ko", "ko")])
 def test_the_built_in_translations_of_a_kind_are_reviewed(data: Path, tmp_path: Path, page: str, locale: str):
-    review, accept, _ = list_steps("reviewing", page)
+    review, accept = read_section("reviewing", "review", page)
     reader = Reader(tmp_path, in_process=True)
     reader.run(f"apiglot init . --locales en,{locale}")
     reader.run(f"apiglot import '{data}/openapi/kubernetes-1.36-swagger.json' --only apps/v1 --only core/v1/Pod")

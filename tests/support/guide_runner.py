@@ -54,9 +54,9 @@ def blocks(guide: str, locale: str = "en") -> list[Block]:
     return read_blocks(ROOT / "docs" / locale / "guides" / f"{guide}.md")
 
 
-def read_section(guide: str, anchor: str) -> list[Block]:
-    """Return the code blocks from a heading of an English guide to the next second-level heading."""
-    page = (ROOT / f"docs/en/guides/{guide}.md").read_text(encoding="utf-8")
+def read_section(guide: str, anchor: str, locale: str = "en") -> list[Block]:
+    """Return the code blocks from a heading of a guide to the next second-level heading."""
+    page = (ROOT / f"docs/{locale}/guides/{guide}.md").read_text(encoding="utf-8")
     _, _, rest = page.partition(f" {{#{anchor}}}\n")
     section = parse_blocks(re.split(r"(?m)^## .* \{#[\w-]+\}$", rest)[0])
     assert section, f"{guide}.md has no code block under #{anchor}"
