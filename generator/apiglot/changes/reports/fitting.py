@@ -1,6 +1,7 @@
 """Fit the collapsible parts of a Markdown report into a size limit, and count what is left out.
 
 The parts are filled greedily, in order of importance. Once an item does not fit, nothing less important is shown.
+To make room, the entries after the acknowledgements can lose their rule, fingerprint and file.
 """
 
 from __future__ import annotations

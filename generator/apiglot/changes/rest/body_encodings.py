@@ -1,6 +1,7 @@
 """Compare how the bodies of a REST operation are written: the encoding of a form's fields, and the names in XML.
 
 `xml` and `encoding` matter only in some media types, so the comparison starts at the bodies, not at the schemas.
+A range such as `*/*` does not count as XML.
 
 For example, `explode: false` on a form's list turns `tag=a&tag=b` into `tag=a,b`. The schema is the same, but old
 clients break. A keyword that one side's import did not read is "unknown", and is not compared.

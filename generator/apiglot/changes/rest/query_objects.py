@@ -1,7 +1,8 @@
 """Compare separate query parameters with an object that groups them.
 
 In the exploded `form` style, an object `paging` with the members `page` and `size` is sent as `?page=1&size=2`. Its own
-name is not in the request, so its members are compared as parameters.
+name is not in the request, so its members are compared as parameters. They are not matched for another style, such as
+`deepObject`, or when a parameter moves into or out of an object that both sides have.
 """
 
 from __future__ import annotations

@@ -2,6 +2,7 @@
 
 If `Parcel.weight` gets a maximum, so does `Letter.weight`. Only `Parcel` was edited, so only it has the finding.
 An imported subtype stores its inherited fields, and keeps its own findings.
+A parent is judged in the directions of its subtypes or, if a kind uses it, as a part of that kind.
 
 In the examples below, `Letter` has `type: Parcel` and `bases: [Insured]`. `Parcel` is its first parent, and `Insured`
 is a further ancestor.

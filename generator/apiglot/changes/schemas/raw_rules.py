@@ -3,6 +3,7 @@
 These "raw rules" are judged by differential testing: draw values that one schema accepts, and validate them with the
 other. A value that fails is a witness. For a new `dependentRequired: {card: [address]}`, an object with only `card` is
 one. A value that only the old schema accepts breaks requests; one that only the new schema accepts affects responses.
+Adding a keyword that cannot be evaluated, such as `unevaluatedProperties`, can be breaking without a witness.
 """
 
 from __future__ import annotations

@@ -33,6 +33,7 @@ def mark_due_removals(changes: Sequence[Change], base: Api, now: datetime) -> li
 
 
 def _is_due(change: Change, now: datetime) -> bool:
+    """Return whether a part may be removed. A sunset date is in UTC, and one that is not ISO is never reached."""
     if not change.deprecated:
         return False
     if not change.sunset:

@@ -111,6 +111,7 @@ def _try_import(project: ProjectState, *, can_fail_run: bool) -> tuple[Omission 
     except ApiglotError as error:
         omission = Omission(reason=_BROKEN, what=_ALL_SOURCES, explanation=f"they cannot be imported: {error}")
         return omission, [report_unchecked_api(_ALL_SOURCES, "fix them, and run `apiglot sync`", str(error))]
+    # A project that ignores `source-changed` has accepted the difference, so the diff passes too.
     unignored = apply_ignores(findings, project.config.checks.ignore, {}, ())
     notices = list(_report_shadowed_breaks(unignored))
     if not any(finding.check == _CHANGED for finding in findings):
