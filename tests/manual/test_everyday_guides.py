@@ -65,6 +65,13 @@ def reader(started: Path, tmp_path: Path) -> Reader:
     return reader
 
 
+@pytest.mark.maintainer
+def test_the_make_targets_for_this_repository_exist():
+    commands, *_ = read_section("installation", "clone")
+
+    Reader(ROOT).run(commands.text.replace("make ", "make --dry-run "))
+
+
 def test_a_first_site_is_built_without_a_project(tmp_path: Path):
     reader = Reader(tmp_path, in_process=True)
     reader.follow(Block("yaml", "crds/greenhouse.yaml", (ROOT / "docs/en/guides/greenhouse.yaml").read_text("utf-8")))
@@ -122,19 +129,20 @@ def test_a_footer_shows_in_the_page_diff(reader: Reader):
 
 
 def test_a_renamed_field_fails_ci_until_it_is_acknowledged(reader: Reader):
-    rename, check, acknowledge, diff = list_steps("ci", files=("acknowledgements.yml",))
-
-    for step in (rename, check, acknowledge, diff):
+    for step in (*read_section("ci", "gate"), *read_section("diff", "acknowledgements")):
         reader.follow(step)
+
+    reader.run("apiglot diff main... --api-only --ack acknowledgements.yml")
     reader.run("apiglot diff main... --api-only", exit_code=1)
 
 
 def test_a_renamed_field_is_reported_without_a_project(reader: Reader):
-    report, acknowledge = list_steps("diff", files=("acknowledgements.yml",))
-    reader.follow(list_steps("ci")[0])
+    rename, _ = read_section("ci", "gate")
+    *_, acknowledge = read_section("diff", "acknowledgements")
+    reader.follow(rename)
     reader.run("cd ..")
 
-    reader.follow(report)
+    reader.follow(read_session("diff", "report"))
     reader.follow(acknowledge)
     reader.run("apiglot diff main... greenhouse.yaml --api-only --ack acknowledgements.yml")
 

@@ -64,10 +64,19 @@ def test_each_language_has_the_title_the_logo_and_the_style_sheets(project: Path
     assert ["assets/site.css", "assets/columns.css"] == home.xpath("//link[@rel='stylesheet']/@href")[-2:]
 
 
-def test_the_guide_shows_this_sites_sheet_for_two_columns():
-    sheet, _ = read_steps("columns")
+def test_a_new_project_takes_this_sites_sheet_for_two_columns(tmp_path: Path):
+    reader = Reader(tmp_path, in_process=True)
+    reader.run(f"apiglot init . '{ROOT}/docs/en/guides/greenhouse.yaml' --locales en")
+    (tmp_path / "docs/en/assets").mkdir(exist_ok=True)
+    shutil.copy(ROOT / "docs/en/assets/columns.css", tmp_path / "docs/en/assets")
 
-    assert sheet.text.strip() == (ROOT / "docs/en/assets/columns.css").read_text(encoding="utf-8").strip()
+    for block in read_steps("columns"):
+        reader.follow(block)
+    reader.run("apiglot build --strict")
+
+    home = lxml.html.parse(tmp_path / "site/en/index.html")
+    assert "assets/columns.css" == home.xpath("//link[@rel='stylesheet']/@href")[-1]
+    assert (tmp_path / "site/en/assets/columns.css").is_file()
 
 
 @pytest.mark.parametrize("locale", LOCALES[1:])
