@@ -84,7 +84,7 @@ def test_a_first_site_is_built_without_a_project(tmp_path: Path):
 def test_an_imported_rest_api_is_taken_over_with_its_texts_and_translations(tmp_path: Path):
     remove_marks, compare = read_section("overlays", "take-over")
     reader = Reader(tmp_path, in_process=True)
-    reader.follow(blocks("rest")[0])
+    reader.follow(read_section("rest", "curl")[0])
     reader.run("apiglot init . lamps.yaml --locales en,de")
     translation = ' msgid "List the lamps"\n-msgstr ""\n+msgstr "Lampen auflisten"\n'
     reader.follow(Block("diff", "locales/de/LC_MESSAGES/common.po", translation))
@@ -105,8 +105,8 @@ def test_an_imported_rest_api_is_taken_over_with_its_texts_and_translations(tmp_
 
 
 def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(tmp_path: Path):
-    plugin, *others = blocks("existing-site")
-    directive = next(block for block in others if block.language == "markdown")
+    (plugin,) = (block for block in blocks("existing-site") if "apiglot: {sources:" in block.text)
+    directive, _ = read_section("existing-site", "directive")
     reader = Reader(tmp_path, in_process=True)
     reader.follow(Block("yaml", "crds/greenhouse.yaml", (ROOT / "docs/en/guides/greenhouse.yaml").read_text("utf-8")))
     reader.follow(Block("yaml", "mkdocs.yml", f"site_name: Garden\n{plugin.text}"))
@@ -122,7 +122,8 @@ def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(tmp_path: P
 
 
 def test_a_footer_shows_in_the_page_diff(reader: Reader):
-    copy, footer, diff = list_steps("templates", files=("templates/resource.md.j2",))
+    (copy,) = (step for step in list_steps("templates") if "--copy" in step.text)
+    footer, diff = read_section("templates", "extend")
 
     for step in (copy, footer, diff):
         reader.follow(step)
@@ -184,8 +185,9 @@ def test_an_unreleased_field_can_be_removed(reader: Reader):
 
 
 def test_a_rest_operation_gets_its_sample_and_an_internal_one_is_withheld(tmp_path: Path):
-    document, sample, *_ = blocks("rest")
-    add_internal, sync, build = list_steps("rest")
+    document, sample, *_ = read_section("rest", "curl")
+    _, add_internal, sync = read_section("customizing", "internal")
+    build = read_session("rest", "download")
     reader = Reader(tmp_path, in_process=True)
     reader.follow(document)
     reader.run("apiglot init . lamps.yaml --locales en")

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.guide_runner import ROOT, Reader, blocks
+from tests.support.guide_runner import ROOT, Reader, blocks, read_section
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("all_labels")]
 
@@ -19,8 +19,10 @@ LOCALES = ("en", "uk", "ko")
 def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The project of someone who followed the English page and its sequel to their end."""
     reader = Reader(tmp_path_factory.mktemp("tutorial"))
+    for_other_projects = read_section("customizing", "internal")
     for block in blocks(GUIDE) + blocks("customizing"):
-        reader.follow(block)
+        if block not in for_other_projects:
+            reader.follow(block)
     return reader.folder
 
 

@@ -186,7 +186,7 @@ def judge(parts: list[Part], private: set[Part], way: str) -> tuple[dict[str, Pa
         near |= more
     public = _find_published(parts, near | {part for part in parts if _is_in_rule_about(part, near)})
 
-    # The exceptions below are those of the manual; see rest.md#internal and customizing.md#private.
+    # The exceptions below are those of the manual; see customizing.md#internal and #private.
     kept = {part for part in private if part.kind == "scheme" and _is_indispensable(part, parts, private)}
     secret = _reach(private) - _find_published(parts, private - kept)
     unused = [part for part in parts if part.key in _DEFINITIONS and not part.is_named]

@@ -17,7 +17,7 @@ from openapi_spec_validator.shortcuts import get_validator_cls
 
 from tests.sources.build import crd_data
 from tests.support.command_line import run_apiglot
-from tests.support.guide_runner import Block, Reader, blocks
+from tests.support.guide_runner import Block, Reader, read_section
 
 ENGLISH = """\
 openapi: 3.0.3
@@ -164,15 +164,15 @@ def test_the_guide_leads_from_three_copies_to_guarded_documents(tmp_path: Path) 
     chinese, japanese = read_operation("zh"), read_operation("ja")
     reader = Reader(tmp_path, in_process=True)
     reader.commit()
-    init, setting, harvest, replace, reword, sync, correct, check, keep, warning, *_ = blocks("translated-sources")
+    *edits, warning = read_section("translated-sources", "edits")
 
-    for block in (init, setting, harvest, replace):
+    for block in read_section("translated-sources", "adopt"):
         reader.follow(block)
     reader.run("apiglot check")
     assert read_operation("zh") == chinese
     assert read_operation("ja") == japanese | {"parameters": chinese["parameters"]}
 
-    for block in (reword, sync, correct, check, keep):
+    for block in read_section("translated-sources", "update") + edits:
         reader.follow(block)
     reader.run("apiglot check")
     assert read_operation("zh") == read_operation("en") | {"summary": "列出灯具"}
@@ -186,7 +186,7 @@ def test_the_guide_leads_from_three_copies_to_guarded_documents(tmp_path: Path) 
 
 def test_the_guides_command_translates_crds(tmp_path: Path) -> None:
     write(f"{tmp_path}/crds/widget.json", crd_data({"type": "object", "description": BUILT_IN}))
-    (commands,) = (block for block in blocks("translated-sources") if "kubectl" in block.text)
+    (commands,) = read_section("translated-sources", "crds")
     generate, apply = commands.text.splitlines()
 
     Reader(tmp_path, in_process=True).run(generate)

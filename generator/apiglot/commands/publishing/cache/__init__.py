@@ -7,6 +7,10 @@ the catalogs. If only catalogs differ, the model and the outline come from the c
 which pages to render. The UI strings of the templates outlive a change of the model (labels.py). `generate`, `check`
 and the live preview use this stage too. site/ has the second stage.
 
+A changed translation, model or overlay rebuilds only the pages that show it. A changed title, list of pages,
+UI string or glossary rebuilds its locale, as does any change if the theme's HTML is overridden. A changed setting,
+template, theme or installed package rebuilds everything.
+
 When you add an input, add it to the key, and edit it in tests/site/test_incremental.py, which compares incremental
 builds with cold ones.
 """
