@@ -1,7 +1,6 @@
 """Keep the results of slow checks in the build cache, so that the next `check` repeats only those of edited texts.
 
 A result is stored under a digest of the very values that it was computed from, so it cannot become stale.
-`check` only adds to a cache that `sync` or `build` has created, so it writes nothing in a fresh clone.
 """
 
 from __future__ import annotations
