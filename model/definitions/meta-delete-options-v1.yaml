@@ -97,7 +97,7 @@ definitions:
       - Its data cannot be transformed, for example because decryption fails.
       - It cannot be decoded into an object.
 
-      It does not remove a readable object that is waiting for a finalizer.
+      Unsafe deletion does not remove a readable object that is waiting for a finalizer. It needs the RBAC verb `unsafe-delete-ignore-read-errors` as well as `delete`. The server refuses this option in a DELETE request to a collection.
 
       Note: unsafe deletion ignores the constraints of finalizers, does not check preconditions, and removes the object from storage.
 

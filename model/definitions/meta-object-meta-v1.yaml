@@ -86,7 +86,7 @@ definitions:
     description: |-
       The space in which each name must be unique. The empty value is equivalent to the namespace `default`; the canonical form is `default`. Not all objects have to be scoped to a namespace; for objects that are not, this field is empty.
 
-      The value must be a DNS_LABEL.
+      The value has at most 63 characters: lowercase letters, digits and hyphens, with a letter or digit at each end.
 
       This field is immutable.
 

@@ -5,4 +5,4 @@ definitions:
 - name: io.k8s.apimachinery.pkg.apis.meta.v1.Time
   type: string(date-time)
   description: |-
-    Time is a wrapper around `time.Time` that is marshaled correctly to YAML and JSON. There are wrappers for many of the factory methods in the `time` package.
+    A date and time in RFC 3339 format, such as `2026-03-01T09:30:00Z`.

@@ -4,7 +4,7 @@ definitions:
   type: string
   # Upstream lacks `n` and `u`, and names 3 decimal places and a cap for every suffix. A server returns 0.1m as 100u, and keeps 100E.
   description: |-
-    A Quantity is a number in fixed-point representation. A Quantity supports convenient marshaling and unmarshaling in JSON and YAML, and has the accessors `String()` and `AsInt64()`.
+    A fixed-point number with an optional suffix, such as `500Gi` or `250m`.
 
     It is serialized in this format:
 

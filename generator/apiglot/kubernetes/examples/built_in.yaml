@@ -655,6 +655,7 @@ spec:
           resources: [widgets, widgets/status]
           verbs: ['*']
           namespaces: ['*']
+          clusterScope: true
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: PriorityLevelConfiguration

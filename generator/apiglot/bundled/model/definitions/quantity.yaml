@@ -3,7 +3,7 @@ definitions:
 - name: io.k8s.apimachinery.pkg.api.resource.Quantity
   type: string
   description: |-
-    A Quantity is a number in fixed-point representation. A Quantity supports convenient marshaling and unmarshaling in JSON and YAML, and has the accessors `String()` and `AsInt64()`.
+    A fixed-point number with an optional suffix, such as `500Gi` or `250m`.
 
     It is serialized in this format:
 

@@ -70,7 +70,7 @@ definitions:
   - name: nodeAllocatableUpdatePeriodSeconds
     type: integer(int64)
     description: |-
-      The interval, in seconds, between periodic updates of the allocatable capacity of this driver in the CSINode object. If the field is set, both periodic updates and updates that are triggered by capacity-related failures are enabled. If it is not set, no updates take place, neither periodically nor when capacity-related failures are detected, and `allocatable.count` remains static. The minimum value of this field is 10 seconds.
+      How often, in seconds, the kubelet updates the volume limit of this driver, which is `allocatable.count` in the CSINode object. The kubelet also updates it when a volume cannot be attached because the limit is reached. If the field is not set, neither update takes place. The minimum is 10 seconds.
 
       Requires the `MutableCSINodeAllocatableCount` feature gate.
 
@@ -194,7 +194,7 @@ definitions:
     description: |-
       How long the token in TokenRequestSpec is valid, in seconds.
 
-      It has the same default as `expirationSeconds` in TokenRequestSpec.
+      If the field is not set, the token is valid for one hour.
 - name: io.k8s.api.storage.v1.CSIDriverList
   kinds:
   - {group: storage.k8s.io, version: v1, kind: CSIDriverList}

@@ -1899,7 +1899,7 @@ io.k8s.api.core.v1.PersistentVolumeSpec/local:
 - dee377bf4b07a581 54: Безпосередньо приєднане сховище, що має спорідненість із вузлом
 io.k8s.api.core.v1.PersistentVolumeSpec/mountOptions:
 - bcdd74025e0af8d7 5A37: Список параметрів монтування, наприклад ["ro", "soft"].
-  9818908849654088 b19adba9656166a3 A44: 'Параметри не перевіряються: якщо хоча б один із них недопустимий, монтування просто завершиться помилкою.'
+  9818908849654088 b19adba9656166a3 A44: 'Параметри монтування не перевіряються: якщо хоча б один із них недопустимий, монтування просто завершиться помилкою.'
   08287c90ab45cc9a ae738f6117599724 A72: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#mount-options'
 io.k8s.api.core.v1.PersistentVolumeSpec/nfs:
 - c77f49e45069a2e1 15AAA14: Том NFS, змонтований на хості.

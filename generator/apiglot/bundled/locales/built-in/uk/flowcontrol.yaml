@@ -89,7 +89,7 @@ io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/borrowingLimitPercen
   34691f445c5eb38d 67d5bd19528ff09d A66: Поле містить відношення цього ліміту до номінального ліміту паралелізму рівня.
   142b3bc986c9b2b6 cd0b15df1dd1072d A81: Якщо поле не дорівнює nil, воно має містити невідʼємне ціле число, а ліміт обчислюється так.
 - 2732c6e9a5a295cb A8AA6A6AA10A4A7: '`BorrowingCL(i) = round( NominalCL(i) * borrowingLimitPercent(i)/100.0 )`'
-- 74696abfa1a4eccf A129A6AA: Значення цього поля може бути більшим за 100, тобто цей рівень пріоритету може позичити більше місць, ніж передбачає його власний номінальний ліміт паралелізму (NominalCL).
+- 74696abfa1a4eccf A129A6AA: Значення цього поля може бути більшим за 100, тобто цей рівень пріоритету може позичити в інших рівнів більше місць, ніж передбачає його власний номінальний ліміт паралелізму (NominalCL).
   e56fc496cc03321c 35d2d104f0f64479 A50: Якщо залишити `nil`, ліміту фактично немає.
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/lendablePercent:
 - f5ee85b353d0f8aa 8A38A6AA38: Частка NominalCL цього рівня, яку можуть позичити в нього інші рівні пріоритету.

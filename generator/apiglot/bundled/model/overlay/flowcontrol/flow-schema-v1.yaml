@@ -20,3 +20,4 @@ example: |
             resources: [widgets, widgets/status]
             verbs: ['*']
             namespaces: ['*']
+            clusterScope: true
