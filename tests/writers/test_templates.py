@@ -191,6 +191,13 @@ def test_an_override_builds_on_the_built_in_template_of_its_name(tmp_path, kind)
     assert (before + after).split() == extended.split()
 
 
+@pytest.mark.parametrize("kind", [OverrideEnvironment, Sandbox])
+@pytest.mark.parametrize("call", ["_('Ask {name}.').format(name=1)", "pgettext('verb', 'Ask {}.').format(1)"])
+def test_format_on_a_translated_string_gets_advice(tmp_path, kind, call):
+    with pytest.raises(RenderError, match=r"^templates/resource.md.j2:2: \.format\(\) cannot .* name=value"):
+        render_with(tmp_path, {"templates/resource.md.j2": "\n{{ " + call + " }}"}, kind)
+
+
 def test_an_anchor_that_opens_a_comment_is_explained_at_its_line(tmp_path):
     with pytest.raises(RenderError, match=r"^templates/parts/example.md.j2:2: .*md.attr"):
         render_with(tmp_path, {"templates/parts/example.md.j2": "\n## Help {#help}\n"})

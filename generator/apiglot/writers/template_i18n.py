@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from functools import lru_cache
+from typing import NoReturn
 
 from apiglot.i18n.translations import Translations
 from apiglot.text.translated.direction import mark_direction
@@ -33,6 +34,13 @@ class EscapedText(str):
         # `%%` is a literal percent sign.
         parts = [_fill(part, values) for part in self.pattern.split("%%")]
         return _escape("%".join(parts))
+
+    def _refuse_format(self, /, *_args: object, **_values: object) -> NoReturn:
+        """Refuse Babel's idiom `_('…').format(…)`, which cannot work because the braces are escaped already."""
+        raise TypeError(".format() cannot fill a translated string (write _('… {name} …', name=value) instead)")
+
+    # Jinja's sandbox would replace a method that is itself named `format`.
+    format = format_map = _refuse_format
 
 
 def unescaped(text: object) -> str:
