@@ -257,10 +257,12 @@ def is_leftover(path: str) -> bool:
     return name.startswith("._") or name.lower() in _LEFTOVERS
 
 
-def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = (), skip: Container[str] = ()) -> dict[str, bytes]:
+def read_tree(
+    root: Path, *folders: str, suffixes: tuple[str, ...] = (), any_case: bool = False, skip: Container[str] = ()
+) -> dict[str, bytes]:
     """Read the files in some directories under `root` (default: all), by relative path.
 
-    With `suffixes`, only files whose names end with one of them are read. The result is sorted by path.
+    With `suffixes`, only files that end with one of them are read, in capitals too with `any_case`. Paths are sorted.
 
     Skips the paths in `skip`, missing directories, links to directories, temporary files and those of file managers.
 
@@ -276,11 +278,12 @@ def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = (), skip: C
                 path = f"{folder}/{entry.name}" if folder else entry.name
                 if path in skip or entry.name.endswith(TEMPORARY_SUFFIX):
                     continue
+                name = entry.name.lower() if any_case else entry.name
                 if entry.is_dir(follow_symlinks=False):
                     pending_folders.append(path)
                 elif is_leftover(path):
                     continue
-                elif (not suffixes or entry.name.endswith(suffixes)) and entry.is_file():
+                elif (not suffixes or name.endswith(suffixes)) and entry.is_file():
                     contents[path] = read_project_file(entry.path)
         except (FileNotFoundError, NotADirectoryError):
             continue

@@ -34,7 +34,7 @@ def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
             continue
         locale = folder if is_in_folder else "<locale>"
         stem, _, suffix = path.rpartition("/")[2].rpartition(".")
-        expected = layout.glossary_path(locale) if suffix == "csv" else layout.po_path(locale, stem)
+        expected = layout.glossary_path(locale) if suffix.lower() == "csv" else layout.po_path(locale, stem)
         where = f"{layout.folder}/{path}"
         if where != expected:
             yield create_finding("locale-unread", where, f"this file is not read; move its content to {expected}")
@@ -45,7 +45,7 @@ def _list_own_files(project: ProjectState) -> Iterator[str]:
     name = project.languages.layout.folder
     folder = project.root / name
     shared = {file.resolve() for file in list_shared_files(project.root, project.config.translations.shared)}
-    files = read_tree(folder, suffixes=(".po", ".PO", "glossary.csv"))
+    files = read_tree(folder, suffixes=(".po", "glossary.csv"), any_case=True)
     foreign = find_foreign_catalogs(project, {f"{name}/{path}": files[path] for path in files})
     for path in files:
         is_built_in = path.startswith(f"{BUILT_IN_FOLDER}/") and is_repository_copy(folder)

@@ -6,6 +6,7 @@ Reading continues after an error, so that one run reports every unreadable file.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from fnmatch import fnmatch
 from pathlib import Path as FilePath
 
 from apiglot.config import ENGLISH
@@ -149,14 +150,16 @@ def _open_catalogs(project: FilePath, layout: Layout, domain: str) -> list[Catal
 
 
 def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
-    """Return the matching files of a folder, which need not exist."""
+    """Return the matching files of a folder, which need not exist. The extension can have capitals."""
     try:
-        return sorted(path for path in folder.iterdir() if path.match(pattern) and not is_leftover(path.name))
+        files = (path for path in folder.iterdir() if not is_leftover(path.name))
+        return sorted(file for file in files if fnmatch(file.stem + file.suffix.lower(), pattern))
     except (FileNotFoundError, NotADirectoryError):
         return []
 
 
 def _open_catalog(file: FilePath, where: str, locale: str) -> CatalogFile:
+    where = where.rpartition(".")[0] + file.suffix
     try:
         return CatalogFile(where, locale, read_project_file(file))
     except OSError as error:

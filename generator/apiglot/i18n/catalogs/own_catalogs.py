@@ -17,7 +17,7 @@ from collections.abc import Callable, Collection, Container, Sequence
 from functools import cached_property
 from pathlib import PurePosixPath
 
-from apiglot.errors import CatalogError
+from apiglot.errors import CatalogError, explain_capital_suffix
 from apiglot.files.journal import is_catalog_copy
 from apiglot.files.ownership.signatures import is_signed_catalog
 from apiglot.i18n.extraction.texts import ARCHIVE, COMMON, CORE, UI
@@ -46,6 +46,8 @@ class CatalogFile:
         """The catalog, or why it cannot be read."""
         if isinstance(self.content, OSError):
             return CatalogError(f"cannot be read: {self.content.strerror}; fix that and run again", where=self.where)
+        if not self.where.endswith((".po", ".pot")):
+            return CatalogError(explain_capital_suffix(self.where), where=self.where)
         # gettext writes nothing for a catalog without messages, which ui.po and archive.po can be.
         may_be_empty = self.is_pot or self.domain in {UI, ARCHIVE}
         if not self.content and not may_be_empty:
