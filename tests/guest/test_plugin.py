@@ -178,14 +178,6 @@ def test_a_split_kind_keeps_its_file_and_the_url_of_its_index_page(build_site, s
 
 
 @pytest.mark.slow
-def test_the_warning_about_a_link_to_the_index_page_names_the_file(build_site, split_kind, caplog):
-    with pytest.raises(Abort):
-        build_site({"sources": ["crds"]}, split_kind | {"docs/faq.md": f"[Firing]({FIRING}/index.md)"})
-
-    assert f"The file of that page is '{FIRING}.md'." in caplog.text
-
-
-@pytest.mark.slow
 def test_a_page_in_place_of_the_index_page_works_once_it_is_moved(build_site, split_kind, tmp_path, caplog):
     page = {f"docs/{FIRING}/index.md": "# Firing\n\nAsk us.\n\n::: apiglot page:pottery/firing-v1/index\n"}
     with pytest.raises(Abort):

@@ -6,7 +6,6 @@ expands. `on_files` runs in four steps, because other plugins need to see differ
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -25,7 +24,6 @@ from mkdocs.structure.pages import Page
 
 from apiglot.document.structure.sitemap import find_parent
 from apiglot.errors import ApiglotError
-from apiglot.fragments.former_files import add_file_advice
 from apiglot.fragments.forwarded_links import accept_forwarded_links
 from apiglot.fragments.originals import move_originals_to_files
 from apiglot.fragments.theme_strings import API_REFERENCE
@@ -56,7 +54,6 @@ _BEFORE_OTHER_PLUGINS = 50
 _BEFORE_STATIC_I18N = -99
 _AFTER_STATIC_I18N = -101
 _AFTER_LITERATE_NAV = -102
-_LINK_LOGGERS = (logging.getLogger("mkdocs.structure.pages"), logging.getLogger("mkdocs.structure.nav"))
 
 
 class _NoOptions(Config):
@@ -118,8 +115,6 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             self._stubs = render_stubs(self._document, self._settings)
             self._forwarding = renderer.render_forwarding_pages(self._settings)
         self._split_kinds = list_split_kinds(self._document, self._settings)
-        for logger in _LINK_LOGGERS:
-            logger.addFilter(self._advise)
         self._announced = {}
         for src_uri, content in (self._stubs | self._forwarding).items():
             if files.get_file_from_path(src_uri) is None:
@@ -228,18 +223,6 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     def on_env(self, _env: object, /, *, files: Files, **_: Any) -> None:
         """Accept the site's links to fields that are now on subpages."""
         accept_forwarded_links(files, self._parents)
-        self._stop_advising()
-
-    def _advise(self, record: logging.LogRecord) -> bool:
-        """Complete MkDocs' report of a missing file. This is a filter of its loggers, which drops nothing."""
-        record.msg, record.args = add_file_advice(record.getMessage(), self._split_kinds), ()
-        return True
-
-    def _stop_advising(self, **_: Any) -> None:
-        for logger in _LINK_LOGGERS:
-            logger.removeFilter(self._advise)
-
-    on_build_error = _stop_advising
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, **_: Any) -> str:
         """Let the page load its originals and large trees on demand, and keep the search results of languages apart."""
