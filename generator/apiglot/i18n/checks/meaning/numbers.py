@@ -65,6 +65,10 @@ _MILLISECONDS = {
     "ms": 1, "millisecond": 1, "s": 1000, "second": 1000, "m": 60_000, "minute": 60_000,
     "h": 3_600_000, "hour": 3_600_000, "d": 86_400_000, "day": 86_400_000, "week": 604_800_000,
 }  # fmt: skip
+_CALENDAR_MILLISECONDS = {"month": 2_628_000_000, "quarter": 7_884_000_000, "year": 31_536_000_000}
+_CALENDAR_UNIT = re.compile(rf"\b({'|'.join(_CALENDAR_MILLISECONDS)})s?\b")
+_TIME_OF_DAY = re.compile(r"[0-9](?::[0-9]{2}|\s?[ap]\.?m\b|\s?[時时시])", re.IGNORECASE)
+"""Matches in `14:30`, `2 p.m.` and `2시`."""
 _OFTEN_WORDS = frozenset("012")
 """Many languages express these as an article, a dual form, or a word such as "positive"."""
 
@@ -121,7 +125,7 @@ def check_numbers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     if missing and added:
         what = f"{_join(missing)} became {_join(added)}; use the number that the English has"
         replaced = hit("number-different", added[0].start, added[0].end, what=what)
-        yield replaced if _is_certainly_replaced(missing, added, source.text) else replaced.as_warning()
+        yield replaced if _is_certainly_replaced(missing, added, source, translation) else replaced.as_warning()
     elif added and not pair.implies_count:
         what = f"the English has no {_join(added)}; check the number"
         yield hit("number-different", added[0].start, added[0].end, what=what).as_warning()
@@ -170,35 +174,59 @@ def _check_versions(source: str, translation: str) -> Iterator[Hit]:
             yield hit("version-missing", version=version)
 
 
-def _is_certainly_replaced(missing: list[_Number], added: list[_Number], source: str) -> bool:
+def _is_certainly_replaced(missing: list[_Number], added: list[_Number], source: _Side, translation: _Side) -> bool:
     """Return whether the added numbers cannot be the missing ones in another notation or unit."""
+    has_time = _TIME_OF_DAY.search(source.text) or _TIME_OF_DAY.search(translation.text)
+
+    def may_restate(original: _Number, translated: _Number) -> bool:
+        if has_time and _is_same_hour(original, translated):
+            return True
+        return _has_equal_value(original, translated) or _is_converted(original, translated, source.text)
+
     if len(missing) != len(added):
         return False
-    return not all(_is_converted(number, missing, source) for number in added)
+    return not all(any(may_restate(original, translated) for original in missing) for translated in added)
 
 
-def _is_converted(translated: _Number, source_numbers: list[_Number], source: str) -> bool:
+def _has_equal_value(original: _Number, translated: _Number) -> bool:
+    """Return whether only zeros differ, as in 06 and 6. That is still a warning: 1.30 and 1.3 are two releases."""
+    # A number with two readings is left as it is, or 10,000 would equal 10.
+    short_forms = [
+        number._replace(readings=frozenset(format_decimal(Decimal(reading)) for reading in number.readings))
+        for number in (original, translated)
+        if len(number.readings) == len(number.values) == 1
+    ]
+    return len(short_forms) > 1 and short_forms[0].equals(short_forms[1])
+
+
+def _is_same_hour(original: _Number, translated: _Number) -> bool:
+    """Return whether two numbers are one hour on the 12-hour and the 24-hour clock, as 11 and 23 are."""
+    return any({hour, hour + 12} <= {*original.values, *translated.values} for hour in range(13))
+
+
+def _is_converted(original: _Number, translated: _Number, source: str) -> bool:
     """Return whether a number could be a duration of the source in another unit, as with 1 minute and 60 seconds."""
+    lengths = _MILLISECONDS | _CALENDAR_MILLISECONDS
     # A unit in words is in a language that we may not know, so it could be any.
-    factors = [_MILLISECONDS.get(translated.unit, 0)] if translated.unit else _MILLISECONDS.values()
-    for number in source_numbers:
-        for milliseconds in _read_duration(number, source):
-            for value, factor in product(translated.values, factors):
-                if math.isclose(milliseconds, value * factor):
-                    return True
+    new_units = lengths.keys() & {translated.unit} if translated.unit else lengths.keys()
+    for unit, new_unit in product(lengths.keys() & _read_units(original, source), new_units):
+        # Months and years have no exact length: a month is also 4 weeks, or 31 days.
+        is_rounded = unit != new_unit and not _CALENDAR_MILLISECONDS.keys().isdisjoint((unit, new_unit))
+        for value, new_value in product(original.values, translated.values):
+            if math.isclose(value * lengths[unit], new_value * lengths[new_unit], rel_tol=0.1 if is_rounded else 1e-9):
+                return True
     return False
 
 
-def _read_duration(number: _Number, text: str) -> list[float]:
-    """Return the possible values of a number in milliseconds; none if it has no unit of time."""
+def _read_units(number: _Number, text: str) -> list[str]:
+    """Return the units that a number may have."""
     languages = ("en",) if text.isascii() else ("en", *WORDS)
     unit = number.unit
     for language in languages:
         if not unit:
             unit = find_unit_after(text, number.end, language)
-    if unit not in _MILLISECONDS:
-        return []
-    return [value * _MILLISECONDS[unit] for value in number.values]
+    # Other words can come between: "6 to 18 months", "12 calendar months".
+    return [unit] if unit else _CALENDAR_UNIT.findall(text.lower())
 
 
 def _find_numbers(text: str) -> list[_Number]:

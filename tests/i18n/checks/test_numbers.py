@@ -1,0 +1,66 @@
+"""A replaced number is an error only if no other notation or unit explains it."""
+
+import pytest
+from apiglot.i18n.checks.context import CheckContext
+from apiglot.i18n.checks.meaning.numbers import check_numbers
+from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.po.entries import PoEntry
+
+
+def list_severities(locale, source, text):
+    pair = Pair(PoEntry(msgid=source, msgstr=text))
+    return [hit.severity for hit in check_numbers(pair, CheckContext(locale=locale))]
+
+
+@pytest.mark.parametrize(
+    ("locale", "source", "text"),
+    [
+        ("ko", "Ends on 2027-06-30.", "2027년 6월 30일에 끝난다."),
+        ("ja", "Ends on 2027/01/05.", "2027年1月5日に終了します。"),
+        ("uk", "Runs at 02:00 UTC.", "Працює о 2:00 UTC."),
+        ("de", "Runs at 9:15.", "Läuft um 09:15."),
+        ("uk", "Between 0.0 and 1.0.", "Від 0 до 1."),
+        ("de", "Waits 2.50 seconds.", "Wartet 2,5 Sekunden."),
+        ("de", "Since release 1.30.", "Seit Version 1.3."),
+        ("ko", "Kept for 12 months.", "1년 동안 보관된다."),
+        ("ko", "Kept for 2 years.", "24개월 동안 보관된다."),
+        ("uk", "Kept for 18 Months.", "Зберігається 1,5 року."),
+        ("uk", "Kept for 12 calendar months.", "Зберігається 1 рік."),
+        ("uk", "Kept for 6 to 36 months.", "Зберігається від 0,5 до 3 років."),
+        ("uk", "Kept for 365 days.", "Зберігається 1 рік."),
+        ("uk", "Kept for 1 year.", "Зберігається 365 діб."),
+        ("de", "Kept for 90 days.", "Bleibt 3 Monate."),
+        ("de", "Kept for 4 weeks.", "Bleibt 1 Monat."),
+        ("ko", "Billed every 3 months.", "1분기마다 청구된다."),
+        ("uk", "Runs at 11:30 PM.", "Працює о 23:30."),
+        ("uk", "Runs at 12:15 a.m.", "Працює о 00:15."),
+        ("fr", "Runs from 9 to 11pm.", "Tourne de 21h à 23h."),
+        ("ko", "Runs at 14:30.", "오후 2시 30분에 실행된다."),
+        ("en", "午後3時30分に実行します。", "Runs at 15:30."),
+    ],
+)
+def test_a_number_that_may_be_restated_is_a_warning(locale, source, text):
+    assert list_severities(locale, source, text) == ["warning"]
+
+
+@pytest.mark.parametrize(
+    ("locale", "source", "text"),
+    [
+        ("ko", "Ends on 2027-06-30.", "2027년 7월 30일에 끝난다."),
+        ("ko", "Ends on 2027-06-30.", "2028년 6월 30일에 끝난다."),
+        ("uk", "Up to 10,000 items.", "До 10 елементів."),
+        ("uk", "Up to 100 items.", "До 10 елементів."),
+        ("uk", "Up to 10Gi.", "До 10.0Mi."),
+        ("uk", "Up to 9223372036854775807.", "До 9223372036854775806."),
+        ("uk", "Kept for 12 months.", "Зберігається 13 місяців."),
+        ("uk", "Kept for 2 years.", "Зберігається 3 роки."),
+        ("uk", "Waits 30 seconds, for 12 months.", "Чекає 300 секунд протягом 1 року."),
+        ("uk", "Up to 30 retries in 12 months.", "До 300 спроб за 12 місяців."),
+        ("uk", "Waits 60 seconds.", "Чекає 61 секунду."),
+        ("uk", "Runs at 11:30 PM.", "Працює о 22:30."),
+        ("uk", "Sends 50 mails at 11:30 PM.", "Надсилає 62 листи о 23:30."),
+        ("uk", "Retries 3 times.", "Повторює 15 разів."),
+    ],
+)
+def test_a_wrong_number_is_an_error_even_beside_a_restated_one(locale, source, text):
+    assert list_severities(locale, source, text) == ["error"]
