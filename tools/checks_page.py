@@ -12,7 +12,7 @@ _INTRODUCTION = """\
 files, and [skips the texts that it has already checked](building.md#check). Use `--only` with `model`, `catalogs`, `pages`
 or `links` to run some of the checks.
 
-Errors fail the run; warnings and notices do not. A translation gets an error only if it breaks a page or certainly
+Errors fail the run; warnings and notices do not. A translation gets an error only if it is malformed or certainly
 changes a value. Drafts and imported translations are checked too, but get errors only once they are published.
 
 The report shows one finding per glossary term; `--verbose` lists them all. If a check's name differs from its id, you
@@ -34,8 +34,7 @@ msgid "Waits for 60 seconds."
 msgstr "Wartet 1 Minute."
 ```
 
-The flag `#, ignore-number-different` has the same effect. To suppress any other finding, or many at once, use
-[`checks.ignore`](settings.md#checks).
+To suppress any other finding, or many at once, use [`checks.ignore`](settings.md#checks).
 
 ## Make a warning fail {#levels}
 

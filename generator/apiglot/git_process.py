@@ -6,7 +6,7 @@ import io
 import os
 import re
 import subprocess
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from pathlib import Path
 
 _REPOSITORY_VARIABLES = re.compile(
@@ -92,35 +92,6 @@ def list_changed_files(folder: Path, *commits: str) -> set[Path]:
     )
 
 
-def list_restored_commits(folder: Path, selections: Iterable[Sequence[str]], may_differ: Path) -> list[str]:
-    """Return the commits from which `git restore --staged` may have taken a folder: those with its staged files.
-
-    Args:
-        folder: The folder. If it has no staged change, or a merge has staged it, nothing was restored.
-        selections: Arguments for `git rev-list`. The first selection that has such a commit decides.
-        may_differ: A subfolder whose files may have been left as they are in HEAD.
-    """
-    staged = list_changed_files(folder, "--cached")
-    if not staged or find_incoming_commit(folder):
-        return []
-
-    def has_staged_files(commit: str) -> bool:
-        differing = list_changed_files(folder, "--cached", commit)
-        return staged.isdisjoint(differing) and all(file.is_relative_to(may_differ) for file in differing)
-
-    # The size of one changed file rules out most commits without a process for each.
-    sample = max(sorted(staged), key=Path.exists).relative_to(folder).as_posix()
-    for selection in selections:
-        commits = read_git_output(folder, "rev-list", *selection).decode().split()
-        request = os.fsencode("".join(f"{commit}:./{sample}\n" for commit in ("", *commits)))
-        lines = run_git(folder, "cat-file", "--batch-check", stdin=request).stdout.splitlines()
-        sizes = [line.rpartition(b" ")[2] for line in lines]
-        similar = (commit for commit, size in zip(commits, sizes[1:], strict=False) if size == sizes[0])
-        if restored := list(filter(has_staged_files, similar)):
-            return restored
-    return []
-
-
 def _list_files(folder: Path, *arguments: str) -> set[Path]:
     names = read_git_output(folder, *arguments, "--").split(b"\0")
     return {folder / os.fsdecode(name) for name in names if name}
@@ -146,12 +117,6 @@ def read_blobs(folder: Path, names: Iterable[str], *, may_fetch: bool = True) ->
             if object_type == b"blob":
                 blobs[name] = content
     return blobs
-
-
-def has_uncommitted_merge(folder: Path) -> bool:
-    """Return whether a merge awaits its commit. `merge --squash` and `cherry-pick -n` leave only their message."""
-    git_folder = os.fsdecode(read_git_output(folder, "rev-parse", "--absolute-git-dir").rstrip(b"\r\n"))
-    return any(Path(git_folder, name).exists() for name in ("MERGE_MSG", "SQUASH_MSG"))
 
 
 def find_incoming_commit(folder: Path) -> tuple[str, str] | None:

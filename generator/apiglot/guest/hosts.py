@@ -77,7 +77,7 @@ class _MkDocsPage(HostPage):
         self.root = site_root(processor.config)
         self.source = Path(self._file.abs_src_path) if self._file.abs_src_path else None
         self.language = site_language(processor.config)
-        self.is_preview = is_served(processor.config)
+        self.is_preview = is_served()
         # mkdocs-static-i18n gives each page its counterparts, by language.
         for language, file in getattr(self._file, "alternates", {}).items():
             if language != self.language:
@@ -142,6 +142,12 @@ def site_language(config: MkDocsConfig) -> str:
     """Return the language being built. mkdocs-static-i18n passes it on only to the themes that it knows."""
     current = getattr(config.plugins.get("i18n"), "current_language", None)
     return str(current or config.theme.get("language") or config.theme.get("locale") or ENGLISH)
+
+
+def list_site_languages(config: MkDocsConfig) -> list[str]:
+    """Return the languages that this run of MkDocs builds, one after another."""
+    i18n: Any = config.plugins.get("i18n")
+    return list(i18n.build_languages) if uses_static_i18n(config) else [site_language(config)]
 
 
 def uses_static_i18n(config: MkDocsConfig) -> bool:

@@ -30,7 +30,14 @@ from apiglot.fragments.theme_strings import API_REFERENCE
 from apiglot.fragments.tree import move_tree_types_to_files
 from apiglot.guest.assets import ASSETS, SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
-from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root, uses_static_i18n
+from apiglot.guest.hosts import (
+    create_page_file,
+    label_search_entries,
+    list_site_languages,
+    site_language,
+    site_root,
+    uses_static_i18n,
+)
 from apiglot.guest.navigation import (
     insert_reference,
     iter_untitled_entries,
@@ -43,7 +50,7 @@ from apiglot.guest.reference import load_reference
 from apiglot.guest.split_kinds import list_split_kinds, render_former_page
 from apiglot.guest.stubs import iter_titles, render_stubs
 from apiglot.hosting.directive import embeds_page
-from apiglot.hosting.settings import parse_settings
+from apiglot.hosting.settings import is_served, parse_settings
 from apiglot.indexes.navigation import find_shared_sections
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
@@ -105,6 +112,13 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         if SCRIPT not in map(str, config.extra_javascript):
             config.extra_javascript = [*config.extra_javascript, SCRIPT]
         config.watch = list(dict.fromkeys([*config.watch, *map(str, self._reference.watch_paths)]))
+
+    def on_pre_build(self, *, config: MkDocsConfig) -> None:
+        """Stop for a wrong translation before MkDocs empties `site_dir`, so that the previous site stays."""
+        if self._settings.pages and not is_served():
+            with _reporting_errors():
+                for language in list_site_languages(config):
+                    self._reference.require_publishable(self._reference.select_renderer(language))
 
     @event_priority(_BEFORE_OTHER_PLUGINS)
     def _announce_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:

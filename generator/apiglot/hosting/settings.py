@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, TypeVar
 
+import click
 import msgspec
 from msgspec.structs import replace
 
@@ -102,6 +103,10 @@ def complete_settings(settings: GuestSettings) -> dict[str, Any]:
     return {"locales": locales, **settings.settings}
 
 
-def is_served(config: Any) -> bool:
-    """Return whether an MkDocs configuration is that of `mkdocs serve`, which puts its address into `site_url`."""
-    return str(config.site_url).startswith(f"http://{config.dev_addr}/")
+def is_served() -> bool:
+    """Return whether MkDocs runs its command `serve`.
+
+    MkDocs also passes the command to `on_startup`, but a Markdown extension has no such hook.
+    """
+    context = click.get_current_context(silent=True)
+    return context is not None and context.command.name == "serve"

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING
-
-from msgspec.structs import replace
 
 from apiglot.config import ConfigFile
 from apiglot.workspace.languages import ProjectLanguages
@@ -23,11 +20,6 @@ class ProjectState(ModelState):
         """Take the project's folder, and its settings if they are not in that folder yet."""
         super().__init__(root, config)
         self.languages = ProjectLanguages(self)
-
-    def hide_too(self, patterns: Iterable[str]) -> None:
-        """Add patterns to the `hide` setting, in memory."""
-        self.config = replace(self.config, hide=(*self.config.hide, *patterns))
-        self._forget_model()
 
     def _forget_model(self) -> None:
         super()._forget_model()

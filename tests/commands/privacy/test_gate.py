@@ -78,10 +78,6 @@ def commit(project, tag):
     git(project, "tag", tag)
 
 
-def restore(project, *paths):
-    git(project, "restore", "--source", "v1.0", "--staged", "--worktree", *paths)
-
-
 @pytest.mark.parametrize("output", [output for output in OUTPUTS if output.name != "pages"], ids=str)
 def test_a_pattern_that_matches_nothing_stops_each_output(tmp_path, output):
     project = create_project(tmp_path, LAMP, "en,uk", hide=["*.Lamp.spec.misspelled"])
@@ -169,7 +165,10 @@ def test_the_advised_ignore_excuses_one_pattern_of_shared_settings(tmp_path, pat
 def test_a_deleted_field_is_not_taken_for_a_misspelled_one(tmp_path):
     project = create_project(tmp_path, SHOP, hide=["Order.margin"])
 
-    assert "did you mean" not in export(project, exit_code=3)
+    refusal = export(project, exit_code=3)
+
+    assert "did you mean" not in refusal
+    assert "an older release that you still deploy, keep the pattern" in refusal
     configure(project, hide=[])
     export(project)
 
@@ -230,26 +229,6 @@ def test_a_held_back_model_is_published_although_only_a_new_internal_operation_u
     export(project)
 
     assert "list orders" in read_files((project / "out").rglob("*"))
-
-
-@pytest.mark.parametrize(("step", "words"), [("hide", set()), ("restore the sources", {"zqmargin"})])
-def test_an_old_release_with_a_part_that_became_internal_builds_after_either_step(tmp_path, step, words):
-    project = create_project(tmp_path, WITH_MARGIN)
-    git(project, "init", "--quiet")
-    commit(project, "v1.0")
-    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin: {", "zqmargin: {x-internal: true, ")})
-    run_apiglot("sync", cwd=project)
-    commit(project, "v1.1")
-    restore(project, "model")
-    assert "the sources now mark Order.zqmargin" in export(project, exit_code=3)
-
-    if step == "hide":
-        configure(project, hide=["Order.zqmargin"])
-    else:
-        restore(project, "api.yaml")
-    export(project)
-
-    assert words == find_private_words(read_files((project / "out").rglob("*")))
 
 
 def test_a_marked_document_in_a_source_folder_counts_as_read(tmp_path):
@@ -373,54 +352,6 @@ def test_an_internal_tag_may_wait_for_its_first_operation(tmp_path):
     assert REFUSAL not in export(project)
 
 
-@pytest.mark.parametrize(
-    ("first", "later_field", "pattern", "restored"),
-    [
-        (SHOP, "        zqmargin: {type: string}\n", "Order.zqmargin", ["model"]),
-        (SHOP, "        zqmargin: {type: string}\n", "Order.zqmargin", ["model", "api.yaml"]),
-        (LIBRARY, "        - {name: zqmargin, type: string}\n", "Book.zqmargin", ["model"]),
-    ],
-    ids=["model", "model-and-source", "hand-written"],
-)
-def test_mike_deploys_an_older_model_although_a_later_field_is_hidden(tmp_path, first, later_field, pattern, restored):
-    project = create_project(tmp_path, first)
-    git(project, "init", "--quiet")
-    git(project, "config", "user.name", "A")
-    git(project, "config", "user.email", "a@example.org")
-    commit(project, "v1.0")
-    if first == LIBRARY:
-        write_model(project, first + later_field)
-    else:
-        write(project, {"api.yaml": first + later_field})
-    configure(project, hide=[pattern])
-    run_apiglot("sync", cwd=project)
-    commit(project, "v1.1")
-
-    restore(project, *restored)
-    run_program("mike", "deploy", "1.0", cwd=project)
-
-    assert "1.0/en/reference/index.html" in git(project, "ls-tree", "-r", "--name-only", "gh-pages")
-
-
-@pytest.mark.parametrize(("field", "hide"), [("total", []), ("zqmarkup", ["Order.zqmarkup"])])
-def test_an_older_model_hides_what_its_tag_hid(tmp_path, field, hide):
-    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
-    git(project, "init", "--quiet")
-    commit(project, "v1.0")
-    write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin", field)})
-    run_apiglot("sync", cwd=project)
-    git(project, "add", "--all")
-    assert REFUSAL in export(project, exit_code=3)  # A staged model is no old release.
-    configure(project, hide=hide)
-    commit(project, "v1.1")
-
-    restore(project, "model")
-    run_apiglot("build", cwd=project)
-    export(project)
-
-    assert not find_private_words(read_files((*(project / "out").rglob("*"), *(project / "site").rglob("*"))))
-
-
 @pytest.fixture
 def released(tmp_path):
     """A project whose second release replaces a public and a hidden field with another hidden one."""
@@ -428,42 +359,14 @@ def released(tmp_path):
     git(project, "init", "--quiet")
     commit(project, "v1.0")
     write(project, {"api.yaml": WITH_MARGIN.replace("zqmargin", "zqdebug")})
-    write(project, {"model/overlay/discovery.yaml": "# No corrections yet.\n{}\n"})
     configure(project, hide=["Order.zqdebug"])
     run_apiglot("sync", cwd=project)
     commit(project, "v1.1")
     return project
 
 
-@pytest.mark.parametrize("way", ["whole", "with its source", "without a tag", "with today's overlays"])
-def test_an_old_release_passes_a_later_pattern_but_no_typo(released, way):
-    restore(released, "model", *(["api.yaml"] if way == "with its source" else []))
-    if way == "without a tag":
-        git(released, "tag", "--delete", "v1.0")
-    if way == "with today's overlays":
-        git(released, "restore", "--source", "HEAD", "--staged", "--worktree", "model/overlay")
-
-    run_apiglot("build", cwd=released)
-
-    site = read_files((released / "site").rglob("*"))
-    assert ("legacy" in site, find_private_words(site)) == (True, set())
-    configure(released, hide=["Order.zqdebug", "Order.legcay"])
-    assert "did you mean Order.legacy?" in export(released, exit_code=3)
-
-
-def test_an_old_release_that_was_edited_still_hides_what_its_tag_hid(released):
-    restore(released, "model")
-    for file in released.glob("model/**/*.yaml"):
-        file.write_text(file.read_text().replace("List orders", "List all orders"))
-    configure(released, hide=[])
-
-    export(released)
-
-    assert not find_private_words(read_files((released / "out").rglob("*")))
-
-
 @pytest.mark.parametrize("command", ["merge --no-commit", "merge --squash", "cherry-pick --no-commit"])
-def test_a_model_that_a_merge_has_staged_is_no_old_release(tmp_path, command):
+def test_a_merge_that_renames_a_hidden_field_stops_publishing(tmp_path, command):
     project = create_project(tmp_path, WITH_MARGIN)
     git(project, "init", "--quiet", "--initial-branch", "main")
     commit(project, "v1.0")

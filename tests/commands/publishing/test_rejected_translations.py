@@ -1,5 +1,8 @@
-"""No build or export publishes a translation that `check` rejects, or stops a project that `check` passes."""
+"""No build or export publishes a translation that would harm readers, or stops a project that `check` passes."""
 
+import re
+
+import polib
 import pytest
 from apiglot.diagnostics.registry import CATEGORIES, CHECKS
 from apiglot.i18n.po.entries import MODEL_WRITTEN
@@ -7,10 +10,11 @@ from apiglot.i18n.po.entries import MODEL_WRITTEN
 from tests.i18n.projects import configure, edit_entry, make_project, po_file, run, write_crd
 from tests.support.installed_commands import serving, wait_for_text
 from tests.support.programs import run_program
-from tests.support.small_sources import snapshot
+from tests.support.small_sources import snapshot, write
 
 pytestmark = pytest.mark.slow
 ENGLISH, RIGHT, WRONG = "Waits for 30 seconds.", "Wartet 30 Sekunden.", "Wartet 300 Sekunden."
+WITHDRAW = "flag it `fuzzy` and add the comment `# Doubtful:`"
 PAGE = "site/de/reference/light/lamp-v1/index.html"
 
 
@@ -39,16 +43,11 @@ def test_build_keeps_the_previous_site_until_the_text_is_corrected(project, buil
 @pytest.mark.parametrize(
     ("entry", "advice", "step", "shown"),
     [
-        ({}, "flag it `fuzzy`", {"flags": ("fuzzy",)}, ENGLISH),
+        ({}, WITHDRAW, {"flags": ("fuzzy",), "notes": "Doubtful:"}, ENGLISH),
         ({}, "`# apiglot-ignore: number-different`", {"notes": "apiglot-ignore: number-different"}, WRONG),
-        (
-            {"flags": ("fuzzy",), "notes": MODEL_WRITTEN},
-            "`# Doubtful:`",
-            {"notes": f"{MODEL_WRITTEN}\nDoubtful:"},
-            ENGLISH,
-        ),
+        ({"flags": ("fuzzy",), "notes": MODEL_WRITTEN}, WITHDRAW, {"notes": f"{MODEL_WRITTEN}\nDoubtful:"}, ENGLISH),
     ],
-    ids=["flagged", "dismissed", "a published draft is doubted"],
+    ids=["withdrawn", "dismissed", "a published draft is withdrawn"],
 )
 def test_each_advised_step_leads_out_even_if_drafts_are_published(project, entry, advice, step, shown):
     configure(project, translations={"publish_drafts": True})
@@ -61,6 +60,52 @@ def test_each_advised_step_leads_out_even_if_drafts_are_published(project, entry
     run(project, "build")
 
     assert shown in (project / PAGE).read_text("utf-8")
+
+
+@pytest.mark.parametrize("syncs", [False, True])
+def test_the_first_advice_withdraws_a_model_written_entry_that_was_approved(project, syncs):
+    edit_entry(project, "de", ENGLISH, msgstr=RIGHT, flags=("fuzzy",), notes=MODEL_WRITTEN)
+    run(project, "sync")
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG, flags=())
+    assert WITHDRAW in run(project, "build", code=1)
+
+    edit_entry(project, "de", ENGLISH, flags=("fuzzy",), notes=f"{MODEL_WRITTEN}\nDoubtful:")
+    if syncs:
+        run(project, "sync")
+    run(project, "build")
+
+    assert ENGLISH in (project / PAGE).read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    ("check", "damage"),
+    [
+        ("newline-different", lambda text: f"{text}\n"),
+        ("newline-different", lambda text: f"\n{text}"),
+        ("modifier-unknown", lambda text: re.sub(r"\{(\w+)(?:[:|][^{}]*)?\}", r"{\1:vocal}", text)),
+    ],
+    ids=["line break at the end", "line break at the start", "modifier"],
+)
+def test_an_error_that_readers_cannot_see_fails_only_check(tmp_path, check, damage):
+    project = make_project(tmp_path, "en,de", {"delay": ENGLISH})
+    configure(project, outputs=[{"format": "markdown", "folder": "api/{locale}"}])
+
+    def publish(edit):
+        for path in project.glob("locales/de/LC_MESSAGES/*.po"):
+            catalog = polib.pofile(str(path))
+            for entry in catalog:
+                entry.msgstr = "" if entry.msgid_plural else edit(f"Ä {entry.msgid}")
+                entry.msgstr_plural = dict.fromkeys(entry.msgstr_plural, edit(f"Ä {entry.msgid_plural}"))
+            catalog.save()
+        run(project, "generate")
+        run(project, "build", "--strict")
+        pages = (*project.glob("site/de/**/*.html"), *project.glob("api/de/**/*.md"))
+        return {page: re.sub(r"\s|\\n", "", page.read_text("utf-8")) for page in pages}
+
+    assert publish(str) == publish(damage)
+    assert check in run(project, "check", code=1)
+    configure(project, checks={"levels": {check: "error"}})
+    assert check in run(project, "build", code=1)
 
 
 @pytest.mark.parametrize(
@@ -89,7 +134,6 @@ def test_strict_build_finds_every_error_of_a_text(tmp_path):
     texts = {
         "number-different": (ENGLISH, WRONG),
         "code-different": ("Set it to `on`.", "Auf `aus` setzen."),
-        "newline-different": ("The colour.", "Die Farbe.\n"),
     }
     project = make_project(tmp_path, "en,de", {f"f{n}": english for n, (english, _) in enumerate(texts.values())})
     for english, german in texts.values():
@@ -101,7 +145,8 @@ def test_strict_build_finds_every_error_of_a_text(tmp_path):
     # A new error has to be added here, and its check to `check_for_errors`.
     others = ("Model", "Catalogs", "Pages", "Links and site settings", "Suppressions")
     checks = [id_ for name, category in CATEGORIES.items() if name not in others for id_ in category]
-    assert [] == [id_ for id_ in checks if CHECKS[id_].severity == "error" and id_ not in output]
+    unreported = {id_ for id_ in checks if CHECKS[id_].severity == "error" and id_ not in output}
+    assert unreported == {"newline-different", "modifier-unknown"}
 
 
 def test_each_output_stops_but_sync_writes_the_rest(project):
@@ -160,6 +205,34 @@ def test_build_of_a_host_site_fails_for_the_language_that_it_shows(project, tmp_
     result = run_program("mkdocs", "build", cwd=tmp_path, exit_code=int(fails))
 
     assert fails == ("number-different" in result.stderr)
+
+
+@pytest.mark.parametrize(
+    "i18n", ["", "i18n: {languages: [{locale: en, name: E, default: true}, {locale: de, name: D}]}, "]
+)
+def test_a_refused_build_of_a_host_site_keeps_the_previous_site(project, tmp_path, i18n):
+    theme = f"{{name: material, language: {'en' if i18n else 'de'}}}"
+    settings = f"site_name: A\ntheme: {theme}\nplugins: [{i18n}apiglot: {{project: project}}]\n"
+    write(tmp_path, {"docs/index.md": "# Home\n", "mkdocs.yml": settings})
+    run_program("mkdocs", "build", cwd=tmp_path)
+    before = snapshot(tmp_path / "site")
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+
+    assert "number-different" in run_program("mkdocs", "build", cwd=tmp_path, exit_code=1).stderr
+
+    assert before == snapshot(tmp_path / "site")
+
+
+@pytest.mark.parametrize("host", ["", "markdown_extensions: [apiglot.guest: {project: .}]\n"], ids=["own", "host"])
+def test_a_build_is_no_preview_although_it_has_the_address_of_one(project, host):
+    edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+    write(project, {"host/index.md": "# Home\n\n::: apiglot Lamp\n    locale: de\n"})
+    settings = f"site_name: A\ndocs_dir: host\n{host}" if host else "INHERIT: mkdocs.yml\n"
+    write(project, {"local.yml": f"{settings}site_url: http://127.0.0.1:8000/\n"})
+
+    result = run_program("mkdocs", "build", "--config-file", "local.yml", cwd=project, exit_code=1)
+
+    assert "number-different" in result.stderr
 
 
 @pytest.mark.parametrize(

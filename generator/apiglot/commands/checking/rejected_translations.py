@@ -1,22 +1,20 @@
-"""Find the translations that readers see although `check` rejects them. Nothing publishes a locale that has one."""
+"""Find the translations that `check` rejects and that would harm readers. Nothing publishes a locale that has one."""
 
 from __future__ import annotations
-
-from collections.abc import Sequence
 
 from msgspec.structs import replace
 
 from apiglot.commands.checking.settings import apply_check_settings
 from apiglot.diagnostics.finding import Finding
 from apiglot.diagnostics.registry import CATEGORIES, IDS_BY_NAME
-from apiglot.errors import RejectedTranslationError
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.po.entries import PoEntry
 from apiglot.workspace.state import ProjectState
 
 _NOT_ABOUT_TEXTS = {
     id_ for name in ("Model", "Catalogs", "Pages", "Links and site settings") for id_ in CATEGORIES[name]
 }
+_HARMLESS = {"newline-different", "modifier-unknown"}
+"""Pages ignore such a line break or modifier, so it stops a build only if `checks.levels` asks for that."""
 
 
 def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
@@ -37,24 +35,17 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     if raised <= SEPARATE_CHECKS.keys():
         context = replace(context, errors_only=True, raised=tuple(sorted(raised)))
     # An old release shows no later message, and lacks the context in which `check` accepts it.
-    places = {(where, entry.lineno): entry for where, entry in published if entry.key in context.paths}
+    places = {(where, entry.lineno) for where, entry in published if entry.key in context.paths}
     findings = apply_check_settings(project, check_selected_translations(catalogs, places, context))
     errors = (finding for finding in findings if finding.severity == "error" and (finding.file, finding.line) in places)
-    return [_describe(error, places[error.file, error.line]) for error in errors]
+    return [_describe(error) for error in errors if error.check not in _HARMLESS - raised]
 
 
-def _describe(error: Finding, entry: PoEntry) -> str:
-    # A model-written draft is published although it is fuzzy.
-    withdraw = "add the comment `# Doubtful:`" if entry.fuzzy else "flag it `fuzzy`"
+def _describe(error: Finding) -> str:
+    # The flag alone does not withdraw a model-written entry: pages show that as a draft.
+    withdraw = "flag it `fuzzy` and add the comment `# Doubtful:`"
     ways_out = f"Correct it, or {withdraw} to leave it out. If it is right, add `# apiglot-ignore: {error.check}`"
     return f"{error.file}:{error.line}: {error.check}: {error.advice.rstrip('.')}. {ways_out}"
-
-
-def refuse_rejected(lines: Sequence[str]) -> None:
-    """Raise a RejectedTranslationError if `list_rejected_translations` has returned any lines."""
-    if lines:
-        count = f" (1 of {len(lines)}; `apiglot check` lists all)" if len(lines) > 1 else ""
-        raise RejectedTranslationError(f"nothing was published, because a translation has an error{count}: {lines[0]}")
 
 
 def _list_raised_text_checks(project: ProjectState) -> set[str]:

@@ -1,4 +1,4 @@
-"""Find the parts that the model would publish, although its sources now mark them `x-internal`.
+"""Find the parts that the model would publish, although its sources or a later release mark them as internal.
 
 Only parts that the model has are compared: a held-back model lacks the new internal operations, and publishes none.
 """
@@ -14,7 +14,7 @@ from msgspec.structs import asdict, replace
 from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import read_tracked_sources
 from apiglot.config import compile_globs
-from apiglot.errors import ApiglotError
+from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.model.views.withholding import withhold_hidden
@@ -24,29 +24,52 @@ from apiglot.sources.schemas.keywords import INTERNAL
 from apiglot.workspace.state import ProjectState
 
 
-def describe_new_marks(project: ProjectState, *, has_unknown_files: bool) -> list[str]:
-    """Return the reason not to publish, if there is one. `has_unknown_files` says that a `$ref` may lead to a mark."""
+def describe_new_marks(project: ProjectState, *, has_unknown_files: bool) -> Iterator[str]:
+    """Yield the reason not to publish, if there is one. `has_unknown_files` says that a `$ref` may lead to a mark."""
+    if names := _name_marks_in_sources(project, project, has_unknown_files=has_unknown_files):
+        yield f"the sources now mark {format_list(sorted(names), 3)} as internal; run `apiglot sync`"
+
+
+def describe_later_marks(release: ProjectState, today: ProjectState) -> Iterator[str]:
+    """Yield the reason not to publish an older release, if it would show a part that is internal today."""
+    names = _name_newly_marked(release, release.api, today.api)
+    names |= _name_marks_in_sources(release, today, has_unknown_files=True)
+    if names:
+        advice = "add them to today's `hide`, or mark them on a branch of this release"
+        yield f"today's checkout marks {format_list(sorted(names), 3)} as internal; {advice}"
+
+
+def _name_marks_in_sources(project: ProjectState, checkout: ProjectState, *, has_unknown_files: bool) -> set[str]:
+    """Return the parts that a project shows, and that the sources of a checkout mark although its model does not."""
     has_marks = False
     with suppress(ApiglotError):
-        has_marks = any(INTERNAL.encode() in file.data for file in read_tracked_sources(project, skip_missing=True))
+        has_marks = any(INTERNAL.encode() in file.data for file in read_tracked_sources(checkout, skip_missing=True))
     if not (has_marks or has_unknown_files):
-        return []
+        return set()
     try:
-        newer = import_newer_model(project)
-        complete = import_newer_model(ProjectState(project.root, replace(project.config, show_internal=True)))
+        newer = import_newer_model(checkout)
+        complete = import_newer_model(ProjectState(checkout.root, replace(checkout.config, show_internal=True)))
     except ApiglotError as error:
-        return [f"a source has {INTERNAL}, but cannot be imported: {error}"] if has_marks else []
+        if not has_marks:
+            return set()
+        raise ConfigError(f"nothing was published: a source has {INTERNAL}, but cannot be imported: {error}") from None
+    # The import omits the marked objects that have no flag, such as code samples.
+    omitted = _collect_facts(complete) - _collect_facts(newer)
+    names = {name for name, _, _ in omitted & _collect_facts(_select_shown(project))}
+    return names | _name_newly_marked(project, checkout.imported, newer)
 
-    shown = withhold_hidden(project.internal.api, compile_globs(project.config.hide)).api
-    marked = _name_marked_parts(newer) - _name_marked_parts(project.imported)
+
+def _name_newly_marked(project: ProjectState, older: Api, newer: Api) -> set[str]:
+    """Return the parts that a project shows, and that only the newer of two models marks."""
+    shown = _select_shown(project)
+    marked = _name_marked_parts(newer) - _name_marked_parts(older)
     marked -= {definition.name for definition in project.withhold_internal(newer).api.definitions()}  # `used-types`
     names = marked.intersection(name for name, _ in _iter_parts(shown))
-    names.update(name for name, _ in _collect_marked_alternatives(newer) & _collect_alternatives(shown))
-    if complete != newer:  # The import omits the marked objects that have no flag, such as code samples.
-        omitted = _collect_facts(complete) - _collect_facts(newer)
-        names.update(name for name, _, _ in omitted & _collect_facts(shown))
-    advice = "run `apiglot sync`. For an old release, add them to `hide`, or restore its sources if it may show them"
-    return [f"the sources now mark {format_list(sorted(names), 3)} as internal; {advice}"] if names else []
+    return names | {name for name, _ in _collect_marked_alternatives(newer) & _collect_alternatives(shown)}
+
+
+def _select_shown(project: ProjectState) -> Api:
+    return withhold_hidden(project.internal.api, compile_globs(project.config.hide)).api
 
 
 def import_newer_model(project: ProjectState) -> Api:

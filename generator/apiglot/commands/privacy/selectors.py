@@ -1,8 +1,6 @@
 """Decide which of the `hide` patterns and internal tags that select nothing stop a build.
 
-Today's settings also build older models, which lack the later fields. So a pattern that is newer than a restored
-release may match only the committed model (releases.py). Or it may match only the sources or the last import, if
-those have each name that the model publishes.
+A pattern may match only the sources or the last import, if those have each name that the model publishes.
 """
 
 from __future__ import annotations
@@ -12,13 +10,10 @@ from contextlib import suppress
 
 from apiglot.commands.checking.settings import apply_check_settings, collect_hideable_names, find_idle_selectors
 from apiglot.commands.checking.source_status import find_source_status
-from apiglot.commands.comparing.sides.loading import load_git_revision
 from apiglot.commands.importing.edit_guard import read_baseline
 from apiglot.commands.privacy.new_marks import import_newer_model
-from apiglot.commands.privacy.releases import read_released_patterns
 from apiglot.config import compile_globs
 from apiglot.errors import ApiglotError
-from apiglot.git_process import has_uncommitted_merge, list_changed_files
 from apiglot.model.overlays.baseline import flatten_model
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.workspace.state import ProjectState
@@ -28,13 +23,7 @@ def list_failing_selectors(project: ProjectState, *, is_behind: bool) -> list[st
     """Return a message for each such selector, unless `checks` ignores or lowers `hide-unused`."""
     names = collect_hideable_names(project.api)
     with suppress(ApiglotError):  # A model that cannot be read excuses nothing.
-        released = read_released_patterns(project)
-        model = project.root / project.config.paths.model
-        # A model that was imported, edited or merged since is not that release, and may have renamed the part.
-        if released is not None and not (list_changed_files(model) or has_uncommitted_merge(model)):
-            later = compile_globs(tuple(set(project.config.hide) - released))
-            names.update(filter(later, collect_hideable_names(load_git_revision("HEAD", project).api)))
-        elif is_behind:
+        if is_behind:
             newer = collect_hideable_names(import_newer_model(project))
             names |= _unless_renamed(project, collect_hideable_names(project.imported), newer)
         else:  # Someone may have deleted the file of a kind whose source is not tracked.

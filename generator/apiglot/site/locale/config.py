@@ -22,13 +22,11 @@ from apiglot.listing.settings import merge_settings
 from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.site.languages import theme_language
-from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MkDocsOptions, config_path
+from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MIKE_VERSION, MkDocsOptions, config_path
 from apiglot.site.themes import MATERIALX, SEARCH_PLUGINS, THEMES, find_installed_theme
 
 Settings = dict[str, Any]
 
-MIKE_VERSION = "MIKE_DOCS_VERSION"
-"""The environment variable in which `mike deploy` names the version that it builds."""
 _MATERIAL_INDEX_OPTIONS = frozenset({"lang", "separator", "pipeline", "fields", "jieba_dict", "jieba_dict_user"})
 
 

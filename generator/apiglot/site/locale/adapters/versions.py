@@ -8,7 +8,8 @@ from urllib.parse import urlencode
 from mkdocs.config.defaults import MkDocsConfig
 
 from apiglot.site.locale.adapters.private_api import remove_event_handlers
-from apiglot.site.locale.config import MIKE_VERSION, add_version
+from apiglot.site.locale.config import add_version
+from apiglot.site.records import MIKE_VERSION
 
 
 def configure_versions(config: MkDocsConfig, locale: str) -> None:

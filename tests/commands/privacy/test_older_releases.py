@@ -1,0 +1,192 @@
+"""A build publishes what its own checkout says. An older release also omits what is private today."""
+
+import shutil
+
+import pytest
+from apiglot.config import CURRENT_SETTINGS
+
+from tests.commands.privacy.projects import (
+    MARK,
+    configure,
+    create_project,
+    find_private_words,
+    read_files,
+    read_spec,
+    write_model,
+)
+from tests.commands.privacy.test_gate import LIBRARY, REFUSAL, SHOP, WITH_MARGIN, commit, export
+from tests.compat.archives import unpack
+from tests.compat.editing import edit_entry, replace_text
+from tests.support.command_line import run_apiglot
+from tests.support.git_commands import git
+from tests.support.guide_runner import Reader, read_section
+from tests.support.programs import run_program
+from tests.support.small_sources import write
+
+pytestmark = pytest.mark.slow
+
+MARKED = WITH_MARGIN.replace("zqmargin: {", "zqmargin: {x-internal: true, ")
+
+
+def start_repository(folder):
+    git(folder, "init", "--quiet")
+    git(folder, "config", "user.name", "A")
+    git(folder, "config", "user.email", "a@example.org")
+    commit(folder, "v1.0")
+
+
+def read_deployed(repository, version):
+    checkout = repository.with_name("deployed")
+    git(repository, "worktree", "add", checkout, "gh-pages")
+    return checkout / version
+
+
+@pytest.mark.parametrize("subfolder", ["", "docs/api"])
+def test_the_recipe_of_the_manual_deploys_a_tag_that_an_earlier_release_imported(tmp_path, monkeypatch, subfolder):
+    repository = tmp_path / "repository"
+    project = unpack("0.18.0/project", repository / subfolder)
+    configure(project, hide=["Sauna.stove"])
+    start_repository(repository)
+    # Since then, the hidden field has left with its pattern, and a text was reworded after its translation changed.
+    run_apiglot("sync", cwd=project)
+    edit_entry(project, "The sauna.", "Уся сауна.")
+    edit_entry(project, "Read a sauna", "Переглянути сауну")
+    replace_text(project / "api.yaml", "The sauna.", "Everything about it.")
+    replace_text(project / "api.yaml", "stove: {type: boolean, description: It stays on all night.}", "zqlater: {}")
+    configure(project, hide=["Sauna.lamp", "Sauna.zqlater"], locales=["en", "uk", "ko"])
+    run_apiglot("sync", cwd=project)
+    commit(repository, "v1.1")
+    monkeypatch.setenv("TMPDIR", str(tmp_path))
+
+    Reader(project, in_process=True).follow(*read_section("releasing", "older"))
+
+    assert (git(repository, "status", "--porcelain"), git(repository, "worktree", "list").count("\n")) == ("", 1)
+    site = read_deployed(repository, "1.0")
+    assert all((site / locale / "reference/index.html").is_file() for locale in ("en", "uk", "ko"))
+    text = read_files(site.rglob("*"))
+    assert [word for word in ("уся сауна", "переглянути сауну", "the sauna.") if word not in text] == []
+    assert [word for word in ("it stays on", "не вимикається", "zqlater", "everything about") if word in text] == []
+
+
+def test_mike_deploys_a_model_that_is_not_committed_unless_it_is_staged(tmp_path):
+    project = create_project(tmp_path / "project", WITH_MARGIN, hide=["Order.zqmargin"])
+    start_repository(project)
+    write(project, {"api.yaml": SHOP + "        total: {type: string}\n"})
+    configure(project, hide=[])
+    run_apiglot("sync", cwd=project)
+
+    run_program("mike", "deploy", "1.1", cwd=project)
+    commit(project, "v1.1")
+    git(project, "checkout", "v1.0", "--", "model")
+    refused = run_program("mike", "deploy", "1.0", cwd=project, exit_code=1)
+
+    assert "follow guides/releasing.md#older" in refused.stderr
+    assert not read_deployed(project, "1.0").exists()
+    assert "fields-total" in read_files((tmp_path / "deployed/1.1").rglob("*"))
+
+
+def test_a_plain_build_ignores_what_is_staged(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
+    start_repository(project)
+    configure(project, hide=[])
+    commit(project, "launched")
+    write(project, {"api.yaml": WITH_MARGIN.replace("List orders", "List all orders")})
+    run_apiglot("sync", cwd=project)
+    commit(project, "reworded")
+    git(project, "revert", "--no-commit", "HEAD")
+
+    run_apiglot("build", cwd=project)
+
+    assert find_private_words(read_files((project / "site").rglob("*"))) == {"zqmargin"}
+
+
+@pytest.fixture
+def export_older(tmp_path, monkeypatch):
+    """Return a function that exports the project in `old` with the settings in `today`."""
+
+    def export_with_variable(exit_code=0, settings=tmp_path / "today/apiglot.yml"):
+        with monkeypatch.context() as patch:
+            patch.setenv(CURRENT_SETTINGS, str(settings))
+            output = export(tmp_path / "old", exit_code)
+        return output, find_private_words(read_files((tmp_path / "old/out").rglob("*")))
+
+    return export_with_variable
+
+
+def create_checkouts(folder, text, **settings):
+    old = create_project(folder / "old", text, **settings)
+    return old, shutil.copytree(old, folder / "today")
+
+
+@pytest.mark.parametrize("path", ["", "apiglot.yml", "../today", "../today/mkdocs.yml", "../gone/apiglot.yml"])
+def test_a_wrong_path_stops_the_build(tmp_path, export_older, path):
+    create_checkouts(tmp_path, WITH_MARGIN)
+
+    output, words = export_older(3, path)
+
+    assert (f"{CURRENT_SETTINGS}: {path!r} is not the apiglot.yml of another" in output, words) == (True, set())
+
+
+def test_only_a_later_pattern_may_match_nothing(tmp_path, export_older):
+    old, today = create_checkouts(tmp_path, WITH_MARGIN)
+    configure(today, hide=["Order.zqmargin", "GET /orders filter[[]later]"])
+    assert export_older()[1] == set()
+
+    configure(old, hide=["GET /orders filter[[]later]"])
+
+    assert "matches nothing" in export_older(3)[0]
+
+
+@pytest.mark.parametrize("way", ["source", "source before sync", "referenced file", "overlay", "source that is gone"])
+def test_a_part_that_is_internal_today_stops_the_build_until_it_is_hidden(tmp_path, export_older, way):
+    _, today = create_checkouts(tmp_path, WITH_MARGIN)
+    if way == "overlay":
+        patch = "patch: {definitions: {Order: {fields: {zqmargin: {internal: true}}}}}\n"
+        write(today, {"model/overlay/definitions/order.yaml": patch})
+    elif way == "referenced file":
+        write(today, {"api.yaml": SHOP.partition("    Order:")[0] + "    Order: {$ref: order.yaml}\n"})
+        write(today, {"order.yaml": "properties: {id: {type: string}, zqmargin: {type: string, x-internal: true}}"})
+    else:
+        write(today, {"api.yaml": MARKED})
+    if way in {"source", "source that is gone"}:
+        run_apiglot("sync", cwd=today)
+    if way == "source that is gone":
+        (today / "api.yaml").unlink()
+
+    assert "today's checkout marks Order.zqmargin as internal" in export_older(3)[0]
+    configure(today, hide=["Order.zqmargin"])
+    assert export_older()[1] == set()
+
+
+def test_a_hand_written_tag_that_is_internal_today_stops_the_build(tmp_path, export_older):
+    _, today = create_checkouts(tmp_path, LIBRARY.replace("internal: true", "internal: false"))
+    export_older()
+    write_model(today, LIBRARY)
+
+    assert "DELETE /books as internal" in export_older(3)[0]
+    configure(today, hide=["DELETE /books"])
+    assert export_older()[1] == set()
+
+
+def test_a_mark_that_only_todays_overlay_lifts_does_not_stop_the_build(tmp_path, export_older):
+    _, today = create_checkouts(tmp_path, WITH_MARGIN)
+    patch = "patch: {definitions: {Order: {fields: {zqmargin: {internal: false}}}}}\n"
+    write(today, {"api.yaml": MARKED})
+    run_apiglot("sync", cwd=today)
+    write(today, {"model/overlay/definitions/order.yaml": patch})
+
+    assert REFUSAL not in export_older()[0]
+
+
+@pytest.mark.parametrize("name", ["openapi", "swagger", "crds"])
+def test_each_later_mark_stops_the_build_and_the_same_marks_do_not(tmp_path, export_older, name):
+    text = read_spec(name)
+    old, _ = create_checkouts(tmp_path, text)
+    assert export_older()[1] == set()
+    missed = []
+    for mark in MARK.finditer(text):
+        write(old, {"api.yaml": f"{text[: mark.start()]}false{text[mark.end() :]}"})
+        run_apiglot("import", cwd=old)
+        missed += export_older(None)[1]
+
+    assert missed == []
