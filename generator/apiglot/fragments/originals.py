@@ -38,7 +38,7 @@ _MARK = re.compile(r' data-original="(?P<id>[0-9a-f]+)(?P<part>-first|-rest)?"(?
 """The attribute in `<p data-original="3f2a9c0d-first">`."""
 _EMPTY_MARK = " data-original"
 """Has no original, but still tells the style sheet that a text is in the page's language."""
-_SECTION_HEADING = re.compile(r'<h[23] (?:[^<>]* )?id="(?P<id>[^"]+)".*?(?=</h[23]>)')
+_SECTION_HEADING = re.compile(r'<h[23] (?:[^<>]* )?id="(?P<id>[^"]+)".*?(?=</h[23]>)', re.DOTALL)
 """`<h2 id="PodSpec">PodSpec</h2>`, without its end tag."""
 _EMBEDDED_DATA = re.compile(r"""(?<=<div class="original-data" hidden )data-json='([^']*)'""")
 """The attribute that `embed_originals` writes."""
