@@ -63,6 +63,7 @@
     findChoice() {
       let choice = preferred.servers.map((key) => this.#find(key)).find(Boolean) ?? this.#first;
       const [, typed] = preferred.typed.find(([api]) => this.#isFor(api)) ?? [];
+      if (typed === "?") return {}; // `NO_URL` of operations/server.js
       if (typed) choice = this.#completeTyped(typed, choice);
       this.#link.isConfirmed ||= this.#link.key === "typed" ? typed : this.#find(this.#link.key) === choice;
       return this.#link.isConfirmed ? choice : {};

@@ -317,6 +317,17 @@ def test_a_missing_value_is_typed_on_the_page(reader, api):
     assert reader.type(f"{api.url}/east").try_it().send() == "/east/piers/7"
 
 
+@pytest.mark.parametrize("script", ["", BLOCK_STORAGE], ids=["stored", "blocked"])
+def test_a_mistyped_server_sends_nothing_and_is_not_stored(start, api, script):
+    with start(script) as reader:
+        reader.read("trips").type("my secret").try_it().expect_refusal(NO_SERVER)
+        assert "secret" not in reader.page.evaluate("JSON.stringify(localStorage) + document.querySelector('a.try')")
+        if not script:
+            expect(reader.read("trips").page.locator(".problem")).to_be_visible()
+            assert reader.try_it().pick(f"{api.url}/live").send() == "/live/trips"
+            expect(reader.page.locator(".problem")).to_be_hidden()
+
+
 def test_a_variable_is_empty_if_the_document_allows_that(reader, api):
     assert reader.read("desks").try_it().send() == "/api/desks"
     assert reader.choose(f"{api.url}/api-beta").try_it().send() == "/api-beta/desks"
@@ -468,14 +479,17 @@ def test_no_answer_comes_from_the_cache(browser, site, api, start):
             expect(reader.form).to_contain_text(f"ticket-{number}")
 
 
-def test_a_cookie_is_not_listed_as_sent(reader):
-    reader.read("cards").try_it().form.get_by_role("textbox", name="Value").first.fill("secret")
-    reader.send()
+def test_a_cookie_is_refused_by_name_and_an_empty_one_is_not_listed_as_sent(reader):
+    key = reader.read("cards").try_it().form.get_by_role("textbox", name="Value").first
+    key.fill("secret")
+    reader.expect_refusal("The console cannot send: deck (Cookie), sid (Cookie)")
+    key.fill("")
+    reader.enter("deck", "").send()
     reader.form.get_by_role("button", name="Request Headers").click()
 
     result = reader.form.locator(".response-section-content")
     expect(result).to_contain_text(re.compile("accept", re.IGNORECASE))
-    expect(result).not_to_contain_text(re.compile("secret|upper"))
+    expect(result).not_to_contain_text(re.compile("secret|upper|sid|deck"))
 
 
 def test_on_a_phone_the_result_comes_into_view(reader):

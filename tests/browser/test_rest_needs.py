@@ -34,7 +34,7 @@ def test_the_variables_and_the_scheme_follow_the_choices(tabs, tmp_path):
 
         page.context.grant_permissions(["clipboard-read", "clipboard-write"])
         panel.locator(".sample:not([hidden]) .command [data-clipboard-target]").click()
-        assert page.evaluate("navigator.clipboard.readText()").endswith('-F "photo=@$PHOTO"')
+        assert page.evaluate("navigator.clipboard.readText()").endswith('-F "photo=@\\"$PHOTO\\""')
 
         panel.get_by_label("Authentication").select_option("Link")
         assert read_needs() == f"{LINE} ID, KEY, PHOTO {ENCODE} {ENCODE_QUERY} KEY"

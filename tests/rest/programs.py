@@ -108,7 +108,7 @@ def save_sample(sample, language, folder):
 def _create_environment(command, values):
     """Give each variable of a curl command its own value. The other languages must read the same variables."""
     variables = {name: f"my-{name.lower()}" for name in re.findall(r"\$\{?([A-Z]\w*)", command)}
-    variables |= dict.fromkeys(re.findall(r"=@\$(\w+)", command), "./upload")
+    variables |= dict.fromkeys(re.findall(r'=@\\"\$(\w+)', command), "./upload")
     return variables | values | ENVIRONMENT
 
 

@@ -76,11 +76,11 @@ class Receiver:
         self._requests.clear()
         return requests
 
-    def run(self, command, form_values=()):
+    def run(self, command, form_values=(), upload="upload"):
         """Run a command as a reader would, with its variables set, and return the request that arrived."""
         assert f'"{self.url}' in command.partition("\n")[0]
         variables = dict.fromkeys(re.findall(r"\$\{?([A-Z]\w*)", command), "1")
-        variables |= dict.fromkeys(re.findall(r"=@'?\"?\$(\w+)", command), "upload")
+        variables |= dict.fromkeys(re.findall(r'=@\\"\$(\w+)', command), upload)
         for name, text in form_values:
             variables |= dict.fromkeys(re.findall(rf'"{re.escape(name)}=\$(\w+)"', command), text)
         environment = variables | {"PATH": os.environ["PATH"], "no_proxy": "*"}

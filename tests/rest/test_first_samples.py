@@ -99,8 +99,8 @@ def test_a_token_precedes_a_session_cookie():
 @pytest.mark.parametrize(
     ("schema", "option"),
     [
-        (requiring(scan=FILE), '-F "scan=@$SCAN"'),
-        (offering(scan={"type": "array", "items": FILE}), '-F "scan=@$SCAN"'),
+        (requiring(scan=FILE), '-F "scan=@\\"$SCAN\\""'),
+        (offering(scan={"type": "array", "items": FILE}), '-F "scan=@\\"$SCAN\\""'),
         (offering(name=STRING, scan=FILE) | {"required": ["name"]}, JSON),
     ],
 )

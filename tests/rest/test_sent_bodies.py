@@ -1,6 +1,7 @@
 """What a server receives from the printed command of each choice."""
 
 import json
+import re
 import shutil
 from collections import Counter
 
@@ -15,6 +16,7 @@ from msgspec.structs import replace
 from tests.rest import oracle
 from tests.rest.bodies import FILE, FORM, MULTIPART, STRING, requiring
 from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
+from tests.rest.printed_samples import print_command
 from tests.rest.receiver import FILE_CONTENT, parse_body, receive
 from tests.sources.build import SPECS, api, document
 
@@ -151,6 +153,16 @@ def test_a_repeated_field_of_a_swagger_form_is_sent_as_in_openapi_3(receiver, it
     source = document({"swagger": "2.0", "paths": {"/a": {"post": operation}}})
 
     assert [[part]] == [request.parts for *_, request in send_every_choice(source, receiver)]
+
+
+@pytest.mark.parametrize("name", ["one, two.png", "one;type=two.png"])
+def test_curl_uploads_a_file_whose_name_has_its_separators(receiver, name):
+    (receiver.folder / name).write_text(FILE_CONTENT)
+    command = print_command("/a", "post", requestBody={"content": {MULTIPART: {"schema": requiring(image=FILE)}}})
+
+    request = receiver.run(re.sub(r'"\S+/a"', f'"{receiver.url}/a"', command), upload=name)
+
+    assert [("image", FILE_CONTENT, "image/png", name)] == request.parts
 
 
 @pytest.mark.parametrize("title", ["Dawn", 'a;type=text/html "b" \\'])

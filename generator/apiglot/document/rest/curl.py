@@ -152,7 +152,8 @@ def _format_part(part: FormPart) -> str:
     """
     content_type = f";type={part.content_type}" if part.content_type else ""
     if part.is_file:
-        return f"-F {_quote_pieces(part.name, '=@', part.value, content_type)}"
+        # Without curl's own quotes, a comma or a semicolon would end the name of the file.
+        return "-F " + _quote_pieces(part.name, '=@\\"', part.value, f'\\"{content_type}')
     if isinstance(part.name, Variable) or isinstance(part.value, Variable):
         return f"--form-string {_quote_pieces(part.name, '=', part.value)}"
     text = part.value
