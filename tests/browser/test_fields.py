@@ -261,3 +261,15 @@ def test_badges_are_those_of_the_path(data, once, browser):
         expect(tab.page.locator(".path-note")).to_contain_text("is about Pod, not this path")
         assert ["immutable"] == badges("apps/deployment-v1", "spec.selector")
         tab.page.close()
+
+
+@pytest.mark.parametrize("width", [390, 1280])
+def test_the_path_bar_breaks_no_name(opened, width):
+    tab = opened(viewport={"width": width, "height": 720})
+    page = tab.open("uk/reference/storage/storage-class-v1/#path=allowVolumeExpansion")
+    arrived(page, "allowVolumeExpansion")
+    count_lines = (
+        "name => { const range = new Range(); range.selectNodeContents(name); return range.getClientRects().length }"
+    )
+
+    assert page.locator(".fields-path code a").evaluate(count_lines) == 1

@@ -376,6 +376,45 @@ def test_a_nested_field_of_a_body_keeps_its_place(tabs, pots, screen):
         expect_at(field, top)
 
 
+def test_open_rows_survive_a_reload_that_comes_while_they_reopen(tabs, pots):
+    with serving(pots) as address, tabs.lent(address) as tab:
+        page = tab.open(f"en/{POTS}")
+        tree = page.locator(".request .body-tree").nth(1)
+        click_name(tree, "lid")
+        expect(row(tree, "lid.note9")).to_be_visible()
+        scroll_to(page.locator("h1"), 100)
+        page.evaluate("history.replaceState(null, '', location.pathname)")
+
+        # This request gets no answer.
+        page.route("**/tree.json", lambda _route: None, times=1)
+        with page.expect_request("**/tree.json"):
+            page.reload()
+        page.reload()
+
+        expect(row(tree, "lid.note9")).to_be_visible()
+
+
+def switch_language_by_keys(page, locale):
+    """Tab back to the header, which scrolls the page to its top."""
+    while not page.evaluate("document.activeElement.matches('.md-header .md-select *')"):
+        page.keyboard.press("Shift+Tab")
+    page.locator(f".md-select__link[hreflang={locale}]").press("Enter")
+    page.wait_for_url(f"**/{locale}/**")
+
+
+@pytest.mark.parametrize("target", ["post-jugs-body-fields-note3", "path=lid.note9&tree=post-jugs-body-fields"])
+def test_a_language_switch_by_keyboard_keeps_the_field(tabs, pots, target):
+    with serving(pots) as address, tabs.lent(address) as tab:
+        page = tab.open(f"en/{POTS}#{target}")
+        field = page.locator("[role=treeitem]:is([aria-selected], #post-jugs-body-fields-note3)").first
+        expect(field).to_be_in_viewport()
+
+        switch_language_by_keys(page, "uk")
+
+        assert tab.path == f"uk/{POTS}#{target}"
+        expect(field).to_be_in_viewport()
+
+
 def test_a_save_in_the_preview_shows_the_corrected_sentence(browser, pots, tmp_path):
     site = shutil.copytree(pots, tmp_path / "site")
     file = site / "uk" / POTS / "index.html"

@@ -45,6 +45,8 @@ def test_release_hides_the_fields_that_it_lacks_or_has_off(tab):
     for path in ("securityContext.seLinuxChangePolicy", "hostUsers", "hostnameOverride", "schedulingGroup"):
         expect(row(page, f"spec.{path}")).to_have_count(0)
     assert page.url.endswith("only=1.32")
+    hint = page.get_by_text("Fields that this release lacks or has off by default are hidden.")
+    expect(hint).to_be_visible()
 
     choose(page, "Usable in Kubernetes 1.33")
     expect(row(page, "spec.securityContext.seLinuxChangePolicy")).to_be_visible()
@@ -52,6 +54,7 @@ def test_release_hides_the_fields_that_it_lacks_or_has_off(tab):
 
     choose(page, "All fields")
     expect(row(page, "spec.schedulingGroup")).to_be_visible()
+    expect(hint).to_be_hidden()
 
 
 def test_release_in_the_url_applies_to_rows_that_open_later_and_to_the_filter(tab):

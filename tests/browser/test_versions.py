@@ -106,4 +106,6 @@ def test_page_that_a_version_lacks_leads_to_its_home_page(visit):
     with visit.expect_navigation():
         switch_version(visit, "1.0")
 
-    assert visit.url.endswith("/1.0/uk/")
+    assert visit.url.endswith("/1.0/uk/#missing=new/")
+    expect(visit.locator(".not-found")).to_have_text("Не знайдено: new/", use_inner_text=True)
+    expect(visit.locator(".not-found")).to_be_in_viewport()

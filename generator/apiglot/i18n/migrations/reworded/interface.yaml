@@ -102,3 +102,4 @@
 # Babel takes `% o` for a placeholder.
 - old: "Reviewed translations: {share}% of this page. Unreviewed drafts: {drafts}%."
   new: "Reviewed translations on this page: {share}%. Unreviewed drafts: {drafts}%."
+- {old: "New only", new: "With an “added in” badge"}
