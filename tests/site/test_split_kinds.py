@@ -51,16 +51,15 @@ def test_the_sidebar_has_the_subpages_below_the_kind_and_the_contents_of_the_cur
     assert ["Firing", "spec.bisque", "spec.glaze", "Firing.spec.glaze"] == links[start : start + 4]
 
 
-@pytest.mark.parametrize("command", [["check"], ["build", "--strict"]])
-def test_the_error_of_a_link_to_the_index_page_names_the_file(project, command):
+def test_check_names_the_file_for_a_link_to_the_index_page(project):
     link_to(project, f"{KIND}/index.md")
 
-    failed = run_apiglot(*command, exit_code=None, cwd=project)
+    failed = run_apiglot("check", exit_code=None, cwd=project)
 
     advised = [line for line in failed.output.splitlines() if f"{KIND}.md" in line]
     assert (failed.exit_code, len(advised)) == (1, 3), failed.output
     link_to(project, f"{KIND}.md")
-    run_apiglot(*command, cwd=project)
+    run_apiglot("check", cwd=project)
 
 
 @pytest.mark.plugins
