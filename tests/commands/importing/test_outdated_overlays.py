@@ -119,7 +119,8 @@ def test_an_added_field_takes_the_facts_of_the_source_that_now_has_it(lamp):
 @pytest.mark.parametrize(
     ("patched", "stated", "shown"),
     [
-        ("[red]", "[blue, green]", ["green"]),
+        ("[red]", "[blue, green]", []),
+        ("[red, ours]", "[blue, secret, covert]", ["ours"]),
         ("[red]", "[red, blue, secret]", ["red"]),
         ("[red]", "[red, secret]", ["red"]),
         ("[red, blue]", "[red, blue, secret]", ["red", "blue"]),
@@ -133,6 +134,15 @@ def test_an_enum_follows_the_source_and_keeps_additions_and_omissions(lamp, patc
     patch_fields(lamp, f"colour: {{enum: {patched}}}")
     change_source(lamp, "[red, blue]", stated)
     assert shown == [value.value for value in lamp.field("colour").enum]
+
+
+def test_the_first_enum_of_the_source_adds_nothing_to_a_patch_that_limits_the_values(api):
+    import_schema(api, {"land": {"type": "string"}})
+    patch_land(api, {"enum": ["DK", "SU"]})
+
+    import_schema(api, {"land": {"type": "string", "enum": ["DK", "staff"]}})
+
+    assert (Json("DK"),) == api.field("land").enum
 
 
 def test_a_value_that_a_patch_leaves_out_loses_the_meaning_that_the_source_gives_it(api):
@@ -484,7 +494,7 @@ def import_responses(api, text):
         ("201 409 503:Ours", "201 409 503!", "201 409"),
         ("201 503", "201:Fixed 409 418", "201:Fixed 503"),
         ("201 503", "201! 409", "503"),
-        ("201", "200 409", "200"),
+        ("201", "200 409", ""),
         ("201", "201 410", "201"),
         ("201 409!", "201:Fixed 409:Fixed", "201:Fixed"),
         ("201 409! 503", "201 410", "201 503"),
@@ -512,7 +522,7 @@ def test_patched_responses_follow_the_source_one_by_one(api, patched, stated, sh
         ("room debug page", [query("room"), query("debug"), query("floor", required=True)], "room debug floor page"),
         ("room debug page", [query("room"), query("debug"), query("page", "Its own.")], "room debug page"),
         ("room", [query("room", "Reworded."), query("debug", "Reworded.")], "room.lamps"),
-        ("room", [query("area"), query("debug")], "area"),
+        ("room", [query("area"), query("debug")], ""),
         ("room", [query("area"), query("trace")], ""),
     ],
 )
@@ -574,7 +584,21 @@ def test_a_header_that_a_patch_leaves_out_stays_out_when_the_source_renames_it_a
     import_version("crew", "410")
 
     shown = {response.code: [header.name for header in response.headers] for response in read_operation(api).responses}
-    assert {"200": ["rate"], "410": []} == shown
+    assert {"200": ["rate"]} == shown
+
+
+def test_a_header_that_takes_the_place_of_another_waits_in_a_patch_that_omits_a_response(api):
+    def import_version(header):
+        import_operations(
+            api, {"/lamps": {"responses": respond(header)["responses"] | {"409": {"description": "No."}}}}
+        )
+
+    import_version("rate")
+    patch_operation(api, {"responses": Json(to_data(read_operation(api))["responses"][:1]).value})
+
+    import_version("staff")
+
+    assert [()] == [response.headers for response in read_operation(api).responses]
 
 
 def test_a_patch_that_adds_a_credential_follows_a_change_of_security(api):

@@ -9,6 +9,9 @@ Pages say 10 until the author deletes that line. A key stays in force if the sou
 A list or a record, such as `responses` or `body`, gets a three-way merge instead:
 
     patch: 201, 409, 429    recorded: 201, 409    source: 201 reworded    pages: 201 reworded, 429
+
+A patch that only adds items gets the source's new ones. Under any other, they wait for review, even if they seem to
+replace others: nothing tells a renamed item from a private one.
 """
 
 from __future__ import annotations
@@ -158,9 +161,9 @@ def _merge(key: str, own: Any, old: Any, new: Any, *, takes_new: bool) -> Any:
     """
     if not isinstance(old, type(own)):  # The source had none, or the author has edited `based_on`.
         old = type(own)()
-    if key == "enum" and not (old and new):  # Without an enum, every value was valid, or is now.
-        stated = list(new or ())
-        return stated if takes_new else [value for value in stated if value in own]
+    # Without an enum, every value is valid. So the patch has only left values out, or the source now takes them all.
+    if key == "enum" and not (old and new):
+        return [value for value in new or () if value in own]
     if isinstance(own, list):
         return _merge_items(key, own, old, new or [], takes_new=takes_new)
     if key == "body" and new is None:
@@ -179,8 +182,7 @@ def _merge_keys(own: dict[str, Any], old: dict[str, Any], new: dict[str, Any], *
         # A response's first header waits like a new item. Its first type is a plain fact.
         must_wait = previous is None and not takes_new and key not in _SINGLE_FACTS
         if patched.is_merged or (key in _NESTED_LISTS and patched.value):
-            only_replaces = is_copy and len(patched.stated or ()) <= len(patched.value)
-            value = _merge(key, patched.value, previous, patched.stated, takes_new=takes_new or only_replaces)
+            value = _merge(key, patched.value, previous, patched.stated, takes_new=takes_new)
         elif (is_copy and not must_wait) or patched.follows_source(previous):
             value = patched.stated
         else:
@@ -195,9 +197,7 @@ def _merge_items(key: str, own: list[Any], old: list[Any], new: list[Any], *, ta
     """Merge a list. The patch's additions and omissions stay, and the source's changes and removals apply."""
     own_items, old_items, new_items = (_index_items(key, items, own, old, new) for items in (own, old, new))
     dropped = old_items.keys() - new_items.keys()
-    # A new item may replace a dropped one. It is as public as that was, if the patch had copied that unchanged.
-    may_replace = dropped and own != old and all(own_items.get(name) == old_items[name] for name in dropped)
-    shown_new = new_items if takes_new or may_replace else {}
+    shown_new = new_items if takes_new else {}
 
     merged = {name: item for name, item in shown_new.items() if name not in old_items}
     for name, item in own_items.items():
