@@ -24,6 +24,7 @@ from tests.support.small_sources import snapshot
 MODEL = "model/kitchen/kettle-v1.yaml"
 CATALOG = "locales/uk/LC_MESSAGES/kitchen.po"
 ENGLISH, UKRAINIAN = "A kettle boils water.", "Чайник кипʼятить воду."
+DOUBT = "# Doubtful: it only warms the water\n"
 KETTLE = f"""\
 group: kitchen.example.com
 version: v1
@@ -135,6 +136,30 @@ def test_deleting_the_comments_approves_nothing_and_withdraws_nothing(kitchen, a
 
     assert (UKRAINIAN, "built-in") == look_up(kitchen)
     assert 0 == apiglot("--project", kitchen, "check", "--only", "catalogs").exit_code
+
+
+def test_a_withdrawn_draft_stays_unpublished_when_a_platform_drops_the_comments(kitchen):
+    file = kitchen / CATALOG
+    edit(file, "\n#. ", f"\n{DOUBT}#. ")
+    Project.load(kitchen).update_catalogs()
+
+    file.write_text(re.sub(r"(?m)^# .*\n", "", file.read_text(encoding="utf-8")), encoding="utf-8")
+
+    for _ in range(2):
+        assert (ENGLISH, "") == look_up(kitchen)
+        Project.load(kitchen).update_catalogs()
+    assert UKRAINIAN in file.read_text(encoding="utf-8")
+
+
+def test_a_draft_is_listed_again_when_its_doubt_ends(kitchen):
+    listing = kitchen / "locales/uk/model-written.txt"
+    listed = listing.read_bytes()
+
+    for old, new in (("\n#. ", f"\n{DOUBT}#. "), (DOUBT, "")):
+        edit(kitchen / CATALOG, old, new)
+        Project.load(kitchen).update_catalogs()
+
+    assert (listed, (UKRAINIAN, "built-in")) == (listing.read_bytes(), look_up(kitchen))
 
 
 def test_an_outdated_entry_is_left_out_and_listed_before_the_unreviewed_ones(kitchen, apiglot):

@@ -5,7 +5,7 @@ without comments. It then looks like any other fuzzy entry, which may be outdate
 `model-written.txt` lets Apiglot put the comment back. It holds no review state: the fuzzy flag alone does.
 
 A line such as `e6688e49 9c46bdc4` has two checksums: of a message with its draft, and of the message alone. The line
-stays for as long as the message does, so that neither a review nor its reversal changes the list.
+stays for as long as the message does, so that neither an approval nor its reversal changes the list.
 """
 
 from __future__ import annotations
@@ -48,7 +48,8 @@ def format_model_written(catalogs: Iterable[Catalog], listing: bytes) -> bytes:
                 # A model's new draft replaces the line. A person's correction or approval leaves it as it is.
                 if line is None or (line != new_line and is_unedited_machine_draft(entry)):
                     line = new_line
-            if line is not None:
+            # Without its comments, a withdrawn draft would be restored as a published one.
+            if line is not None and not entry.is_withdrawn:
                 lines.add(line)
     if not lines:
         return b""
