@@ -15,12 +15,12 @@ _REPOSITORY_VARIABLES = re.compile(
 """Git sets these for hooks. They would make it take the current folder for the top of the repository."""
 _OPERATIONS = {
     "MERGE_HEAD": ("MERGE_HEAD",),
-    "CHERRY_PICK_HEAD": ("CHERRY_PICK_HEAD",),
+    "CHERRY_PICK_HEAD": ("MERGE_MSG",),
     "REBASE_HEAD": ("rebase-merge", "rebase-apply"),
 }
 """For the ref of each operation's incoming commit, the files in `.git` that exist while it is under way.
 
-REBASE_HEAD is no such file, because it can remain after the rebase.
+REBASE_HEAD can remain after the rebase, and CHERRY_PICK_HEAD is no file in a repository that uses reftable.
 """
 _OBJECT_HEADER = re.compile(rb"[0-9a-f]+ (\w+) (\d+)\n")
 """The id, type and size that `git cat-file --batch` prints before an object: `9bd3150e blob 120`."""

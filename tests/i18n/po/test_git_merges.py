@@ -1,5 +1,6 @@
 """A branch's translation is never published for other English, however the two sides changed the file."""
 
+import os
 import shutil
 import subprocess
 
@@ -214,6 +215,49 @@ def test_a_text_that_git_moves_in_a_wrapped_file_is_outdated(tmp_path, commands)
     translate(project, NEVER, GERMAN)
     run(project, "update")
     assert read_entries(project, "de")[NEVER].translated
+
+
+@pytest.mark.parametrize("ref_format", ["files", "reftable"])
+def test_a_text_that_a_stopped_cherry_pick_moves_is_outdated(tmp_path, monkeypatch, ref_format):
+    if ref_format == "reftable" and git(tmp_path, "init", "--ref-format=reftable", "probe"):
+        pytest.skip("needs git 2.45")
+    monkeypatch.setenv("GIT_DEFAULT_REF_FORMAT", ref_format)
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, project)
+    git(project, "checkout", "translator")
+    (project / "notes.txt").write_text("Theirs")
+    git(project, "add", "notes.txt")
+    git(project, "commit", "--amend", "--no-edit")
+    git(project, "checkout", "main")
+    (project / "notes.txt").write_text("Ours")
+    reword_and_save_in_an_editor(project, NEVER)
+    assert git(project, "cherry-pick", "translator") == 1
+    git(project, "add", "notes.txt")
+    assert read_entries(project, "de")[NEVER].translated
+
+    run(project, "update")
+
+    assert read_entries(project, "de")[NEVER].state == "outdated"
+
+
+@pytest.mark.parametrize("obstacle", ["another owner", "a newer format", "no git"])
+def test_check_warns_if_git_cannot_read_the_repository(tmp_path, monkeypatch, obstacle):
+    project = make_project(tmp_path, "en,de", FIRST)
+    assert "catalog-mixed" not in run(project, "check", "--only", "catalogs")
+    git(tmp_path, "init")
+    assert "catalog-mixed" not in run(project, "check", "--only", "catalogs")
+
+    if obstacle == "another owner":
+        monkeypatch.setenv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1")
+        monkeypatch.setenv("GIT_CONFIG_GLOBAL", os.devnull)  # The settings of the tests trust every owner.
+    elif obstacle == "a newer format":
+        git(tmp_path, "config", "core.repositoryFormatVersion", "99")
+    else:
+        monkeypatch.setenv("PATH", str(tmp_path))
+
+    output = run(project, "check", "--only", "catalogs")
+    assert "warning catalog-mixed" in output
+    assert "git cannot read the repository" in output
 
 
 def test_a_person_can_fill_in_a_new_entry_with_the_text_of_another_one(tmp_path):

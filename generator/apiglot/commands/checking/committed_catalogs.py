@@ -20,6 +20,7 @@ from apiglot.diagnostics.registry import CHECKS
 from apiglot.files.plan import read_files
 from apiglot.git_process import read_git_output
 from apiglot.i18n.catalogs.folder import Catalogs
+from apiglot.workspace.state import find_repository_top
 
 if TYPE_CHECKING:
     from apiglot.changes.pages import TranslationChange
@@ -30,6 +31,7 @@ _MISPLACED = "put the translation of another source text here"
 _UNAPPROVED = "approved a text that nobody has approved"
 _MISDOUBTED = "put the doubt about a text on its correction"
 _UNCHECKED = "this merge was not checked for mixed entries, because the clone lacks its parents; set `fetch-depth: 0`"
+_UNREADABLE = "merges were not checked for mixed entries, because git cannot read the repository; see `git status`"
 
 
 def check_merges(root: Path, stored: Catalogs) -> Iterator[Finding]:
@@ -46,14 +48,18 @@ def check_merges(root: Path, stored: Catalogs) -> Iterator[Finding]:
         advice = CHECKS[_CHECK].message.format(mistake=_MISPLACED if originals else wrong_state)
         entry = catalogs[file].by_key.get(repaired.key, repaired)
         yield create_finding(_CHECK, file, advice, locale=catalogs[file].locale, line=entry.lineno, msgid=entry.msgid)
-    if catalogs and _is_merge_without_parents(root):
-        yield create_finding(_CHECK, min(catalogs), _UNCHECKED, severity="warning")
+    if catalogs and (reason := _explain_unchecked_merges(root)):
+        yield create_finding(_CHECK, min(catalogs), reason, severity="warning")
 
 
-def _is_merge_without_parents(root: Path) -> bool:
-    """Return whether HEAD is a merge commit whose parents a shallow clone has cut off."""
+def _explain_unchecked_merges(root: Path) -> str:
+    """Return why a repository may have a merge that git did not show, or "" if it has none."""
     header = read_git_output(root, "cat-file", "commit", "HEAD").partition(b"\n\n")[0]
-    return header.count(b"\nparent ") > 1 and not read_git_output(root, "rev-parse", "HEAD^@")
+    if not header and (find_repository_top(root) / ".git").exists():
+        # A container may lack git, or run as another user than the checkout's owner. A new repository only lacks HEAD.
+        return "" if read_git_output(root, "rev-parse", "--git-dir") else _UNREADABLE
+    is_merge = header.count(b"\nparent ") > 1
+    return _UNCHECKED if is_merge and not read_git_output(root, "rev-parse", "HEAD^@") else ""
 
 
 def point_at_committed_lines(root: Path, items: Iterable[_Located]) -> tuple[_Located, ...]:
