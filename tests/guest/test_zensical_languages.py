@@ -1,5 +1,7 @@
 """The guide's recipe for moving a project with several languages to Zensical."""
 
+import re
+
 import pytest
 
 from tests.guest.hosts import (
@@ -11,6 +13,9 @@ from tests.guest.hosts import (
     translate,
 )
 from tests.guest.zensical_recipe import LAMP, follow_recipe
+from tests.i18n.projects import edit_entry
+from tests.support.command_line import run_apiglot
+from tests.support.installed_commands import serving, wait_for_text
 
 
 @pytest.mark.slow
@@ -45,6 +50,32 @@ def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path
 def test_each_recipe_clears_the_cache_in_which_a_preview_leaves_unchecked_translations(root):
     guides = "".join(path.read_text(encoding="utf-8") for path in root.glob("docs/*/guides/*.md"))
     commands = [line.split() for line in guides.splitlines() if line.lstrip().startswith("zensical build")]
+
+    assert commands
+    assert [] == [command for command in commands if "--clean" not in command]
+
+
+@pytest.mark.slow
+def test_the_recipe_refuses_a_translation_that_a_preview_has_cached(root, tmp_path):
+    commands = follow_recipe(root, tmp_path)
+    model = tmp_path / "model/lights/lamp-v1.yaml"
+    model.write_text(model.read_text(encoding="utf-8").replace(ENGLISH, "At most 30 bytes."), encoding="utf-8")
+    run_apiglot("update", cwd=tmp_path)
+    edit_entry(tmp_path, "uk", "At most 30 bytes.", "lights", msgstr="До 300 байтів.", flags=())
+    run_apiglot("stubs", "-f", "zensical.uk.toml", cwd=tmp_path)
+    with serving("zensical", "serve", "-f", "zensical.uk.toml", "-a", "127.0.0.1:{port}", cwd=tmp_path) as url:
+        wait_for_text(f"{url}uk/{LAMP}/", "300 байтів")
+
+    result = run(tmp_path, "sh", "-ec", commands, check=False)
+
+    assert (1, True) == (result.returncode, "number-different" in result.stderr)
+    assert not (tmp_path / "site/uk" / LAMP / "index.html").exists()
+
+
+def test_every_documented_build_with_zensical_ignores_the_cache_of_a_preview(root):
+    guides = "".join(path.read_text(encoding="utf-8") for path in root.glob("docs/*/guides/*.md"))
+
+    commands = re.findall(r"zensical build[^`\n]*", guides)
 
     assert commands
     assert [] == [command for command in commands if "--clean" not in command]
