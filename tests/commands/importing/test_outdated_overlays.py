@@ -10,6 +10,7 @@ from apiglot.model.types import Json
 from apiglot.project import Project
 
 from tests.commands.importing.workspace import PAGE, Workspace
+from tests.rest.pages import json_body, ref
 from tests.sources.build import SPECS
 
 OVERLAY = "model/overlay/light/lamp-v1.yaml"
@@ -85,6 +86,8 @@ def test_the_review_ends_when_the_source_goes_back_or_agrees(lamp, last):
         ("watts: {minimum: 5}", "maximum: 1500", "minimum: 1", "1"),
         ("watts: {type: integer}", "type: number", "type: string", "string"),
         ("watts: {required: false}", "- colour", "- watts", "True"),
+        ("watts: {internal: false}", "7.5", f"7.5{INDENT}x-internal: true", "True"),
+        ("watts: {pattern: ours}", "maximum: 1500", "pattern: theirs", "theirs"),
     ],
 )
 def test_a_changed_fact_is_shown(lamp, fields, old, new, shown):
@@ -124,6 +127,7 @@ def test_an_added_field_takes_the_facts_of_the_source_that_now_has_it(lamp):
         ("[red]", "[red, blue, secret]", ["red"]),
         ("[red]", "[red, secret]", ["red"]),
         ("[red, blue]", "[red, blue, secret]", ["red", "blue"]),
+        ("[red, blue]", "[red, secret]", ["red"]),
         ("[red, blue, green]", "[red, blue, green, secret]", ["red", "blue", "green"]),
         ("[red, blue, ours]", "[red, blue, green]", ["red", "blue", "green", "ours"]),
         ("[red, blue, null]", "[red]", ["red", None]),
@@ -158,10 +162,57 @@ def test_a_value_that_a_patch_leaves_out_loses_the_meaning_that_the_source_gives
     assert ["Means DK."] == [meaning.description for meaning in api.field("land").values]
 
 
-def test_a_removed_value_loses_its_meaning(lamp):
-    patch_fields(lamp, "colour: {values: [{value: blue, description: Cold.}, {value: red, description: Warm.}]}")
-    change_source(lamp, "[red, blue]", "[red]")
-    assert ["Warm."] == [meaning.description for meaning in lamp.field("colour").values]
+@pytest.mark.parametrize(
+    ("patched", "stated", "enum", "described"),
+    [
+        ("title: Hue", "enum: [red]", "red", "red"),
+        ("title: Hue", "minLength: 1", "", "blue red ours"),
+        ("enum: [red, blue, ours]", "enum: [red]", "red ours", "red ours"),
+        ("default: red", f"enum: [red, blue]{INDENT}default: blue", "red blue", "blue red ours"),
+    ],
+)
+def test_only_a_removed_value_loses_the_meaning_that_a_patch_gives_it(lamp, patched, stated, enum, described):
+    meanings = [{"value": value, "description": "Ours."} for value in ("blue", "red", "ours")]
+    patch_fields(lamp, f"colour: {{values: {json.dumps(meanings)}, {patched}}}")
+
+    change_source(lamp, "enum: [red, blue]", stated)
+
+    colour = lamp.field("colour")
+    assert enum.split() == [value.value for value in colour.enum]
+    assert described.split() == [meaning.value.value for meaning in colour.values]
+
+
+def test_a_new_value_does_not_outdate_a_patch_of_other_keys(lamp):
+    patch_fields(lamp, "colour: {max_length: 9}")
+    assert "outdated" not in change_source(lamp, "[red, blue]", "[red, blue, green]")
+
+
+def test_the_review_of_an_enum_says_that_its_field_is_gone(lamp):
+    patch_fields(lamp, "colour: {type: string, enum: [red]}")
+    change_source(lamp, "[red, blue]", "[red, green]")
+    change_source(lamp, "colour:", "hue:")
+
+    assert "lack its new items" not in lamp.run("check", "--verbose", "--only", "model")
+
+
+def test_a_type_whose_fields_a_patch_removes_can_be_imported_again(lamp):
+    lamp.write(OVERLAY, f"patch: {{definitions: {{{SPEC}: {{fields: null}}}}}}\n")
+    change_source(lamp, "1500", "40")
+    assert [] == list_fields(lamp)
+
+
+@pytest.mark.parametrize(
+    ("patched", "shown"),
+    [("{rule: a, message: Ours.}, {rule: b}", ["new", "a", "b"]), ("{rule: a, message: Ours.}", ["a"])],
+    ids=["adds a message", "also omits a rule"],
+)
+def test_a_new_rule_waits_unless_the_patch_only_adds(lamp, patched, shown):
+    change_source(lamp, "maximum: 1500", "x-kubernetes-validations: [{rule: a}, {rule: b}]")
+    patch_fields(lamp, f"watts: {{validations: [{patched}]}}")
+
+    change_source(lamp, "{rule: b}", "{rule: b}, {rule: new}")
+
+    assert sorted(shown) == sorted(validation.rule for validation in lamp.field("watts").validations)
 
 
 def test_a_removal_and_an_internal_mark_always_apply(lamp):
@@ -400,13 +451,31 @@ def test_an_upgrade_that_reads_the_same_source_better_outdates_nothing(
     assert (patched, False) == (api.field("land"), "overlay-outdated" in api.check())
 
 
-def test_a_patch_that_replaces_a_named_type_also_withholds_its_successor(api):
-    import_schema(api, {"land": {"$ref": "#/components/schemas/Key"}})
+@pytest.mark.parametrize(
+    ("before", "after", "shown"),
+    [
+        (ref("Key"), ref("Token"), "string"),
+        (ref("Key"), {"type": "integer"}, "integer"),
+        ({"type": "integer"}, ref("Token"), 'ref("Token")'),
+    ],
+)
+def test_a_patched_type_follows_the_source_unless_that_may_have_renamed_a_withheld_one(api, before, after, shown):
+    import_schema(api, {"land": before})
     patch_land(api, {"type": "string"})
 
-    import_schema(api, {"land": {"$ref": "#/components/schemas/Token"}})
+    import_schema(api, {"land": after})
 
-    assert ("string", True) == (str(api.field("land").type), "overlay-outdated" in api.check())
+    assert (shown, True) == (str(api.field("land").type), "overlay-outdated" in api.check())
+
+
+def test_objects_of_one_name_are_different_values_of_an_enum(api):
+    public, private = {"name": "plan", "level": 1}, {"name": "plan", "level": 9}
+    import_schema(api, {"land": {"enum": [public, "staff"]}})
+    patch_land(api, {"enum": [public]})
+
+    import_schema(api, {"land": {"enum": [public, private]}})
+
+    assert (Json(public),) == api.field("land").enum
 
 
 def query(name, description="A filter.", **keys):
@@ -430,6 +499,15 @@ def test_an_import_stops_if_it_may_rename_a_removed_operation(api):
 
     import_operations(api, {"/lamps": {}, "/admin": {}})
     assert "and adds GET /staff" in import_operations(api, {"/lamps": {}, "/staff": {}}, code=3)
+
+
+def test_an_operation_that_the_source_removes_is_not_brought_back(api):
+    import_operations(api, {"/lamps": {}, "/bulbs": {}})
+    patch_operation(api, {"id": "listLamps"})
+
+    import_operations(api, {"/bulbs": {}})
+
+    assert ["/bulbs"] == [operation.path for operation in Project(api.root).api.standalone_operations]
 
 
 @pytest.mark.parametrize("by_hand", [False, True])
@@ -469,6 +547,10 @@ def read_operation(api):
     """Return `GET /lamps` as it is published."""
     operations = Project(api.root).internal.api.standalone_operations
     return next(operation for operation in operations if operation.path == "/lamps")
+
+
+def copy_responses(operation):
+    return Json(to_data(operation)["responses"]).value
 
 
 def parse_responses(text):
@@ -514,6 +596,32 @@ def test_patched_responses_follow_the_source_one_by_one(api, patched, stated, sh
     published = [(response.code, response.description, False) for response in read_operation(api).responses]
     assert list(parse_responses(shown)) == published
     assert "pages may lack its new items" in api.check()["overlay-outdated"]
+
+
+def test_a_patch_keeps_its_copy_of_a_mark_that_the_source_removes(api):
+    import_responses(api, "201 409!")
+    patch_operation(api, {"responses": copy_responses(Project(api.root).api.standalone_operations[0])})
+
+    import_responses(api, "201 409")
+
+    assert ["201"] == [response.code for response in read_operation(api).responses]
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ([query("filter.age"), query("debug")], [query("filter.staff"), query("debug")]),
+        ([query("id"), query("id", **{"in": "header"})], [query("id", "New.", **{"in": "header"})]),
+    ],
+    ids=["a dot in the name", "a namesake"],
+)
+def test_a_parameter_does_not_take_the_place_of_one_with_a_similar_key(api, before, after):
+    import_operations(api, {"/lamps": {"parameters": before}})
+    patch_operation(api, {"parameters": list(read_operation(api).parameters[:1])})
+
+    import_operations(api, {"/lamps": {"parameters": after}})
+
+    assert () == read_operation(api).parameters
 
 
 @pytest.mark.parametrize(
@@ -578,7 +686,7 @@ def test_a_header_that_a_patch_leaves_out_stays_out_when_the_source_renames_it_a
         )
 
     import_version("staff", "409")
-    fine, refused = Json(to_data(read_operation(api))["responses"]).value
+    fine, refused = copy_responses(read_operation(api))
     patch_operation(api, {"responses": [fine | {"headers": fine["headers"][:1]}, refused]})
 
     import_version("crew", "410")
@@ -594,11 +702,48 @@ def test_a_header_that_takes_the_place_of_another_waits_in_a_patch_that_omits_a_
         )
 
     import_version("rate")
-    patch_operation(api, {"responses": Json(to_data(read_operation(api))["responses"][:1]).value})
+    patch_operation(api, {"responses": copy_responses(read_operation(api))[:1]})
 
     import_version("staff")
 
     assert [()] == [response.headers for response in read_operation(api).responses]
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_shown"),
+    [
+        ({}, True),
+        ({"facts": {"max_length": 9}}, True),
+        ({"type": None}, False),
+        ({"examples": None}, False),
+        ({"examples": [{"value": {"a": 1}, "media_type": "application/json"}]}, False),
+        ({"examples": [{"value": ["a"], "media_type": "application/json"}]}, False),
+        ({"headers": [{"name": "ours", "type": "string", "internal": True}]}, False),
+    ],
+    ids=str,
+)
+def test_the_first_header_of_a_response_waits_unless_the_patch_only_adds(api, changes, is_shown):
+    def import_version(example, *headers):
+        import_operations(api, {"/lamps": respond(*headers, **json_body({"type": "string"}, example=example))})
+
+    import_version("one")
+    (fine,) = copy_responses(read_operation(api))
+    fine = {key: value for key, value in (fine | changes).items() if value}
+    patch_operation(api, {"responses": [fine, {"code": "429", "description": "Slow down."}]})
+
+    import_version("two", "rate")
+
+    assert is_shown == bool(read_operation(api).responses[0].headers)
+
+
+@pytest.mark.parametrize(("before", "shown"), [({}, "integer"), (json_body({"type": "string"}), "None")])
+def test_a_response_gets_its_first_type_but_not_one_that_the_patch_leaves_out(api, before, shown):
+    import_operations(api, {"/lamps": respond("staff", **before)})
+    patch_operation(api, {"responses": [{"code": "200", "description": "Ours."}]})
+
+    import_operations(api, {"/lamps": respond("staff", **json_body({"type": "integer"}))})
+
+    assert shown == str(read_operation(api).responses[0].type)
 
 
 def test_a_patch_that_adds_a_credential_follows_a_change_of_security(api):
@@ -631,3 +776,21 @@ def test_patched_items_follow_a_lower_limit_and_a_new_value(api):
 
     items = api.field("land").items
     assert (10, 1, [1, 2, 3, 9]) == (items.maximum, items.minimum, [value.value for value in items.enum])
+
+
+@pytest.mark.parametrize(
+    ("stated", "shown"),
+    [({"maximum": 300, "format": "int32"}, (254, "")), ({}, (None, ""))],
+    ids=["another keyword is added", "all keywords are removed"],
+)
+def test_patched_items_keep_what_the_source_has_not_changed(api, stated, shown):
+    def import_items(**keywords):
+        import_schema(api, {"land": {"type": "array", "items": {"type": "integer", **keywords}}})
+
+    import_items(maximum=300, title="Size of one")
+    patch_land(api, {"items": {"maximum": 254, "minimum": 1, "title": "Size of one"}})
+
+    import_items(**stated)
+
+    items = api.field("land").items
+    assert (1, *shown) == (items.minimum, items.maximum, items.title)

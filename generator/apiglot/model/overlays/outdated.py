@@ -16,19 +16,21 @@ replace others: nothing tells a renamed item from a private one.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from copy import deepcopy
 from functools import reduce
 from operator import getitem
 from typing import Any, NamedTuple
 
+from apiglot.model.api import Parameter
 from apiglot.model.overlays.patches import CHILDREN, entry_name
 from apiglot.model.storage.yaml_reader import join_pointer
 from apiglot.model.types import Json, iter_references, parse_type
 
 _SINGLE_FACTS = frozenset({
-    "type", "default", "pattern", "rule", "sunset", "style", "list_type", "map_type", "scope", "version", "stage",
+    "type", "default", "pattern", "sunset", "style", "list_type", "map_type", "scope", "version", "stage",
     "feature_gate",
 })  # fmt: skip
 """Keys whose value a patch corrects as a whole. So is any key with a number or a boolean."""
@@ -109,7 +111,9 @@ def iter_patched_keys(
                     yield from iter_patched_keys(changes, children.get(name), (*location, key, name))
 
 
-def omit_outdated_keys(patch: dict[str, Any], data: Mapping[str, Any], based_on: Mapping[str, Json]) -> dict[str, Any]:
+def omit_outdated_keys(
+    patch: dict[str, Any], data: Mapping[str, Any], based_on: Mapping[str, Json], parameters: Iterable[Parameter]
+) -> dict[str, Any]:
     """Return a patch whose outdated keys are merged, or left to the source. `data` is that of the model file."""
     result = deepcopy(patch)
     # Fields come first, because their type can be removed too.
@@ -125,8 +129,12 @@ def omit_outdated_keys(patch: dict[str, Any], data: Mapping[str, Any], based_on:
         changes = reduce(getitem, patched.location, result)
         stated = Json(patched.stated).value  # A model has tuples where a patch has lists.
         if patched.is_merged and patched.key in changes:
-            takes_new = _only_adds(patched.value, previous or type(patched.value)(), stated)
-            changes[patched.key] = _merge(patched.key, patched.value, previous, stated, takes_new=takes_new)
+            own, old = patched.value, _or_empty(previous, like=patched.value)
+            takes_new = _only_adds(own, old, stated)
+            if patched.key == "parameters":
+                changes[patched.key] = _merge_parameters(own, old, stated or [], parameters, takes_new=takes_new)
+            else:
+                changes[patched.key] = _merge(patched.key, own, old, stated, takes_new=takes_new)
         else:
             _suspend(changes, patched.key)
         if patched.key == "enum":
@@ -145,6 +153,11 @@ def _suspend(changes: dict[str, Any], key: str) -> None:
     changes.pop(f"exclusive_{key}", None)  # It was written for the patch's limit.
 
 
+def _or_empty(previous: Any, like: Any) -> Any:
+    """Return a recorded list or record, or an empty one if the source had none or the author has edited `based_on`."""
+    return previous if isinstance(previous, type(like)) else type(like)()
+
+
 def _only_adds(own: Any, old: Any, new: Any) -> bool:
     """Return whether a patched value is the source's old one with additions that the source has never had.
 
@@ -159,8 +172,6 @@ def _merge(key: str, own: Any, old: Any, new: Any, *, takes_new: bool) -> Any:
 
     `takes_new` says whether to include the items and texts that only `new` has.
     """
-    if not isinstance(old, type(own)):  # The source had none, or the author has edited `based_on`.
-        old = type(own)()
     # Without an enum, every value is valid. So the patch has only left values out, or the source now takes them all.
     if key == "enum" and not (old and new):
         return [value for value in new or () if value in own]
@@ -182,6 +193,7 @@ def _merge_keys(own: dict[str, Any], old: dict[str, Any], new: dict[str, Any], *
         # A response's first header waits like a new item. Its first type is a plain fact.
         must_wait = previous is None and not takes_new and key not in _SINGLE_FACTS
         if patched.is_merged or (key in _NESTED_LISTS and patched.value):
+            previous = _or_empty(previous, like=patched.value)
             value = _merge(key, patched.value, previous, patched.stated, takes_new=takes_new)
         elif (is_copy and not must_wait) or patched.follows_source(previous):
             value = patched.stated
@@ -195,7 +207,7 @@ def _merge_keys(own: dict[str, Any], old: dict[str, Any], new: dict[str, Any], *
 
 def _merge_items(key: str, own: list[Any], old: list[Any], new: list[Any], *, takes_new: bool) -> list[Any]:
     """Merge a list. The patch's additions and omissions stay, and the source's changes and removals apply."""
-    own_items, old_items, new_items = (_index_items(key, items, own, old, new) for items in (own, old, new))
+    own_items, old_items, new_items = (_index_items(key, items) for items in (own, old, new))
     dropped = old_items.keys() - new_items.keys()
     shown_new = new_items if takes_new else {}
 
@@ -206,17 +218,27 @@ def _merge_items(key: str, own: list[Any], old: list[Any], new: list[Any], *, ta
         if isinstance(item, dict) and name in new_items:
             merged[name] = _merge_keys(item, old_items.get(name, {}), new_items[name], takes_new=takes_new)
         else:
-            merged[name] = new_items.get(name) if item == old_items.get(name) else item
+            merged[name] = item
     return [merged[name] for name in shown_new | own_items if name in merged]
 
 
-def _index_items(key: str, items: list[Any], *versions: list[Any]) -> dict[Json, Any]:
-    """Return the items of a list by what identifies them in all its versions: a code, a name, or the whole item."""
-    if key == "parameters":
-        # A reworded `limit` can get the key `limit.tarts`. But `filter.age` and `filter.name` are two parameters.
-        stems = [[str(item).partition(".")[0] for item in version] for version in (items, *versions)]
-        shared = {stem for version in stems for stem in version if version.count(stem) > 1}
-        return {Json(item if stem in shared else stem): item for item, stem in zip(items, stems[0], strict=True)}
+def _merge_parameters(
+    own: list[str], old: list[Any], new: list[str], parameters: Iterable[Parameter], *, takes_new: bool
+) -> list[str]:
+    """Merge the keys of an operation's parameters by their stems: a reworded `limit` can get the key `limit.tarts`."""
+    stems = [{key: key.partition(".")[0] for key in map(str, keys)} for keys in (own, old, new)]
+    # A stem identifies neither `id` beside `id.2`, nor a parameter with a dot in its name, such as `filter.age`.
+    shared = {stem for version in stems for stem, count in Counter(version.values()).items() if count > 1}
+    dotted_keys = {parameter.key for parameter in parameters if "." in parameter.name}
+    shared |= {stem for key, stem in stems[-1].items() if key in dotted_keys}
+    records = []
+    for version in stems:
+        records.append([{"name": key if stem in shared else stem, "key": key} for key, stem in version.items()])
+    return [record["key"] for record in _merge_items("parameters", *records, takes_new=takes_new)]
+
+
+def _index_items(key: str, items: list[Any]) -> dict[Json, Any]:
+    """Return the items of a list by what identifies them: a code, a name, or the whole item."""
     indexed = {}
     for item in items:
         is_record = isinstance(item, dict) and key != "enum"

@@ -219,7 +219,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     for overlay in overlays:
         if overlay.page not in contents:
             raise overlay.error(f"the model has no page {overlay.page}{suggest_name(overlay.page, contents)}", "")
-        current = _omit_outdated(overlay, contents[overlay.page])
+        current = _omit_outdated(overlay, contents[overlay.page], api)
         patched = patch_content(current, contents[overlay.page])
         contents[overlay.page] = _apply_sections(current, patched, api)
 
@@ -230,7 +230,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     return record_types_of_kinds(_add_own_source(add_group_parameters(sort_fields(result))))
 
 
-def _omit_outdated(overlay: Overlay, content: Content) -> Overlay:
+def _omit_outdated(overlay: Overlay, content: Content, api: Api) -> Overlay:
     """Return an overlay without the keys of `patch` and `badges` in which pages follow the source."""
     based_on = overlay.file.based_on
     if not based_on:
@@ -244,7 +244,7 @@ def _omit_outdated(overlay: Overlay, content: Content) -> Overlay:
             if join_pointer(("badges", name, key)) not in based_on
         }
         badges[name] = convert_data(kept, BadgeOverrides)
-    patch = omit_outdated_keys(overlay.file.patch, to_data(content), based_on)
+    patch = omit_outdated_keys(overlay.file.patch, to_data(content), based_on, api.parameters)
     return replace(overlay, file=replace(overlay.file, patch=patch, badges=badges))
 
 
