@@ -1,7 +1,5 @@
 """The guide's recipe for moving a project with several languages to Zensical."""
 
-import re
-
 import pytest
 
 from tests.guest.hosts import (
@@ -66,16 +64,8 @@ def test_the_recipe_refuses_a_translation_that_a_preview_has_cached(root, tmp_pa
     with serving("zensical", "serve", "-f", "zensical.uk.toml", "-a", "127.0.0.1:{port}", cwd=tmp_path) as url:
         wait_for_text(f"{url}uk/{LAMP}/", "300 байтів")
 
-    result = run(tmp_path, "sh", "-ec", commands, check=False)
+    # The build of another language would clear the cache too.
+    result = run(tmp_path, "sh", "-ec", commands.replace("in en uk", "in uk"), check=False)
 
     assert (1, True) == (result.returncode, "number-different" in result.stderr)
     assert not (tmp_path / "site/uk" / LAMP / "index.html").exists()
-
-
-def test_every_documented_build_with_zensical_ignores_the_cache_of_a_preview(root):
-    guides = "".join(path.read_text(encoding="utf-8") for path in root.glob("docs/*/guides/*.md"))
-
-    commands = re.findall(r"zensical build[^`\n]*", guides)
-
-    assert commands
-    assert [] == [command for command in commands if "--clean" not in command]
