@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from msgspec import UnsetType
@@ -11,8 +11,10 @@ from msgspec.structs import replace
 
 from apiglot.model.api import Api, Keywords
 from apiglot.model.types import Json
+from apiglot.model.views.pruning import list_payloads
 from apiglot.model.views.withholding import Withheld, iter_parts
 from apiglot.sources.positions import Positions
+from apiglot.sources.prose.enum_values import EnumValues
 from apiglot.text.origins import Origin, get_origins
 
 PartPath = tuple[str, ...]
@@ -32,11 +34,16 @@ class Unpublished(NamedTuple):
     """The types and security schemes that are published despite a mark."""
     values: Mapping[Json, Json | UnsetType]
     """The examples that have unpublished fields, each with its replacement."""
-    obeys_marks: bool
+    enums: Mapping[Origin, list[EnumValues]]
+    """The enum values of the published parts at each position, if a patch removes any."""
 
 
 def locate_unpublished(
-    positions: Positions, internal: Withheld, hidden: Withheld, patched: set[PartPath], *, obeys_marks: bool
+    positions: Positions,
+    internal: Withheld,
+    hidden: Withheld,
+    patched: set[PartPath],
+    enums: dict[PartPath, EnumValues],
 ) -> Unpublished:
     """Return the positions of what `x-internal`, and then `hide`, removed from a traced model, and of `patched` parts.
 
@@ -54,14 +61,22 @@ def locate_unpublished(
     for original, filtered in internal.values.items():
         if isinstance(filtered, Json) and filtered in hidden.values:
             values[original] = hidden.values[filtered]
-    parts = _locate_removed_parts(positions, public, patched)
+    origins = _index_parts(positions.api)
+    for request, parameters in positions.parameters.items():
+        origins |= {(request, each.location, each.name): get_origins(each.name) for each in parameters}
+    published = _index_parts(public).keys() - patched
+    parts = _locate_removed_parts(origins, published, patched)
+    located_enums: dict[Origin, list[EnumValues]] = {}
+    for path in published.intersection(enums):
+        for origin in origins.get(path, ()):
+            located_enums.setdefault(origin, []).append(enums[path])
     return Unpublished(
         parts=parts,
         statements=_locate_statements(positions.api) - _locate_statements(public),
         types=_locate(hidden_types) - _locate(type_names),
         exempt=_locate(exempt) - parts,
         values=values,
-        obeys_marks=obeys_marks,
+        enums=located_enums,
     )
 
 
@@ -83,6 +98,41 @@ def find_patched_parts(imported: Api, patched: Api, shown: Api, *, with_removals
     return marked | {path for path in outermost if _name_role(path) not in taken_roles}
 
 
+def compare_enums(imported: Api, patched: Api) -> dict[PartPath, EnumValues]:
+    """Return the enum values of each part, or nothing if the patches remove no value."""
+    before, after = _index_enums(imported, imported), _index_enums(patched, imported)
+    enums = {}
+    for path, stated in before.items():
+        # A copy can keep a part that the patch has replaced. But a dropped type may be one constant of a `oneOf`.
+        enums[path] = EnumValues(stated, shown=after.get(path, set() if _is_declaration(path) else stated))
+    return enums if any(stated - shown for stated, shown in enums.values()) else {}
+
+
+def _index_enums(api: Api, imported: Api) -> dict[PartPath, set[Json]]:
+    """Return the values that pages list for each part. A parameter keeps the name that it has in `imported`."""
+    enums: dict[PartPath, set[Json]] = {}
+    for definition in api.definitions():
+        path = "type", definition.name
+        enums[path] = set(_iter_values(definition))
+        enums |= {(*path, field.name): set(_iter_values(field)) for field in definition.documented_fields}
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    names = {each.key: (each.location, each.name) for each in (*api.parameters, *imported.parameters)}
+    for operation in api.operations():
+        request = operation.request
+        enums |= {(request, *names[key]): set(_iter_values(parameters[key])) for key in operation.parameters}
+        for payload in list_payloads(operation):
+            code = getattr(payload, "code", "body")
+            enums[request, code] = set(_iter_values(payload.facts, *(media.facts for media in payload.content)))
+        for response in operation.responses:
+            enums |= {(request, response.code, header.name): set(_iter_values(header)) for header in response.headers}
+    return enums
+
+
+def _iter_values(*parts: Keywords | None) -> Iterator[Json]:
+    for keywords in filter(None, parts):
+        yield from (*keywords.enum, *(meaning.value for meaning in keywords.values), *_iter_values(keywords.items))
+
+
 def _name_role(path: PartPath) -> PartPath:
     """Return one name for all security schemes of a source, and one for all successful responses of an operation."""
     return path[:-1] if _is_success(path) or path[0] == "scheme" else path
@@ -92,12 +142,10 @@ def _is_success(path: PartPath) -> bool:
     return re.fullmatch("[23]..|default", " ".join(path[1:])) is not None
 
 
-def _locate_removed_parts(positions: Positions, public: Api, patched: set[PartPath]) -> set[Origin]:
+def _locate_removed_parts(
+    parts: Mapping[PartPath, Iterable[Origin]], published: set[PartPath], patched: set[PartPath]
+) -> set[Origin]:
     """Return the positions that only removed parts have."""
-    parts = _index_parts(positions.api)
-    for request, parameters in positions.parameters.items():
-        parts |= {(request, each.location, each.name): get_origins(each.name) for each in parameters}
-    published = _index_parts(public).keys() - patched
     # A field and its inline type have one position, so the two are judged apart.
     kept: set[tuple[Origin, bool]] = set()
     removed: set[tuple[Origin, bool]] = set()
