@@ -726,12 +726,12 @@ def test_the_first_header_of_a_response_waits_unless_the_patch_only_adds(api, ch
     def import_version(example, *headers):
         import_operations(api, {"/lamps": respond(*headers, **json_body({"type": "string"}, example=example))})
 
-    import_version("one")
+    import_version(7)
     (fine,) = copy_responses(read_operation(api))
     fine = {key: value for key, value in (fine | changes).items() if value}
     patch_operation(api, {"responses": [fine, {"code": "429", "description": "Slow down."}]})
 
-    import_version("two", "rate")
+    import_version(8, "rate")
 
     assert is_shown == bool(read_operation(api).responses[0].headers)
 

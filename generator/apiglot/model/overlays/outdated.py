@@ -267,5 +267,6 @@ def _leaves_out(stated: Any, patched: Any, key: str = "") -> bool:
         return any(_leaves_out(value, patched.get(name), name) for name, value in stated.items())
     if isinstance(stated, list) and isinstance(patched, list):
         return any(all(_leaves_out(item, other) for other in patched) for item in stated)
-    is_limit_or_flag = bool(key) and isinstance(stated, int | float | None)
+    # A number is no limit if it is an item of a list, or the value of an example.
+    is_limit_or_flag = key not in ("", "value") and isinstance(stated, int | float | None)
     return stated != patched and not is_limit_or_flag
