@@ -6,6 +6,7 @@ import json
 
 import pytest
 from apiglot import Project
+from apiglot.changes.change import join_fingerprints
 from apiglot.kubernetes.stages.tables import load_tables
 
 from tests.commands.comparing.bakery import diff
@@ -76,6 +77,18 @@ def test_bump_is_one_warning(empty, container):
     assert "warning Breaking: The embedded Kubernetes type Container has 6 changes" in result.stdout
     for form in ("text", "markdown", "html"):
         assert "Oven.spec.main.envFrom.secretRef.name" in diff("main...", "crds", "--api-only", "--format", form).stdout
+
+
+def test_a_deprecation_by_kubernetes_joins_its_entry_and_keeps_its_fingerprint(empty, container):
+    bump(container)
+    reach(container, "image")["description"] = "Deprecated: Use another field."
+    save_oven(empty, *format_fields(container, "heat"))
+
+    changes = diff_branch()["changes"]
+
+    assert {CONTAINER} == {change["embedded"] for change in changes if change["rule"] == "deprecation-added"}
+    others = [change["fingerprint"] for change in changes if change["rule"] != "deprecation-added"]
+    assert {join_fingerprints(others)} == {change["group"] for change in changes}
 
 
 def test_strict_policy_needs_one_acknowledgement_for_this_bump(empty, container):

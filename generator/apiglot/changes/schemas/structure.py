@@ -112,6 +112,9 @@ class SchemaComparer:
             location = _locate_field(owner, name)
             if base and revision:
                 yield from self.compare_values(base, revision, location, FIELD)
+                # Inside a replaced type, the finding would change the verdict on that type.
+                if self._depth == 0 and _is_newly_deprecated_in_text(base, revision, location):
+                    yield location.create_change("deprecation-added")
             elif owners := list_field_owners(owner.context.new if base else owner.context.old, name):
                 yield location.create_change(
                     "field-moved", base.type if base else "", revision.type if revision else ""
@@ -364,6 +367,14 @@ def _is_deprecated(field: Field, location: Location) -> bool:
     """Return whether a field is deprecated. Kubernetes has no flag for that, so there the description counts."""
     is_kubernetes = location.gvk or location.used_by
     return field.deprecated or bool(is_kubernetes and infer_status(field.description).deprecated)
+
+
+def _is_newly_deprecated_in_text(base: Field, revision: Field, location: Location) -> bool:
+    """Return whether only its new description deprecates a field. A badge overrules the description."""
+    has_badge = any(field.badges and field.badges.deprecated is not None for field in (base, revision))
+    if has_badge or revision.deprecated:  # The flag is compared with the other keywords.
+        return False
+    return _is_deprecated(revision, location) and not _is_deprecated(base, location)
 
 
 def _get_written_type(record: Keywords | None, node: SchemaNode) -> Type:

@@ -32,7 +32,7 @@ _MARKERS = {
 rules, and markers whose value changes, count as the author's patches."""
 _IN_ANY_COPY = frozenset({"default-added", "map-type-changed"})
 """The rules of `_MARKERS` that also apply in a type that the author may have written or trimmed."""
-_ROUTINE = frozenset({"field-added", *TEXT_RULES})
+_ROUTINE = frozenset({"field-added", "deprecation-added", *TEXT_RULES})
 """The compatible changes that every update brings."""
 _NO_OWNER = ""
 """The group of the changes that may come from a newer CRD generator."""
@@ -57,7 +57,8 @@ def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -
 
     marked: dict[Change, Change] = {}
     for owner, members in groups.items():
-        fingerprint = fingerprint_changes(members)
+        # A deprecation only repeats a changed description, and stored fingerprints do not count it.
+        fingerprint = fingerprint_changes(change for change in members if change.rule != "deprecation-added")
         marked |= {change: replace(change, embedded=owner, group=fingerprint) for change in members}
     return [marked.get(change, change) for change in changes]
 
