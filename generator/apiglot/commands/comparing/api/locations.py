@@ -49,8 +49,13 @@ def create_locator(project: ProjectState | None, revision: Side, base: Side, *, 
     prefix = path_in_repository(project.root) if from_top else ""
     folder = prefix + project.config.paths.model
     new_lines, old_lines = ModelLines(revision), ModelLines(base)
+    added_keys = {key for _, key in base.api.group_additions}
+    own_parameters = {" ".join(parameter.slot) for parameter in base.api.parameters if parameter.key in added_keys}
 
     def locate(change: Change) -> tuple[str, int] | None:
+        # An imported kind loses the project's own parameter without an edit of its file.
+        if change.rule == "parameter-removed" and get_part(change) in own_parameters and not change.by_overlay:
+            return f"{folder}/operations.yaml", 0
         if place := new_lines.locate(change):
             file, line = place
             return f"{folder}/{file}", line

@@ -73,7 +73,13 @@ def _select_overlay_edits(on_pages: list[Change], in_sources: list[Change], revi
 
 def collect_outcomes(changes: Iterable[Change]) -> set[_Outcome]:
     """Return the keys by which `select_changes` finds some changes in another comparison of the same sides."""
-    return {_identify_outcome(part) for change in changes for part in split_by_operation(change)}
+    outcomes = set()
+    for change in changes:
+        outcomes.update(map(_identify_outcome, split_by_operation(change)))
+        # The other comparison lacks a withheld rule, and so cannot pair the public one with it.
+        if change.rule == "validation-changed":
+            outcomes.add(("validation-removed", change.path, change.base))
+    return outcomes
 
 
 def select_changes(changes: Iterable[Change], outcomes: Container[_Outcome]) -> Iterator[Change]:
@@ -85,4 +91,4 @@ def select_changes(changes: Iterable[Change], outcomes: Container[_Outcome]) -> 
 
 def _identify_outcome(change: Change) -> _Outcome:
     value = "" if change.rule.startswith(_WHOLE_PARTS) else change.revision or change.base
-    return change.rule, change.path, value
+    return change.rule.replace("validation-changed", "validation-added"), change.path, value

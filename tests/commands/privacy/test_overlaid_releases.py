@@ -1,0 +1,93 @@
+"""A release records only what both its sources and its pages have."""
+
+import shutil
+
+import pytest
+from apiglot.project import Project
+
+from tests.commands.comparing.commits import commit
+from tests.commands.comparing.overlaid import OVERLAY, create_project, patch_fields, update_oven, write_overlay
+from tests.support.command_line import run_apiglot
+from tests.support.git_commands import git
+
+DOOR = "door: {type: string, description: The door., default: steel}"
+ROUTES = {
+    "commit": ("diff", "HEAD", "--record", "1.1"),
+    "document": ("diff", "crds-1.0", "--record", "1.1"),
+    "documents": ("history", "crds-1.0", "crds"),
+}
+each_route = pytest.mark.parametrize("route", ROUTES)
+
+
+@pytest.fixture
+def top(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    git(tmp_path, "init", "-q", "-b", "main")
+    create_project(tmp_path, DOOR, "pin")
+    shutil.copytree(tmp_path / "crds", tmp_path / "crds-1.0")
+    return tmp_path
+
+
+def record(top, route="commit"):
+    run_apiglot(*ROUTES[route])
+    return [(change.rule, change.field, change.revision) for change in Project(top).imported.releases[0].changes]
+
+
+@each_route
+@pytest.mark.parametrize("mark", [{}, {"internal": True}])
+def test_the_edits_of_an_overlay_are_not_recorded(top, route, mark):
+    update_oven(top, DOOR, "pin", "fan")
+    edits = patch_fields(door={"type": "boolean", "default": None}, light={"type": "string"}, pin=mark)
+    write_overlay(top, edits | {"texts": {"Oven.spec.door": "Our door."}})
+
+    assert record(top, route) == [("field-added", "fan", "string")]
+
+
+@each_route
+def test_a_field_that_an_overlay_removes_is_not_recorded_when_the_source_drops_it(top, route):
+    write_overlay(top, patch_fields(pin=None))
+    commit(top)
+    update_oven(top, DOOR)
+
+    assert record(top, route) == []
+
+
+@each_route
+def test_a_text_or_value_that_an_overlay_replaces_is_not_recorded(top, route):
+    overlay = patch_fields(door={"default": "glass"}) | {"texts": {"Oven.spec.door": "Our door."}}
+    write_overlay(top, overlay)
+    commit(top)
+    update_oven(top, DOOR.replace("The door", "The secret door").replace("steel", "gold"), "pin")
+    write_overlay(top, overlay)
+
+    assert record(top, route) == []
+
+
+def test_a_new_field_is_recorded_with_the_type_that_its_page_shows(top):
+    update_oven(top, DOOR, "pin", "fan")
+    write_overlay(top, patch_fields(fan={"type": "boolean"}))
+
+    assert record(top) == [("field-added", "fan", "boolean")]
+
+
+def test_a_break_is_recorded_when_the_pages_follow_the_source(top):
+    write_overlay(top, patch_fields(door={"default": "glass"}))
+    commit(top)
+    update_oven(top, DOOR.replace("steel", "gold"), "pin")
+
+    assert "based_on" in (top / OVERLAY).read_text()
+    assert record(top) == [("default-changed", "door", '"gold"')]
+
+
+def test_a_later_overlay_takes_a_recorded_part_off_the_page_until_it_is_deleted(top):
+    update_oven(top, DOOR, "pin", "zebra")
+    record(top)
+    page = top / "docs/en/reference/changes.md"
+
+    write_overlay(top, patch_fields(zebra=None))
+    run_apiglot("sync")
+    assert "zebra" not in page.read_text()
+
+    (top / OVERLAY).unlink()
+    run_apiglot("sync")
+    assert "zebra" in page.read_text()
