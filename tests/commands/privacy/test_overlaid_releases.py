@@ -6,9 +6,11 @@ import pytest
 from apiglot.project import Project
 
 from tests.commands.comparing.commits import commit
+from tests.commands.comparing.ovens import format_rest
 from tests.commands.comparing.overlaid import OVERLAY, create_project, patch_fields, update_oven, write_overlay
 from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
+from tests.support.small_sources import write
 
 DOOR = "door: {type: string, description: The door., default: steel}"
 ROUTES = {
@@ -91,3 +93,25 @@ def test_a_later_overlay_takes_a_recorded_part_off_the_page_until_it_is_deleted(
     (top / OVERLAY).unlink()
     run_apiglot("sync")
     assert "zebra" in page.read_text()
+
+
+def test_a_withheld_value_loses_its_meaning_but_prose_with_the_name_of_a_parameter_stays(tmp_path, monkeypatch):
+    def format_api(description, *meanings):
+        values = [{"const": value, "description": "Sorts the lamps."} for value in ("age", "size", *meanings)]
+        sort = {"name": "sort", "in": "query", "schema": {"type": "string", "oneOf": values}}
+        level = {"name": "level", "in": "query", "schema": {"type": "string"}}
+        return format_rest("lamps", description=description, parameters=[sort, level])
+
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, {"1.0.json": format_api("Lists lamps."), "1.1.json": format_api("Lists one level.", "zebra")})
+    run_apiglot("init", ".", "1.1.json", "--locales", "en")
+    run_apiglot("history", "1.0.json", "1.1.json")
+    operations = {"GET /lamps": {"parameters": ["sort"]}}
+    write_overlay(tmp_path, {"patch": {"operations": operations}}, "model/overlay/discovery.yaml")
+    parameters = {"sort": {"type": "oneOf(operations.sort.option1, operations.sort.option2)"}}
+    write_overlay(tmp_path, {"patch": {"parameters": parameters}}, "model/overlay/parameters.yaml")
+
+    run_apiglot("sync")
+
+    page = (tmp_path / "docs/en/reference/changes.md").read_text()
+    assert ("level" in page, "zebra" in page) == (True, False)

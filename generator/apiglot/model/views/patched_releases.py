@@ -15,14 +15,18 @@ from msgspec.structs import replace
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.overlays.patches import to_data
 from apiglot.model.views.hiding import filter_changes
+from apiglot.model.views.idioms import resolve_idioms
 from apiglot.record import Record
 
 _SOURCES = "api.yaml"
 """Stands for the servers and security schemes of all sources, which a change to any operation can name."""
+_SHARED = "several operations"
 _NAME_KEYS = ("name", "code", "url", "scheme", "rule")
 """The keys that name an item of a list, such as a response, a server or a validation rule."""
 _REQUEST = re.compile(r"[A-Z]+ \S+")
 """The `GET /plots` of the label `GET /plots query debug`."""
+_DOCUMENTED_VALUE = re.compile(r"\S+(?=: | \()")
+"""The `"steam"` of `"steam": With water.` The diff compares the meanings of values as one description."""
 
 
 class PatchedParts:
@@ -37,11 +41,11 @@ class PatchedParts:
             if records != after.get(name):
                 self._lost_items[name] = _collect_items(records) - _collect_items(after.get(name, ()))
         # A change that several operations share names none of them, so it stays if any of them has the item.
-        self._lost_everywhere: set[str] = set()
-        for operation in imported.operations():
-            self._lost_everywhere.update(self._lost_items.get(operation.request, ()))
-        for operation in published.operations() if self._lost_everywhere else ():
-            self._lost_everywhere -= _collect_items(after[operation.request])
+        lost = {item for operation in imported.operations() for item in self._lost_items.get(operation.request, ())}
+        for operation in published.operations():
+            if lost:
+                lost -= _collect_items(after[operation.request])
+        self._lost_items[_SHARED] = lost
 
     def withhold(self, releases: Iterable[Release]) -> tuple[Release, ...]:
         """Return the releases without the changes that concern or name one of these parts."""
@@ -52,25 +56,28 @@ class PatchedParts:
         return tuple(kept)
 
     def _reveals(self, change: ReleaseChange) -> bool:
-        part = ""
+        request = _REQUEST.match(change.label)
+        owners: tuple[str, ...]
         if change.type:
-            owners = [f"{change.type}.{change.field}".rstrip("."), change.kind]
-        elif request := _REQUEST.match(change.label):
-            if request[0] in self._removed:
-                return True
-            owners, part = [request[0], _SOURCES], change.label[request.end() :]
+            owners, part = (change.kind, f"{change.type}.{change.field}".rstrip(".")), ""
+        elif request and request[0] in self._removed:
+            return True
+        elif request:
+            owners, part = (_SOURCES, request[0]), change.label[request.end() :]
         else:
-            owners, part = [change.kind, _SOURCES], change.label
-        items = {item for owner in owners for item in self._lost_items.get(owner, ())}
-        if part == change.label:
-            items |= self._lost_everywhere
-        text = f"{part} {change.base} {change.revision}"
+            owners, part = (_SOURCES, change.kind, _SHARED), change.label
+        values = f"{change.base} {change.revision}"
+        if change.rule == "description-changed":  # A parameter can be named like an ordinary word of some prose.
+            values = " ".join(_DOCUMENTED_VALUE.findall(values))
+        text = f"{part} {values}"
+        items = (item for owner in owners for item in self._lost_items.get(owner, ()))
         # The diff spells the name of a header in lowercase.
         return any(re.search(rf"(?<![\w-]){re.escape(item)}(?![\w-])", text, re.IGNORECASE) for item in items)
 
 
 def _index_parts(api: Api) -> dict[str, tuple[Record, ...]]:
     """Return the records of each kind, type, field and operation, by the name that a recorded change has for it."""
+    api = resolve_idioms(api, moves_enums=False)  # As for the diff, a `oneOf` of constants is an `enum`.
     parameters = {parameter.key: parameter for parameter in api.parameters}
     parts: dict[str, tuple[Record, ...]] = {_SOURCES: api.sources}
     for resource in api.resources:
