@@ -36,7 +36,7 @@ class PatchedParts:
         before, after = _index_parts(imported), _index_parts(published)
         # A patch still names a part that the source has dropped since.
         self._removed = (before.keys() - after.keys()).union(*map(_iter_null_entries, patches))
-        self._lost_items = {}
+        self._lost_items: dict[str, set[str]] = {}
         for name, records in before.items():
             if records != after.get(name):
                 self._lost_items[name] = _collect_items(records) - _collect_items(after.get(name, ()))
@@ -87,8 +87,7 @@ def _index_parts(api: Api) -> dict[str, tuple[Record, ...]]:
     for definition in api.definitions():  # An inline type has the name of its field.
         parts[definition.name] = (*parts.get(definition.name, ()), replace(definition, fields=()))
     for operation in api.operations():
-        own_parameters = (parameters[key] for key in operation.parameters)
-        parts[operation.request] = (replace(operation, parameters=()), *own_parameters)
+        parts[operation.request] = (operation, *map(parameters.__getitem__, operation.parameters))
     return parts
 
 

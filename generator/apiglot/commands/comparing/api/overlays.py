@@ -73,7 +73,7 @@ def _select_overlay_edits(on_pages: list[Change], in_sources: list[Change], revi
 
 def collect_outcomes(changes: Iterable[Change]) -> set[_Outcome]:
     """Return the keys by which `select_changes` finds some changes in another comparison of the same sides."""
-    outcomes = set()
+    outcomes: set[_Outcome] = set()
     for change in changes:
         outcomes.update(map(_identify_outcome, split_by_operation(change)))
         # The other comparison lacks a withheld rule, and so cannot pair the public one with it.
