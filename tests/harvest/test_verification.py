@@ -1,11 +1,13 @@
 """Harvest publishes no misplaced or outdated text, counts what it could not read, and records its source."""
 
 import json
+import shlex
 import shutil
 from pathlib import Path
 
 import polib
 import pytest
+import yaml
 from apiglot.cli import main
 from apiglot.harvest.markup import match_markup
 from apiglot.harvest.matching import match_description
@@ -14,6 +16,7 @@ from apiglot.i18n.checks.pair import Names
 from click.testing import CliRunner
 
 from tests.harvest.lanterns import Harvested
+from tests.sources.build import SPECS
 from tests.support.command_line import run_apiglot
 
 OVEN = Path(__file__).with_name("oven")
@@ -73,6 +76,71 @@ def test_unknown_english_is_accepted_only_after_source_pages_confirm_it(oven, tm
     assert "The moment at which baking begins." not in accept_all(oven, "uk", "--unverified")
 
 
+def write_release(path, *replacements):
+    """Write the oven's document as another release had it."""
+    text = (OVEN / "oven.json").read_text("utf-8")
+    for old, new in replacements:
+        assert old in text
+        text = text.replace(old, new)
+    path.parent.mkdir(exist_ok=True)
+    path.write_text(yaml.safe_dump(json.loads(text)) if path.suffix == ".yaml" else text, encoding="utf-8")
+    return path
+
+
+def harvest_oven(project, *options):
+    return run_apiglot("--project", project, "harvest", "--locale", "uk", OVEN / "oven-uk.md", "--accept", *options)
+
+
+@pytest.mark.parametrize(("file", "argument"), [("a.json", "a.json"), ("a.yaml", "a.yaml"), ("v3/a.json", "v3")])
+def test_the_document_of_the_translated_release_verifies_pages(oven, tmp_path, file, argument):
+    write_release(tmp_path / file, ("baking begins", "heating begins"))
+
+    harvest_oven(oven, "--source-pages", tmp_path / argument)
+
+    outdated = read_po(oven).find("The moment at which baking begins.")
+    assert read_po(oven).find("The timer of the oven.").translated()
+    assert (True, "The moment at which heating begins.") == (outdated.fuzzy, outdated.previous_msgid)
+
+
+def test_documents_that_disagree_verify_nothing(oven, tmp_path):
+    older = write_release(tmp_path / "older.json", ("baking begins", "heating begins"))
+
+    harvest_oven(oven, "--source-pages", older, "--source-pages", OVEN / "oven.json")
+
+    assert read_po(oven).find("The timer of the oven.").translated()
+    assert read_po(oven).find("The moment at which baking begins.").fuzzy
+
+
+def test_a_document_in_a_folder_of_pages_verifies_nothing(oven, tmp_path):
+    write_release(tmp_path / "en/example.json")
+    (tmp_path / "en/oven.md").write_text(ENGLISH)
+
+    harvest_oven(oven, "--source-pages", tmp_path / "en")
+
+    assert ["The timer of the oven."] == [entry.msgid for entry in read_po(oven).translated_entries()]
+
+
+def test_the_advice_for_unverified_texts_is_given_once_and_works(oven):
+    output = harvest_oven(oven).output
+
+    (advice,) = (line for line in output.splitlines() if "--unverified" in line or "is unknown" in line)
+    _, *words = shlex.split(advice.split("`")[1].replace("PAGE", "oven-uk.md"))
+    run_apiglot("--project", oven, *words)
+
+    assert read_po(oven).find("The timer of the oven.").translated()
+
+
+def test_the_report_counts_the_texts_that_another_translation_kept_out(oven, tmp_path):
+    (tmp_path / "older.md").write_text("## Oven\n\n- **timer** (Timer)\n\n  Годинник печі.\n", encoding="utf-8")
+    run_apiglot("--project", oven, "harvest", "--locale", "uk", tmp_path / "older.md")
+
+    output = harvest_oven(oven, "--source-pages", OVEN / "oven.json").stdout
+
+    assert "not taken: the catalogs already have other translations of 1 message;" in output
+    assert "Годинник печі." == read_po(oven).find("The timer of the oven.").msgstr
+    assert read_po(oven).translated_entries()
+
+
 def test_a_missing_paragraph_stays_empty_and_fields_after_bullets_are_read(oven):
     report = run_apiglot("--project", oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md").stdout
     accepted = accept_all(oven, "uk", "--unverified")
@@ -127,7 +195,7 @@ def test_each_source_is_credited_once(oven):
     [
         (("--license", "MIT"), 2, "need --credit"),
         (("--credit", "Bakers", "--source-url", "example.com"), 2, "not an http or https URL"),
-        (("--source-pages", OVEN / "oven.json"), 3, "needs the originals"),
+        (("--source-pages", SPECS / "one-kind.json"), 3, "needs the originals"),
     ],
 )
 def test_bad_options_write_nothing(oven, options, code, message):

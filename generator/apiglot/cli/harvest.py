@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     multiple=True,
     metavar="PATH",
     type=click.Path(path_type=Path),
-    help="The original page, document or folder that the pages were translated from. Can be repeated.",
+    help="The originals of the pages, or the OpenAPI document of their release. Can be repeated.",
 )
 @click.option("--credit", default="", metavar="TEXT", help="The authors to credit on the site.")
 @click.option("--source-url", default="", metavar="URL", help="Where the pages are published. Needs --credit.")
@@ -113,7 +113,8 @@ def harvest(
     if summary["unverified"]:
         run.info(
             f"the source text of {format_count(summary['unverified'], 'description')} is unknown; "
-            "supply it with --source-pages, or review the translations and use `update --accept PAGE --unverified`"
+            "supply it with --source-pages, or review the translations and run "
+            f"`apiglot update --locale {locale} --accept PAGE --unverified`"
         )
     if summary["taken"] and not read_attributions(project.root, project.config.paths.locales, locale):
         run.info(
@@ -134,7 +135,8 @@ def _report_omissions(run: Run, result: Harvest) -> None:
             "each translation now has its own entry"
         )
     if result.skipped:
-        run.info(f"skipped {format_count(result.skipped, 'page')} that Apiglot generated")
+        pages = format_count(result.skipped, "page")
+        run.info(f"skipped {pages} that Apiglot generated, whose text may be model-written")
     for place in result.unused_edits:
         advice = "the page's is in the entry's comment, from where you can copy it"
         click.echo(sanitize_line(f"warning: {place}: the catalog keeps its own translation; {advice}"), err=True)

@@ -1,6 +1,7 @@
 """Resolve the names on a page to paths in the API.
 
-Short type names can collide. The Go import of the page decides between them, then the types that its kind uses.
+Short type names can collide, also with a type that the project left out: RBAC and flow control each have a Subject.
+The Go import of the page decides between them, then the types that its kind uses.
 """
 
 from __future__ import annotations
@@ -18,6 +19,8 @@ from apiglot.record import Record
 IMPORT = re.compile(r'import "([^"\s]+)"')
 REQUEST = re.compile(r"(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS) (/\S+)")
 """Lines that name a Go package and a request, in every layout."""
+_KUBERNETES_GROUP = re.compile(r"k8s\.io/.*?([^/]+)(?:/v\d\w*)?")
+"""Finds `rbac` in the Go import `k8s.io/api/rbac/v1`. Other projects do not name their types after their packages."""
 _VARIABLE = re.compile(r"\{[^}]*\}")
 
 
@@ -62,6 +65,8 @@ class ApiIndex:
     def find_type(self, name: str, go_import: str = "", kind: str = "") -> Definition | None:
         """Find a definition by its short name, on a page about `kind` in the package `go_import`."""
         candidates = self._by_short_name.get(name, [])
+        if group := _KUBERNETES_GROUP.fullmatch(go_import):
+            candidates = [candidate for candidate in candidates if self._fits_page(candidate, group[1], kind)]
         if len(candidates) <= 1:
             return candidates[0] if candidates else None
         package = _package(go_import)
@@ -73,6 +78,13 @@ class ApiIndex:
         reachable = claim_reachable([root.name], self._types, {root.name}) if root else ()
         used_by_kind = [candidate for candidate in candidates if candidate.name in reachable]
         return used_by_kind[0] if len(used_by_kind) == 1 else None
+
+    def _fits_page(self, definition: Definition, group: str, kind: str) -> bool:
+        """Return whether a type belongs to the group of a page about one of Kubernetes' kinds, or that kind uses it."""
+        if _may_be_in_group(definition, group):
+            return True
+        roots = [root.name for root in self._by_short_name.get(kind, ()) if _may_be_in_group(root, group)]
+        return definition.name in claim_reachable(roots, self._types, set(roots))
 
     def find_custom_resource(self, group: str, version: str, plural: str) -> Definition | None:
         """Find the root type of a custom resource. An empty group matches any group."""
@@ -130,6 +142,12 @@ class ApiIndex:
     def parameter_names(self, operation: Operation) -> Iterator[str]:
         """Yield the names of an operation's parameters."""
         yield from (self._parameters[key].name for key in operation.parameters)
+
+
+def _may_be_in_group(definition: Definition, group: str) -> bool:
+    """Return whether a type's name has a group of Kubernetes, as `io.k8s.api.rbac.v1.Role` has, or none: `v1.Role`."""
+    qualifiers = definition.name.split(".")[:-2]
+    return not qualifiers or (qualifiers[:2] == ["io", "k8s"] and group in definition.name.split("."))
 
 
 def _package(go_import: str) -> str:

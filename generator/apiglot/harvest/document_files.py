@@ -30,12 +30,12 @@ def load_documents(
     """
     files: list[InputFile] = []
     for path in paths:
-        files += _read_openapi_files(path, limits, source_root)
+        files += read_openapi_files(path, limits, source_root)
     file_set = FileSet(files, limits)
     return [ProseDocument(root, file_set, prose_keys) for root in file_set.roots if is_openapi(root.value)]
 
 
-def _read_openapi_files(path: Path, limits: Limits, source_root: Path | None) -> Iterator[InputFile]:
+def read_openapi_files(path: Path, limits: Limits, source_root: Path | None) -> Iterator[InputFile]:
     """Yield the files at or below a path that look like OpenAPI documents, without parsing them."""
     folder = path.resolve() if path.is_dir() else None
     files = sorted(path.rglob("*")) if folder else [path]

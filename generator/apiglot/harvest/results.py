@@ -12,6 +12,8 @@ from apiglot.record import Record
 
 State = Literal["taken", "kept", "doubtful", "orphan", "english"]
 STATES: tuple[State, ...] = get_args(State)
+UNKNOWN_SOURCE = "the source text is unknown"
+"""The `why` of a description that `--accept` left for review only because nothing verified it."""
 
 
 class Candidate(Record, frozen=True, kw_only=True):
@@ -103,7 +105,7 @@ class Harvest(Record, frozen=True, kw_only=True):
     unused_edits: tuple[str, ...] = ()
     """The descriptions that differ from the catalogs, on pages that changed since their harvest: `page: label`."""
     blocked: int = 0
-    """If nothing was taken because the catalogs have other translations, the number of those messages."""
+    """The number of messages whose text was not taken, because the catalogs have another translation."""
 
     @property
     def percent(self) -> int:
@@ -123,6 +125,8 @@ def summarize(pages: Sequence[PageReport]) -> dict[str, int]:
         **{str(state): states[state] for state in STATES},
         "missing": len(expected - present),
         "expected": len(expected),
-        "unverified": sum(text.state == "taken" and not text.verified for text in texts),
+        "unverified": sum(
+            (text.state == "taken" and not text.verified) or text.why == UNKNOWN_SOURCE for text in texts
+        ),
         "percent": 100 * len(covered) // len(expected) if expected else 0,
     }

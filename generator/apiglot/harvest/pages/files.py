@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -38,11 +38,17 @@ class HarvestedPage(NamedTuple):
 
 
 def load_pages(
-    paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIndex, *, documents: Collection[Path] = ()
+    paths: Iterable[Path],
+    source_paths: Sequence[Path],
+    index: ApiIndex,
+    *,
+    documents: Collection[Path] = (),
+    originals: Iterable[tuple[Path, Mapping[TextPath, str]]] = (),
 ) -> Iterator[HarvestedPage]:
     """Read translated pages, and give each description its source from a comment or else from `source_paths`.
 
     `documents` are the resolved paths of the files that belong to OpenAPI documents, which are skipped.
+    `originals` are the descriptions in such documents among the `source_paths`. Each stands in for a source page.
 
     Raises:
         ConfigError: a path does not exist, or the source pages describe nothing in the API.
@@ -50,9 +56,12 @@ def load_pages(
     files = [(name, file) for name, file in _find_files(paths) if file.resolve() not in documents]
     source_files = [(name, file) for name, file in _find_files(source_paths) if file.resolve() not in documents]
     sources = _index_source_texts(source_files, index)
+    for document, descriptions in originals:
+        for place, description in descriptions.items():
+            sources.setdefault(place, {})[str(document)] = description
     sources_describe_api = any(isinstance(place, TextPath) for place in sources)
     if source_paths and not documents and not sources_describe_api:
-        message = "no description of this API was found; --source-pages needs the originals of the pages"
+        message = "no description of this API was found; --source-pages needs the originals, or their OpenAPI document"
         raise ConfigError(message, where=str(source_paths[0]))
     for name, file in files:
         page = _load(name, file, index)

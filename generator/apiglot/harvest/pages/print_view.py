@@ -77,9 +77,10 @@ def _split_sections(lines: Iterable[str], index: ApiIndex) -> list[_Section]:
             subject = index.find_operation(request[1], request[2])
         elif go_import and name in index.short_names and not (in_section and _awaits_type(sections[-1])):
             subject = index.find_type(name, go_import, kind or name)
+            in_section = False  # The rows of another group's namesake must not join the section above.
             # The summary above the import line has the same heading.
             is_first_in_chapter = not kind
-            while is_first_in_chapter and sections and sections[-1].subject is subject:
+            while is_first_in_chapter and sections and getattr(sections[-1].subject, "short_name", "") == name:
                 sections.pop()
             kind = kind or name
         if subject is not None:
