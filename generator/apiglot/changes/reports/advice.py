@@ -66,11 +66,19 @@ def list_advice(report: Report) -> list[str]:
 def _advise_on_deletions(report: Report) -> Iterator[str]:
     pages = report.pages or PageDiff()
     failing = {problem.path for problem in pages.open_problems if problem.level in list_failing_levels(report.fail_on)}
-    if any(change.is_deleted and change.problem_path in failing for change in pages.translations):
+    deleted = [change.before for change in pages.translations if change.is_deleted and change.problem_path in failing]
+    if deleted:
         yield (
             "A published translation was deleted. If that was an accident, restore it from git. If the text is wrong, "
             "restore it, and give it the `fuzzy` flag and a comment such as `# Doubtful: this says the opposite`. "
-            "That takes it off its pages, and passes unless `diff.levels` sets `translation-lost`."
+            "That takes it off its pages, and passes unless `diff.levels` sets `translation-lost`. "
+            "To keep the source text on purpose, copy it, with the comment `# apiglot-ignore: text-untranslated`."
+        )
+    # Pages show a model-written entry as built in.
+    if any(wording and (wording.is_draft or wording.origin == "built-in") for wording in deleted):
+        yield (
+            "To revert many drafts at once, set `translation-lost: note` under `diff.levels` "
+            f"{_SETTINGS_FILE[report.caller]}, and remove it after the merge."
         )
 
 

@@ -72,7 +72,7 @@ def _annotate_losses(losses: list[_Loss], rule: str, noun: str) -> Iterator[tupl
 
 def _locate(text: str, change: TranslationChange | None, diff: PageDiff) -> _Loss:
     if change and change.doubts:
-        text += f" (reason: {_shorten(' '.join(change.doubts))})"
+        text += f" (reason: {sanitize_value(' '.join(change.doubts))})"
     return _Loss(text, diff.project_path + change.file, change.line) if change and change.file else _Loss(text)
 
 

@@ -131,6 +131,45 @@ def test_a_correction_that_stays_fuzzy_is_news(side, base_entry):
     assert diff.has_news
 
 
+DOUBTED = replace(TRANSLATED, notes="Doubtful: these are feet.")
+
+
+def test_a_new_doubt_without_the_flag_is_news_but_no_problem(side):
+    diff = compare(side(TRANSLATED), side(DOUBTED))
+
+    assert [each.reason for each in diff.not_compared] == ["unflagged-doubt"]
+    assert diff.has_news
+    assert not diff.problems
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (replace(DOUBTED, flags=("fuzzy",)), DOUBTED),
+        (TRANSLATED, replace(DOUBTED, msgstr="Розмір у футах.")),
+        (TRANSLATED, replace(DOUBTED, flags=("fuzzy",))),
+    ],
+    ids=["approved after the doubt", "corrected", "flagged"],
+)
+def test_a_doubt_that_was_acted_on_gets_no_hint(side, old, new):
+    assert not compare(side(old), side(new)).not_compared
+
+
+@pytest.mark.parametrize(
+    ("notes", "reasons"),
+    [
+        ("Ask the team.\nDoubtful: these are\nfeet.\nAlso translated as: Розмір.", ("these are feet.",)),
+        ("Doubtful: wrong\nunit.\nDoubtful: wrong\ncase.", ("wrong unit.", "wrong case.")),
+        ("Doubtful: these are\nfeet.\n\nAsk the team.", ("these are feet.",)),
+        ("Doubtful: these are\nfeet.\napiglot-ignore: number-different", ("these are feet.",)),
+    ],
+)
+def test_a_reason_continues_on_the_next_lines(side, notes, reasons):
+    (change,) = compare(side(TRANSLATED), side(replace(TRANSLATED, flags=("fuzzy",), notes=notes))).translations
+
+    assert reasons == change.doubts
+
+
 def test_an_entry_that_only_became_outdated_is_no_correction(side):
     assert not compare(side(TRANSLATED), side(OUTDATED, size=REWORDED)).not_compared
 

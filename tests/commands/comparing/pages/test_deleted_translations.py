@@ -169,6 +169,61 @@ def test_doubted_text_is_reported_as_withdrawn_with_its_reason(lamps, report_for
     assert not re.search(r"(?i)translation lost|\*\*lost|tag lost", report)
 
 
+@pytest.mark.parametrize("report_format", ["text", "markdown", "html", "github"])
+@pytest.mark.parametrize("text", [TEXT, ""], ids=["flagged", "emptied"])
+def test_a_long_reason_is_reported_whole_after_a_sync(lamps, report_format, text):
+    commit_published_draft(lamps, "draft by tiny")
+    lines = [f"line {number} says why these are seconds and not minutes" for number in range(8)]
+    write_machine_draft(lamps, text, doubt="Doubtful: " + "\n".join(lines))
+    run(lamps, "sync")
+
+    report = run(lamps, "diff", "HEAD", "--format", report_format).stdout
+
+    assert " ".join(lines) in " ".join(report.split())
+
+
+@pytest.mark.parametrize("is_draft", [True, False])
+def test_approving_the_english_name_is_a_correction(lamps, is_draft):
+    configure(lamps, "translations: {publish_drafts: true}\ngroups: [{name: lights.example.org, title: Light}]")
+    run(lamps, "sync")
+
+    def translate_name(text, *, fuzzy):
+        (catalog,) = (catalog for catalog in list_catalogs(lamps, "uk") if catalog.find("Light"))
+        catalog.find("Light").msgstr, catalog.find("Light").fuzzy = text, fuzzy
+        catalog.save()
+        run(lamps, "sync")
+
+    translate_name("Легкий", fuzzy=is_draft)
+    commit(lamps)
+    translate_name("Light", fuzzy=False)
+    diff = read_diff(lamps)
+
+    assert ([], ["corrected"]) == (diff["problems"], [change["outcome"] for change in diff["translations"]])
+
+
+def test_english_prose_replaces_a_translation_only_with_the_comment_that_the_report_names(lamps):
+    translate(lamps, "uk", OFFSET, OFFSET)
+    result = run(lamps, "diff", "HEAD")
+    assert (1, False) == (result.exit_code, "To revert" in result.stdout)
+
+    add_comment(lamps, re.findall("`# (apiglot-ignore.*?)`", " ".join(result.stdout.split()))[0])
+
+    assert 0 == run(lamps, "diff", "HEAD").exit_code
+
+
+@pytest.mark.parametrize("origin", [MODEL_WRITTEN, "draft by tiny"])
+def test_a_revert_of_drafts_passes_with_the_setting_that_the_report_names(lamps, origin):
+    commit_published_draft(lamps, origin)
+    translate(lamps, "uk", OFFSET, "")
+    result = run(lamps, "diff", "HEAD")
+    assert 1 == result.exit_code
+
+    (level,) = re.findall("set `([^`]*)` under `diff.levels`", " ".join(result.stdout.split()))
+    configure(lamps, f"diff: {{levels: {{{level}}}}}")
+
+    assert 0 == run(lamps, "diff", "HEAD").exit_code
+
+
 def test_level_and_acknowledgement_of_translation_lost_still_cover_a_withdrawn_text(lamps):
     configure(lamps, "diff: {levels: {translation-lost: error}}")
     commit(lamps)

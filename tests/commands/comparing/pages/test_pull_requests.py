@@ -98,6 +98,26 @@ def test_template_that_removes_the_example_changes_every_language(lamps):
     assert len(LOCALES) * len((LAMP, OLD_LAMP)) == sum("kind: Lamp" in each["before"] for each in diff["passages"])
 
 
+def test_text_that_a_template_prints_last_is_not_named_after_the_section_above(lamps):
+    def list_labels():
+        return {place["label"] for passage in read_diff(lamps)["passages"] for place in passage["places"]}
+
+    footer = "{% block footer %}"
+    override(lamps, "resource.md.j2", footer, f"Ask us.\n\n{footer}")
+    assert {"End of the page"} == list_labels()
+
+    commit(lamps)
+    override(lamps, "resource.md.j2", "Ask us.", "Call us.")
+    assert {"End of the page"} == list_labels()
+
+    override(lamps, "resource.md.j2", "Call us.", "")
+    assert {"End of the page"} == list_labels()
+
+    commit(lamps)
+    override(lamps, "resource.md.j2", footer, f"## Support\n\nAsk us.\n\n{footer}")
+    assert {"Support"} == list_labels()
+
+
 def test_template_that_changes_only_markup_restyles_pages(lamps):
     override(lamps, "parts/example.md.j2", "md.title(example.title), 2", "md.title(example.title), 3")
 

@@ -201,7 +201,8 @@ class LocaleComparison:
         page_causes: list[Cause] = []
         for hunk, causes in blame_hunks(self._steps, versions):
             first = (hunk.after or hunk.before)[0]
-            place = PassagePosition(src_uri=src_uri, anchor=first.anchor, label=first.label)
+            label = "End of the page" if "template" in causes and _is_footer(hunk, versions) else first.label
+            place = PassagePosition(src_uri=src_uri, anchor=first.anchor, label=label)
             edit = _Edit(*hunk.texts, causes, is_back_reference=hunk.is_back_reference)
             self._places[edit].append(place)
             page_causes += causes
@@ -264,6 +265,13 @@ class LocaleComparison:
             return describe_page(self._revision, src_uri, "added", causes)
         redirect = _find_redirect(self._steps[-1].edition.outline, src_uri)
         return describe_page(self._base, src_uri, "removed", causes, redirect)
+
+
+def _is_footer(hunk: Hunk, versions: Sequence[Sequence[Passage]]) -> bool:
+    """Return whether a hunk ends its page, and has no heading or row of its own. Only a notice may follow it."""
+    passages, page = (hunk.after, versions[-1]) if hunk.after else (hunk.before, versions[0])
+    last = next((passage for passage in reversed(page) if "notice" not in passage.classes), None)
+    return last in passages and passages[0].role != "heading" and passages[0].row is None
 
 
 def _read_added(html: str) -> tuple[AddedPassage, ...]:
