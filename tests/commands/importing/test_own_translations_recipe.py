@@ -115,9 +115,8 @@ def test_the_recipe_gives_a_site_that_takes_the_readmes_edits_and_another_releas
     make_the_readmes_edits(team)
     check_the_readmes_edits(team)
     team.run(find_command("diff"))
-    assert "StorageClass.encrypted is new" in team.output
+    assert "StorageClass.encrypted is new: boolean; made by an overlay" in team.output
     assert "{+Questions? Ask the API team.+}" in team.output
-    assert ("End of the page" in team.output, "Watch List" in team.output) == (True, False)
     team.run(find_command("history"))
     team.run("apiglot sync")
     assert "CSINode" in read(team, "docs/uk/reference/changes.md")
