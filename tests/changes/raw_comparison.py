@@ -39,6 +39,9 @@ def _definitions(base: Json, revision: Json) -> Iterator[Difference]:
         yield from _presence("field", old_fields, new_fields, name)
         for field in old_fields.keys() & new_fields.keys():
             yield from _facts(name, field, old_fields[field], new_fields[field], set())
+            was, is_now = ("Deprecated:" in fields[field].get("description", "") for fields in (old_fields, new_fields))
+            if is_now and not was:
+                yield ("fact", name, field, "deprecation-added")
             required = (field in old.get("required", ()), field in new.get("required", ()))
             if required[0] != required[1]:
                 yield ("field", name, field, "required" if required[1] else "optional")

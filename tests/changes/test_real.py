@@ -102,8 +102,10 @@ def test_types_and_operations_of_new_and_removed_kinds_are_explained_by_them(fou
 
 def test_the_way_back_is_the_mirror(models: dict[str, Api], found: list[Change]):
     back = list(find_changes(models["1.36"], models["1.35"]))
+    # A description that no longer says "Deprecated:" may only have been shortened, so that is not reported.
+    mirrored = [change for change in found if change.rule != "deprecation-added"]
 
-    assert Counter((change.path, change.base, change.revision) for change in found) == Counter(
+    assert Counter((change.path, change.base, change.revision) for change in mirrored) == Counter(
         (change.path, change.revision, change.base) for change in back
     )
 
