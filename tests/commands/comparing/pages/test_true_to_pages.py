@@ -67,9 +67,9 @@ def with_context(request: pytest.FixtureRequest, tmp_path: Path) -> Path:
     return tmp_path
 
 
-def run_diff(project: Path) -> dict:
+def run_diff(project: Path, *options: str) -> dict:
     """Return the JSON report of a new process, whose caches have not met the project's texts."""
-    return json.loads(run_program("apiglot", "diff", "HEAD", "--format", "json", cwd=project).stdout)
+    return json.loads(run_program("apiglot", "diff", "HEAD", "--format", "json", *options, cwd=project).stdout)
 
 
 def list_changed_words(report: dict) -> list[tuple[str, str]]:
@@ -119,3 +119,25 @@ def test_the_sentences_of_a_shared_parameter_change_in_one_direction(tmp_path: P
     states = {mark for mark, text in list_changed_words(run_diff(tmp_path)) if "empty list" in text}
 
     assert {state} == states
+
+
+@pytest.mark.parametrize("new_actions", ["list", "list watch"], ids=["removed", "replaced"])
+def test_a_removed_operation_never_had_the_new_words_of_its_parameter(tmp_path: Path, new_actions: str):
+    def write_model(actions: str, description: str) -> None:
+        operation = "{{id: {0}Lamp, method: GET, path: /{0}/lamps, action: {0}, parameters: [room]}}"
+        operations = ", ".join(map(operation.format, actions.split()))
+        kind = KIND.format(field="peak", power=POWER).replace("standard", f"[{operations}]")
+        write(tmp_path, "model/light/lamp-v1.yaml", kind)
+        parameter = f"{{key: room, name: room, in: query, type: string, description: {description}}}"
+        write(tmp_path, "model/parameters.yaml", f"parameters: [{parameter}]\n")
+        regenerate(tmp_path)
+
+    create_project(tmp_path, "en")
+    write_model("get list", "Names the kitchen.")
+    commit(tmp_path)
+    write_model(new_actions, "Names the cellar.")
+
+    words = list_changed_words(run_diff(tmp_path, "--fail-on", "none"))
+
+    assert {"added"} == {mark for mark, text in words if "cellar" in text}
+    assert {"removed"} == {mark for mark, text in words if "kitchen" in text}

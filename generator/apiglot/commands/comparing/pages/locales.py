@@ -42,7 +42,7 @@ from apiglot.commands.comparing.pages.passages import (
 )
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
 from apiglot.commands.comparing.pages.sites import IncludingPage
-from apiglot.document.nodes import Outline, Page, ResourcePage
+from apiglot.document.nodes import Entry, Outline, Page, ResourcePage
 from apiglot.document.structure.parameters import OPEN
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.usage import find_affected_pages
@@ -58,11 +58,6 @@ class _Edit(NamedTuple):
     partial: str = ""
     """The name of the partial that has the passage, if one does."""
     is_back_reference: bool = False
-
-
-class _Include(NamedTuple):
-    name: str
-    is_shortened: bool
 
 
 class LocaleComparison:
@@ -137,18 +132,24 @@ class LocaleComparison:
 
         # First, the partials that the page includes on both sides.
         includes = list_includes(new_markdown)
+        less_used: set[str] = set()
         if old_markdown != new_markdown:
-            includes &= list_includes(old_markdown)
-            swapped = _find_swapped_partials(base.document.page(src_uri), revision.document.page(src_uri))
-            includes = {path for path in includes if _name_partial(path) not in swapped}
+            old_page, new_page = base.document.page(src_uri), revision.document.page(src_uri)
+            swapped = _find_swapped_partials(old_page, new_page)
+            includes = {path for path in includes & list_includes(old_markdown) if _name_partial(path) not in swapped}
+            less_used = {path for path in includes if _list_uses(old_page, path) - _list_uses(new_page, path)}
+            includes -= {path for path in less_used if _list_uses(new_page, path) - _list_uses(old_page, path)}
         partial_paths = self._select_common_partials(includes)
         text_causes = self._record_partials(src_uri, partial_paths)
         markup_causes: list[Cause] = []
         for path in partial_paths:
             markup_causes += blame_steps(self._steps, [reader.partials.get(path) for reader in self.readers])
 
-        # Then the rest of the page. Every step gets the new text of those partials, so that they do not differ again.
-        partials = {path: revision.partials[path] for path in partial_paths}
+        # Then the rest of the page. Every step gets the same text of those partials, so that they do not differ again.
+        # A place that only one side has must show that side's text. For example, a parameter that grows is shortened
+        # where it is repeated, and no page ever had its new sentences there. If each side has such a place, the partial
+        # is compared as a part of the page.
+        partials = {path: (base if path in less_used else revision).partials[path] for path in partial_paths}
         old_expanded = base.expand(old_markdown, partials)
         new_expanded = revision.expand(new_markdown, partials)
         notices = {base.render_notices(src_uri), revision.render_notices(src_uri)}
@@ -285,24 +286,33 @@ def _name_partial(path: str) -> str:
 def _find_swapped_partials(old: Page, new: Page) -> set[str]:
     """Return the old and the new partial of each parameter that now includes a different one.
 
-    Two parameters of one name can swap their partials. A description that grows is also shortened where it is repeated.
+    Two parameters of one name can swap their partials.
     """
     before, after = _map_partials(old), _map_partials(new)
     swapped: set[str] = set()
     for anchor in before.keys() & after.keys():
         if before[anchor] != after[anchor]:
-            swapped.update((before[anchor].name, after[anchor].name))
+            swapped.update((before[anchor], after[anchor]))
     return swapped
 
 
-def _map_partials(page: Page) -> dict[str, _Include]:
-    """Return the partial that each parameter includes, by the parameter's anchor."""
-    partials: dict[str, _Include] = {}
+def _map_partials(page: Page) -> dict[str, str]:
+    """Return the name of each parameter's partial, by the parameter's anchor."""
+    return {entry.anchor: _name_partial(entry.partial) for entry in _iter_parameters(page)}
+
+
+def _list_uses(page: Page, path: str) -> set[str]:
+    """Return the anchors of the parameters that include a partial: either its first sentence or its whole text."""
+    name = _name_partial(path)
+    is_shortened = posixpath.basename(posixpath.dirname(path)) == FIRST
+    entries = (entry for entry in _iter_parameters(page) if _name_partial(entry.partial) == name)
+    return {entry.anchor for entry in entries if bool(entry.whole) == is_shortened}
+
+
+def _iter_parameters(page: Page) -> Iterator[Entry]:
     for operation in getattr(page, "operations", ()):
         for group in operation.groups:
-            for entry in group.entries:
-                partials[entry.anchor] = _Include(_name_partial(entry.partial), is_shortened=bool(entry.whole))
-    return partials
+            yield from group.entries
 
 
 def _render_html(reader: PageReader, src_uri: str, partials: dict[str, str]) -> str:
