@@ -8,6 +8,7 @@ import yaml
 from apiglot.commands.checking.settings import collect_hideable_names
 from apiglot.project import Project
 
+from tests.commands.loaded_modules import list_loaded_modules
 from tests.commands.privacy.projects import (
     MARK,
     configure,
@@ -167,7 +168,7 @@ def test_a_deleted_field_is_not_taken_for_a_misspelled_one(tmp_path):
 
     refusal = export(project, exit_code=3)
 
-    assert "did you mean" not in refusal
+    assert ("did you mean" in refusal, "run `apiglot sync`" in refusal) == (False, False)
     assert "an older release that you still deploy, keep the pattern" in refusal
     configure(project, hide=[])
     export(project)
@@ -188,7 +189,11 @@ def test_a_project_builds_after_deleting_the_file_of_a_kind(tmp_path, hide):
 
 @pytest.mark.parametrize(
     "checks",
-    [{"ignore": [{"id": "hide-unused", "reason": "Several APIs share it."}]}, {"levels": {"hide-unused": "warning"}}],
+    [
+        {"ignore": [{"id": "hide-unused", "reason": "Several APIs share it."}]},
+        {"levels": {"hide-unused": "warning"}},
+        {"levels": {"hide-unused": "warning", "no-such-check": "error"}},
+    ],
 )
 def test_the_settings_of_check_decide_about_an_idle_pattern(tmp_path, checks):
     assert REFUSAL not in export(create_project(tmp_path, SHOP, hide=["Invoice"], checks=checks))
@@ -220,6 +225,55 @@ def test_a_marked_alternative_stops_publishing_although_its_type_is_public_elsew
     assert "the sources now mark Order.carrier" in export(project, exit_code=3)
     run_apiglot("sync", cwd=project)
     export(project)
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        "[{type: string}, {type: integer}, {type: boolean, x-internal: true}]",
+        "[{type: string}, {type: integer}, {type: string, enum: [zqstaff], x-internal: true}]",
+        "[{type: string, minLength: 1, description: A name.}, {type: integer}]",
+    ],
+    ids=["a new one is marked", "one of the same type stays public", "one gains a constraint"],
+)
+def test_a_held_back_model_is_published_if_its_alternatives_are_still_public(tmp_path, options):
+    text = SHOP + "        zqcost: {type: string, x-internal: true}\n        carrier: {oneOf: OPTIONS}\n"
+    project = create_project(tmp_path, text.replace("OPTIONS", "[{type: string}, {type: integer}]"))
+    write(project, {"api.yaml": text.replace("OPTIONS", options)})
+
+    assert REFUSAL not in export(project)
+
+
+def test_a_new_mark_on_a_code_sample_names_only_that_sample(tmp_path):
+    text = SHOP.replace("      summary:", "      x-codeSamples: [{lang: Go, source: zqlist()}]\n      summary:")
+    project = create_project(tmp_path, text)
+    write(project, {"api.yaml": text.replace("lang: Go", "x-internal: true, lang: Go")})
+
+    assert "now mark GET /orders code_samples zqlist() as internal" in export(project, exit_code=3)
+
+
+def test_a_new_mark_on_a_type_that_the_settings_publish_stops_nothing(tmp_path):
+    project = create_project(tmp_path, SHOP, show_internal="used-types")
+    write(project, {"api.yaml": SHOP + "      x-internal: true\n"})
+
+    assert REFUSAL not in export(project)
+
+
+def test_a_project_whose_marked_source_was_never_imported_builds(tmp_path):
+    run_apiglot("init", tmp_path, "--locales", "en")
+    write(tmp_path, {"api.yaml": SHOP + "      x-internal: true\n"})
+    configure(tmp_path, sources={"api": "api.yaml"})
+
+    assert "were never imported" in run_apiglot("build", cwd=tmp_path).output
+
+
+def test_a_source_that_is_ahead_of_the_model_is_exported_if_nothing_is_hidden(tmp_path):
+    project = create_project(tmp_path, SHOP)
+    write(project, {"api.yaml": SHOP + "        total: {type: string}\n"})
+
+    run_apiglot("generate", "--format", "source", "--output", "out/{locale}.yaml", cwd=project)
+
+    assert "total" in (project / "out/en.yaml").read_text(encoding="utf-8")
 
 
 def test_a_held_back_model_is_published_although_only_a_new_internal_operation_uses_its_type(tmp_path):
@@ -294,6 +348,14 @@ def test_a_pattern_for_a_later_name_of_a_published_field_stops_publishing(tmp_pa
     run_apiglot("sync", cwd=project)
     export(project)
     assert not find_private_words(read_files((project / "out").rglob("*")))
+
+
+def test_a_build_of_a_current_model_loads_neither_search_for_private_parts(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
+
+    loaded = list_loaded_modules(project, "build")
+
+    assert {name for name in loaded if name.startswith("commands.privacy.")} == {"commands.privacy.gate"}
 
 
 def test_a_new_mark_is_published_with_show_internal(tmp_path):
@@ -440,6 +502,30 @@ def test_without_its_source_a_deleted_field_passes_and_a_renamed_one_does_not(tm
     assert "Order.zqmargin" not in collect_hideable_names(Project.load(project).api)
 
     assert (REFUSAL in export(project, exit_code)) == bool(exit_code)
+
+
+def test_an_operation_that_was_renamed_by_hand_is_not_taken_for_a_renamed_field(tmp_path):
+    write(tmp_path, {"api.yaml": WITH_MARGIN})
+    project = tmp_path / "site"
+    run_apiglot("init", project)
+    run_apiglot("import", tmp_path / "api.yaml", cwd=project)
+    configure(project, hide=["Order.zqmargin"])
+    order, discovery = project / "model/definitions/order.yaml", project / "model/discovery.yaml"
+    order.write_text(re.sub(r" *- name: zqmargin\n.*\n", "", order.read_text()))
+    discovery.write_text(discovery.read_text().replace("orders", "purchases"))
+
+    assert REFUSAL not in export(project)
+
+
+def test_another_source_inside_a_project_is_published_if_a_pattern_hides_a_field_of_an_overlay(tmp_path):
+    project = create_project(tmp_path, SHOP)
+    patch = "patch: {definitions: {Order: {fields: {zqmargin: {type: string}}}}}\n"
+    write(project, {"model/overlay/definitions/order.yaml": patch, "lamp.yaml": LAMP})
+    configure(project, hide=["Order.zqmargin"])
+
+    run_apiglot("generate", "lamp.yaml", "--single-file", "--output", "lamp.md", cwd=project)
+
+    assert "watts" in (project / "lamp.md").read_text(encoding="utf-8")
 
 
 def test_a_source_inside_a_project_whose_pattern_matches_nothing_is_not_published(tmp_path):

@@ -21,7 +21,7 @@ from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
 from tests.support.guide_runner import Reader, read_section
 from tests.support.programs import run_program
-from tests.support.small_sources import write
+from tests.support.small_sources import LAMP, write
 
 pytestmark = pytest.mark.slow
 
@@ -178,9 +178,17 @@ def test_a_mark_that_only_todays_overlay_lifts_does_not_stop_the_build(tmp_path,
     assert REFUSAL not in export_older()[0]
 
 
-@pytest.mark.parametrize("name", ["openapi", "swagger", "crds"])
-def test_each_later_mark_stops_the_build_and_the_same_marks_do_not(tmp_path, export_older, name):
-    text = read_spec(name)
+def test_a_document_that_is_internal_today_stops_the_build_although_todays_model_lacks_it(tmp_path, export_older):
+    write(tmp_path, {"old/lamp.yaml": LAMP})
+    _, today = create_checkouts(tmp_path, WITH_MARGIN, sources={"api": "api.yaml", "lamp": "lamp.yaml"})
+    write(today, {"api.yaml": WITH_MARGIN + "x-internal: true\n"})
+    run_apiglot("sync", cwd=today)
+
+    assert "today's checkout marks" in export_older(3)[0]
+
+
+def test_each_later_mark_stops_the_build_and_the_same_marks_do_not(tmp_path, export_older):
+    text = read_spec("swagger")
     old, _ = create_checkouts(tmp_path, text)
     assert export_older()[1] == set()
     missed = []

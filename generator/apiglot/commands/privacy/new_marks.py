@@ -83,9 +83,7 @@ def _name_marked_parts(api: Api) -> set[str]:
 
 def _collect_marked_alternatives(api: Api) -> set[tuple[str, Type]]:
     """A marked alternative, such as `{$ref: Drone, x-internal: true}`, becomes a type that older models lack."""
-    wrapped: dict[Type, Type] = {
-        Ref(inline.name): inline.type for inline in api.definitions() if inline.internal and inline.heading
-    }
+    wrapped: dict[Type, Type] = {Ref(inline.name): inline.type for inline in api.definitions() if inline.internal}
     alternatives = _collect_alternatives(api)
     return {(name, wrapped[option]) for name, option in alternatives if option in wrapped} - alternatives
 
@@ -108,7 +106,7 @@ def _collect_facts(api: Api) -> set[tuple[str, str, str]]:
     for name, part in _iter_parts(api):
         for key, value in asdict(part).items():
             members = value.split("\n\n") if isinstance(value, str) else _list_members(value)
-            facts.update((name, key, str(member)) for member in members if member and not isinstance(member, Record))
+            facts.update((name, key, str(member)) for member in members if not isinstance(member, Record))
     return facts
 
 
