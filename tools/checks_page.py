@@ -9,8 +9,8 @@ _INTRODUCTION = """\
 # Checks
 
 `apiglot check` reports stale generated files, mistakes in translations and broken links. It changes none of your
-files, and [skips the texts that it has already checked](building.md#check). Use `--only` with `model`, `catalogs`, `pages`
-or `links` to run some of the checks.
+files, and [skips the texts that it has already checked](building.md#check). Use `--only` with `model`, `catalogs`,
+`pages` or `links` to run some of the checks.
 
 Errors fail the run; warnings and notices do not. A translation gets an error only if it is malformed or certainly
 changes a value. Drafts and imported translations are checked too, but get errors only once they are published.
