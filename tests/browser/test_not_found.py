@@ -174,6 +174,13 @@ def test_a_right_address_shows_no_notice_on_its_way(page, url, target):
     assert page.evaluate("sessionStorage.shown") is None
 
 
+def test_the_anchor_of_a_page_that_instant_navigation_is_about_to_show_is_not_checked(page):
+    page.goto(f"1/en/{WIDGET}")
+    page.evaluate("history.pushState(null, '', '../../operations/pots/')")
+
+    assert visit_fragments(page, ["post-pots", "path=lid"]) == {}
+
+
 def test_a_type_that_fails_to_load_is_not_called_absent(page):
     page.route("**/tree.json", lambda route: route.abort())
     page.goto(f"2/en/{WIDGET}#path=spec.row4.tree4x3")
