@@ -259,6 +259,8 @@ def test_back_from_another_page_returns_with_the_originals(opened):
 @pytest.mark.parametrize("start", ["", "#path=apiVersion", "#filter=spec."])
 def test_another_language_opens_at_the_row_that_is_read(opened, screen, start):
     page = opened(viewport=screen).open(f"uk/{DRIVER}{start}", "networkidle")
+    # The results of the filter replace the rows.
+    expect(page.locator("[role=tree].found")).to_have_count(int("filter" in start))
     top = scroll_to(row(page, "spec.requiresRepublish"), 100)
 
     switch_language(page, "ko")
