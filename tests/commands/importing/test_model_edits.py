@@ -61,7 +61,7 @@ def test_an_edit_stops_the_import_and_can_move_to_an_overlay(lamp, name):
 
     assert all(part in message for part in (PAGE, name, "--keep-edits", "--discard-edits"))
     assert files == read_tree(lamp.root)
-    lamp.run("import", "--keep-edits")
+    assert "no longer has" not in lamp.run("import", "--keep-edits")
     assert (pristine, edited) == (lamp.read(PAGE), Project(lamp.root).api)
     assert {} == lamp.check()
 

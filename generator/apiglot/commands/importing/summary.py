@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import shlex
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Container, Iterator
 from itertools import chain
 from typing import NamedTuple
 
@@ -22,6 +22,7 @@ from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Definition, Keywords, Page, Resource
 from apiglot.model.handwritten import match_types
 from apiglot.model.merging import MergedModel
+from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.parameter_identity import list_schema_differences
 from apiglot.model.paths import locate_types, operation_stem
 from apiglot.model.suggestions import suggest_name
@@ -36,9 +37,12 @@ _NAMED_KINDS = 5
 
 
 def describe_import(
-    project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]
+    project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str], kept: Container[EntryPath] = ()
 ) -> Iterator[StatusLine]:
-    """Yield the hints and warnings of an import of `sources`, and then its effects on the model."""
+    """Yield the hints and warnings of an import of `sources`, and then its effects on the model.
+
+    `kept` has the edited entries that move to overlays. One that was added by hand was never in the source.
+    """
     if not result.api.resources:
         yield StatusLine(_explain_missing_kinds(result))
     yield from map(StatusLine, suggest_source_locale(result.api, project.config))
@@ -47,7 +51,7 @@ def describe_import(
     yield from warn_of_missing_descriptions(result.api)
     # These are not warnings, which would fail a project with `strict` for a mistake of its source.
     yield from map(StatusLine, _describe_undefined_schemes(result.api))
-    yield from map(StatusLine, _describe_effects(project, result, api, sources))
+    yield from map(StatusLine, _describe_effects(project, result, api, sources, kept))
     yield from describe_unlisted_kinds(project, result, api, sources)
     shows_all_internal = project.config.show_internal is True  # The setting can also be "used-types".
     if not shows_all_internal and has_internal_parts(result.api):
@@ -56,12 +60,14 @@ def describe_import(
         yield from map(create_warning, _warn_of_incomplete_operations(result.api, withheld.api))
 
 
-def _describe_effects(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
+def _describe_effects(
+    project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str], kept: Container[EntryPath]
+) -> Iterator[str]:
     """Yield one line for each thing that an import leaves out, removes, replaces or keeps."""
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
     in_sources = add_unlisted_parts(api, result.whole) if project.config.only and result.whole else api
     yield from _describe_removed_kinds(project.imported, in_sources)
-    yield from _describe_other_removals(project.imported, in_sources)
+    yield from _describe_other_removals(project.imported, in_sources, kept)
     yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
     yield from _describe_kept_sources(project.imported, api, sources, project.config)
 
@@ -188,7 +194,7 @@ class Removals(NamedTuple):
     types: list[str]
 
 
-def list_removals(current: Api, api: Api, source: str = "") -> Removals:
+def list_removals(current: Api, api: Api, source: str = "", kept: Container[EntryPath] = ()) -> Removals:
     """Return the kinds, operations and types that an import removes, from one source or all.
 
     The operations and types on the page of a removed kind are not listed with it.
@@ -211,6 +217,8 @@ def list_removals(current: Api, api: Api, source: str = "") -> Removals:
     operations += operations_without_kind
     pages: list[Page] = [*staying, *common]
     definitions = [definition for page in pages for definition in page.definitions]
+    new_requests.update(operation.request for operation in operations if ("operations", operation.request) in kept)
+    new_types.update(definition.name for definition in definitions if ("definitions", definition.name) in kept)
     return Removals(
         kinds=[str(page.gvk) for page in resources if page.gvk not in new_kinds],
         operations=[operation.request for operation in operations if operation.request not in new_requests],
@@ -218,15 +226,17 @@ def list_removals(current: Api, api: Api, source: str = "") -> Removals:
     )
 
 
-def _describe_other_removals(current: Api, api: Api) -> Iterator[str]:
-    removals = list_removals(current, api)
+def _describe_other_removals(current: Api, api: Api, kept: Container[EntryPath]) -> Iterator[str]:
+    removals = list_removals(current, api, kept=kept)
     new_types = {definition.name: definition for definition in api.definitions()}
     fields = []
     for owner in current.definitions():
         # The fields of a removed type are not listed.
         if owner.name in new_types:
             staying = {field.name for field in new_types[owner.name].fields}
-            fields += [f"{owner.short_name}.{field.name}" for field in owner.fields if field.name not in staying]
+            for field in owner.fields:
+                if field.name not in staying and ("definitions", owner.name, "fields", field.name) not in kept:
+                    fields.append(f"{owner.short_name}.{field.name}")
     for noun, names in (("operation", removals.operations), ("type", removals.types), ("field", fields)):
         # The versions of a kind have types of the same name.
         if distinct := dict.fromkeys(names):
