@@ -219,3 +219,57 @@ def test_an_example_keeps_its_serialized_form_only_if_it_has_no_hidden_field():
     full = Example(name="full", value=Json({"id": "a", "margin": "9"}), serialized="id=a&margin=9")
 
     assert values.filter_examples(Ref("Order"), (plain, full)) == (plain, Example(name="full", value=plain.value))
+
+
+def test_a_hidden_field_leaves_the_examples_of_a_model_without_operations():
+    model = api(v3({"Order": record(id=TEXT, margin=TEXT) | {"example": {"id": "a", "margin": "9%"}}}))
+
+    public = withhold_hidden(model, lambda name: name == "Order.margin").api
+
+    assert definition(public, "Order").example.value == {"id": "a"}
+
+
+def test_a_list_is_withheld_if_only_its_items_are_marked():
+    model = shop(Order=record(id=TEXT, codes={"type": "array", "items": TEXT | INTERNAL}))
+
+    assert list_fields(withhold_internal(model).api) == ["id"]
+
+
+@pytest.mark.parametrize(
+    ("rule", "is_kept"),
+    [({"required": ["id"]}, True), ({"minProperties": 3} | INTERNAL, False), (ref("Audit"), False)],
+    ids=["names a public field", "is marked", "names an internal type"],
+)
+def test_a_raw_rule_is_withheld_only_if_it_reveals_something(rule, is_kept):
+    model = shop(Order=record(id=TEXT, note=TEXT) | {"propertyNames": rule}, Audit=record(margin=TEXT) | INTERNAL)
+
+    public, hidden = withhold_internal(model).api, withhold_hidden(model, lambda name: name == "Order.note").api
+
+    assert [bool(definition(shown, "Order").other_rules) for shown in (public, hidden)] == [is_kept, True]
+
+
+def test_a_subtype_does_not_name_its_internal_parent():
+    model = shop(Order={"allOf": [ref("Audit"), record(id=TEXT)]}, Audit=record(margin=TEXT) | INTERNAL)
+
+    assert "Audit" not in repr(withhold_internal(model).api)
+
+
+@pytest.mark.parametrize(
+    ("inherited", "is_withheld"), [({"internal": True}, True), ({"type": "Audit"}, False)], ids=["mark", "type"]
+)
+def test_a_subtype_can_replace_the_internal_type_of_a_field_but_not_its_mark(inherited, is_withheld):
+    types = [
+        define("com.acme.Order", field("id"), field("note") | {"type": "integer"}, bases=["com.acme.Base"]),
+        define("com.acme.Base", field("id"), field("note") | inherited),
+        define("com.acme.Audit", field("margin"), internal=True),
+    ]
+
+    public = withhold_internal(write_model(types, "Order")).api
+
+    assert ("note" not in list_fields(public, "com.acme.Order")) == is_withheld
+
+
+def test_a_choice_that_offers_itself_loses_its_internal_alternative():
+    model = shop(Order={"oneOf": [ref("Order"), ref("Voucher")]} | MAPPED, Voucher=record(by=TEXT) | INTERNAL)
+
+    assert definition(withhold_internal(model).api, "Order").discriminator.mapping == ()
