@@ -41,6 +41,7 @@ def test_a_command_names_the_file_and_writes_nothing(project, path, suffix, advi
 
         assert result.exit_code != 0
         assert f"{where}: is not read, because its extension has capitals; change that to {advice}" in result.output
+        assert "or move the file away" in result.output
     assert read_files(project) == before
 
 
@@ -48,6 +49,19 @@ def test_the_catalog_of_an_application_is_left_alone(project):
     (project / "locales/uk/LC_MESSAGES/django.PO").write_text('msgid "Log in"\nmsgstr "Увійти"\n', encoding="utf-8")
 
     assert "django" not in run(project, "sync") + run(project, "check")
+
+
+def test_a_file_beside_the_catalog_of_its_name_stops_nothing_and_check_names_it(project):
+    """Renaming it would overwrite that catalog."""
+    run(project, "sync")
+    file = project / "locales/uk/LC_MESSAGES/light.PO"
+    if file.exists():
+        pytest.skip("this file system ignores case")
+    file.write_bytes(file.with_suffix(".po").read_bytes())
+
+    run(project, "sync")
+
+    assert "light.PO: this file is not read; move its content to" in run_apiglot("--project", project, "check").output
 
 
 def test_check_names_a_glossary(project):

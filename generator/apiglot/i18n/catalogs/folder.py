@@ -150,10 +150,10 @@ def _open_catalogs(project: FilePath, layout: Layout, domain: str) -> list[Catal
 
 
 def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
-    """Return the matching files of a folder, which need not exist. The extension can have capitals."""
+    """Return the matching files of a folder, which need not exist. `x.PO` counts unless there is an `x.po`."""
     try:
-        files = (path for path in folder.iterdir() if not is_leftover(path.name))
-        return sorted(file for file in files if fnmatch(file.stem + file.suffix.lower(), pattern))
+        files = {file.stem + file.suffix.lower(): file for file in sorted(folder.iterdir())}
+        return [file for name, file in files.items() if fnmatch(name, pattern) and not is_leftover(name)]
     except (FileNotFoundError, NotADirectoryError):
         return []
 
