@@ -1,5 +1,6 @@
 """A release records only what both its sources and its pages have."""
 
+import json
 import shutil
 
 import pytest
@@ -115,3 +116,38 @@ def test_a_withheld_value_loses_its_meaning_but_prose_with_the_name_of_a_paramet
 
     page = (tmp_path / "docs/en/reference/changes.md").read_text()
     assert ("level" in page, "zebra" in page) == (True, False)
+
+
+@each_route
+def test_a_category_that_an_overlay_omits_takes_only_its_own_change_along(top, route):
+    crd = top / "crds/oven.yaml"
+    update_oven(top, DOOR, "pin", "fan: {type: object, properties: {speed: {type: integer}}}")
+    crd.write_text(crd.read_text().replace("plural: ovens", "plural: ovens, categories: [bakery, kitchen]"))
+    run_apiglot("sync")
+    write_overlay(top, {"patch": {"categories": ["kitchen"]}})
+
+    assert record(top, route) == [
+        ("category-added", "", "kitchen"),
+        ("field-added", "fan", "org.example.bakery.v1.Oven.spec.fan"),
+    ]
+
+
+def test_a_renamed_tag_or_removed_operation_leaves_the_parameters_of_the_others(tmp_path, monkeypatch):
+    def format_api(own, shared):
+        def get(*names):
+            parameters = [{"name": name, "in": "query", "schema": {"type": "string"}} for name in names]
+            return {"get": {"tags": ["room"], "parameters": parameters, "responses": {"200": {"description": "OK"}}}}
+
+        paths = {"/lamps": get(*own, *shared), "/bulbs": get(*shared), "/search": get("query")}
+        return json.dumps(json.loads(format_rest("lamps")) | {"paths": paths})
+
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, {"old.json": format_api([], []), "lamps.json": format_api(["room"], ["page"])})
+    run_apiglot("init", ".", "lamps.json", "--locales", "en")
+    run_apiglot("history", "old.json", "lamps.json")
+    write_overlay(tmp_path, {"patch": {"operations": {"GET /search": None}}}, "model/overlay/discovery.yaml")
+    write_overlay(tmp_path, {"patch": {"sources": {"lamps": {"tags": [{"name": "Rooms"}]}}}}, "model/overlay/api.yaml")
+
+    (release,) = Project(tmp_path).visible.api.releases
+
+    assert {change.label for change in release.changes} == {"GET /lamps query room", "query page"}

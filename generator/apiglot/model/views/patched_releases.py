@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property
 from typing import Any
 
 from msgspec.structs import replace
@@ -20,11 +21,13 @@ from apiglot.record import Record
 
 _SOURCES = "api.yaml"
 """Stands for the servers and security schemes of all sources, which a change to any operation can name."""
-_SHARED = "several operations"
+_SOURCE_RULES = ("server-", "security-")
+_KIND_RULES = ("short-name-", "category-", "printer-column-", "selectable-field-")
+"""Only these changes name an item of a kind's own lists. A category such as `bakery` is also in the names of types."""
 _NAME_KEYS = ("name", "code", "url", "scheme", "rule")
 """The keys that name an item of a list, such as a response, a server or a validation rule."""
-_REQUEST = re.compile(r"[A-Z]+ \S+")
-"""The `GET /plots` of the label `GET /plots query debug`."""
+_LABEL = re.compile(r"(?:(?P<request>[A-Z]+ \S+) ?)?\S*(?P<part>.*)")
+"""Finds `GET /plots` and `debug` in `GET /plots query debug`. The label of a shared change lacks the request."""
 _DOCUMENTED_VALUE = re.compile(r"\S+(?=: | \()")
 """The `"steam"` of `"steam": With water.` The diff compares the meanings of values as one description."""
 
@@ -33,19 +36,17 @@ class PatchedParts:
     """The types, fields, operations and list items of an imported model that its published form lacks."""
 
     def __init__(self, imported: Api, published: Api, patches: Iterable[Mapping[str, Any]]) -> None:
-        before, after = _index_parts(imported), _index_parts(published)
+        old, new = _omit_equal_pages(imported, published), _omit_equal_pages(published, imported)
+        before, after = _index_parts(old), _index_parts(new)
         # A patch still names a part that the source has dropped since.
         self._removed = (before.keys() - after.keys()).union(*map(_iter_null_entries, patches))
         self._lost_items: dict[str, set[str]] = {}
         for name, records in before.items():
             if records != after.get(name):
                 self._lost_items[name] = _collect_items(records) - _collect_items(after.get(name, ()))
-        # A change that several operations share names none of them, so it stays if any of them has the item.
-        lost = {item for operation in imported.operations() for item in self._lost_items.get(operation.request, ())}
-        for operation in published.operations():
-            if lost:
-                lost -= _collect_items(after[operation.request])
-        self._lost_items[_SHARED] = lost
+        self._published = published
+        requests = {operation.request for operation in old.operations()}
+        self._lost_by_operations = {item for request in requests for item in self._lost_items.get(request, ())}
 
     def withhold(self, releases: Iterable[Release]) -> tuple[Release, ...]:
         """Return the releases without the changes that concern or name one of these parts."""
@@ -56,30 +57,55 @@ class PatchedParts:
         return tuple(kept)
 
     def _reveals(self, change: ReleaseChange) -> bool:
-        request = _REQUEST.match(change.label)
-        owners: tuple[str, ...]
-        if change.type:
-            owners, part = (change.kind, f"{change.type}.{change.field}".rstrip(".")), ""
-        elif request and request[0] in self._removed:
+        label = _LABEL.match("" if change.type else change.label)
+        assert label
+        if label["request"] in self._removed:
             return True
-        elif request:
-            owners, part = (_SOURCES, request[0]), change.label[request.end() :]
-        else:
-            owners, part = (_SOURCES, change.kind, _SHARED), change.label
         values = f"{change.base} {change.revision}"
         if change.rule == "description-changed":  # A parameter can be named like an ordinary word of some prose.
             values = " ".join(_DOCUMENTED_VALUE.findall(values))
-        text = f"{part} {values}"
-        items = (item for owner in owners for item in self._lost_items.get(owner, ()))
-        # The diff spells the name of a header in lowercase.
-        return any(re.search(rf"(?<![\w-]){re.escape(item)}(?![\w-])", text, re.IGNORECASE) for item in items)
+        text = f"{label['part']} {values}"
+        owners = [label["request"] or f"{change.type}.{change.field}".rstrip(".")]
+        if change.rule.startswith(_KIND_RULES):
+            owners.append(change.kind)
+        if change.rule.startswith(_SOURCE_RULES):
+            owners.append(_SOURCES)
+        if any(_find_items(self._lost_items.get(owner, ()), text) for owner in owners):
+            return True
+        if change.type or label["request"]:
+            return False
+        # A change that several operations share names none of them, so it stays if any of them has the item.
+        return any(item not in self._published_items for item in _find_items(self._lost_by_operations, text))
+
+    @cached_property
+    def _published_items(self) -> set[str]:
+        operations = tuple(self._published.operations())
+        keys = {key for operation in operations for key in operation.parameters}
+        parameters = (parameter for parameter in self._published.parameters if parameter.key in keys)
+        return _collect_items((*operations, *parameters))
+
+
+def _find_items(items: Iterable[str], text: str) -> list[str]:
+    """Return the items that a text has as whole words. The diff spells the name of a header in lowercase."""
+    return [item for item in items if re.search(rf"(?<![\w-]){re.escape(item)}(?![\w-])", text, re.IGNORECASE)]
+
+
+def _omit_equal_pages(api: Api, other: Api) -> Api:
+    """Return a model without the pages that another has too, so that a small patch of a large API costs little."""
+    others = {page.definitions[0].name: page for page in (*other.resources, *other.common)}
+    equal = {id(page) for page in (*api.resources, *api.common) if page == others.get(page.definitions[0].name)}
+    # The page of an inline type can have the constants of a parameter, and a kind's page only names its parameters.
+    common = tuple(page for page in api.common if id(page) not in equal or page.definitions[0].heading)
+    resources = tuple(page for page in api.resources if id(page) not in equal)
+    return replace(api, common=common, resources=resources if api.parameters == other.parameters else api.resources)
 
 
 def _index_parts(api: Api) -> dict[str, tuple[Record, ...]]:
     """Return the records of each kind, type, field and operation, by the name that a recorded change has for it."""
     api = resolve_idioms(api, moves_enums=False)  # As for the diff, a `oneOf` of constants is an `enum`.
     parameters = {parameter.key: parameter for parameter in api.parameters}
-    parts: dict[str, tuple[Record, ...]] = {_SOURCES: api.sources}
+    parts: dict[str, tuple[Record, ...]] = {}
+    parts[_SOURCES] = tuple(item for source in api.sources for item in (*source.servers, *source.security_schemes))
     for resource in api.resources:
         parts[str(resource.gvk)] = (replace(resource, definitions=(), operations=()),)
     for definition in api.definitions():
