@@ -98,6 +98,17 @@ def test_titles_are_plain_text(project):
     assert shown == ["curl", "Beta", "問&答", "R&D", "{key} 5%", "2024年", "<b>料金</b>"]
 
 
+def test_a_reworded_label_in_a_copied_partial_stays_translated_until_it_gets_its_own_translation(project):
+    announce(project, "{{ _('New only') }}")
+    assert list_texts(build(project), "md-banner") == ["「追加」バッジ付き"]
+
+    run(project, "sync")
+    assert list_texts(build(project), "md-banner") == ["「追加」バッジ付き"]
+
+    translate(project, "ja", {"New only": "新規のみ"})
+    assert list_texts(build(project), "md-banner") == ["新規のみ"]
+
+
 def test_hooks_see_the_written_titles_and_no_label_is_borrowed(project):
     hook = """
 from mkdocs.plugins import event_priority

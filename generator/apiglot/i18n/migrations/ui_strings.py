@@ -60,6 +60,16 @@ def load_rewordings() -> tuple[Rewording, ...]:
     return tuple(rewordings)
 
 
+@cache
+def map_plain_rewordings() -> dict[MessageKey, MessageKey]:
+    """Return the new key of each UI string that is no longer in use, if the same values fill both wordings."""
+    return {
+        (each.old_context, each.old): (each.new_context, each.new)
+        for each in load_rewordings()
+        if not (each.plural or each.suffix or each.placeholders or each.last_format)
+    }
+
+
 def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None = None) -> Catalog:
     """Return a `ui` catalog that also has each old translation under its new msgid.
 

@@ -21,6 +21,7 @@ from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation
 
 from apiglot.i18n.extraction.site_texts import create_override_key, find_title_msgid, iter_nav_titles
+from apiglot.i18n.migrations.ui_strings import map_plain_rewordings
 from apiglot.i18n.po.entries import NAV_TITLE, MessageKey
 from apiglot.i18n.translations import Translations
 from apiglot.site.locale.config import list_overridden_settings
@@ -151,7 +152,11 @@ def _find_translated_key(text: str, context: str, translations: Translations) ->
     # The strings of templates/theme are labels. The usual lookup misses those with a context or several lines.
     _, msgid = key
     label = (context, msgid)
-    return label if label != ("", text) and translations.find_label(label) else None
+    if translations.find_label(label):
+        return label if label != ("", text) else None
+    # A copy of a built-in partial can have the former wording of a label.
+    reworded = map_plain_rewordings().get(label)
+    return reworded if reworded and translations.find_label(reworded) else None
 
 
 class _Translation(Markup):
