@@ -32,6 +32,8 @@ def create_index(*names):
         (TERM, "k8s.io/api/storage/v1", "Driver", True),
         ("io.k8s.apimachinery.pkg.api.resource.Quantity", "k8s.io/apimachinery/pkg/api/resource", "Quantity", True),
         ("io.k8s.storage.v1.StorageClass", "k8s.io/api/storage/v1", "StorageClass", True),
+        ("apps.v1.Deployment", "k8s.io/api/apps/v1", "Deployment", True),
+        ("apps.v1.Deployment", "k8s.io/api/batch/v1", "Job", False),
         ("dev.knative.networking.v1.Ingress", "k8s.io/api/networking/v1", "Ingress", False),
         ("io.k8s.networking.gateway.v1.Gateway", "sigs.k8s.io/gateway-api/apis/v1", "Gateway", True),
     ],

@@ -147,7 +147,8 @@ class ApiIndex:
 def _may_be_in_group(definition: Definition, group: str) -> bool:
     """Return whether a type's name has a group of Kubernetes, as `io.k8s.api.rbac.v1.Role` has, or none: `v1.Role`."""
     qualifiers = definition.name.split(".")[:-2]
-    return not qualifiers or (qualifiers[:2] == ["io", "k8s"] and group in definition.name.split("."))
+    # A hand-written type is named after its API group, which can be one word: `apps.v1.Deployment`.
+    return qualifiers in ([], [group]) or (qualifiers[:2] == ["io", "k8s"] and group in definition.name.split("."))
 
 
 def _package(go_import: str) -> str:
