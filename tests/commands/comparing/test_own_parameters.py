@@ -1,5 +1,6 @@
 """A parameter that the owner added to a built-in group changes only when the owner changes it."""
 
+import json
 import shutil
 
 import pytest
@@ -74,6 +75,24 @@ def test_limiting_it_to_handwritten_kinds_removes_it_from_no_server(top):
     Reader(top).follow(step)
 
     assert list_findings("HEAD") == []
+
+
+def test_limiting_it_to_one_operation_removes_it_from_the_others_that_are_listed_by_hand(empty):
+    path = "/apis/light.example.com/v1/lamps"
+    operations = [
+        {"id": action, "action": action, "method": method, "path": path, "parameters": []}
+        for action, method in (("list", "GET"), ("deletecollection", "DELETE"))
+    ]
+    lamp = "model/light/lamp-v1.yaml"
+    run_apiglot("init", ".", "--locales", "en")
+    write(empty, {lamp: LAMP.replace("standard", json.dumps(operations)), PARAMETERS: "parameters:\n"})
+    add_room(empty)
+    commit(empty)
+
+    operations[0]["parameters"] = ["room"]
+    write(empty, {lamp: LAMP.replace("standard", json.dumps(operations)), GROUPS: "parameter_groups: {}\n"})
+
+    assert list_findings("HEAD") == [("parameter-removed", "error", GROUPS)]
 
 
 def test_the_parameter_of_one_endpoint_is_located_where_it_is_defined(empty):

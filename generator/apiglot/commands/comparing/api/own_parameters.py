@@ -23,6 +23,8 @@ def align_own_parameters(base: Side, revision: Side) -> Sides:
         return Sides(_lend(base, new, new.group_additions), revision)
     if not revision.texts:
         return Sides(base, _lend(revision, old, old.group_additions))
+    if not any(page.source for page in new.resources):
+        return Sides(base, revision)
     used_keys = {key for page in new.resources for operation in page.operations for key in operation.parameters}
     limited_keys = used_keys - {key for _, key in new.group_additions}
     limited = tuple((group, key) for group, key in old.group_additions if key in limited_keys)
