@@ -10,7 +10,6 @@ from bench import scaled
 from bench.measure import BenchError, run
 from bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
 from bench.report import Figure, compare, compare_scaled
-from bench.sizes import measure_sizes
 
 _SETTING = "page_fallback: true"
 _GUIDES = 100
@@ -27,9 +26,6 @@ def measure_fallback(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     pairs = [[_time_cold_build(project) for project in projects] for _ in range(rounds + 1)]
     # The first build compiles the templates.
     yield compare("This site with its untranslated guides in every language, relative to without", pairs[1:], 1.3)
-    sizes = [measure_sizes(project.root / "site", LOCALES[1:]).first_query_gzipped / 1000 for project in projects]
-    detail = f"{sizes[1]:.0f} kB without them"
-    yield Figure("First search query in this site's translations, gzipped", sizes[0], None, "kB", detail)
 
 
 def _turn_fallback_off(project: BenchProject) -> None:

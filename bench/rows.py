@@ -148,19 +148,8 @@ def measure_model_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     yield compare("Build after one sentence of the model changed, relative to a cold build", pairs[1:], 0.5)
 
 
-def measure_sync_and_check(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `sync` and `check` of the previous release's site after one sentence changed, against that release."""
-    programs = (workspace.apiglot, workspace.apiglot_previous)
-    pairs = []
-    for _ in range(rounds):
-        projects = [_prepare_edited_site(workspace, program) for program in programs]
-        pairs.append([_time_sync_and_check(project) for project in projects])
-    name = f"Sync and check after one sentence of the model changed, relative to {PREVIOUS_VERSION}"
-    yield compare(name, pairs, 1.05)
-
-
 def count_sync_and_check(workspace: Workspace, _: int) -> Iterator[Figure]:
-    """Compare the instructions of each of those two commands with the previous release's."""
+    """Compare `sync` and `check` of the previous release's site after one sentence changed, in instructions."""
     projects = [_prepare_edited_site(workspace, program) for program in (workspace.apiglot, workspace.apiglot_previous)]
     for command in ("sync", "check"):
         yield _count_command(f"`{command}` after one sentence of the model changed", projects, 1.03, command)
@@ -172,7 +161,7 @@ def count_small_project(workspace: Workspace, _: int) -> Iterator[Figure]:
     for project in projects:
         crd = Path(shutil.copy(REPOSITORY / "tests/specs/lamp.yaml", project.root))
         project.run("init", ".", crd.name, "--locales", "en,uk")
-        _time_sync_and_check(project)
+        _sync_and_check(project)
         _commit(project)
         _reword(crd, *_CRD_EDIT)
     for command in ("sync", "check"):
@@ -193,13 +182,14 @@ def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...]) -> Benc
     """Return a copy of the previous release's site, whose author has run both commands and then reworded a sentence."""
     project = workspace.new_project(program)
     copy_repository(project.root, workspace.previous_checkout)
-    _time_sync_and_check(project)
+    _sync_and_check(project)
     _reword(project.root / _MODEL_FILE, *_MODEL_EDIT)
     return project
 
 
-def _time_sync_and_check(project: BenchProject) -> float:
-    return project.run("sync").cpu_seconds + project.run("check").cpu_seconds
+def _sync_and_check(project: BenchProject) -> None:
+    project.run("sync")
+    project.run("check")
 
 
 def _reword(file: Path, sentence: str, reworded: str) -> None:
@@ -358,7 +348,6 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "whole-instructions": measure_whole_api_instructions,
     "whole": measure_whole_api,
     "model-edit": measure_model_edit,
-    "sync-check": measure_sync_and_check,
     "sync-check-instructions": count_sync_and_check,
     "small-instructions": count_small_project,
     "site-instructions": count_site_builds,
