@@ -64,11 +64,14 @@ _DECIMAL = re.compile(r"[0-9]+(?:\.[0-9]+)?")
 _MILLISECONDS = {
     "ms": 1, "millisecond": 1, "s": 1000, "second": 1000, "m": 60_000, "minute": 60_000,
     "h": 3_600_000, "hour": 3_600_000, "d": 86_400_000, "day": 86_400_000, "week": 604_800_000,
+    "month": 2_628_000_000, "quarter": 7_884_000_000, "year": 31_536_000_000,
 }  # fmt: skip
-_CALENDAR_MILLISECONDS = {"month": 2_628_000_000, "quarter": 7_884_000_000, "year": 31_536_000_000}
-_CALENDAR_UNIT = re.compile(rf"\b({'|'.join(_CALENDAR_MILLISECONDS)})s?\b")
-_TIME_OF_DAY = re.compile(r"[0-9](?::[0-9]{2}|\s?[ap]\.?m\b|\s?[時时시])", re.IGNORECASE)
-"""Matches in `14:30`, `2 p.m.` and `2시`."""
+_INEXACT_UNITS = frozenset({"month", "quarter", "year"})
+"""A month is also 4 weeks, or 31 days."""
+_CALENDAR_UNIT = re.compile(r"(?:\W(?!(?:per|a|each|every)\b)\w+){0,2}?[ -](month|quarter|year)s?\b")
+"""Matches after the 6 of `6 to 18 months` and `6 calendar months`, but not of `6 requests per month`."""
+_AFTER_HOUR = re.compile(r"(?:\W{1,3}(?:\w+ )?[0-9]+){0,3}?(?::[0-9]{2}|\s?[APap]\.?[Mm]\b|[時时시](?![間간]))")
+"""Matches after the 2 of `2:30`, `2 to 4 p.m.` and `2시`, but not of `2시간` (2 hours)."""
 _OFTEN_WORDS = frozenset("012")
 """Many languages express these as an article, a dual form, or a word such as "positive"."""
 
@@ -125,7 +128,8 @@ def check_numbers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     if missing and added:
         what = f"{_join(missing)} became {_join(added)}; use the number that the English has"
         replaced = hit("number-different", added[0].start, added[0].end, what=what)
-        yield replaced if _is_certainly_replaced(missing, added, source, translation) else replaced.as_warning()
+        is_certain = _is_certainly_replaced(missing, added, source.text, translation.text, context.language)
+        yield replaced if is_certain else replaced.as_warning()
     elif added and not pair.implies_count:
         what = f"the English has no {_join(added)}; check the number"
         yield hit("number-different", added[0].start, added[0].end, what=what).as_warning()
@@ -174,14 +178,17 @@ def _check_versions(source: str, translation: str) -> Iterator[Hit]:
             yield hit("version-missing", version=version)
 
 
-def _is_certainly_replaced(missing: list[_Number], added: list[_Number], source: _Side, translation: _Side) -> bool:
+def _is_certainly_replaced(
+    missing: list[_Number], added: list[_Number], source: str, translation: str, language: str
+) -> bool:
     """Return whether the added numbers cannot be the missing ones in another notation or unit."""
-    has_time = _TIME_OF_DAY.search(source.text) or _TIME_OF_DAY.search(translation.text)
 
     def may_restate(original: _Number, translated: _Number) -> bool:
-        if has_time and _is_same_hour(original, translated):
+        is_hour = _AFTER_HOUR.match(source, original.end) or _AFTER_HOUR.match(translation, translated.end)
+        if _has_equal_value(original, translated) or (is_hour and _is_same_hour(original, translated)):
             return True
-        return _has_equal_value(original, translated) or _is_converted(original, translated, source.text)
+        new_unit = translated.unit or find_unit_after(translation.lower(), translated.end, language)
+        return _is_converted(original, _read_unit(original, source.lower()), translated, new_unit)
 
     if len(missing) != len(added):
         return False
@@ -204,29 +211,25 @@ def _is_same_hour(original: _Number, translated: _Number) -> bool:
     return any({hour, hour + 12} <= {*original.values, *translated.values} for hour in range(13))
 
 
-def _is_converted(original: _Number, translated: _Number, source: str) -> bool:
-    """Return whether a number could be a duration of the source in another unit, as with 1 minute and 60 seconds."""
-    lengths = _MILLISECONDS | _CALENDAR_MILLISECONDS
-    # A unit in words is in a language that we may not know, so it could be any.
-    new_units = lengths.keys() & {translated.unit} if translated.unit else lengths.keys()
-    for unit, new_unit in product(lengths.keys() & _read_units(original, source), new_units):
-        # Months and years have no exact length: a month is also 4 weeks, or 31 days.
-        is_rounded = unit != new_unit and not _CALENDAR_MILLISECONDS.keys().isdisjoint((unit, new_unit))
+def _is_converted(original: _Number, unit: str, translated: _Number, new_unit: str) -> bool:
+    """Return whether a number could be a duration in another unit, as with 1 minute and 60 seconds."""
+    # A unit that was not recognized could be any.
+    new_units = _MILLISECONDS.keys() & {new_unit} if new_unit else _MILLISECONDS
+    for old, new in product(_MILLISECONDS.keys() & {unit}, new_units):
+        tolerance = 1e-9 if old == new or _INEXACT_UNITS.isdisjoint((old, new)) else 0.1
         for value, new_value in product(original.values, translated.values):
-            if math.isclose(value * lengths[unit], new_value * lengths[new_unit], rel_tol=0.1 if is_rounded else 1e-9):
+            if math.isclose(value * _MILLISECONDS[old], new_value * _MILLISECONDS[new], rel_tol=tolerance):
                 return True
     return False
 
 
-def _read_units(number: _Number, text: str) -> list[str]:
-    """Return the units that a number may have."""
-    languages = ("en",) if text.isascii() else ("en", *WORDS)
-    unit = number.unit
-    for language in languages:
-        if not unit:
-            unit = find_unit_after(text, number.end, language)
-    # Other words can come between: "6 to 18 months", "12 calendar months".
-    return [unit] if unit else _CALENDAR_UNIT.findall(text.lower())
+def _read_unit(number: _Number, text: str) -> str:
+    """Return the symbol or the English name of a number's unit in lower-case text, or an empty string."""
+    for language in ("en",) if text.isascii() else ("en", *WORDS):
+        if unit := number.unit or find_unit_after(text, number.end, language):
+            return unit
+    calendar_unit = _CALENDAR_UNIT.match(text, number.end)
+    return calendar_unit[1] if calendar_unit else ""
 
 
 def _find_numbers(text: str) -> list[_Number]:

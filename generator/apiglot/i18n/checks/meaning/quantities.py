@@ -86,12 +86,11 @@ def find_unit_after(text: str, position: int, language: str) -> str:
         return _SYMBOLS[symbol[0]]
     has_separator = text.startswith((" ", "\u00a0", "-"), position)
     start = position + 1 if has_separator else position
-    if short := _SHORT_UNIT.match(text, start):
-        return _SHORT_UNITS[short[0]]
-    unit = _compile_units(language).match(text, start)
-    if unit is None:
-        return ""
-    return unit.lastgroup or ""
+    # Names come first, because год is a year in Russian.
+    if unit := _compile_units(language).match(text, start):
+        return unit.lastgroup or ""
+    short = _SHORT_UNIT.match(text, start)
+    return _SHORT_UNITS[short[0]] if short else ""
 
 
 def _count_symbols(excerpt: SentenceRange) -> Counter[str]:
@@ -132,8 +131,8 @@ def _match_inflected(name: str) -> str:
     if _HAN_OR_KANA.match(name):
         return f" ?{re.escape(name)}"
     if _HANGUL.match(name):
-        # 초 (second) also starts 초과 (excess), so the name has to follow a number or stand alone.
-        return rf"(?<=[0-9]) ?{re.escape(name)}|\b{re.escape(name)}(?=(?:에|[을를]|로)?\b)"
+        # 초 (second) also starts 초과 (excess), so the name has to follow a number or stand alone. 분기 is a quarter.
+        return rf"(?<=[0-9]) ?(?!분기){re.escape(name)}|\b{re.escape(name)}(?=(?:에|[을를]|로)?\b)"
     # The last letter of a long name may be an ending: секунда, секундах.
     stem = name[:-1] if len(name) > _MIN_STEM else name
     return rf"(?<![^\W\d]){re.escape(stem)}\w{{0,3}}\b"
