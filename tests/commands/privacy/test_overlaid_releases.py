@@ -1,13 +1,14 @@
 """A release records only what both its sources and its pages have."""
 
 import json
+import re
 import shutil
 
 import pytest
 from apiglot.project import Project
 
 from tests.commands.comparing.commits import commit
-from tests.commands.comparing.ovens import format_rest
+from tests.commands.comparing.ovens import format_crd, format_rest
 from tests.commands.comparing.overlaid import OVERLAY, create_project, patch_fields, update_oven, write_overlay
 from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
@@ -151,3 +152,75 @@ def test_a_renamed_tag_or_removed_operation_leaves_the_parameters_of_the_others(
     (release,) = Project(tmp_path).visible.api.releases
 
     assert {change.label for change in release.changes} == {"GET /lamps query room", "query page"}
+
+
+def format_modes(*values):
+    return f"mode: {{type: string, enum: [{', '.join(values)}]}}"
+
+
+def start_with_modes(top, *values):
+    update_oven(top, format_modes(*values))
+    shutil.copy(top / "crds/oven.yaml", top / "crds-1.0")
+
+
+@each_route
+def test_only_the_public_one_of_two_values_that_the_source_drops_is_recorded(top, route):
+    start_with_modes(top, "bake", "grill", "zebra")
+    write_overlay(top, patch_fields(mode={"enum": ["bake", "grill"]}))
+    commit(top)
+    update_oven(top, format_modes("bake"))
+
+    record(top, route)
+
+    assert [change.base for change in Project(top).imported.releases[0].changes] == ['"grill"']
+
+
+def test_a_value_that_came_and_went_while_it_was_held_back_is_not_recorded(top):
+    start_with_modes(top, "bake", "steam")
+    write_overlay(top, patch_fields(mode={"enum": ["bake"]}))
+    write(top, {"crds-1.1/oven.yaml": format_crd(format_modes("bake", "steam", "zebra"))})
+
+    run_apiglot("history", "crds-1.0", "crds-1.1", "crds")
+
+    assert "zebra" not in (top / "model/changes.yaml").read_text()
+
+
+def test_a_list_that_only_adds_a_value_withholds_no_former_one(top):
+    start_with_modes(top, "bake", "grill")
+    update_oven(top, format_modes("bake"))
+    write_overlay(top, patch_fields(mode={"enum": ["bake", "toast"]}))
+
+    assert record(top, "documents") == [("enum-value-removed", "mode", "")]
+
+
+def test_the_items_that_an_endpoint_drops_are_recorded_unless_a_patch_had_omitted_them(tmp_path, monkeypatch):
+    def format_api(*words):
+        def query(name, **schema):
+            return {"name": name, "in": "query", "schema": {"type": "string", **schema}}
+
+        parameters = [query(name, enum=["age", *(f"{name}{word}" for word in words)]) for name in ("sort", "group")]
+        parameters += [query(f"by{word}") for word in words]
+        responses = {code: {"description": "Done"} for code in ["200", *(f"46{word}" for word in words)]}
+        servers = [{"url": f"https://host{word}.example.org"} for word in ("", *words)]
+        document = json.loads(format_rest("lamps", parameters=parameters, responses=responses))
+        return json.dumps(document | {"servers": servers})
+
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, {"old.json": format_api("1", "2"), "lamps.json": format_api("1", "2")})
+    run_apiglot("init", ".", "lamps.json", "--locales", "en")
+    responses = [{"code": code, "description": "Done"} for code in ("200", "461")]
+    servers = [{"url": f"https://host{word}.example.org"} for word in ("", "1")]
+    patches = {
+        "discovery": {"operations": {"GET /lamps": {"parameters": ["sort", "group", "by1"], "responses": responses}}},
+        "parameters": {"parameters": {"sort": {"enum": ["age", "sort1"]}}},
+        "api": {"sources": {"lamps": {"servers": servers}}},
+    }
+    for page, patch in patches.items():
+        write_overlay(tmp_path, {"patch": patch}, f"model/overlay/{page}.yaml")
+    write(tmp_path, {"lamps.json": format_api()})
+    run_apiglot("sync")
+
+    run_apiglot("history", "old.json", "lamps.json")
+
+    recorded = set(re.findall(r"(?:sort|group|by|46|host)\d", (tmp_path / "model/changes.yaml").read_text()))
+    assert recorded == {"sort1", "group1", "group2", "by1", "461", "host1"}

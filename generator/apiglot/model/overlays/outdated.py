@@ -79,6 +79,12 @@ class PatchedKey(NamedTuple):
         """Return whether it was written for another value than the model file has."""
         return self.pointer in based_on and based_on[self.pointer] != Json(self.stated)
 
+    def may_omit_items(self, previous: Any) -> bool:
+        """Return whether it removes a list or record, or does more than add to the one that it was written for."""
+        if not isinstance(self.value, list | dict):
+            return self.value is None and not self.is_plain_correction
+        return not _only_adds(self.value, _or_empty(previous, like=self.value), Json(self.stated).value)
+
     def follows_source(self, previous: Any) -> bool:
         """Return whether pages take the source's change, given the value that the patch was written for."""
         if self.entry is None or self.is_merged:

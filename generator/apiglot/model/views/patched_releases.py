@@ -7,14 +7,17 @@ A release can be older than an overlay, or come from two source documents, which
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Api, Release, ReleaseChange
+from apiglot.model.api import Api, Page, Parameter, Release, ReleaseChange, Source
+from apiglot.model.overlays.outdated import PatchedKey, iter_patched_keys
+from apiglot.model.overlays.overlay import Content, Overlay, split_model
 from apiglot.model.overlays.patches import to_data
+from apiglot.model.types import Json
 from apiglot.model.views.hiding import filter_changes
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.record import Record
@@ -33,9 +36,13 @@ _DOCUMENTED_VALUE = re.compile(r"\S+(?=: | \()")
 
 
 class PatchedParts:
-    """The types, fields, operations and list items of an imported model that its published form lacks."""
+    """The types, fields, operations and list items of an imported model that its published form lacks.
 
-    def __init__(self, imported: Api, published: Api, patches: Iterable[Mapping[str, Any]]) -> None:
+    `documents` are other releases of the source. Their items count too, in the lists that a patch limits.
+    """
+
+    def __init__(self, imported: Api, published: Api, overlays: Sequence[Overlay], documents: Sequence[Api]) -> None:
+        patches = (overlay.file.patch for overlay in overlays)
         old, new = _omit_equal_pages(imported, published), _omit_equal_pages(published, imported)
         before, after = _index_parts(old), _index_parts(new)
         # A patch still names a part that the source has dropped since.
@@ -45,7 +52,11 @@ class PatchedParts:
             if records != after.get(name):
                 self._lost_items[name] = _collect_items(records) - _collect_items(after.get(name, ()))
         self._published = published
-        requests = {operation.request for operation in old.operations()}
+        if documents and (former_items := list(_iter_former_items(imported, overlays, documents))):
+            shown = _index_parts(published)
+            for name, items in former_items:
+                self._lost_items.setdefault(name, set()).update(items - _collect_items(shown.get(name, ())))
+        requests = {operation.request for operation in imported.operations()}
         self._lost_by_operations = {item for request in requests for item in self._lost_items.get(request, ())}
 
     def withhold(self, releases: Iterable[Release]) -> tuple[Release, ...]:
@@ -90,10 +101,52 @@ def _find_items(items: Iterable[str], text: str) -> list[str]:
     return [item for item in items if re.search(rf"(?<![\w-]){re.escape(item)}(?![\w-])", text, re.IGNORECASE)]
 
 
+def _iter_former_items(
+    imported: Api, overlays: Sequence[Overlay], documents: Sequence[Api]
+) -> Iterator[tuple[str, set[str]]]:
+    """Yield each part that has a limited list, with the items that the patch omits from some documents.
+
+    Once the source drops "steam", `enum: [bake]` omits nothing, but an old document still has that value.
+    """
+    contents = split_model(imported)
+    indexes = list(map(_index_parts, documents))
+    for overlay in overlays:
+        content = contents[overlay.page]
+        for patched in iter_patched_keys(overlay.file.patch, to_data(content)):
+            previous = overlay.file.based_on.get(patched.pointer, Json(patched.stated)).value
+            if not patched.may_omit_items(previous):
+                continue
+            for name in _name_owners(patched, content, imported):
+                lists = [_read_lists(parts.get(name, ()), patched) for parts in indexes]
+                if items := set(_iter_items(lists)) - {"", *_iter_items(patched.value or ())}:
+                    yield name, items
+
+
+def _name_owners(patched: PatchedKey, content: Content, api: Api) -> list[str]:
+    """Return the names of the parts that have a patched key, as in `_index_parts`."""
+    match patched.location:
+        case ("sources", _):
+            return [_SOURCES]
+        case ("parameters", key):
+            return [operation.request for operation in api.operations() if key in operation.parameters]
+    return [".".join(patched.location[1::2]) or str(getattr(content, "gvk", ""))]
+
+
+def _read_lists(records: Iterable[Record], patched: PatchedKey) -> list[Any]:
+    """Return a part's values of a patched key. Parameters are found by name, since a document has its own keys."""
+    if patched.key == "parameters":
+        return [record.name for record in records if isinstance(record, Parameter)]
+    name = (patched.entry or {}).get("name")
+    owners = (record for record in records if not isinstance(record, Parameter) or record.name == name)
+    return [to_data(record).get(patched.key, ()) for record in owners]
+
+
 def _omit_equal_pages(api: Api, other: Api) -> Api:
     """Return a model without the pages that another has too, so that a small patch of a large API costs little."""
-    others = {page.definitions[0].name: page for page in (*other.resources, *other.common)}
-    equal = {id(page) for page in (*api.resources, *api.common) if page == others.get(page.definitions[0].name)}
+    pages: tuple[Page, ...] = (*api.resources, *api.common)
+    other_pages: tuple[Page, ...] = (*other.resources, *other.common)
+    others = {page.definitions[0].name: page for page in other_pages}
+    equal = {id(page) for page in pages if page == others.get(page.definitions[0].name)}
     # The page of an inline type can have the constants of a parameter, and a kind's page only names its parameters.
     common = tuple(page for page in api.common if id(page) not in equal or page.definitions[0].heading)
     resources = tuple(page for page in api.resources if id(page) not in equal)
@@ -105,7 +158,10 @@ def _index_parts(api: Api) -> dict[str, tuple[Record, ...]]:
     api = resolve_idioms(api, moves_enums=False)  # As for the diff, a `oneOf` of constants is an `enum`.
     parameters = {parameter.key: parameter for parameter in api.parameters}
     parts: dict[str, tuple[Record, ...]] = {}
-    parts[_SOURCES] = tuple(item for source in api.sources for item in (*source.servers, *source.security_schemes))
+    parts[_SOURCES] = tuple(
+        Source(name="", format=source.format, servers=source.servers, security_schemes=source.security_schemes)
+        for source in api.sources
+    )
     for resource in api.resources:
         parts[str(resource.gvk)] = (replace(resource, definitions=(), operations=()),)
     for definition in api.definitions():
