@@ -50,6 +50,7 @@ OBJECT = describe_object("o")
 OBJECTS = Value({"type": "array", "items": OBJECT.schema}, [OBJECT.example])
 NESTED = Value(requiring(sort=LIST.schema), {"sort": LIST.example})
 COMPOSED = Value({"anyOf": [{"allOf": [{"$ref": "#/components/schemas/Words"}]}, {"type": "null"}]}, LIST.example)
+WORD_OR_MORE = Value({"anyOf": [STRING, NESTED.schema, OBJECTS.schema]}, "a")
 FILE = Value(STRING | {"format": "binary"})
 PICTURE = Value(STRING | {"contentMediaType": "image/png"})
 JOINED, EXPLODED, AS_JSON = {"explode": False}, {"explode": True}, {"contentType": JSON}
@@ -125,6 +126,7 @@ OPENAPI = {
             deepList=(LIST, DEEP),
             jsonObject=(OBJECT, AS_JSON),
             jsonNested=(NESTED, AS_JSON),
+            either=(WORD_OR_MORE, {}),
         )
     ),
     "otherQuery": refuse_all(
@@ -156,6 +158,14 @@ OPENAPI = {
     "bodyOfGet": Case(describe_body({JSON: OBJECT._asdict()}), (JSON,), method="get"),
     "form": Case(
         describe_form(FORM, text=(TEXT, {}), styled=(WORD, JOINED), object=(OBJECT, {}), **STRUCTURES_AS_JSON)
+    ),
+    "eitherForm": Case(describe_form(FORM, either=(WORD_OR_MORE, {}))),
+    "otherEitherForm": refuse_all(
+        describe_form(
+            FORM,
+            rows=(WORD_OR_MORE._replace(example=OBJECTS.example), {}),
+            deep=(WORD_OR_MORE._replace(example=NESTED.example), DEEP),
+        )
     ),
     "otherForm": refuse_all(
         describe_form(FORM, list=(LIST, {}), items=(LIST, EXPLODED), composed=(COMPOSED, {}), **STYLED_FIELDS)
@@ -200,6 +210,8 @@ SWAGGER = {
     "otherOldParts": refuse_all(describe_swagger_form(PARTS, *list_swagger_lists("formData", "csv", "pipes"))),
 }
 CASES = OPENAPI | SWAGGER
+OPTIONAL_BODY = Case({"requestBody": {"content": {JSON: OBJECT._asdict()}}}, method="get")
+OLD_OPTIONAL_BODY = Case({"parameters": [{"name": "body", "in": "body", "schema": OBJECT.schema}]}, method="get")
 
 
 def describe_paths(cases):
@@ -309,9 +321,11 @@ def reader(browser, tmp_path_factory):
         server.requests = []
         receiver = Receiver(server, folder, "http")
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
-        new = describe_api(describe_paths(OPENAPI), servers=[{"url": receiver.url}]) | {"openapi": "3.1.0"}
+        paths = describe_paths(OPENAPI | {"optionalBody": OPTIONAL_BODY})
+        old_paths = describe_paths(SWAGGER | {"oldOptionalBody": OLD_OPTIONAL_BODY})
+        new = describe_api(paths, servers=[{"url": receiver.url}]) | {"openapi": "3.1.0"}
         new["components"]["schemas"] = {"Words": LIST.schema}
-        old = {"swagger": "2.0", "info": {"title": "Old", "version": "1"}, "paths": describe_paths(SWAGGER)}
+        old = {"swagger": "2.0", "info": {"title": "Old", "version": "1"}, "paths": old_paths}
         old |= {"host": receiver.url.removeprefix("http://"), "schemes": ["http"]}
         write_sources(folder, {"api/new.json": new, "api/old.json": old})
         Project.from_sources(folder / "api", settings={"console": str(SCALAR)}).build(site_dir=folder / "site")
@@ -331,3 +345,10 @@ def test_each_shape_is_sent_as_in_the_sample_or_refused_before_and_after_an_edit
     assert send() == expected
     reader.retype(operation)
     assert send() == expected
+
+
+@pytest.mark.parametrize("name", ["oldOptionalBody", "optionalBody"])
+def test_a_get_is_sent_without_its_optional_body(reader, name):
+    reader.open(name)
+
+    assert reader.send() == (f"/{name}", [], {}, "", "")
