@@ -201,6 +201,9 @@ def test_the_items_that_an_endpoint_drops_are_recorded_unless_a_patch_had_omitte
         parameters = [query(name, enum=["age", *(f"{name}{word}" for word in words)]) for name in ("sort", "group")]
         parameters += [query(f"by{word}") for word in words]
         responses = {code: {"description": "Done"} for code in ["200", *(f"46{word}" for word in words)]}
+        if "462" in responses:
+            schema = {"type": "object", "properties": {"reason": {"type": "string"}}}
+            responses["462"]["content"] = {"application/json": {"schema": schema}}
         servers = [{"url": f"https://host{word}.example.org"} for word in ("", *words)]
         document = json.loads(format_rest("lamps", parameters=parameters, responses=responses))
         return json.dumps(document | {"servers": servers})
@@ -224,3 +227,28 @@ def test_the_items_that_an_endpoint_drops_are_recorded_unless_a_patch_had_omitte
 
     recorded = set(re.findall(r"(?:sort|group|by|46|host)\d", (tmp_path / "model/changes.yaml").read_text()))
     assert recorded == {"sort1", "group1", "group2", "by1", "461", "host1"}
+
+
+def test_an_old_document_names_no_removed_default_alternative_or_endpoint(tmp_path, monkeypatch):
+    def format_api(*words):
+        values = [{"const": value, "description": "A level."} for value in ("low", "high", *words)]
+        fields = {"level": {"type": "string", "oneOf": values}, "url": {"type": "string"}}
+        document = json.loads(format_rest("lamps"))
+        for word in words:
+            fields["url"]["default"] = f"https://{word}.example.org"
+            content = {"application/json": {"schema": {"type": "object", "properties": {"id": {"type": "string"}}}}}
+            responses = {"200": {"description": "OK", "content": content}}
+            document["paths"][f"/{word}"] = {"get": {"operationId": word, "responses": responses}}
+        return json.dumps(document | {"components": {"schemas": {"Lamp": {"type": "object", "properties": fields}}}})
+
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, {"old.json": format_api("zebra"), "lamps.json": format_api()})
+    run_apiglot("init", ".", "lamps.json", "--locales", "en")
+    fields = {"level": {"type": "oneOf(Lamp.level.option1, Lamp.level.option2)"}, "url": {"default": None}}
+    patch = {"definitions": {"Lamp": {"fields": fields}}}
+    write_overlay(tmp_path, {"patch": patch}, "model/overlay/definitions/lamp.yaml")
+    write_overlay(tmp_path, {"patch": {"operations": {"GET /zebra": None}}}, "model/overlay/discovery.yaml")
+
+    run_apiglot("history", "old.json", "lamps.json")
+
+    assert Project(tmp_path).imported.releases[0].changes == ()

@@ -23,6 +23,16 @@ pytestmark = pytest.mark.slow
 REST_KINDS = ("field", "child", "value", "operation", "parameter", "choice", "shared", "response", "header", "server")
 CRD_KINDS = ("field", "child", "value", "rule")
 ROUTES = ("commit", "tags", "document", "documents", "later overlay")
+LIMITED_KINDS = {
+    "value": ("value",),
+    "choice": ("choice",),
+    "parameter": ("parameter",),
+    "shared": ("parameter", "shared"),
+    "response": ("response", "header"),
+    "header": ("response", "header"),
+    "server": ("server",),
+}
+"""The kinds of items in the lists that a patch replaces to omit an item of some kind."""
 TEXT = {"type": "string"}
 
 
@@ -119,6 +129,12 @@ def draw_parts(kinds, rng):
     return parts
 
 
+def withhold_dropped_items(parts):
+    """Make the old items of each limited list private, since a document does not say whether they were."""
+    limited = {kind for part in parts if part.is_private for kind in LIMITED_KINDS.get(part.kind, ())}
+    return [part._replace(is_private=True) if part.kind in limited and not part.is_new else part for part in parts]
+
+
 def release(project, format_source, parts, route, rng):
     """Make the releases 1.0 and 1.1, each with overlays for its own parts, and record the second."""
     private = {"zqvaultz", *(part.word for part in parts if part.is_private)}
@@ -159,6 +175,8 @@ def test_a_release_publishes_exactly_the_public_changes(tmp_path, source, route,
         parts = [part for part in parts if part.is_new or not part.is_private or part.kind == "child"]
         # A document's new private rule and a dropped public one are one change, which is withheld whole.
         parts = [part for part in parts if part.is_new or part.kind != "rule"]
+    if route in ("document", "documents"):
+        parts = withhold_dropped_items(parts)
 
     release(tmp_path, format_shop if source == "rest" else format_oven, parts, route, rng)
 

@@ -80,9 +80,11 @@ class PatchedKey(NamedTuple):
         return self.pointer in based_on and based_on[self.pointer] != Json(self.stated)
 
     def may_omit_items(self, previous: Any) -> bool:
-        """Return whether it removes a list or record, or does more than add to the one that it was written for."""
+        """Return whether it removes a value, or does more than add to the list or record that it was written for."""
+        if self.key == "type":
+            return "oneOf(" in str(self.value)
         if not isinstance(self.value, list | dict):
-            return self.value is None and not self.is_plain_correction
+            return self.value is None and not isinstance(previous, int | float)
         return not _only_adds(self.value, _or_empty(previous, like=self.value), Json(self.stated).value)
 
     def follows_source(self, previous: Any) -> bool:

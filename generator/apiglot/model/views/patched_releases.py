@@ -20,6 +20,7 @@ from apiglot.model.overlays.patches import to_data
 from apiglot.model.types import Json
 from apiglot.model.views.hiding import filter_changes
 from apiglot.model.views.idioms import resolve_idioms
+from apiglot.model.views.patched_parts import follow_patches
 from apiglot.record import Record
 
 _SOURCES = "api.yaml"
@@ -52,12 +53,32 @@ class PatchedParts:
             if records != after.get(name):
                 self._lost_items[name] = _collect_items(records) - _collect_items(after.get(name, ()))
         self._published = published
-        if documents and (former_items := list(_iter_former_items(imported, overlays, documents))):
-            shown = _index_parts(published)
-            for name, items in former_items:
-                self._lost_items.setdefault(name, set()).update(items - _collect_items(shown.get(name, ())))
+        self._formerly_public: set[str] = set()
+        for document in documents:
+            self._add_document(document, imported, overlays)
         requests = {operation.request for operation in imported.operations()}
         self._lost_by_operations = {item for request in requests for item in self._lost_items.get(request, ())}
+
+    def _add_document(self, document: Api, imported: Api, overlays: Sequence[Overlay]) -> None:
+        """Add the parts that only another release of the source has, and that the patches would leave out.
+
+        Once the source drops "steam", `enum: [bake]` omits nothing, but an old document still has that value.
+        """
+        parts, shown = _index_parts(document), _index_parts(self._published)
+        for name, patched in _iter_limited_lists(imported, overlays):
+            public = _collect_items(shown.get(name, ())).union(_iter_items(patched.value or ()), [""])
+            items = set(_iter_items(_read_lists(parts.get(name, ()), patched)))
+            self._lost_items.setdefault(name, set()).update(items - public)
+        operations = []
+        for operation in document.standalone_operations:
+            if operation.request not in self._removed:
+                lost = self._lost_items.get(operation.request, set())
+                self._formerly_public |= _collect_items(parts[operation.request]) - lost
+                responses = tuple(response for response in operation.responses if response.code not in lost)
+                operations.append(replace(operation, responses=responses))
+        # The inline types of an operation or a response are named after it.
+        kept = follow_patches(document, replace(document, standalone_operations=tuple(operations)))
+        self._removed |= {type_.name for type_ in document.definitions()} - {type_.name for type_ in kept.definitions()}
 
     def withhold(self, releases: Iterable[Release]) -> tuple[Release, ...]:
         """Return the releases without the changes that concern or name one of these parts."""
@@ -93,7 +114,7 @@ class PatchedParts:
         operations = tuple(self._published.operations())
         keys = {key for operation in operations for key in operation.parameters}
         parameters = (parameter for parameter in self._published.parameters if parameter.key in keys)
-        return _collect_items((*operations, *parameters))
+        return _collect_items((*operations, *parameters)) | self._formerly_public
 
 
 def _find_items(items: Iterable[str], text: str) -> list[str]:
@@ -101,25 +122,14 @@ def _find_items(items: Iterable[str], text: str) -> list[str]:
     return [item for item in items if re.search(rf"(?<![\w-]){re.escape(item)}(?![\w-])", text, re.IGNORECASE)]
 
 
-def _iter_former_items(
-    imported: Api, overlays: Sequence[Overlay], documents: Sequence[Api]
-) -> Iterator[tuple[str, set[str]]]:
-    """Yield each part that has a limited list, with the items that the patch omits from some documents.
-
-    Once the source drops "steam", `enum: [bake]` omits nothing, but an old document still has that value.
-    """
+def _iter_limited_lists(imported: Api, overlays: Iterable[Overlay]) -> Iterator[tuple[str, PatchedKey]]:
+    """Yield the name of each part in which a patch may omit items, with the patched key."""
     contents = split_model(imported)
-    indexes = list(map(_index_parts, documents))
     for overlay in overlays:
         content = contents[overlay.page]
         for patched in iter_patched_keys(overlay.file.patch, to_data(content)):
-            previous = overlay.file.based_on.get(patched.pointer, Json(patched.stated)).value
-            if not patched.may_omit_items(previous):
-                continue
-            for name in _name_owners(patched, content, imported):
-                lists = [_read_lists(parts.get(name, ()), patched) for parts in indexes]
-                if items := set(_iter_items(lists)) - {"", *_iter_items(patched.value or ())}:
-                    yield name, items
+            if patched.may_omit_items(overlay.file.based_on.get(patched.pointer, Json(patched.stated)).value):
+                yield from ((name, patched) for name in _name_owners(patched, content, imported))
 
 
 def _name_owners(patched: PatchedKey, content: Content, api: Api) -> list[str]:
@@ -138,7 +148,8 @@ def _read_lists(records: Iterable[Record], patched: PatchedKey) -> list[Any]:
         return [record.name for record in records if isinstance(record, Parameter)]
     name = (patched.entry or {}).get("name")
     owners = (record for record in records if not isinstance(record, Parameter) or record.name == name)
-    return [to_data(record).get(patched.key, ()) for record in owners]
+    key = "enum" if patched.key == "type" else patched.key  # A `oneOf` of constants.
+    return [to_data(record).get(key, ()) for record in owners]
 
 
 def _omit_equal_pages(api: Api, other: Api) -> Api:
