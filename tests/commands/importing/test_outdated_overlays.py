@@ -113,6 +113,18 @@ def test_a_field_that_the_source_removes_is_not_brought_back(lamp):
     assert "watts" in list_fields(lamp)
 
 
+def test_an_import_names_the_patched_type_that_the_source_removes(lamp):
+    patch_fields(lamp, "watts: {type: integer}")
+    assert f"{SPEC!r} is not among the definitions" in change_source(lamp, "          spec:", "          status:")
+
+
+def test_a_patched_list_keeps_only_its_additions_when_the_source_drops_the_list(lamp):
+    change_source(lamp, "plural: lamps", "plural: lamps\n    shortNames: [la]")
+    lamp.write(OVERLAY, "patch: {short_names: [la, lp]}\n")
+    change_source(lamp, "shortNames: [la]", "")
+    assert ("lp",) == Project(lamp.root).api.resources[0].short_names
+
+
 def test_an_added_field_takes_the_facts_of_the_source_that_now_has_it(lamp):
     patch_fields(lamp, "lumens: {type: string, description: Ours.}")
     change_source(lamp, "watts:", "lumens:")
@@ -468,6 +480,15 @@ def test_a_patched_type_follows_the_source_unless_that_may_have_renamed_a_withhe
     assert (shown, True) == (str(api.field("land").type), "overlay-outdated" in api.check())
 
 
+def test_an_added_field_takes_the_named_type_of_the_source_that_now_has_it(api):
+    import_schema(api, {"id": {"type": "string"}})
+    patch_land(api, {"type": "string"})
+
+    import_schema(api, {"land": ref("Token")})
+
+    assert 'ref("Token")' == str(api.field("land").type)
+
+
 def test_objects_of_one_name_are_different_values_of_an_enum(api):
     public, private = {"name": "plan", "level": 1}, {"name": "plan", "level": 9}
     import_schema(api, {"land": {"enum": [public, "staff"]}})
@@ -632,6 +653,7 @@ def test_a_parameter_does_not_take_the_place_of_one_with_a_similar_key(api, befo
         ("room", [query("room", "Reworded."), query("debug", "Reworded.")], "room.lamps"),
         ("room", [query("area"), query("debug")], ""),
         ("room", [query("area"), query("trace")], ""),
+        ("room debug page", [], "page"),
     ],
 )
 def test_patched_parameters_follow_the_source_one_by_one(api, patched, stated, shown):
@@ -714,6 +736,7 @@ def test_a_header_that_takes_the_place_of_another_waits_in_a_patch_that_omits_a_
     [
         ({}, True),
         ({"facts": {"max_length": 9}}, True),
+        ({"type": "integer"}, True),
         ({"type": None}, False),
         ({"examples": None}, False),
         ({"examples": [{"value": {"a": 1}, "media_type": "application/json"}]}, False),
@@ -763,6 +786,15 @@ def test_a_patched_body_follows_the_mark_of_an_example(api):
 
     body = read_operation(api).body
     assert ("Ours.", ["b"]) == (body.description, [example.value.value for example in body.examples])
+
+
+def test_a_patched_body_goes_when_the_source_removes_it(api):
+    import_operations(api, {"/lamps": accept()})
+    patch_operation(api, {"body": {"type": "string", "description": "Ours."}})
+
+    import_operations(api, {"/lamps": {}})
+
+    assert read_operation(api).body is None
 
 
 def test_patched_items_follow_a_lower_limit_and_a_new_value(api):
