@@ -4,6 +4,7 @@ import json
 
 import pytest
 from apiglot.model.api import Example
+from apiglot.model.inheritance import get_withheld_fields, list_parents
 from apiglot.model.overlays.overlay import apply_overlays, load_overlays
 from apiglot.model.types import Json, Ref
 from apiglot.model.views.hidden_values import ValueFilter
@@ -273,3 +274,111 @@ def test_a_choice_that_offers_itself_loses_its_internal_alternative():
     model = shop(Order={"oneOf": [ref("Order"), ref("Voucher")]} | MAPPED, Voucher=record(by=TEXT) | INTERNAL)
 
     assert definition(withhold_internal(model).api, "Order").discriminator.mapping == ()
+
+
+def test_a_model_with_nothing_to_withhold_is_not_copied():
+    model = shop(Order=record(id=TEXT))
+
+    assert withhold_internal(model).api is model
+    assert withhold_hidden(model, lambda _: False).api is model
+
+
+def test_used_types_does_not_publish_a_marked_inline_alternative():
+    model = shop(Order=record(payment={"oneOf": [record(card=TEXT), record(voucher=TEXT) | INTERNAL]}))
+
+    assert "voucher" not in repr(withhold_internal(model, show="used-types").api)
+
+
+def test_hidden_types_and_fields_are_listed_apart():
+    model = shop(Order=record(id=TEXT, margin=TEXT), Audit=record(id=TEXT))
+
+    withheld = withhold_hidden(model, lambda name: name in {"Audit", "Order.margin"})
+
+    assert (withheld.types, withheld.fields) == (("Audit",), ("Order.margin",))
+
+
+def test_a_subtype_remembers_the_hidden_field_that_its_parent_still_has():
+    model = shop(Order={"allOf": [ref("Base"), record(id=TEXT)]}, Base=record(margin=TEXT))
+
+    public = withhold_hidden(model, lambda name: name == "Order.margin").api
+
+    assert get_withheld_fields(definition(public, "Order")) == {"margin"}
+
+
+@pytest.mark.parametrize("is_marked", [True, False], ids=["internal", "hidden"])
+def test_a_validation_rule_goes_with_the_field_that_it_names(is_marked):
+    rules = [{"rule": "has(self.id)"}, {"rule": "has(self.margin)"}]
+    model = write_model([define("Order", field("id"), field("margin", internal=is_marked), validations=rules)], "Order")
+
+    withheld = withhold_internal(model) if is_marked else withhold_hidden(model, lambda name: name == "Order.margin")
+
+    assert [cel.rule for cel in definition(withheld.api, "Order").validations] == ["has(self.id)"]
+
+
+def test_the_discriminator_of_an_inline_choice_identifies_the_example_of_an_internal_alternative():
+    examples = [{"by": "Card"}, {"by": "gift"}]
+    model = take_payments(CHOICE | MAPPED, {}, INTERNAL, examples)
+
+    assert definition(withhold_internal(model).api, "Order").fields[0].example.value == examples[:1]
+
+
+def test_the_mapping_of_a_lists_items_loses_its_internal_alternative():
+    model = take_payments(CHOICE | MAPPED, {}, INTERNAL, [])
+
+    assert definition(withhold_internal(model).api, "Order").fields[0].items.discriminator.mapping == ()
+
+
+def test_a_marked_alternative_leaves_the_mapping_although_another_one_is_a_list_of_its_type():
+    choice = {"oneOf": [ref("Voucher") | INTERNAL, ref("Booklet")]}
+    model = shop(Order=choice | MAPPED, Booklet={"type": "array", "items": ref("Voucher")}, Voucher=record(by=TEXT))
+
+    assert definition(withhold_internal(model).api, "Order").discriminator.mapping == ()
+
+
+def test_a_discriminator_goes_with_its_internal_field():
+    model = shop(Order=record(id=TEXT, by=TEXT | INTERNAL) | SELECTOR)
+
+    assert definition(withhold_internal(model).api, "Order").discriminator is None
+
+
+@pytest.mark.parametrize(("first", "second"), [("Audit", "Base"), ("Base", "Audit")])
+def test_a_type_that_only_combines_its_parents_keeps_the_public_one(first, second):
+    types = [
+        define("Order", type=first, bases=[second]),
+        define("Base", field("id")),
+        define("Audit", field("margin"), internal=True),
+    ]
+
+    public = withhold_internal(write_model(types, "Order")).api
+
+    assert list_parents(definition(public, "Order")) == ("Base",)
+
+
+def test_a_subtype_does_not_require_an_inherited_field_of_an_internal_type():
+    types = [
+        define("Order", field("id"), type="Base", other_rules=[{"required": ["audit"]}]),
+        define("Base", field("note"), field("audit", type="Audit")),
+        define("Audit", field("margin"), internal=True),
+    ]
+
+    assert definition(withhold_internal(write_model(types, "Order")).api, "Order").other_rules == ()
+
+
+@pytest.mark.parametrize(("is_marked", "types"), [(True, set()), (False, {"Order"})])
+def test_a_file_goes_whole_only_if_its_first_type_is_marked_itself(is_marked, types):
+    first = define("Trail", type="[]Audit", internal=is_marked)
+    model = write_model([first, define("Audit", field("margin"), internal=True), define("Order", field("id"))], "Order")
+
+    assert list_types(withhold_internal(model).api) == types
+
+
+def test_a_choice_keeps_an_alternative_that_the_model_does_not_define():
+    selector = {"field": "by", "mapping": [["card", "com.other.Card"], ["gift", "Voucher"]]}
+    types = [
+        define("Payment", type="oneOf(com.other.Card, Voucher)", discriminator=selector),
+        define("Voucher", field("by"), internal=True),
+    ]
+
+    public = withhold_internal(write_model(types, "Payment")).api
+
+    assert definition(public, "Payment").discriminator.mapping == (("card", "com.other.Card"),)
