@@ -9,7 +9,7 @@ from tests.commands.comparing.bakery import read_report
 from tests.commands.comparing.commits import commit
 from tests.commands.comparing.ovens import format_rest
 from tests.commands.comparing.overlaid import create_project, update_oven, write_overlay
-from tests.commands.importing.test_group_additions import GROUPS, LAMP, PARAMETERS, ROOM
+from tests.commands.importing.own_parameter import GROUPS, LAMP, PARAMETERS, ROOM
 from tests.support.command_line import run_apiglot
 from tests.support.guide_runner import Reader, read_section
 from tests.support.small_sources import write

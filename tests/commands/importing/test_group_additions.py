@@ -5,23 +5,11 @@ from apiglot.files.plan import read_tree
 from apiglot.project import Project
 
 from tests.commands.importing.handwritten import Site
+from tests.commands.importing.own_parameter import GROUPS, LAMP, PARAMETERS, ROOM
 from tests.support.data_folder import require_data
 from tests.support.guide_runner import ROOT, Reader, read_section
 
 GREENHOUSE = "model/garden/greenhouse-v1.yaml"
-GROUPS = "model/operations.yaml"
-PARAMETERS = "model/parameters.yaml"
-ROOM = "- {key: room, name: room, in: query, type: string, description: Selects one room.}\n"
-LAMP = """\
-group: light.example.com
-version: v1
-kind: Lamp
-plural: lamps
-scope: Namespaced
-status_subresource: true
-operations: standard
-definitions: [{name: Lamp, description: A lamp., fields: [{name: status, type: string, description: Its state.}]}]
-"""
 
 
 @pytest.fixture
