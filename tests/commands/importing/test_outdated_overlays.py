@@ -778,6 +778,16 @@ def test_a_patch_that_adds_a_credential_follows_a_change_of_security(api):
     assert ["token", "staff"] == [credential.scheme for (credential,) in read_operation(api).security]
 
 
+@pytest.mark.parametrize(("security", "shown"), [([{"token": []}, {"staff": []}], ["key"]), ([], [])])
+def test_an_operation_needs_a_credential_while_its_new_one_waits(api, security, shown):
+    import_operations(api, {"/lamps": {"security": [{"key": []}, {"staff": []}]}})
+    patch_operation(api, {"security": [[{"scheme": "key"}]]})
+
+    import_operations(api, {"/lamps": {"security": security}})
+
+    assert shown == [credential.scheme for (credential,) in read_operation(api).security]
+
+
 def test_a_patched_body_follows_the_mark_of_an_example(api):
     import_operations(api, {"/lamps": accept(one={"value": "a"}, two={"value": "staff"})})
     patch_operation(api, {"body": Json(to_data(read_operation(api))["body"] | {"description": "Ours."}).value})

@@ -184,7 +184,9 @@ def _merge(key: str, own: Any, old: Any, new: Any, *, takes_new: bool) -> Any:
     if key == "enum" and not (old and new):
         return [value for value in new or () if value in own]
     if isinstance(own, list):
-        return _merge_items(key, own, old, new or [], takes_new=takes_new)
+        merged = _merge_items(key, own, old, new or [], takes_new=takes_new)
+        # An empty `security` would say that no credential is needed.
+        return own if key == "security" and new and not merged else merged
     if key == "body" and new is None:
         return None
     return _merge_keys(own, old, new or {}, takes_new=takes_new)
