@@ -7,6 +7,7 @@ import yaml
 from openapi_spec_validator import validate
 
 from tests.commands.privacy.projects import configure, read_files
+from tests.compat.editing import replace_text
 from tests.rest.downloads import create_project, translate
 from tests.rest.pages import OK, describe_api, json_body, ref
 from tests.support.command_line import run_apiglot
@@ -137,3 +138,15 @@ def test_a_value_stays_where_a_page_still_lists_it(tmp_path):
 
     assert {"limited": PUBLIC, "other": TIER, "widened": TIER} == components["schemas"]["Order"]["properties"]
     assert {"Tier": json_body(TIER)} == components["responses"]
+
+
+def test_an_edited_description_in_a_shortened_list_is_harvested(tmp_path):
+    tier = {"enum": ["zq", "basic", "plus"], "x-enum-descriptions": ["For zq.", "The usual one.", "The larger one."]}
+    export(tmp_path, describe_orders({"tier": tier}), patch_order(tier={"enum": ["basic", "plus"]}))
+    replace_text(tmp_path / "out/uk/api.yaml", "The larger one.", "Більший.")
+
+    run_apiglot("harvest", "--locale", "uk", "out/uk/api.yaml", "--accept", cwd=tmp_path)
+    run_apiglot("generate", cwd=tmp_path)
+
+    exported = read_export(tmp_path, "uk")["components"]["schemas"]["Order"]["properties"]["tier"]
+    assert ["The usual one.", "Більший."] == exported["x-enum-descriptions"]

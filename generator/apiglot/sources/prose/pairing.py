@@ -158,6 +158,10 @@ class Pairing:
         for left_child, right_child in self._match_children(left, left_children, right_children):
             if left_child.kind != TEXTS or _has_same_order(left, right, left_child):
                 yield left_child, right_child
+            elif isinstance(right_child.value, list):  # An export lacks the values that a patch removes.
+                originals = _index_meanings(left, self._first.list_places(left_child))
+                copies = _index_meanings(right, self._second.list_places(right_child))
+                self.places += [(place, copies[value]) for value, place in originals.items() if value in copies]
 
     def _refers_elsewhere(self, left: SourceNode, right: SourceNode, target: SourceNode) -> bool:
         """Return whether the second document has the target of the first one's reference, but uses another."""
@@ -481,6 +485,14 @@ def _number_repeats(keys: Sequence[Hashable]) -> list[Hashable]:
 def _has_same_order(left: SourceNode, right: SourceNode, texts: SourceNode) -> bool:
     """Return whether the meanings of enum values can be matched. In a list, they follow the order of the values."""
     return isinstance(texts.value, dict) or left.value.get("enum") == right.value.get("enum")
+
+
+def _index_meanings(schema: SourceNode, places: Sequence[ProsePlace]) -> dict[str, ProsePlace]:
+    """Return the texts of a list by their enum values, if it has one for each."""
+    enum = schema.value.get("enum")
+    if not isinstance(enum, list) or len(enum) != len(places):
+        return {}
+    return {repr(value): place for value, place in zip(enum, places, strict=True) if place.text}
 
 
 def _count_siblings(place: ProsePlace, places: Sequence[ProsePlace]) -> int:
