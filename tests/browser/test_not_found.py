@@ -17,6 +17,7 @@ from tests.support.small_sources import write
 WIDGET = "reference/example/widget-v1/"
 POTS = "reference/operations/pots/"
 BODY = "post-pots-body-fields"
+EXAMPLE = "apiVersion: example.org/v1\nkind: Widget\nmetadata:\n  name: one\nspec:\n  extra:\n    unlisted: 1\n"
 RECORD_NOTICES = """new MutationObserver(() => {
   const notice = document.querySelector(".not-found:not([hidden])");
   if (notice) sessionStorage.shown = notice.textContent;
@@ -36,6 +37,8 @@ def describe_widget(*, is_large):
         "bins": {"type": "object", "additionalProperties": describe_object(size=STRING)},
         "ports": {"type": "array", "items": describe_object(name=STRING)},
         "free": {"type": "object", "x-kubernetes-preserve-unknown-fields": True},
+        "extra": describe_object(known=STRING) | {"x-kubernetes-preserve-unknown-fields": True},
+        "codes[]": STRING,
         **({"novelty": STRING} if is_large else {}),
     }
     return crd_data(describe_object(spec=describe_object(**rows, **fields)))
@@ -61,6 +64,7 @@ def address(tmp_path_factory):
         write(
             project, {"docs/en/guide.md": "# Guide\n\n## Planting\n", "docs/uk/guide.md": "# Посібник\n\n## Садіння\n"}
         )
+        write(project, {"model/overlay/example/widget-v1.yaml": json.dumps({"example": EXAMPLE})})
         with (project / "mkdocs.yml").open("a", encoding="utf-8") as settings:
             settings.write("site_url: https://example.org/\n")
         with pytest.MonkeyPatch.context() as patch:
@@ -115,6 +119,7 @@ def test_only_a_path_that_certainly_names_no_field_is_reported(page):
     right += [
         "spec.labels.app.kubernetes.io/name",
         "spec.free.anything",
+        "spec.codes[]",
         "metadata.name",
         "apiVersion",
         "spec&only=new",
@@ -124,6 +129,14 @@ def test_only_a_path_that_certainly_names_no_field_is_reported(page):
     assert visit_fragments(page, [f"path={path}" for path in absent + right]) == {
         f"path={path}": path for path in absent
     }
+
+
+def test_a_key_of_the_example_is_right_even_if_the_schema_only_preserves_it(page):
+    page.goto(f"1/en/{WIDGET}")
+    page.locator(".fields-example").get_by_role("link", name="unlisted").click()
+
+    expect(page.locator("[aria-selected][data-path='spec.extra']")).to_be_visible()
+    assert page.evaluate("sessionStorage.shown") is None
 
 
 def test_a_body_knows_its_alternatives_its_hidden_statuses_and_its_filtered_rows(page):
