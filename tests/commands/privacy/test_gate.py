@@ -215,9 +215,10 @@ def test_each_mark_that_the_model_lacks_stops_publishing(tmp_path, name):
     assert missed == []
 
 
-def test_a_marked_alternative_stops_publishing_although_its_type_is_public_elsewhere(tmp_path):
-    options = '[{$ref: "#/components/schemas/Drone"}, {type: string}]'
-    fields = f'        carrier: {{oneOf: {options}}}\n        scout: {{$ref: "#/components/schemas/Drone"}}\n'
+@pytest.mark.parametrize("schema", ["CHOICE", "{type: array, items: {type: object, additionalProperties: CHOICE}}"])
+def test_a_marked_alternative_stops_publishing_although_its_type_is_public_elsewhere(tmp_path, schema):
+    carrier = schema.replace("CHOICE", '{oneOf: [{$ref: "#/components/schemas/Drone"}, {type: string}]}')
+    fields = f'        carrier: {carrier}\n        scout: {{$ref: "#/components/schemas/Drone"}}\n'
     text = SHOP + fields + "    Drone: {type: object, properties: {range: {type: integer}}}\n"
     project = create_project(tmp_path, text)
     write(project, {"api.yaml": text.replace('Drone"}, ', 'Drone", x-internal: true}, ')})
@@ -230,15 +231,15 @@ def test_a_marked_alternative_stops_publishing_although_its_type_is_public_elsew
 @pytest.mark.parametrize(
     "options",
     [
-        "[{type: string}, {type: integer}, {type: boolean, x-internal: true}]",
-        "[{type: string}, {type: integer}, {type: string, enum: [zqstaff], x-internal: true}]",
-        "[{type: string, minLength: 1, description: A name.}, {type: integer}]",
+        "[{type: string}, {type: boolean}, {type: number, x-internal: true}]",
+        "[{type: string}, {type: boolean}, {type: string, enum: [zqstaff], x-internal: true}]",
+        "[{type: string, minLength: 1, description: A name.}, {type: boolean}]",
     ],
     ids=["a new one is marked", "one of the same type stays public", "one gains a constraint"],
 )
 def test_a_held_back_model_is_published_if_its_alternatives_are_still_public(tmp_path, options):
     text = SHOP + "        zqcost: {type: string, x-internal: true}\n        carrier: {oneOf: OPTIONS}\n"
-    project = create_project(tmp_path, text.replace("OPTIONS", "[{type: string}, {type: integer}]"))
+    project = create_project(tmp_path, text.replace("OPTIONS", "[{type: string}, {type: boolean}]"))
     write(project, {"api.yaml": text.replace("OPTIONS", options)})
 
     assert REFUSAL not in export(project)
@@ -252,6 +253,16 @@ def test_a_new_mark_on_a_code_sample_names_only_that_sample(tmp_path):
     assert "now mark GET /orders code_samples zqlist() as internal" in export(project, exit_code=3)
 
 
+def test_a_new_mark_on_a_link_stops_publishing_although_the_text_before_it_has_changed(tmp_path):
+    text = SHOP.replace("      summary:", "      description: Old.\n      externalDocs: {url: LINK}\n      summary:")
+    project = create_project(tmp_path, text.replace("LINK", "'https://zqwiki.example'"))
+    write(
+        project, {"api.yaml": text.replace("LINK", "'https://zqwiki.example', x-internal: true").replace("Old", "New")}
+    )
+
+    assert "now mark GET /orders as internal" in export(project, exit_code=3)
+
+
 def test_a_new_mark_on_a_type_that_the_settings_publish_stops_nothing(tmp_path):
     project = create_project(tmp_path, SHOP, show_internal="used-types")
     write(project, {"api.yaml": SHOP + "      x-internal: true\n"})
@@ -259,9 +270,10 @@ def test_a_new_mark_on_a_type_that_the_settings_publish_stops_nothing(tmp_path):
     assert REFUSAL not in export(project)
 
 
-def test_a_project_whose_marked_source_was_never_imported_builds(tmp_path):
+@pytest.mark.parametrize("text", [SHOP, SHOP.replace("paths:", "paths: [")], ids=["valid", "unfinished"])
+def test_a_project_whose_marked_source_was_never_imported_builds(tmp_path, text):
     run_apiglot("init", tmp_path, "--locales", "en")
-    write(tmp_path, {"api.yaml": SHOP + "      x-internal: true\n"})
+    write(tmp_path, {"api.yaml": text + "      x-internal: true\n"})
     configure(tmp_path, sources={"api": "api.yaml"})
 
     assert "were never imported" in run_apiglot("build", cwd=tmp_path).output
@@ -344,7 +356,9 @@ def test_a_pattern_for_a_later_name_of_a_published_field_stops_publishing(tmp_pa
     write(project, {"api.yaml": WITH_MARGIN.replace(*renamed)})
     configure(project, hide=[pattern])
 
-    assert f"hide: {pattern} matches nothing" in export(project, exit_code=3)
+    refusal = export(project, exit_code=3)
+    assert f"hide: {pattern} matches nothing" in refusal
+    assert "If it is new in the sources, run `apiglot sync`" in refusal
     run_apiglot("sync", cwd=project)
     export(project)
     assert not find_private_words(read_files((project / "out").rglob("*")))
@@ -356,6 +370,13 @@ def test_a_build_of_a_current_model_loads_neither_search_for_private_parts(tmp_p
     loaded = list_loaded_modules(project, "build")
 
     assert {name for name in loaded if name.startswith("commands.privacy.")} == {"commands.privacy.gate"}
+
+
+def test_a_second_build_takes_the_verdicts_on_patterns_and_translations_from_the_cache(tmp_path):
+    project = create_project(tmp_path, WITH_MARGIN, hide=["Order.zqmargin"])
+    searches = {"commands.checking.settings", "commands.checking.rejected_translations"}
+
+    assert [searches & list_loaded_modules(project, "build") for _ in range(2)] == [searches, set()]
 
 
 def test_a_new_mark_is_published_with_show_internal(tmp_path):
