@@ -354,14 +354,23 @@ def test_a_type_that_only_combines_its_parents_keeps_the_public_one(first, secon
     assert list_parents(definition(public, "Order")) == ("Base",)
 
 
-def test_a_subtype_does_not_require_an_inherited_field_of_an_internal_type():
+def test_a_rule_does_not_name_a_field_of_an_internal_type_through_an_alias():
     types = [
-        define("Order", field("id"), type="Base", other_rules=[{"required": ["audit"]}]),
-        define("Base", field("note"), field("audit", type="Audit")),
+        define("Cart", field("order", type="Order", other_rules=[{"required": ["audit"]}])),
+        define("Order", type="Base"),
+        define("Base", field("id"), field("audit", type="Audit")),
         define("Audit", field("margin"), internal=True),
     ]
 
-    assert definition(withhold_internal(write_model(types, "Order")).api, "Order").other_rules == ()
+    assert definition(withhold_internal(write_model(types, "Cart")).api, "Cart").fields[0].other_rules == ()
+
+
+def test_a_field_stays_if_the_model_does_not_define_its_type():
+    model = write_model(
+        [define("Order", field("card", type="com.other.Card"), field("margin", internal=True))], "Order"
+    )
+
+    assert list_fields(withhold_internal(model).api) == ["card"]
 
 
 @pytest.mark.parametrize(("is_marked", "types"), [(True, set()), (False, {"Order"})])

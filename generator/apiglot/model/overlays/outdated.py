@@ -258,8 +258,8 @@ def _index_items(key: str, items: list[Any]) -> dict[Json, Any]:
 
 
 def _list_types(expression: Any) -> set[str]:
-    with suppress(ValueError):  # The author can edit `based_on`.
-        return set(iter_references(parse_type(str(expression or "any"))))
+    with suppress(ValueError):  # The source can have no type, and the author can edit `based_on`.
+        return set(iter_references(parse_type(str(expression))))
     return set()
 
 
