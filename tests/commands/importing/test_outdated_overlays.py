@@ -5,6 +5,7 @@ import shutil
 
 import pytest
 import yaml
+from apiglot.model.overlays.outdated import PatchedKey
 from apiglot.model.overlays.patches import to_data
 from apiglot.model.types import Json
 from apiglot.project import Project
@@ -192,6 +193,13 @@ def test_only_a_removed_value_loses_the_meaning_that_a_patch_gives_it(lamp, patc
     colour = lamp.field("colour")
     assert enum.split() == [value.value for value in colour.enum]
     assert described.split() == [meaning.value.value for meaning in colour.values]
+
+
+@pytest.mark.parametrize(
+    ("stated", "patched", "may_omit"), [("staff", None, True), ("red", "blue", False), (60, None, False)]
+)
+def test_a_patched_default_omits_something_only_if_it_removes_a_text(stated, patched, may_omit):
+    assert may_omit == PatchedKey((), "default", patched, {"default": stated}).may_omit_items(stated)
 
 
 def test_a_new_value_does_not_outdate_a_patch_of_other_keys(lamp):
