@@ -7,6 +7,7 @@ from pathlib import Path
 import yaml
 
 from tests.support.command_line import run_apiglot
+from tests.support.git_commands import git
 from tests.support.small_sources import write
 
 SPECS = Path(__file__).parents[2] / "specs/private"
@@ -17,6 +18,37 @@ HIDE = {
     "written": ["GET /zqoperation", "parameters/zqparameter", "Book.zqfield"],
 }
 """The patterns that select the same parts as the marks of a document."""
+REFUSAL = "nothing was published"
+SHOP = """\
+openapi: 3.1.0
+info: {title: Shop, version: "1"}
+paths:
+  /orders:
+    get:
+      summary: List orders
+      responses:
+        "200": {description: Fine., content: {application/json: {schema: {$ref: "#/components/schemas/Order"}}}}
+components:
+  schemas:
+    Order:
+      type: object
+      properties:
+        id: {type: string}
+"""
+WITH_MARGIN = SHOP + "        zqmargin: {type: string}\n"
+LIBRARY = """\
+discovery:
+  title: Library
+  tags: [Books, {name: Staff, internal: true}]
+  operations:
+    - {summary: List, tag: Books, method: GET, path: /books, responses: [{code: 200, description: Fine., type: Book}]}
+    - {summary: zqwipe, tag: Staff, method: DELETE, path: /books, responses: [{code: 204, description: Done.}]}
+definitions/book:
+  definitions:
+    - name: Book
+      fields:
+        - {name: id, type: string}
+"""
 
 
 def read_spec(name, *, is_marked=True):
@@ -58,3 +90,15 @@ def read_files(files):
 def find_private_words(text):
     """Hexadecimal digests have no `z`, and a word in Base64 does not start after a separator and end in letters."""
     return set(re.findall(r"(?<![a-z0-9+])zq[a-z]{3,}\b", text))
+
+
+def export(project, exit_code=0):
+    """Pass the gate by the quickest way."""
+    command = ("generate", "--format", "markdown", "--output", "out/{locale}")
+    return run_apiglot(*command, cwd=project, exit_code=exit_code).output
+
+
+def commit(project, tag):
+    git(project, "add", "--all")
+    git(project, "commit", "--quiet", "--message", tag)
+    git(project, "tag", tag)

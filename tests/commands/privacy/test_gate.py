@@ -10,9 +10,15 @@ from apiglot.project import Project
 
 from tests.commands.loaded_modules import list_loaded_modules
 from tests.commands.privacy.projects import (
+    LIBRARY,
     MARK,
+    REFUSAL,
+    SHOP,
+    WITH_MARGIN,
+    commit,
     configure,
     create_project,
+    export,
     find_private_words,
     read_files,
     read_spec,
@@ -26,24 +32,6 @@ from tests.support.small_sources import FAN, LAMP, snapshot, write
 
 pytestmark = pytest.mark.slow
 
-REFUSAL = "nothing was published"
-SHOP = """\
-openapi: 3.1.0
-info: {title: Shop, version: "1"}
-paths:
-  /orders:
-    get:
-      summary: List orders
-      responses:
-        "200": {description: Fine., content: {application/json: {schema: {$ref: "#/components/schemas/Order"}}}}
-components:
-  schemas:
-    Order:
-      type: object
-      properties:
-        id: {type: string}
-"""
-WITH_MARGIN = SHOP + "        zqmargin: {type: string}\n"
 LATER_OPERATION = """\
 paths:
   /later:
@@ -52,31 +40,6 @@ paths:
       x-codeSamples: [{lang: Go, source: later(), x-internal: true}]
   /audit: {get: {responses: {"204": {description: Done.}}, x-internal: true}}
 """
-LIBRARY = """\
-discovery:
-  title: Library
-  tags: [Books, {name: Staff, internal: true}]
-  operations:
-    - {summary: List, tag: Books, method: GET, path: /books, responses: [{code: 200, description: Fine., type: Book}]}
-    - {summary: zqwipe, tag: Staff, method: DELETE, path: /books, responses: [{code: 204, description: Done.}]}
-definitions/book:
-  definitions:
-    - name: Book
-      fields:
-        - {name: id, type: string}
-"""
-
-
-def export(project, exit_code=0):
-    """Pass the gate by the quickest way."""
-    command = ("generate", "--format", "markdown", "--output", "out/{locale}")
-    return run_apiglot(*command, cwd=project, exit_code=exit_code).output
-
-
-def commit(project, tag):
-    git(project, "add", "--all")
-    git(project, "commit", "--quiet", "--message", tag)
-    git(project, "tag", tag)
 
 
 @pytest.mark.parametrize("output", [output for output in OUTPUTS if output.name != "pages"], ids=str)

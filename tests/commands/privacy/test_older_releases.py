@@ -6,15 +6,20 @@ import pytest
 from apiglot.config import CURRENT_SETTINGS
 
 from tests.commands.privacy.projects import (
+    LIBRARY,
     MARK,
+    REFUSAL,
+    SHOP,
+    WITH_MARGIN,
+    commit,
     configure,
     create_project,
+    export,
     find_private_words,
     read_files,
     read_spec,
     write_model,
 )
-from tests.commands.privacy.test_gate import LIBRARY, REFUSAL, SHOP, WITH_MARGIN, commit, export
 from tests.compat.archives import unpack
 from tests.compat.editing import edit_entry, replace_text
 from tests.support.command_line import run_apiglot

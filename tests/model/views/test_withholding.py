@@ -11,18 +11,8 @@ from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.withholding import withhold_hidden, withhold_internal
 
 from tests.changes.schemas.families import define, field, write_model
+from tests.model.views.schemas import INTERNAL, TEXT, record, ref
 from tests.sources.build import api, definition, v3
-
-TEXT = {"type": "string"}
-INTERNAL = {"x-internal": True}
-
-
-def ref(name):
-    return {"$ref": f"#/components/schemas/{name}"}
-
-
-def record(**fields):
-    return {"type": "object", "properties": fields}
 
 
 def get(name, **more):
