@@ -172,6 +172,22 @@ def test_a_link_arrives_in_a_second_document_that_is_swagger_without_a_scheme(br
             expect_form(follow_link(page, tmp_path / "site", "Plant"), "Plant")
 
 
+def test_the_first_form_after_a_change_of_document_has_the_body_of_its_page(browser, api, tmp_path):
+    schema = {"type": "object", "required": ["size"], "properties": {"size": {"const": 1}, "note": {"type": "string"}}}
+    body = {"required": True, "content": {"application/json": {"schema": schema}}}
+    sources = {}
+    for name in ("Plant", "Rake"):
+        operation = {"summary": name, "requestBody": body, "responses": OK}
+        document = describe_api({f"/{name}": {"post": operation}}, servers=[{"url": api.url}])
+        sources[f"api/{name}.yaml"] = document | {"info": {"title": name, "version": "1"}}
+    write_sources(tmp_path, sources)
+    Project.from_sources(tmp_path / "api", settings={"console": str(SCALAR)}).build(site_dir=tmp_path / "site")
+    with visit(browser, tmp_path / "site", api) as page:
+        for name in ("Plant", "Rake", "Plant", "Rake"):
+            console = follow_link(page, tmp_path / "site", name)
+            assert send(console, api, name) == (f"/{name}", {"size": 1, "note": "string"})
+
+
 def test_a_console_that_cannot_load_its_document_says_so(browser, site, api):
     with visit(browser, site, api) as page:
         page.route("**/openapi.json", lambda route: route.abort())
