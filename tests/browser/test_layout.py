@@ -11,7 +11,7 @@ from tests.browser.page_types import MISSING, PAGE_TYPES, RESOURCE
 from tests.browser.sample_site import LOCALES, UNTRANSLATED
 from tests.browser.screens import UNFOLD, WIDER, resize
 from tests.browser.search_box import ready, results
-from tests.support.own_site import read_steps
+from tests.support.own_site import COLUMNS
 
 PHONE = {"width": 360, "height": 760}
 LONG_NAME = "reference/flowcontrol/priority-level-configuration-v1/"
@@ -213,7 +213,7 @@ def test_the_switch_for_originals_has_a_plus_where_it_has_no_words(opened: Opene
 
 def test_the_guides_two_columns_break_names_and_types_only_between_words(opened: Opener):
     shown = opened().open(f"en/{LONG_NAME}")
-    shown.add_style_tag(content=read_steps("columns")[0].text)
+    shown.add_style_tag(path=COLUMNS)
     # A list that is collapsed has no lines yet.
     shown.evaluate(UNFOLD)
     name, description = (shown.locator(f"#LimitResponse-type{part}").bounding_box() for part in ("", " + dd"))
@@ -228,7 +228,7 @@ def test_the_guides_two_columns_break_names_and_types_only_between_words(opened:
 
 def test_the_guides_two_columns_cut_no_formula(opened: Opener):
     shown = opened(viewport={"width": 1024, "height": 760}).open(f"en/{LONG_NAME}")
-    shown.add_style_tag(content=read_steps("columns")[0].text)
+    shown.add_style_tag(path=COLUMNS)
     formulas = shown.locator("dt[id]:not(.param) + dd pre > code:visible")
 
     assert {0} == set(formulas.evaluate_all("all => all.map(code => code.scrollWidth - code.clientWidth)"))

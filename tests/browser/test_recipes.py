@@ -13,7 +13,7 @@ from tests.browser.places import click_in_place, expect_at, scroll_to
 from tests.guest.hosts import find_with_materialx, read_page, run, write_files
 from tests.support import installed_commands
 from tests.support.command_line import run_apiglot
-from tests.support.own_site import read_steps
+from tests.support.own_site import COLUMNS
 from tests.support.pottery import describe_object, describe_text, write_crd
 from tests.support.small_sources import rest_document
 
@@ -246,7 +246,7 @@ def test_a_search_result_opens_the_tree_of_the_current_page_with_instant_navigat
 def test_the_guides_two_columns_apply_although_instant_navigation_makes_links_absolute(tab):
     page = tab.open(f"en/{KILN}", "networkidle")
 
-    page.add_style_tag(content=read_steps("columns")[0].text)
+    page.add_style_tag(path=COLUMNS)
 
     expect(page.locator("dl:has(> dt[id$='-cone19'])")).to_have_css("display", "grid")
 

@@ -5,6 +5,7 @@ import json
 import polib
 import pytest
 from apiglot.files.plan import read_tree
+from apiglot.i18n.migrations.ui_strings import load_rewordings
 
 from tests.compat.archives import read_interface, unpack
 from tests.compat.freeze import read_page
@@ -198,8 +199,10 @@ def test_no_page_is_rewritten(frozen, built):
 
 
 def test_catalog_entries_are_neither_rewritten_nor_moved(frozen, built):
+    # An untranslated label leaves the catalog when a release rewords it.
+    reworded = {rewording.old for rewording in load_rewordings()}
     for path in frozen.glob("locales/*/*/*.po"):
-        stored = list(map(str, polib.pofile(str(path))))
+        stored = [str(entry) for entry in polib.pofile(str(path)) if entry.msgstr or entry.msgid not in reworded]
         current = map(str, polib.pofile(str(built / path.relative_to(frozen))))
 
         assert stored == [entry for entry in current if entry in stored], path

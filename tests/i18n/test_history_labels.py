@@ -1,5 +1,6 @@
 """A field's history can follow "default `false`", and must not seem to say that the field is switched on."""
 
+import polib
 import pytest
 from apiglot import Project
 from apiglot.document import phrases
@@ -38,9 +39,11 @@ def test_a_field_whose_gate_is_on_is_called_available(label, locale, word):
 @pytest.mark.slow
 def test_translations_of_the_former_wordings_stay_translated(tmp_path):
     project = make_project(tmp_path, "en,it")
-    with po_file(project, "it", "ui").open("a", encoding="utf-8") as catalog:
-        for msgid, msgstr in FORMER_TRANSLATIONS.items():
-            catalog.write(f'\nmsgid "{msgid}"\nmsgstr "{msgstr}"\n')
+    catalog = polib.pofile(str(po_file(project, "it", "ui")))
+    # The release that wrote the former wordings did not have today's.
+    catalog[:] = [entry for entry in catalog if entry.msgid not in LABELS]
+    catalog.extend(polib.POEntry(msgid=msgid, msgstr=msgstr) for msgid, msgstr in FORMER_TRANSLATIONS.items())
+    catalog.save()
 
     def show_labels():
         translations = Project.load(project).languages.translations("it")

@@ -11,6 +11,7 @@ from apiglot.listing.translated_pages import compute_checksum, format_checksum_l
 
 from tests.support.guide_runner import ROOT, Block, Reader, parse_blocks
 
+COLUMNS = ROOT / "docs/en/assets/columns.css"
 LOGO = ROOT / "tools/pictures/logo.svg"
 _GUIDE = ROOT / "docs/en/guides/own-site.md"
 _TITLE = re.compile(r"(?m)^(title:|#) .*")

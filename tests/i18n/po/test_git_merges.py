@@ -217,10 +217,14 @@ def test_a_text_that_git_moves_in_a_wrapped_file_is_outdated(tmp_path, commands)
     assert read_entries(project, "de")[NEVER].translated
 
 
-@pytest.mark.parametrize("ref_format", ["files", "reftable"])
+def list_ref_formats():
+    """Return the formats in which the installed git can store refs. Reftable needs git 2.45, which Debian 12 lacks."""
+    usage = subprocess.run(["git", "init", "-h"], check=False, capture_output=True, text=True)
+    return ["files", "reftable"] if "ref-format" in usage.stdout + usage.stderr else ["files"]
+
+
+@pytest.mark.parametrize("ref_format", list_ref_formats())
 def test_a_text_that_a_stopped_cherry_pick_moves_is_outdated(tmp_path, monkeypatch, ref_format):
-    if ref_format == "reftable" and git(tmp_path, "init", "--ref-format=reftable", "probe"):
-        pytest.skip("needs git 2.45")
     monkeypatch.setenv("GIT_DEFAULT_REF_FORMAT", ref_format)
     project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
     translate_on_a_branch(project, project)

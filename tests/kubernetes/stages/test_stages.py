@@ -254,7 +254,9 @@ def test_single_copied_field_is_recognized_by_its_gate(tmp_path):
 def test_imitations_in_real_crds_get_no_history(data):
     project = Project.from_sources(data / "crds/istio_all-crds_multidoc.yaml")
 
-    assert "In Kubernetes" not in repr(project.outline)
+    # The gated parameters of the operations are Kubernetes' own, and have a history.
+    with_history = [page.src_uri for page in project.outline.pages if "In Kubernetes" in repr(page)]
+    assert with_history == ["reference/query-parameters.md"]
 
 
 @pytest.mark.slow

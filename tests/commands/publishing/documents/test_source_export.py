@@ -341,7 +341,7 @@ def test_a_long_description_is_one_message_if_a_paragraph_is_missing(team: Run, 
 
 
 def test_without_the_original_the_text_is_unverified(team: Run) -> None:
-    assert "the source text is unknown" in team(*HARVEST[:4], "--accept").output
+    assert "the source text of 14 descriptions is unknown" in team(*HARVEST[:4], "--accept").output
     entry = read_catalogs()["The wanted color."]
     assert (entry.msgstr, entry.fuzzy) == ("Бажаний колір.", True)
 
