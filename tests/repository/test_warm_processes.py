@@ -22,8 +22,9 @@ WAIT = "import time; print(flush=True); time.sleep(600)"
         "import os, sys; print(sys.argv, sys.path, os.getcwd(), os.environ['COLOR'], input(), __name__); sys.exit(3)",
         "import atexit, threading; atexit.register(print, 'last'); threading.Timer(0.1, print, ['first']).start()",
         "import sys; sys.exit('Не вийшло')",
+        "import sys; print('before'); sys.stdout.close()",
     ],
-    ids=["surroundings", "exit handlers", "message"],
+    ids=["surroundings", "exit handlers", "message", "closed output"],
 )
 def test_a_fork_prints_and_exits_as_a_new_python_does(tmp_path, script):
     def start(python):

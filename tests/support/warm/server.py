@@ -145,7 +145,8 @@ def run_and_exit(arguments):
     # Python has no public names for these two steps of its exit.
     threading._shutdown()  # noqa: SLF001
     atexit._run_exitfuncs()  # noqa: SLF001
-    sys.stdout.flush()
+    if not sys.stdout.closed:  # The resource tracker of multiprocessing closes it.
+        sys.stdout.flush()
     sys.stderr.flush()
     os._exit(exit_code)
 
