@@ -1,12 +1,12 @@
 # Apiglot and git in a container, for machines without Python:
 #   docker build --file Containerfile --tag apiglot .
 #   docker run --rm --user "$(id -u)" --volume "$PWD:/project" apiglot build
-FROM python:3.13-slim AS wheel
+FROM python:3.14-slim AS wheel
 WORKDIR /source
 COPY . .
 RUN pip wheel --no-cache-dir --no-deps --wheel-dir /wheels .
 
-FROM python:3.13-slim
+FROM python:3.14-slim
 # `apiglot diff` needs git. Its version is not pinned, because Debian removes old versions.
 # hadolint ignore=DL3008
 RUN apt-get update \

@@ -70,10 +70,10 @@ pictures: setup ## retake the pictures of the README and the manual; needs Chrom
 	@$(BIN)/python -m tools.pictures
 
 .PHONY: lint-js
-lint-js: build/eslint/.ready ## lint the theme's JavaScript; needs Node.js 20
+lint-js: build/eslint/.ready ## lint the theme's JavaScript; needs Node.js 26
 	@build/eslint/node_modules/.bin/eslint templates
 
-LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes \
+LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.14 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet
 # The runtime lock is a subset of the full one, plus hatchling to install this project.
 lock: $(TOOLS)/.ready ## write both lock files from pyproject.toml; upgrade with ARGS=--upgrade
@@ -121,7 +121,7 @@ bench: setup ## measure speed and page sizes; select rows with ARGS="peer whole"
 
 .PHONY: data
 data: ## download the real documents for the tests and the benchmark into build/data
-	@$(NEW_ENOUGH) || { echo "Apiglot needs Python 3.11 or newer; name one: make data PYTHON=/path/to/python3" >&2; exit 1; }
+	@$(NEW_ENOUGH) || { echo "Apiglot needs Python 3.14 or newer; name one: make data PYTHON=/path/to/python3" >&2; exit 1; }
 	@"$(PYTHON)" -m tools.data $(ARGS)
 
 .PHONY: lowest
@@ -170,7 +170,7 @@ wheel: $(VENV)/.runtime ## build the wheel into dist/
 PIP = -m pip --disable-pip-version-check --quiet
 
 build/eslint/.ready:
-	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@9.39.5 @eslint/js@9.39.5 globals@14.0.0
+	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0
 	@touch $@
 
 $(VENV)/.ready: requirements.lock | $(VENV)/.runtime
@@ -183,12 +183,12 @@ $(VENV)/.runtime: $(VENV)/.locked pyproject.toml
 	@touch $@
 
 $(VENV)/.locked: requirements-runtime.lock
-	@test -n "$(PYTHON)" || { echo "Apiglot needs Python 3.11 or newer, but found $$(python3 --version 2>/dev/null || echo none)." \
+	@test -n "$(PYTHON)" || { echo "Apiglot needs Python 3.14 or newer, but found $$(python3 --version 2>/dev/null || echo none)." \
 		"Install a newer one, or name it: make setup PYTHON=/path/to/python3" >&2; exit 1; }
-	@$(NEW_ENOUGH) || { echo "$(PYTHON) is not Python 3.11 or newer; name one that is: make setup PYTHON=/path/to/python3" >&2; exit 1; }
+	@$(NEW_ENOUGH) || { echo "$(PYTHON) is not Python 3.14 or newer; name one that is: make setup PYTHON=/path/to/python3" >&2; exit 1; }
 	@"$(PYTHON)" -c 'import ensurepip, venv' 2>/dev/null || { echo "$(PYTHON) cannot make environments;" \
 		"install its venv module (Debian and Ubuntu: apt-get install python3-venv)" >&2; exit 1; }
-	@$(BIN)/python -c 'import pip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || "$(PYTHON)" -m venv --clear $(VENV)
+	@$(BIN)/python -c 'import pip, sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null || "$(PYTHON)" -m venv --clear $(VENV)
 	@echo "Installing Apiglot's dependencies into $(VENV) ..."
 	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement requirements-runtime.lock
 	@touch $@
@@ -205,7 +205,7 @@ build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 
 MATERIALX := mkdocs-materialx mkdocs-git-revision-date-localized-plugin mkdocs-literate-nav mkdocs-section-index
 # GitPython 3.3 needs git 2.52, which Debian and Ubuntu lack.
-MATERIALX_PINS ?= mkdocs-materialx==10.2.2 mkdocs-git-revision-date-localized-plugin==1.8.0 mkdocs-literate-nav==0.6.3 \
+MATERIALX_PINS ?= mkdocs-materialx==10.2.2 mkdocs-git-revision-date-localized-plugin==1.8.2 mkdocs-literate-nav==0.6.3 \
 	mkdocs-section-index==0.3.12 gitpython==3.2.1
 # MaterialX is a fork of Material that installs the same files, so the two cannot share an environment.
 build/materialx/.ready: Makefile pyproject.toml $(TOOLS)/.ready

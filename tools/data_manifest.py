@@ -48,7 +48,7 @@ def read_manifest(manifest: Path = MANIFEST) -> list[DataFile]:
         entries = [{**source, **file} for source in sources for file in source["files"]]
     except ValueError as error:
         raise DataError(f"{manifest}: {error}") from None
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         raise DataError(f"{manifest}: expected [[source]] tables, each with a list of `files`") from None
 
     files: dict[str, DataFile] = {}

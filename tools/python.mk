@@ -1,10 +1,10 @@
 # Chooses the Python for a new environment, unless PYTHON names one. The Makefile includes this file.
 
 # Prefer a Python that has a wheel of the CEL library (see pyproject.toml) and the venv module.
-find_python = $(shell for each in python3 python3.14 python3.13 python3.12 python3.11 python3.15; do \
+find_python = $(shell for each in python3 python3.14 python3.15; do \
 	"$$each" -c '$(1)' 2>/dev/null && echo "$$each" && break; done)
-HAS_CEL_WHEEL := import ensurepip, sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15) or sys.implementation.name != "cpython")
-IS_NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
+HAS_CEL_WHEEL := import ensurepip, sys; sys.exit(sys.version_info[:2] != (3, 14) or sys.implementation.name != "cpython")
+IS_NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 14))
 
 # pyenv builds Python without optimizations, so the system's Python of the same version saves a quarter of the time.
 SYSTEM_PYTHON := /usr/bin/python3

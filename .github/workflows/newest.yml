@@ -19,7 +19,7 @@ jobs:
     permissions:
       contents: read
     env:
-      # Otherwise the Makefile prefers an older Python of the runner.
+      # Otherwise the Makefile prefers a Python of the runner that has the CEL library.
       PYTHON: python
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
@@ -29,6 +29,9 @@ jobs:
         with:
           python-version: ${{ matrix.python }}
           check-latest: true
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+        with:
+          node-version: "26"
       - name: Upgrade the dependencies
         id: upgrade
         run: |
@@ -55,7 +58,10 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+        with:
+          node-version: "26"
       # ci.yml fills this cache.
       - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
@@ -86,7 +92,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.14"
+          python-version-file: .python-version
       - run: pipx install --python python .
       - run: bash .ci/readme
       # The Makefile needs a POSIX system.

@@ -23,7 +23,7 @@ on:
       python:
         description: The Python version.
         type: string
-        default: "3.12"
+        default: "3.14"
     secrets:
       api-key:
         description: The key of the endpoint.

@@ -19,13 +19,12 @@ from importlib import import_module
 from multiprocessing.connection import Connection
 from multiprocessing.queues import SimpleQueue
 from types import ModuleType
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 from apiglot.errors import OutputError
 
 Step = tuple[str, int, int]
 """A locale, its number of finished pages and its total."""
-_Result = TypeVar("_Result")
 _steps: SimpleQueue[Step]
 """In a worker: the queue for progress reports."""
 
@@ -43,7 +42,7 @@ class Processes:
         for _ in range(count):
             self.submit(os.getpid)
 
-    def submit(self, function: Callable[..., _Result], *args: Any, **kwargs: Any) -> Future[_Result]:
+    def submit[ResultT](self, function: Callable[..., ResultT], *args: Any, **kwargs: Any) -> Future[ResultT]:
         """Run a function of an importable module in the next free worker, which the pool may have to start."""
         with _interrupts_deferred(), _main_module_hidden():
             return self._executor.submit(function, *args, **kwargs)
@@ -61,7 +60,7 @@ class Processes:
         self._executor.shutdown(cancel_futures=True)
 
 
-def result(future: Future[_Result]) -> _Result:
+def result[ResultT](future: Future[ResultT]) -> ResultT:
     """Return a worker's result.
 
     Raises:

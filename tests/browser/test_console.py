@@ -43,7 +43,7 @@ class Api(BaseHTTPRequestHandler):
 @pytest.fixture(scope="module")
 def api():
     if not SCALAR.is_file():
-        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.82.1` brings it")
+        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.90.0` brings it")
     with ThreadingHTTPServer(("127.0.0.1", 0), Api) as server:
         server.received, server.logins, server.url = [], [], f"http://127.0.0.1:{server.server_port}"
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()

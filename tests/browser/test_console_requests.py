@@ -80,7 +80,7 @@ class Ferry(Pottery):
 @pytest.fixture(scope="module")
 def api():
     if not SCALAR.is_file():
-        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.82.1` brings it")
+        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.90.0` brings it")
     with ThreadingHTTPServer(("127.0.0.1", 0), Ferry) as server:
         server.received, server.may_answer, server.url = [], threading.Event(), f"http://127.0.0.1:{server.server_port}"
         server.handle_error = lambda *_: None  # A cancelled request closes its connection.

@@ -315,7 +315,7 @@ class Reader:
 @pytest.fixture(scope="module")
 def reader(browser, tmp_path_factory):
     if not SCALAR.is_file():
-        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.82.1` brings it")
+        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.90.0` brings it")
     folder = tmp_path_factory.mktemp("shapes")
     with ThreadingHTTPServer(("127.0.0.1", 0), OpenRecorder) as server:
         server.requests = []

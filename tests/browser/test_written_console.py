@@ -34,7 +34,7 @@ class Library(BaseHTTPRequestHandler):
 @pytest.fixture
 def library():
     if not SCALAR.is_file():
-        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.82.1` brings it")
+        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.90.0` brings it")
     with ThreadingHTTPServer(("127.0.0.1", 0), Library) as server:
         server.received, server.url = [], f"http://127.0.0.1:{server.server_port}"
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()

@@ -85,7 +85,7 @@ def test_rules_and_patterns_are_unchecked_without_the_cel_library(tmp_path):
 @pytest.mark.parametrize(
     ("python", "system", "machine", "is_installed"),
     [
-        ("3.11", "linux", "x86_64", True),
+        ("3.14", "linux", "x86_64", True),
         ("3.14", "linux", "aarch64", True),
         ("3.14", "darwin", "arm64", True),
         ("3.14", "win32", "AMD64", True),

@@ -30,11 +30,11 @@ def choose_python(**environment):
 @pytest.mark.parametrize(
     ("installed", "chosen"),
     [
-        ({"python3": 15, "python3.12": 12}, "python3.12"),
-        ({"python3": 11, "python3.14": 14}, "python3"),
+        ({"python3": 15, "python3.14": 14}, "python3.14"),
+        ({"python3": 14, "python3.14": 14}, "python3"),
         ({"python3": 15}, "python3"),
-        ({"python3": 10, "python3.15": 15}, "python3.15"),
-        ({"python3": 10}, ""),
+        ({"python3": 13, "python3.15": 15}, "python3.15"),
+        ({"python3": 13}, ""),
     ],
 )
 def test_make_prefers_a_python_that_has_the_cel_library(tmp_path, installed, chosen):
@@ -47,12 +47,12 @@ def test_make_prefers_a_python_that_has_the_cel_library(tmp_path, installed, cho
 @pytest.mark.parametrize(
     ("default", "system", "environment", "chosen"),
     [
-        ((12, PYENV.format("")), (12,), {}, "system"),
-        ((12, PYENV.format("")), (12,), {"PYTHON": "mine"}, "mine"),
-        ((12, PYENV.format("")), (11,), {}, "python3"),
-        ((12, PYENV.format("")), (12, 'sys.modules["ensurepip"] = None'), {}, "python3"),
-        ((12, PYENV.format("--enable-optimizations")), (12,), {}, "python3"),
-        ((12,), (12,), {}, "python3"),
+        ((14, PYENV.format("")), (14,), {}, "system"),
+        ((14, PYENV.format("")), (14,), {"PYTHON": "mine"}, "mine"),
+        ((14, PYENV.format("")), (15,), {}, "python3"),
+        ((14, PYENV.format("")), (14, 'sys.modules["ensurepip"] = None'), {}, "python3"),
+        ((14, PYENV.format("--enable-optimizations")), (14,), {}, "python3"),
+        ((14,), (14,), {}, "python3"),
     ],
 )
 def test_make_prefers_the_system_python_to_an_unoptimized_one(tmp_path, default, system, environment, chosen):

@@ -25,7 +25,7 @@ class Lamp(BaseModel):
 
     name: str = Field(examples=["Ann's $HOME lamp"], description="The label on the base.")
     power: Mains | Battery = Field(discriminator="kind", description="Where the energy comes from.")
-    spare: "Lamp | None" = Field(None, description="The lamp that takes over.")
+    spare: Lamp | None = Field(None, description="The lamp that takes over.")
 
 
 def create_app(url="https://lamps.example.com"):

@@ -84,7 +84,7 @@ class Cluster:
         assert not (self.folder / "stopped").exists(), f"the API server stopped; see the logs in {self.folder}"
         try:
             return self.request("GET", "/readyz").ok and self.request("GET", "/api/v1/namespaces/default").ok
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return False
 
     def request(self, method: str, path: str, body: Any = None, headers: dict | None = None) -> Response:

@@ -111,7 +111,7 @@ def is_kept(before, after):
     if isinstance(before, dict) and isinstance(after, dict):
         return all(is_kept(value, after.get(key)) for key, value in before.items())
     if isinstance(before, list) and isinstance(after, list):
-        return len(before) == len(after) and all(map(is_kept, before, after))
+        return len(before) == len(after) and all(map(is_kept, before, after, strict=True))
     return before is None or before == after
 
 

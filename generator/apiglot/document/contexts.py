@@ -7,7 +7,7 @@ also carries the contexts of its blocks, so that the code which builds pages nee
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -24,7 +24,6 @@ from apiglot.record import Record
 from apiglot.text.contexts import create_contextual, read_contexts
 
 _TEXTS = frozenset({"description", "summary", "message", "deprecation_warning"})
-_Node = TypeVar("_Node", Api, Parameter)
 
 
 def attach_contexts(api: Api, contexts: Contexts) -> Api:
@@ -77,7 +76,9 @@ def list_tag_titles(api: Api, contexts: Contexts, *, of_groups: bool) -> tuple[s
     return tuple(titles)
 
 
-def _attach(node: _Node, iter_texts: Callable[[_Node], Iterator[tuple[str, tuple[str, ...]]]]) -> _Node:
+def _attach[NodeT: (Api, Parameter)](
+    node: NodeT, iter_texts: Callable[[NodeT], Iterator[tuple[str, tuple[str, ...]]]]
+) -> NodeT:
     """Return a copy of a node whose texts carry the contexts that `iter_texts` yields for them.
 
     Equal strings can be one object, so a first copy gives each occurrence an object of its own. `iter_texts` visits
@@ -86,9 +87,9 @@ def _attach(node: _Node, iter_texts: Callable[[_Node], Iterator[tuple[str, tuple
     affected = {str(text) for text, contexts in iter_texts(node) if any(contexts)}
     if not affected:
         return node
-    distinct: _Node = _copy_texts(node, affected, {})
+    distinct: NodeT = _copy_texts(node, affected, {})
     contexts_by_id = {id(text): contexts for text, contexts in iter_texts(distinct) if any(contexts)}
-    copy: _Node = _copy_texts(distinct, affected, contexts_by_id)
+    copy: NodeT = _copy_texts(distinct, affected, contexts_by_id)
     return copy
 
 

@@ -171,7 +171,7 @@ class Journal:
             header, *lines = (self._folder / _LOG).read_bytes().splitlines(keepends=True)
             if header != self._format_header():
                 return
-        except (FileNotFoundError, NotADirectoryError, ValueError):  # An empty log has no header to unpack.
+        except FileNotFoundError, NotADirectoryError, ValueError:  # An empty log has no header to unpack.
             return
         offset = len(header)
         for line in lines:

@@ -11,7 +11,6 @@ import os
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
 from itertools import chain
 from pathlib import Path, PurePath
-from typing import TypeVar
 
 from apiglot.errors import FileChangedError, OutputError
 from apiglot.files.journal import TEMPORARY_SUFFIX
@@ -19,7 +18,6 @@ from apiglot.model.storage.oversized import read_project_file
 from apiglot.output import format_list
 from apiglot.record import Record
 
-_T = TypeVar("_T")
 _ATTEMPTS = 5
 _MAX_LISTED_PATHS = 8
 _LEFTOVERS = frozenset({".directory", ".ds_store", "desktop.ini", "thumbs.db"})
@@ -117,7 +115,7 @@ def summarize_steps(first: Plan, second: Plan) -> Plan:
     )
 
 
-def _concatenate(parts: Iterable[tuple[_T, ...]]) -> tuple[_T, ...]:
+def _concatenate[T](parts: Iterable[tuple[T, ...]]) -> tuple[T, ...]:
     return tuple(chain.from_iterable(parts))
 
 
@@ -204,7 +202,7 @@ def locate_errors_in(folder: str | Path) -> Iterator[None]:
         raise
 
 
-def retry_if_changed(step: Callable[[], _T], forget: Callable[[], None] = lambda: None) -> _T:
+def retry_if_changed[T](step: Callable[[], T], forget: Callable[[], None] = lambda: None) -> T:
     """Run a step that reads, plans and writes, and start again if someone saved one of its files meanwhile.
 
     Args:
@@ -285,7 +283,7 @@ def read_tree(
                     continue
                 elif (not suffixes or name.endswith(suffixes)) and entry.is_file():
                     contents[path] = read_project_file(entry.path)
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             continue
         except OSError as error:
             raise convert_os_error(error, root) from None

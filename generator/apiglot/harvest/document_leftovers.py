@@ -101,7 +101,7 @@ def _list_values(content: bytes, source: SourceFile) -> list[_Value]:
         values = [value for document in source.parse(content) for value in _iter_scalars(document, ())]
         comments = () if is_json(source) else iter_comments(text)
         return values + [_Value((), comment) for comment in comments]
-    except (SourceError, yaml.YAMLError):
+    except SourceError, yaml.YAMLError:
         return whole
 
 

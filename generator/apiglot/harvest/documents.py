@@ -489,7 +489,7 @@ def _keeps_blocks(original: str, translation: str) -> bool:
 
 def _list_generated_blocks(edits: Edits, current: CurrentText) -> list[Block]:
     """Return the blocks that Apiglot would now write for a text."""
-    return list(map(Block, _list_kinds(current.text), edits.list_published(current)))
+    return list(map(Block, _list_kinds(current.text), edits.list_published(current), strict=False))
 
 
 def _list_kinds(description: str) -> list[str]:

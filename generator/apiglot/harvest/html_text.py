@@ -8,13 +8,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from typing import TypeAlias
 
 from lxml import html
 from lxml.html import HtmlElement, defs
 from markdown_it import MarkdownIt
 
-Node: TypeAlias = HtmlElement | str
+type Node = HtmlElement | str
 
 # Translators indent freely, so indented text is not code, and `---` below a line does not make it a heading.
 _MARKDOWN = MarkdownIt("commonmark").disable(["code", "lheading"]).enable("table")

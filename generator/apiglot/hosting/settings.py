@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 import msgspec
@@ -19,7 +19,6 @@ from apiglot.i18n.languages.locale_matching import have_same_script, rank_locale
 from apiglot.model.suggestions import suggest_name
 from apiglot.record import Record
 
-_R = TypeVar("_R", bound=Record)
 _DIRECTORY = re.compile(r"\w[\w. -]*(?:/\w[\w. -]*)*")
 """A relative path such as `api/v1`. No segment starts with a dot, so it cannot leave its parent."""
 
@@ -70,7 +69,7 @@ def parse_settings(options: Mapping[str, object]) -> GuestSettings:
     return replace(settings, path=path)
 
 
-def convert_options(options: Mapping[str, object], cls: type[_R]) -> _R:
+def convert_options[RT: Record](options: Mapping[str, object], cls: type[RT]) -> RT:
     """Return options as a record. An option without a value keeps its default.
 
     Raises:

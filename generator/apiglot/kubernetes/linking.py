@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Iterator, Mapping
 from functools import cache
 from pathlib import Path
-from typing import TypeVar
 
 from msgspec.structs import replace
 
@@ -25,7 +24,6 @@ from apiglot.model.views.retargeting import retarget_type, rewrite_definitions
 WEBSITE_PAGES = Path(__file__).with_name("website_pages.tsv")
 """The page of kubernetes.io that has each type. tools/website_pages.py writes it."""
 _WEBSITE = "https://kubernetes.io/docs/reference/kubernetes-api"
-_Keywords = TypeVar("_Keywords", bound=Keywords)
 
 
 @cache
@@ -154,7 +152,7 @@ def _adds_nothing(
     return True
 
 
-def _add_object_keywords(keywords: _Keywords, type_: Type, copy: Definition) -> _Keywords:
+def _add_object_keywords[KeywordsT: Keywords](keywords: KeywordsT, type_: Type, copy: Definition) -> KeywordsT:
     """Move the rules about a whole object to its field, or to the field's items if that is a list or a map."""
     stated = {name: getattr(copy, name) for name in OBJECT_KEYWORDS if getattr(copy, name)}
     if not stated:

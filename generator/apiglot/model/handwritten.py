@@ -8,7 +8,6 @@ In names, `own` means hand-written.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-from typing import TypeVar
 
 from msgspec.structs import replace
 
@@ -17,9 +16,6 @@ from apiglot.model.order import claim_reachable, sort_for_reading, used_types
 from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.types import iter_references
 from apiglot.model.views.retargeting import retarget_definition, retarget_type
-
-_Page = TypeVar("_Page", Resource, CommonDefinition)
-_Payload = TypeVar("_Payload", Body, Response)
 
 
 def select_handwritten(api: Api, is_handwritten: Callable[[EntryPath], bool]) -> Api:
@@ -111,7 +107,7 @@ def rename_types(api: Api, new_names: Mapping[str, str]) -> Api:
     if not new_names:
         return api
 
-    def update_payload(payload: _Payload) -> _Payload:
+    def update_payload[PayloadT: (Body, Response)](payload: PayloadT) -> PayloadT:
         return replace(payload, type=retarget_type(payload.type, new_names)) if payload.type else payload
 
     def update_operation(operation: Operation) -> Operation:
@@ -123,7 +119,7 @@ def rename_types(api: Api, new_names: Mapping[str, str]) -> Api:
         is_renamed = definition.name in new_names
         return replace(definition, name=new_names[definition.name], heading="") if is_renamed else definition
 
-    def update_page(page: _Page) -> _Page:
+    def update_page[PageT: (Resource, CommonDefinition)](page: PageT) -> PageT:
         return replace(page, definitions=tuple(map(update_definition, page.definitions)))
 
     resources = []
@@ -142,7 +138,9 @@ def _collect_names(pages: Iterable[Page]) -> set[str]:
     return names
 
 
-def _remove_types(pages: Iterable[_Page], names: Collection[str]) -> Iterator[_Page]:
+def _remove_types[PageT: (Resource, CommonDefinition)](
+    pages: Iterable[PageT], names: Collection[str]
+) -> Iterator[PageT]:
     """Yield the pages without some types. A page goes with its first type."""
     for page in pages:
         if page.definitions[0].name in names:

@@ -7,7 +7,7 @@ share parameters.yaml, so an imported `limit` gets another key if the model stil
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -19,8 +19,6 @@ from apiglot.model.parameter_identity import match_parameters
 from apiglot.model.parameter_keys import replace_keys, restore_keys
 from apiglot.model.paths import Stems, record_urls
 from apiglot.model.storage.files import sort_model
-
-_Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
 class MergedModel(NamedTuple):
@@ -113,7 +111,9 @@ def _keep_unreplaced(
     )
 
 
-def _keep_pages(pages: Iterable[_Page], replaced_sources: frozenset[str], imported_types: set[str]) -> Iterator[_Page]:
+def _keep_pages[PageT: (Resource, CommonDefinition)](
+    pages: Iterable[PageT], replaced_sources: frozenset[str], imported_types: set[str]
+) -> Iterator[PageT]:
     """Yield the pages of other sources, without the types that the import defines."""
     for page in pages:
         if page.source in replaced_sources or page.definitions[0].name in imported_types:
@@ -263,7 +263,7 @@ def set_since(api: Api, releases: Mapping[tuple[str, str], str]) -> Api:
         since = releases.get((definition.name, "")) or definition.since
         return replace(definition, since=since, fields=tuple(fields))
 
-    def update_page(page: _Page) -> _Page:
+    def update_page[PageT: (Resource, CommonDefinition)](page: PageT) -> PageT:
         return replace(page, definitions=tuple(map(update_definition, page.definitions)))
 
     return replace(api, resources=tuple(map(update_page, api.resources)), common=tuple(map(update_page, api.common)))

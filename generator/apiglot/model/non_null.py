@@ -6,21 +6,19 @@ Elsewhere, that is the same as leaving the key out. In a subtype, a field withou
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec.structs import asdict, replace
 
 from apiglot.model.api import CommonDefinition, Definition, Field, Resource
 from apiglot.model.types import Ref
 
-_Content = TypeVar("_Content")
-
 
 class NonNullField(Field, frozen=True, kw_only=True):
     """A field that refuses null, even if the one that it refines accepts it."""
 
 
-def read_non_null(content: _Content, data: Any) -> _Content:
+def read_non_null[ContentT](content: ContentT, data: Any) -> ContentT:
     """Return a file's record, with a `NonNullField` for each subtype's field that has `nullable: false`."""
     places = set()
     # Implied types and fields follow the written ones.
@@ -31,7 +29,7 @@ def read_non_null(content: _Content, data: Any) -> _Content:
     return _mark(content, places)
 
 
-def restore_non_null(content: _Content, original: _Content) -> _Content:
+def restore_non_null[ContentT](content: ContentT, original: ContentT) -> ContentT:
     """Return the record of a file with the marks that it had before it was converted to plain data and back."""
     places: set[tuple[str, str]] = set()
     for owner in getattr(original, "definitions", ()):
@@ -39,7 +37,7 @@ def restore_non_null(content: _Content, original: _Content) -> _Content:
     return _mark(content, places)
 
 
-def _mark(content: _Content, places: Collection[tuple[str, str]]) -> _Content:
+def _mark[ContentT](content: ContentT, places: Collection[tuple[str, str]]) -> ContentT:
     if not places or not isinstance(content, Resource | CommonDefinition):
         return content
 

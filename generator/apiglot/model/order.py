@@ -9,14 +9,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from itertools import pairwise
-from typing import TypeVar
 
 from msgspec.structs import replace
 
 from apiglot.model.api import CommonDefinition, Definition, Resource
 from apiglot.model.types import Array, Ref, Scalar, iter_references
-
-_Page = TypeVar("_Page", bound=Resource | CommonDefinition)
 
 
 def used_types(definition: Definition) -> tuple[str, ...]:
@@ -83,7 +80,7 @@ def claim_reachable(starts: Collection[str], types: Mapping[str, Definition], ta
     return tuple(reached[len(starts) :])
 
 
-def sort_page_fields(page: _Page) -> _Page:
+def sort_page_fields[PageT: Resource | CommonDefinition](page: PageT) -> PageT:
     """Return a page with the fields of each type sorted by name."""
     if all(map(_has_sorted_fields, page.definitions)):
         return page

@@ -11,7 +11,6 @@ import unicodedata
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from functools import lru_cache
-from typing import TypeVar
 
 import msgspec
 
@@ -20,7 +19,6 @@ from apiglot.model.api import Api, FormerPage, GroupFolder, Operation, Page, Res
 RESERVED = frozenset({"changes", "core", "definitions", "discovery", "operations", "overlay", "print"})
 """Folder names that have another use in reference/ or model/."""
 
-_Key = TypeVar("_Key", bound=Hashable)
 _MAX_LENGTH = 100
 _WORD_BOUNDARY = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
 """The position between the words of `StorageClass` or `CSIDriver`."""
@@ -214,7 +212,7 @@ def _index_published_pages(api: Api) -> dict[str, FormerPage]:
     return pages
 
 
-def disambiguate(stems: dict[_Key, str]) -> Mapping[_Key, str]:
+def disambiguate[KeyT: Hashable](stems: dict[KeyT, str]) -> Mapping[KeyT, str]:
     """Append a digest of the key to each stem that several keys share. Keys need a stable `repr`."""
     counts = Counter(stems.values())
     unique = dict(stems)

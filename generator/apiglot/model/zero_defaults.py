@@ -6,15 +6,13 @@ an exclusive or an upper bound rejects.
 
 from __future__ import annotations
 
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from msgspec import UNSET
 from msgspec.structs import asdict, replace
 
 from apiglot.model.api import Field, Keywords
 from apiglot.record import Record
-
-_Part = TypeVar("_Part", bound=Record)
 
 
 def excludes_zero(bounds: Keywords) -> bool:
@@ -25,9 +23,9 @@ def excludes_zero(bounds: Keywords) -> bool:
     return is_below or is_above
 
 
-def remove_zero_defaults(part: _Part) -> _Part:
+def remove_zero_defaults[PartT: Record](part: PartT) -> PartT:
     """Return a page, an operation or a parameter without those defaults, at any depth."""
-    return cast("_Part", _remove(part))
+    return cast("PartT", _remove(part))
 
 
 def _remove(value: Any, *, is_item: bool = False) -> Any:

@@ -96,7 +96,7 @@ class RestValidator:
         token = _RUNNING.set(self)
         try:
             return next(errors, None)
-        except (RecursionError, UndecidedError):
+        except RecursionError, UndecidedError:
             self.doubts += 1
             return None
         finally:

@@ -11,7 +11,6 @@ import os
 from collections.abc import Container, Iterable, Iterator, Sequence
 from hashlib import sha256
 from pathlib import Path
-from typing import TypeVar
 
 import msgspec
 
@@ -23,7 +22,6 @@ from apiglot.installation import identify_installation
 from apiglot.model.storage.oversized import read_project_file
 
 _CHECKSUM_BYTES = sha256().digest_size
-_T = TypeVar("_T")
 
 
 def digest(data: bytes) -> str:
@@ -100,7 +98,7 @@ def has_cache(project: Path) -> bool:
     return read_file(project / IGNORE_FILE) is not None
 
 
-def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
+def read_entry[T](project: Path, name: str, kind: type[T]) -> T | None:
     """Return a cache entry, or None if it is missing, damaged, or from another installation or folder."""
     try:
         stored = memoryview(read_file(locate_state(project, f"{CACHE_DIR}/{name}")) or b"")
@@ -108,7 +106,7 @@ def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
         if checksum != _compute_checksum(project, name, content):
             return None
         return msgspec.msgpack.decode(content, type=kind)
-    except (OSError, OutputError, msgspec.DecodeError):
+    except OSError, OutputError, msgspec.DecodeError:
         return None
 
 

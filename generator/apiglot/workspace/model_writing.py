@@ -116,7 +116,7 @@ def is_same_json(old: bytes, new: str | bytes) -> bool:
     try:
         new_bytes = new.encode() if isinstance(new, str) else new
         return old == new_bytes or json.dumps(json.loads(old)) == json.dumps(json.loads(new))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
 
 

@@ -31,7 +31,7 @@ class _CompiledTemplates(BytecodeCache):
         """
         try:
             return FileSystemBytecodeCache(pattern="apiglot-%s.cache") if self._is_stored else None
-        except (OSError, RuntimeError):
+        except OSError, RuntimeError:
             return None
 
     def get_cache_key(self, name: str, filename: str | None = None) -> str:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -19,7 +19,6 @@ from apiglot.changes.tables import Comparison
 from apiglot.model.api import Api, Body, MediaType, Operation, Response
 from apiglot.model.types import AnyType, iter_references
 
-_Payload = TypeVar("_Payload", Body, Response)
 _INLINE_ROOT = re.compile(
     r"(?P<stem>operations\..+?\.(?:body|response\.[^.]+))"  # `operations.addPet.body`, `operations.getPet.response.200`
     r"(?:\.\d+)?"  # `.2` for the second schema of the payload
@@ -65,7 +64,7 @@ def spell_out_media_types(operation: Operation, *, is_handwritten: bool) -> Oper
     return operation
 
 
-def fill_content(payload: _Payload, names: Iterable[str]) -> _Payload:
+def fill_content[PayloadT: (Body, Response)](payload: PayloadT, names: Iterable[str]) -> PayloadT:
     """Give a payload that has a type, but no `content`, the media types of its operation."""
     if payload.content or not payload.type:
         return payload
@@ -131,7 +130,9 @@ def _normalize(name: str) -> str:
     return name.lower().replace(" ", "").removesuffix(";charset=utf-8")
 
 
-def pair_by_media_type(base: _Payload, revision: _Payload) -> Iterator[tuple[str, _Payload, _Payload]]:
+def pair_by_media_type[PayloadT: (Body, Response)](
+    base: PayloadT, revision: PayloadT
+) -> Iterator[tuple[str, PayloadT, PayloadT]]:
     """Yield a suffix for the path, and both payloads with one schema each. Only the first pair keeps their texts."""
     has_schema_per_type = any(media.type for media in (*base.content, *revision.content))
     both_list_media_types = base.content and revision.content
@@ -139,7 +140,7 @@ def pair_by_media_type(base: _Payload, revision: _Payload) -> Iterator[tuple[str
         yield "", base, revision
         return
     # Media types with the same two schemas are compared once, under the name of the first.
-    names: dict[tuple[_Payload, _Payload], str] = {}
+    names: dict[tuple[PayloadT, PayloadT], str] = {}
     for old, new in match_media_types(base, revision):
         names.setdefault((_narrow_to_media_type(base, old), _narrow_to_media_type(revision, new)), old.name)
     # Without a common media type there are no schemas to compare, but the texts can still differ.
@@ -167,7 +168,7 @@ def match_media_types(base: Body | Response, revision: Body | Response) -> Itera
                 yield old, new
 
 
-def _narrow_to_media_type(payload: _Payload, media: MediaType) -> _Payload:
+def _narrow_to_media_type[PayloadT: (Body, Response)](payload: PayloadT, media: MediaType) -> PayloadT:
     """Return a payload with only the schema of one media type. One without a `type` shares the payload's schema."""
     owner = media if media.type else payload
     return replace(payload, type=owner.type or AnyType(), facts=owner.facts, content=())

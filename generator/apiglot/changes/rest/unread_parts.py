@@ -6,8 +6,6 @@ sides, and the report lists them as not compared. `model/import_gaps.py` decides
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
@@ -23,7 +21,6 @@ from apiglot.model.import_gaps import (
 )
 from apiglot.model.media_types import SERIALIZATION_KEYWORDS
 
-_Payload = TypeVar("_Payload", Body, Response)
 _ENCODING_KEYWORDS = {"style", "explode", "collectionFormat"}
 
 
@@ -110,7 +107,7 @@ def _blank_rest_attributes(operation: Operation) -> Operation:
     return replace(operation, servers=(), server_defaults=(), security=(), body=body, responses=responses)
 
 
-def _drop_items(base: _Payload | None, revision: _Payload) -> _Payload:
+def _drop_items[PayloadT: (Body, Response)](base: PayloadT | None, revision: PayloadT) -> PayloadT:
     """Give the streams of a payload the schemas that they have in the base."""
     if base is None or not any(media.stream for media in revision.content):
         return revision

@@ -10,14 +10,12 @@ one added field instead of a changed type.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec.structs import replace
 
 from apiglot.model.api import OBJECT_KEYWORDS, Definition, Field, Keywords
 from apiglot.model.types import Array, Map, Ref, Type
-
-_Holder = TypeVar("_Holder", Field, Definition)
 
 
 def define_empty_objects(own: dict[str, Definition], other: Mapping[str, Definition]) -> dict[str, str]:
@@ -28,7 +26,7 @@ def define_empty_objects(own: dict[str, Definition], other: Mapping[str, Definit
     """
     owners: dict[str, str] = {}
 
-    def define(holder: _Holder, other_type: Type, owner: str) -> _Holder:
+    def define[HolderT: (Field, Definition)](holder: HolderT, other_type: Type, owner: str) -> HolderT:
         """Point a field or definition at a new, empty definition, if only the other side defines its object.
 
         The new definition is added to `own` and `owners`.
@@ -76,10 +74,7 @@ def _replace_leaf(type_: Type, leaf: Type) -> Type:
             return leaf
 
 
-_Record = TypeVar("_Record", bound=Keywords)
-
-
-def _split_object_keywords(holder: _Record, depth: int) -> tuple[_Record, dict[str, Any]]:
+def _split_object_keywords[RecordT: Keywords](holder: RecordT, depth: int) -> tuple[RecordT, dict[str, Any]]:
     """Separate the constraints of an object, `depth` lists or maps down, from those of its holder."""
     defaults = Keywords()
     if depth == 0:

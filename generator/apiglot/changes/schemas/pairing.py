@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache
 from itertools import pairwise, product
 from operator import attrgetter
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -27,10 +27,8 @@ _MAX_PAIRS = 10_000
 _MIN_OVERLAP = 0.5
 """The fraction of words that two rules must share to count as one edited rule."""
 
-T = TypeVar("T")
 
-
-def _pair_by_similarity(
+def _pair_by_similarity[T](
     base: Iterable[T],
     revision: Iterable[T],
     similarity: Callable[[T, T], float],
@@ -73,7 +71,9 @@ class _SortedValue(NamedTuple):
     is_new: bool
 
 
-def _list_candidate_pairs(old: list[T], new: list[T], keys: Iterable[Callable[[T], str]]) -> Iterable[tuple[int, int]]:
+def _list_candidate_pairs[T](
+    old: list[T], new: list[T], keys: Iterable[Callable[[T], str]]
+) -> Iterable[tuple[int, int]]:
     """Return the indexes of all pairs or, if those are too many, of neighbors when both lists are sorted together."""
     if len(old) * len(new) <= _MAX_PAIRS:
         return product(range(len(old)), range(len(new)))

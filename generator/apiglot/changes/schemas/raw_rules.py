@@ -221,7 +221,7 @@ def _accepts_all_samples(source: SchemaNode, target: SchemaNode) -> bool:
             has_samples = True
             if not is_valid(_convert(target).json, value):
                 return False
-    except (RecursionError, UndecidedError):
+    except RecursionError, UndecidedError:
         return False
     return has_samples
 

@@ -55,7 +55,7 @@ def measure_pattern(pattern: str) -> tuple[float, float]:
         return 0, math.inf
     try:
         tree = _parse_pattern(pattern)
-    except (re.error, OverflowError, RecursionError):
+    except re.error, OverflowError, RecursionError:
         return 0, math.inf
     low, high = tree.getwidth()
     if _has_both_anchors(tree) and high < MAX_LENGTH:
@@ -77,7 +77,7 @@ def list_matches(pattern: str) -> list[str]:
         return []
     try:
         spelled = _expand(_parse_pattern(pattern))
-    except (re.error, RecursionError):
+    except re.error, RecursionError:
         return []
     matches = []
     for text in spelled:

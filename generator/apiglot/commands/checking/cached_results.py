@@ -8,19 +8,16 @@ from __future__ import annotations
 import marshal
 from collections.abc import Callable
 from pathlib import Path
-from typing import Generic, TypeVar
 
 import msgspec
 
 from apiglot.site.cache import digest, has_cache, read_entry, write_entry
 
-_Result = TypeVar("_Result")
 
-
-class CachedResults(Generic[_Result]):
+class CachedResults[ResultT]:
     """One cache entry, with the results of a check for many texts."""
 
-    def __init__(self, project: Path, name: str, kind: type[_Result], shared_inputs: object = None) -> None:
+    def __init__(self, project: Path, name: str, kind: type[ResultT], shared_inputs: object = None) -> None:
         """Read the results of the last run.
 
         Args:
@@ -32,10 +29,10 @@ class CachedResults(Generic[_Result]):
         self._project = project
         self._name = name
         self._shared_digest = _digest_inputs(shared_inputs)
-        self._stored: dict[str, _Result] = read_entry(project, name, dict[str, kind]) or {}  # type: ignore[valid-type]
-        self._used: dict[str, _Result] = {}
+        self._stored: dict[str, ResultT] = read_entry(project, name, dict[str, kind]) or {}  # type: ignore[valid-type]
+        self._used: dict[str, ResultT] = {}
 
-    def recall(self, inputs: object, compute: Callable[[], _Result]) -> _Result:
+    def recall(self, inputs: object, compute: Callable[[], ResultT]) -> ResultT:
         """Return the result for some records or plain data. `compute` runs only if they are new."""
         key = _digest_inputs((self._shared_digest, inputs))
         if key not in self._used:

@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -25,7 +25,6 @@ from apiglot.workspace.state import find_repository_top
 if TYPE_CHECKING:
     from apiglot.changes.pages import TranslationChange
 
-_Located = TypeVar("_Located", Finding, "TranslationChange")
 _CHECK = "catalog-mixed"
 _MISPLACED = "put the translation of another source text here"
 _UNAPPROVED = "approved a text that nobody has approved"
@@ -62,7 +61,9 @@ def _explain_unchecked_merges(root: Path) -> str:
     return _UNCHECKED if is_merge and not read_git_output(root, "rev-parse", "HEAD^@") else ""
 
 
-def point_at_committed_lines(root: Path, items: Iterable[_Located]) -> tuple[_Located, ...]:
+def point_at_committed_lines[LocatedT: (Finding, "TranslationChange")](
+    root: Path, items: Iterable[LocatedT]
+) -> tuple[LocatedT, ...]:
     """Return findings or changes with the lines that their entries have in the checked-out commit, if it has them."""
     items = tuple(items)
     current = read_files(root, {item.file for item in items if item.line and item.file.endswith(".po")})

@@ -15,7 +15,7 @@ from apiglot.site.records import Downloads, Site
 from apiglot.sources.reading.documents import InputFile
 from apiglot.workspace.state import ProjectState
 
-_INSTALL = "npm install --prefix . @scalar/api-reference@1.82.1"
+_INSTALL = "npm install --prefix . @scalar/api-reference@1.90.0"
 _SCRIPT = "node_modules/@scalar/api-reference/dist/browser/standalone.js"
 
 
@@ -33,7 +33,7 @@ def read_console_script(project: ProjectState) -> bytes:
     root = project.root.resolve()
     try:
         script = (root / path).read_bytes()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         raise ConfigError(
             f"`console`: {root / path} is not a readable file; {_advise(root)}", where=FILE_NAME
         ) from None

@@ -26,7 +26,7 @@ def confirm_edits(
     """
     try:
         committed = _read_model_at_last_change(model, [str(path) for path in source_files]) if source_files else {}
-    except (OSError, subprocess.CalledProcessError, ModelError):
+    except OSError, subprocess.CalledProcessError, ModelError:
         return
     for edit in edits:
         old = committed.get(edit.location)

@@ -67,7 +67,7 @@ def read_origins(project: ProjectState) -> dict[str, LastImport]:
         if msgspec.json.decode(data, type=_Header).format > FORMAT:
             raise ModelError("was written by a newer release; upgrade Apiglot", where=where)
         return msgspec.json.decode(data, type=_OriginsFile).sources
-    except (msgspec.DecodeError, UnicodeError):
+    except msgspec.DecodeError, UnicodeError:
         message = "is damaged, perhaps by a merge conflict; restore it from git, or delete it and import again"
         raise ModelError(message, where=where) from None
 

@@ -6,7 +6,6 @@ The model does not show that a source has such a part. The record of origins doe
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import TypeVar
 
 from msgspec.structs import replace
 
@@ -19,7 +18,6 @@ from apiglot.model.storage.files import index_files, read_format
 from apiglot.workspace.state import ProjectState
 
 _FIRST_FORMAT_WITH_SHADOWING = 8
-_Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
 def index_parts(api: Api) -> dict[str, str]:
@@ -71,7 +69,7 @@ def hand_over_to_import(current: Api, imported: Api) -> Api:
     sources_of_types = {definition.name: page.source for page in imported.pages() for definition in page.definitions}
     requests = {operation.request for operation in imported.operations()}
 
-    def hand_over(page: _Page, source_of_kind: str = "") -> _Page:
+    def hand_over[PageT: (Resource, CommonDefinition)](page: PageT, source_of_kind: str = "") -> PageT:
         is_handwritten = not page.source
         if not is_handwritten:
             return page

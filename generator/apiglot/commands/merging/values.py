@@ -8,11 +8,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from apiglot.model.overlays.patches import CHILDREN, IDENTITY
 
-_Key = TypeVar("_Key")
 _NAMED_LISTS = ("groups", "former")
 """The lists at the top of api.yaml whose items are independent of each other."""
 
@@ -22,7 +21,9 @@ def merge_value(base: Any, first: Any, second: Any) -> Any:
     return second if _is_same(first, base) else first
 
 
-def merge_mappings(base: Mapping[_Key, Any], first: Mapping[_Key, Any], second: Mapping[_Key, Any]) -> dict[_Key, Any]:
+def merge_mappings[KeyT](
+    base: Mapping[KeyT, Any], first: Mapping[KeyT, Any], second: Mapping[KeyT, Any]
+) -> dict[KeyT, Any]:
     """Apply `merge_value` to each key."""
     merged = {key: merge_value(base.get(key), first.get(key), second.get(key)) for key in _unite_keys(first, second)}
     return {key: value for key, value in merged.items() if value is not None}
@@ -74,10 +75,10 @@ def _identify(section: str, item: Any) -> str:
     return repr(item)
 
 
-def _unite_keys(first: Iterable[_Key], second: Iterable[_Key]) -> list[_Key]:
+def _unite_keys[KeyT](first: Iterable[KeyT], second: Iterable[KeyT]) -> list[KeyT]:
     """Return the keys of both. One that only `second` has follows the same key as it does there."""
     shared = dict.fromkeys(first)
-    followers: defaultdict[_Key | None, list[_Key]] = defaultdict(list)
+    followers: defaultdict[KeyT | None, list[KeyT]] = defaultdict(list)
     last_shared = None
     for key in second:
         if key in shared:

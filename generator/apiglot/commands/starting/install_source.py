@@ -47,7 +47,7 @@ def find_install_source(repository: Path) -> InstallSource:
         origin = json.loads(record)
         clone = _find_clone(origin, repository)
         return _pin_clone(clone) if clone else InstallSource(package=format_install_source(origin, repository))
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return InstallSource()
 
 

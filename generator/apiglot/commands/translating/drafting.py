@@ -267,7 +267,7 @@ class _LocaleRun:
             return
         try:
             answers = await request_batch(self._client, self._prompter.build_chat(batch), batch, self._checker)
-        except (RejectedError, RequestError):
+        except RejectedError, RequestError:
             self._queue.split(batch)
             return
         for position, answer in answers.items():

@@ -96,7 +96,7 @@ class EditedDocuments:
     def _renderer(self) -> SourceRenderer | None:
         try:
             return SourceRenderer(self._project, self._project.languages)
-        except (ConfigError, SourceError):
+        except ConfigError, SourceError:
             return None
 
     def _require_locale(self, file: Path) -> None:

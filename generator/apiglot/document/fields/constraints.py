@@ -132,7 +132,7 @@ def _describe_combination(keyword: str, branches: Any) -> tuple[Phrase, ...]:
             if keyword != "allOf":
                 constraints.append(phrases.ALTERNATIVE.filled(number=str(number)))
             constraints += _describe_branch(branch, path="")
-    except (KeyError, ValueError, TypeError, AttributeError):  # Raw JSON can have any shape.
+    except KeyError, ValueError, TypeError, AttributeError:  # Raw JSON can have any shape.
         return ()
     return tuple(constraints)
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import TypeVar
 
 from msgspec.structs import replace
 
@@ -18,8 +17,6 @@ from apiglot.document.structure.sitemap import INDEX, ROOT, SiteMap, folder_uri
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.paths import RESERVED, former_operation_stem, operation_stem, safe_segment, to_kebab_case
 from apiglot.model.types import strip_version
-
-_TypePage = TypeVar("_TypePage", DefinitionPage, SplitPage)
 
 _EMPHASIS = re.compile(r"(?:^|-)_.*_")
 """`_36_user_`. Markdown would read it as emphasis in a heading's attributes, so the first section gets such an id."""
@@ -53,7 +50,7 @@ def find_former_title_anchor(api: Api, page: Page) -> str:
     return name.lower() if was_published and had_other_anchor else ""
 
 
-def keep_anchor_of(title: str, page: _TypePage) -> _TypePage:
+def keep_anchor_of[TypePageT: (DefinitionPage, SplitPage)](title: str, page: TypePageT) -> TypePageT:
     """Return a page whose heading has the automatic id of another title: `Chat.jsonld` has that of `jsonld`."""
     from markdown.extensions.toc import slugify, unique  # noqa: PLC0415 - most commands do not convert Markdown
 

@@ -141,7 +141,7 @@ def describe_replaced_edits(edits: Sequence[ReplacedEdit]) -> str:
 def _read_checksums(project: Path, name: str) -> dict[str, list[int]]:
     try:
         return msgspec.msgpack.decode(_read_cache_file(project, name), type=dict[str, list[int]])
-    except (msgspec.DecodeError, UnicodeError):
+    except msgspec.DecodeError, UnicodeError:
         return {}
 
 
@@ -172,7 +172,7 @@ def recall_document(project: Path, file: Path) -> bytes:
 def _read_cache_file(project: Path, name: str) -> bytes:
     try:
         return locate_state(project, f"{CACHE_DIR}/{name}").read_bytes()
-    except (OSError, OutputError):
+    except OSError, OutputError:
         return b""
 
 

@@ -59,7 +59,7 @@ def read_attributions(root: Path, locales_folder: str, locale: str) -> tuple[Att
     try:
         text = decode_unicode(read_project_file(root / where), where=where, error=CatalogError)
         return msgspec.convert(yaml.safe_load(text) or (), tuple[Attribution, ...])
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return ()
     except (OSError, ValueError, RecursionError, yaml.YAMLError, msgspec.ValidationError) as error:
         reason = " ".join(str(error).split())

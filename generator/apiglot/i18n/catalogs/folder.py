@@ -154,7 +154,7 @@ def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
     try:
         files = {file.stem + file.suffix.lower(): file for file in sorted(folder.iterdir())}
         return [file for name, file in files.items() if fnmatch(name, pattern) and not is_leftover(name)]
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return []
 
 

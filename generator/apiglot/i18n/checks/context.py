@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from functools import cached_property
-from typing import TypeVar, cast
+from typing import cast
 
 import msgspec
 
@@ -18,8 +18,6 @@ from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.po.entries import MessageKey, PoEntry, is_site_text
 from apiglot.record import Record
-
-_Index = TypeVar("_Index")
 
 
 class CheckContext(Record, frozen=True, kw_only=True, dict=True):
@@ -73,11 +71,11 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
         """Return whether a check applies to this project."""
         return self.house_style or not CHECKS[check].house_style
 
-    def index(self, build: Callable[[Glossary], _Index]) -> _Index:
+    def index[IndexT](self, build: Callable[[Glossary], IndexT]) -> IndexT:
         """Return `build(glossary)`, computed once."""
         if build not in self._indexes:
             self._indexes[build] = build(self.glossary)
-        return cast("_Index", self._indexes[build])
+        return cast("IndexT", self._indexes[build])
 
     @cached_property
     def _indexes(self) -> dict[object, object]:

@@ -36,7 +36,7 @@ def _find_list_separator(locale: str) -> str:
 
     try:
         patterns = Locale.parse(f"{language_of(locale)}_{find_script(locale)}").list_patterns
-    except (UnknownLocaleError, ValueError):
+    except UnknownLocaleError, ValueError:
         return ""
     separator = patterns["standard"].get("middle", "").format("", "")
     return "" if separator.isspace() or any(map(str.isalpha, separator)) else separator

@@ -117,7 +117,7 @@ def _iter_items(reply: str) -> Iterator[dict[str, Any]]:
     while start := _ITEM_START.search(reply, position):
         try:
             item, position = decoder.raw_decode(reply, start.start())
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             position = start.end()
         else:
             yield item

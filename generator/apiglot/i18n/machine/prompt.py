@@ -213,5 +213,5 @@ def _example_counts(catalog: Catalog) -> list[list[int]]:
 def _language_name(locale: str) -> str:
     try:
         return Locale.parse(language_code(locale)).english_name or locale
-    except (UnknownLocaleError, ValueError):
+    except UnknownLocaleError, ValueError:
         return f"the language with the code {locale}"

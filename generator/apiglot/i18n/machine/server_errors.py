@@ -35,7 +35,7 @@ def read_message(body: str) -> str:
     """Return the sentence in an error response, which Gemini wraps in a list; or else the whole body."""
     try:
         value = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return body
     if isinstance(value, list) and value:
         value = value[0]

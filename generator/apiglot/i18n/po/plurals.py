@@ -64,7 +64,7 @@ def parse_plural_forms(value: str) -> PluralRule | None:
     try:
         rule = PluralRule(int(size[1]), gettext.c2py(expression[1].strip()))
         return rule if all(0 <= rule.select(count) < rule.size for count in range(1001)) else None
-    except (ValueError, SyntaxError, ArithmeticError):
+    except ValueError, SyntaxError, ArithmeticError:
         return None
 
 

@@ -144,7 +144,7 @@ def _split_entries(text: str) -> dict[_Content, str]:
     for paragraph in text.split("\n\n"):
         try:
             (entry,) = parse_entries(paragraph, where="")
-        except (CatalogError, ValueError):
+        except CatalogError, ValueError:
             # The paragraph is not exactly one entry.
             continue
         # A comment after the last string would become part of the next entry.

@@ -160,7 +160,7 @@ def _format_row(name: str, coverage: Coverage) -> tuple[str, ...]:
 
 def _align(rows: Sequence[Sequence[str]]) -> Iterator[str]:
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    return ("  ".join(map(str.ljust, row, widths)).rstrip() for row in rows)
+    return ("  ".join(map(str.ljust, row, widths, strict=True)).rstrip() for row in rows)
 
 
 def format_next(locale: str, steps: Sequence[PriorityGroup], limit: int) -> Iterator[str]:

@@ -41,7 +41,7 @@ def _split_comments(text: str) -> Iterator[_Line]:
     content_ends: defaultdict[int, int] = defaultdict(int)
     for token in yaml.scan(text, Loader=Loader):
         start, end = token.start_mark, token.end_mark
-        if start.index < end.index:
+        if start and end and start.index < end.index:
             for number in range(start.line, end.line):
                 content_ends[number] = len(text)
             content_ends[end.line] = max(content_ends[end.line], end.column)
@@ -56,7 +56,7 @@ def remove_fields(text: str, manifest: Any, kept: Any) -> str:
     lines = text.split("\n")
     try:
         _edit_node(lines, yaml.compose(text, Loader=Loader), manifest, kept)
-    except (LookupError, yaml.YAMLError):
+    except LookupError, yaml.YAMLError:
         return ""
     return "\n".join(lines)
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -21,7 +21,6 @@ from apiglot.text.lines import mark_fenced_lines
 
 _NOT_PROSE = re.compile(r"<[^<>\s]*>|\]\([^()\s]*\)|[\W\d_]")  # `<br>`, a link's `](target)`, or a non-letter
 _NOTES_RULE = "\n---\n"
-_Described = TypeVar("_Described", Definition, Field)
 
 
 class Subject(NamedTuple):
@@ -116,7 +115,7 @@ def _read_place(place: PathTarget) -> str:
     return " ".join(read_letters(part) for part in (place.field, place.target) if part)
 
 
-def _append(described: _Described, paragraphs: Iterable[str]) -> _Described:
+def _append[DescribedT: (Definition, Field)](described: DescribedT, paragraphs: Iterable[str]) -> DescribedT:
     """Add the paragraphs that a description lacks, above the notes for developers that it may end with."""
     known = read_letters(described)
     added: list[str] = [text for text in dict.fromkeys(paragraphs) if strip_formatting(text) not in known]

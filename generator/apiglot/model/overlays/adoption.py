@@ -17,7 +17,6 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import suppress
-from typing import TypeVar
 
 import msgspec
 from msgspec.structs import replace
@@ -43,9 +42,6 @@ ANCHOR = re.compile(r"[\w./:~+-]+")
 _PAGE = re.compile(r"(?:\w[\w. -]*/)*\w[\w. -]*\.md")
 """A relative path such as `api/spec.md`, in which no segment starts with a dot."""
 _EXAMPLE = "such as lights.example.org/v1/Lamp.spec.tls"
-
-_Keywords = TypeVar("_Keywords", bound=Keywords)
-_Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
 class AdoptedType(Record, frozen=True, kw_only=True):
@@ -182,7 +178,7 @@ def apply_adoption(api: Api, adoption: Adoption) -> Api:
         changed = changed_fields[owner.name]
         return replace(owner, fields=tuple(changed.get(field.name, field) for field in owner.fields))
 
-    def change_page(page: _Page) -> _Page:
+    def change_page[PageT: (Resource, CommonDefinition)](page: PageT) -> PageT:
         return replace(page, definitions=tuple(map(change_type, page.definitions)))
 
     return replace(api, resources=tuple(map(change_page, api.resources)), common=tuple(map(change_page, api.common)))
@@ -193,7 +189,9 @@ def _resolve(text: str, resolver: FieldPathResolver) -> PathTarget | None:
     return resolver.resolve(path) if path else None
 
 
-def _describe_scalar(keywords: _Keywords, type_: Type, name: str, adopted: AdoptedType) -> _Keywords:
+def _describe_scalar[KeywordsT: Keywords](
+    keywords: KeywordsT, type_: Type, name: str, adopted: AdoptedType
+) -> KeywordsT:
     """Add a type's name and values to a field, or to its items if it is a list or a map."""
     match type_:
         case Array(inner) | Map(inner):

@@ -98,7 +98,7 @@ def parse_baseline(data: bytes | None, *, where: str) -> ImportBaseline:
         return ImportBaseline()
     try:
         file = msgspec.json.decode(data, type=_BaselineFile)
-    except (msgspec.DecodeError, UnicodeError):
+    except msgspec.DecodeError, UnicodeError:
         message = "is damaged; in a merge, run `apiglot sync`; else restore it from git, or delete it and import again"
         raise ModelError(message, where=where) from None
     digests: dict[EntryPath, dict[str, str]] = {}

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -60,7 +60,6 @@ Content = Page | DiscoveryFile | ParametersFile | SourceList
 """A model file that can have an overlay."""
 Target = Definition | Field | Operation | Parameter
 """A record that an overlay can name."""
-_Target = TypeVar("_Target", Definition, Field, Operation, Parameter)
 ATTRIBUTE_BY_SECTION = {"texts": "description", "examples": "example", "badges": "badges"}
 """The attribute of a target that each section of an overlay sets."""
 
@@ -378,7 +377,7 @@ def _apply_sections(overlay: Overlay, content: Content, api: Api) -> Content:
 def _change_entries(content: Content, changes: Mapping[EntryPath, dict[str, Any]]) -> Content:
     """Return a model file in which the entry at each path of `changes` has the given attributes."""
 
-    def change(target: _Target, *entry_path: str) -> _Target:
+    def change[TargetT: (Definition, Field, Operation, Parameter)](target: TargetT, *entry_path: str) -> TargetT:
         attributes = changes.get(entry_path)
         if not attributes:
             return target

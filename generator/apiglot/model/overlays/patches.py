@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from itertools import zip_longest
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -26,8 +26,6 @@ from apiglot.model.storage.yaml_records import ConversionError, convert_data
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json
 from apiglot.record import Record
-
-_Record = TypeVar("_Record", bound=Record)
 
 IDENTITY = {
     "definitions": ("name",),
@@ -40,7 +38,6 @@ IDENTITY = {
 _PAGE_IDENTITY = ("group", "version", "kind")
 CHILDREN = {"": ("definitions", "operations", "parameters", "sources"), "definitions": ("fields",)}
 """The lists of named entries at the top of a file, and inside an entry of another list."""
-_Payload = TypeVar("_Payload", Body, Response)
 
 
 def to_data(record: Record) -> dict[str, Any]:
@@ -65,7 +62,7 @@ def _parse_entry_name(section: str, name: str) -> dict[str, str]:
     return dict(zip_longest(keys, values, fillvalue=""))
 
 
-def apply_patch(record: _Record, patch: Mapping[str, Any]) -> _Record:
+def apply_patch[RecordT: Record](record: RecordT, patch: Mapping[str, Any]) -> RecordT:
     """Return the record of a model file with a patch applied.
 
     Raises:
@@ -187,7 +184,7 @@ def _spread_formats(responses: Sequence[Response], produces: Sequence[str]) -> t
     return tuple(changed)
 
 
-def _set_formats(payload: _Payload, names: Sequence[str]) -> _Payload:
+def _set_formats[PayloadT: (Body, Response)](payload: PayloadT, names: Sequence[str]) -> PayloadT:
     """Return a payload with exactly these formats. A new one takes over the examples of those that are gone."""
     known = {media.name: media for media in payload.content}
     content = tuple(known.get(name) or MediaType(name=name) for name in sorted(set(names)))

@@ -128,7 +128,7 @@ def expand_rest_file(
     written = file.convert(RestFile, resolve)
     _check_schemes(file, written.security_schemes)
     expander = _OperationExpander(written, file.get("all"), sets, parameters)
-    operations = tuple(map(expander.expand, written.operations, file.get("operations").as_items()))
+    operations = tuple(map(expander.expand, written.operations, file.get("operations").as_items(), strict=False))
     tags = _read_tags(file.get("tags"), written.tags)
     operations = _mark_internal(operations, tags)
     api_entries = file.without("operations").as_mapping()  # Such as `title` and `all`.

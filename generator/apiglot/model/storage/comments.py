@@ -47,6 +47,8 @@ def find_comments(text: str) -> list[Comment]:
         if isinstance(token, yaml.ScalarToken):
             start = token.start_mark
             end = token.end_mark
+            assert start is not None
+            assert end is not None
             # The header of a block scalar can have a comment.
             first = (start.line + 1, 0) if token.style in ("|", ">") else (start.line, start.column)
             scalars.append((first, (end.line, end.column)))

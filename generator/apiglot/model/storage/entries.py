@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from apiglot.errors import ModelError
 from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
 from apiglot.model.storage.yaml_records import ConversionError, convert_data, locate_error
 from apiglot.record import Record
-
-_Record = TypeVar("_Record", bound=Record)
 
 
 class WrittenEntry(NamedTuple):
@@ -51,7 +49,7 @@ class WrittenEntry(NamedTuple):
         """Return a mapping without some of its keys."""
         return self._replace(value={key: entry.value for key, entry in self.as_mapping().items() if key not in keys})
 
-    def convert(self, type_: type[_Record], resolve: Callable[[str], str] | None = None) -> _Record:
+    def convert[RecordT: Record](self, type_: type[RecordT], resolve: Callable[[str], str] | None = None) -> RecordT:
         """Return the value as a record. `resolve` gives the full name for a short type name."""
         try:
             return convert_data(self.value, type_, resolve)

@@ -13,7 +13,7 @@ import re
 from collections.abc import Callable, Iterable
 from functools import partial
 from itertools import takewhile
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -23,9 +23,6 @@ from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
 from apiglot.model.suggestions import suggest_spelling
 from apiglot.model.types import Json, Type, parse_short_type, parse_type
 from apiglot.record import Record
-
-_Record = TypeVar("_Record", bound=Record)
-_Error = TypeVar("_Error", bound=ApiglotError)
 
 # The parts of msgspec's messages. A step of a place is `.name`, `[0]`, or `[...]` for some value of a mapping.
 _PLACE = re.compile(r" - at `(?:key in )?\$(.*)`\Z", re.DOTALL)
@@ -76,7 +73,9 @@ The advice fits only some records, so its second item is a key that only those h
 """
 
 
-def parse_record(text: str, type_: type[_Record], *, where: str, error: type[ApiglotError] = ModelError) -> _Record:
+def parse_record[RecordT: Record](
+    text: str, type_: type[RecordT], *, where: str, error: type[ApiglotError] = ModelError
+) -> RecordT:
     """Parse a YAML text into a record.
 
     Raises:
@@ -98,7 +97,9 @@ class ConversionError(ValueError):
         self.pointer = pointer
 
 
-def convert_data(data: Any, type_: type[_Record], resolve: Callable[[str], str] | None = None) -> _Record:
+def convert_data[RecordT: Record](
+    data: Any, type_: type[RecordT], resolve: Callable[[str], str] | None = None
+) -> RecordT:
     """Convert plain data to a record. `resolve` allows short type names, and gives their full names.
 
     Raises:
@@ -115,15 +116,17 @@ def convert_data(data: Any, type_: type[_Record], resolve: Callable[[str], str] 
     raise ConversionError(message, pointer) from None
 
 
-def convert_if_valid(data: Any, type_: type[_Record]) -> _Record | None:
+def convert_if_valid[RecordT: Record](data: Any, type_: type[RecordT]) -> RecordT | None:
     """Convert plain data to a record, or return None. Explaining an error would take longer than the conversion."""
     try:
         return msgspec.convert(data, type_, dec_hook=_decode_custom_type)
-    except (msgspec.ValidationError, RecursionError):
+    except msgspec.ValidationError, RecursionError:
         return None
 
 
-def locate_error(message: str, text: str, pointer: str, *, where: str, error: type[_Error]) -> _Error:
+def locate_error[ErrorT: ApiglotError](
+    message: str, text: str, pointer: str, *, where: str, error: type[ErrorT]
+) -> ErrorT:
     """Return an error at the line of a JSON Pointer, or of its closest existing ancestor."""
     return error(message, where=f"{where}:{YamlLines(text).find_nearest(pointer)}", pointer=pointer)
 

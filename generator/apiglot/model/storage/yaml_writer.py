@@ -93,7 +93,7 @@ def needs_quotes(text: str, *, flow: bool = False) -> bool:
         if yaml.safe_load(f"a: {text}") != {"a": text}:
             return True
         return flow and yaml.safe_load(f"[{text}]") != [text]
-    except (yaml.YAMLError, ValueError, RecursionError):
+    except yaml.YAMLError, ValueError, RecursionError:
         return True
 
 
@@ -147,7 +147,7 @@ def _add_events(data: Any, events: list[yaml.Event]) -> None:
 @lru_cache(maxsize=16_384)
 def _describe_string(text: str) -> yaml.ScalarEvent:
     """Return the event for a string. PyYAML quotes one that would otherwise have another type, such as `null`."""
-    is_plain = _RESOLVER.resolve(yaml.ScalarNode, text, (True, False)) == _TEXT  # type: ignore[no-untyped-call]
+    is_plain = _RESOLVER.resolve(yaml.ScalarNode, text, (True, False)) == _TEXT
     # `implicit` says whether the tag can be left out: of the plain form, and of the quoted form.
     return yaml.ScalarEvent(anchor=None, tag=_TEXT, implicit=(is_plain, True), value=text, style=_choose_style(text))
 

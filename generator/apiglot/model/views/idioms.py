@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec.structs import asdict, replace
 
@@ -35,10 +35,6 @@ from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, S
 from apiglot.model.views.dotted_names import find_dotted_names, label_dotted_names
 from apiglot.model.views.labels import label_alternatives
 from apiglot.text.origins import copy_origins
-
-_Keywords = TypeVar("_Keywords", bound=Keywords)
-_Value = TypeVar("_Value", Field, Parameter, Definition)
-_Payload = TypeVar("_Payload", Body, Response, MediaType)
 
 _NULL = Json(None)
 _NO_KEYWORDS = Keywords()
@@ -151,7 +147,7 @@ class _Resolver:
         responses = tuple(map(self._resolve_response, operation.responses))
         return replace(operation, body=body, responses=responses)
 
-    def resolve_value(self, value: _Value) -> _Value:
+    def resolve_value[ValueT: (Field, Parameter, Definition)](self, value: ValueT) -> ValueT:
         """Resolve a field, a parameter or a definition's own type. These records hold a type and its keywords."""
         type_, resolved = self._resolve(value.type, value)
         if type_ is value.type:
@@ -163,7 +159,7 @@ class _Resolver:
         headers = tuple(map(self.resolve_value, response.headers))
         return replace(resolved, headers=headers)
 
-    def _resolve_payload(self, payload: _Payload) -> _Payload:
+    def _resolve_payload[PayloadT: (Body, Response, MediaType)](self, payload: PayloadT) -> PayloadT:
         """Resolve the type of a body or response and those of its media types, or the type of one media type."""
         if not isinstance(payload, MediaType):
             content = tuple(map(self._resolve_payload, payload.content))
@@ -173,7 +169,7 @@ class _Resolver:
         type_, keywords = self._resolve(payload.type, payload.facts or _NO_KEYWORDS)
         return replace(payload, type=type_, facts=_omit_if_empty(keywords))
 
-    def _resolve(self, type_: Type, keywords: _Keywords) -> tuple[Type, _Keywords]:
+    def _resolve[KeywordsT: Keywords](self, type_: Type, keywords: KeywordsT) -> tuple[Type, KeywordsT]:
         """Resolve a type and the keywords beside it. What does not change is returned as the same object."""
         keywords = _move_discriminator(keywords)
         rules = join_conditions(keywords.other_rules)
@@ -193,7 +189,7 @@ class _Resolver:
                 return self._resolve_choice(type_, keywords)
         return type_, keywords
 
-    def _resolve_choice(self, choice: OneOf, keywords: _Keywords) -> tuple[Type, _Keywords]:
+    def _resolve_choice[KeywordsT: Keywords](self, choice: OneOf, keywords: KeywordsT) -> tuple[Type, KeywordsT]:
         """Take null out of a choice, and simplify what remains.
 
         The cases, in the order in which they are tested:
@@ -241,7 +237,9 @@ class _Resolver:
                 definitions[option] = self._inline_types[option.name]
         return definitions
 
-    def _merge_constants(self, constants: list[Definition], keywords: _Keywords) -> tuple[Type, _Keywords]:
+    def _merge_constants[KeywordsT: Keywords](
+        self, constants: list[Definition], keywords: KeywordsT
+    ) -> tuple[Type, KeywordsT]:
         """Turn a choice between constants into an enum."""
         values: list[Json] = []
         for constant in constants:
@@ -252,7 +250,9 @@ class _Resolver:
         keywords = self._merge_documented_values(constants, keywords)
         return _infer_type(constants), keywords
 
-    def _merge_documented_values(self, options: list[Definition], keywords: _Keywords) -> _Keywords:
+    def _merge_documented_values[KeywordsT: Keywords](
+        self, options: list[Definition], keywords: KeywordsT
+    ) -> KeywordsT:
         """Keep the titles and descriptions of null or constant alternatives as the meanings of their values.
 
         The alternatives are added to `merged_types`.
@@ -267,7 +267,9 @@ class _Resolver:
                 documented.append(DocumentedValue(value=value, title=option.title, description=option.description))
         return replace(keywords, values=(*documented, *keywords.values))
 
-    def _merge_only_option(self, type_: Type, option: Definition | None, keywords: _Keywords) -> tuple[Type, _Keywords]:
+    def _merge_only_option[KeywordsT: Keywords](
+        self, type_: Type, option: Definition | None, keywords: KeywordsT
+    ) -> tuple[Type, KeywordsT]:
         """Move the constraints of a scalar or list to the value itself, unless that would replace one.
 
         Args:
@@ -305,7 +307,7 @@ def _join_descriptions(first: str, second: str) -> str:
     return copy_origins("\n\n".join(paragraphs), first, second)
 
 
-def move_enum_to_items(type_: Type, keywords: _Keywords) -> _Keywords:
+def move_enum_to_items[KeywordsT: Keywords](type_: Type, keywords: KeywordsT) -> KeywordsT:
     """Read `enum: [a, b]` on a list or map as that of its items. To JSON Schema, it would allow no value at all."""
     if not keywords.enum or not isinstance(type_, Array | Map):
         return keywords
@@ -320,7 +322,7 @@ def move_enum_to_items(type_: Type, keywords: _Keywords) -> _Keywords:
     return replace(keywords, enum=(), values=(), items=items)
 
 
-def _move_discriminator(keywords: _Keywords) -> _Keywords:
+def _move_discriminator[KeywordsT: Keywords](keywords: KeywordsT) -> KeywordsT:
     """Move a discriminator from `other_rules` to its own attribute.
 
     Formats 1 and 2 keep it in `other_rules`, and so may an overlay that was written for them.

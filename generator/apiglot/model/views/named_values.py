@@ -6,7 +6,6 @@ If the type `Fuel` is a string with an enum, a field of that type gets a copy of
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TypeVar
 
 from msgspec.structs import asdict, replace
 
@@ -14,8 +13,6 @@ from apiglot.model.api import Api, Definition, Field, Keywords, Operation, Param
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import AnyType, Array, IntOrString, Map, OneOf, Ref, Scalar, Type
 
-_Keywords = TypeVar("_Keywords", bound=Keywords)
-_Value = TypeVar("_Value", Field, Parameter)
 _DEFAULTS = asdict(Keywords())
 _NOT_COPIED = ("title", "badges", "any_of")
 _BELONG_TOGETHER = {"exclusive_minimum": "minimum", "exclusive_maximum": "maximum", "values": "enum"}
@@ -29,7 +26,7 @@ def copy_named_values(api: Api) -> Api:
     if not scalars:
         return api
 
-    def complete(value: _Value) -> _Value:
+    def complete[ValueT: (Field, Parameter)](value: ValueT) -> ValueT:
         return _copy_keywords(value, value.type, scalars)
 
     def complete_type(owner: Definition) -> Definition:
@@ -73,7 +70,9 @@ def _is_scalar_or_enum(definition: Definition) -> bool:
     return all(isinstance(option, Scalar | IntOrString) for option in options)
 
 
-def _copy_keywords(keywords: _Keywords, type_: Type, scalars: Mapping[str, Definition]) -> _Keywords:
+def _copy_keywords[KeywordsT: Keywords](
+    keywords: KeywordsT, type_: Type, scalars: Mapping[str, Definition]
+) -> KeywordsT:
     """Fill the unset schema keywords of a value from its named scalar, following aliases, lists and maps."""
     match type_:
         case Ref(name) if name in scalars:

@@ -9,7 +9,6 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Callable, Collection, Container
 from itertools import count
-from typing import TypeVar
 
 from msgspec.structs import asdict, replace
 
@@ -18,8 +17,6 @@ from apiglot.model.order import sort_for_reading
 from apiglot.model.paths import Stems
 from apiglot.model.subtypes import Subtypes
 from apiglot.model.views.pruning import ROOT, TypeGraph, build_type_graph, find_reachable
-
-_Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
 class RenamedPage(CommonDefinition, frozen=True, kw_only=True):
@@ -42,7 +39,7 @@ def restore_needed_types(pruned: Api, full: Api, unused: Collection[str], hide: 
     graph = _find_published_types(hide(full), kept, unused)
     published = kept.union(graph)
 
-    def select_types(page: _Page) -> _Page:
+    def select_types[PageT: (Resource, CommonDefinition)](page: PageT) -> PageT:
         definitions = (definition for definition in page.definitions if definition.name in published)
         return replace(page, definitions=tuple(definitions))
 

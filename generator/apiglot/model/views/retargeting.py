@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping
-from typing import TypeVar
 
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Resource
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
-
-_Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
 def retarget_type(type_: Type, targets: Mapping[str, str]) -> Type:
@@ -42,7 +39,7 @@ def rewrite_definitions(api: Api, removed: Container[str], rewrite: Callable[[De
     A page goes with its first definition.
     """
 
-    def rewrite_pages(pages: tuple[_Page, ...]) -> Iterator[_Page]:
+    def rewrite_pages[PageT: (Resource, CommonDefinition)](pages: tuple[PageT, ...]) -> Iterator[PageT]:
         for page in pages:
             if page.definitions[0].name not in removed:
                 kept = (definition for definition in page.definitions if definition.name not in removed)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from functools import cache
-from typing import Any, TypeVar, get_args, get_type_hints
+from typing import Any, get_args, get_type_hints
 
 from msgspec.structs import replace
 
@@ -14,8 +14,6 @@ from apiglot.model.api import Api, CommonDefinition
 from apiglot.model.rest import find_rest_pages
 from apiglot.record import Record
 from apiglot.text.commonmark import CommonMark
-
-_T = TypeVar("_T")
 
 
 def list_rest_sources(api: Api) -> frozenset[str]:
@@ -60,7 +58,7 @@ def mark_commonmark(api: Api, rest_sources: frozenset[str]) -> Api:
     )
 
 
-def _mark(node: _T) -> _T:
+def _mark[T](node: T) -> T:
     """Return a record or a tuple in which every `description`, at any depth, is a `CommonMark`."""
     if isinstance(node, tuple):
         return tuple(map(_mark, node))  # type: ignore[return-value]

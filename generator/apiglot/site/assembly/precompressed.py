@@ -54,5 +54,5 @@ def _unpacks_to(archive: Path, content: bytes) -> bool:
     try:
         with gzip.open(archive) as file:
             return file.read(len(content) + 1) == content
-    except (OSError, EOFError, zlib.error):
+    except OSError, EOFError, zlib.error:
         return False

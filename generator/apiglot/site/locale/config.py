@@ -118,7 +118,7 @@ def read_settings(path: Path, config: MkDocsConfig, *, inherit: bool = True) -> 
         raise ConfigError(f"is not a valid MkDocs configuration: {reason}", where=path.name) from None
     except RecursionError:
         raise ConfigError("inherits from itself; correct `INHERIT`", where=path.name) from None
-    except (TypeError, AttributeError):
+    except TypeError, AttributeError:
         # MkDocs looks for `INHERIT` without checking that the file has a mapping.
         settings = None
     if not isinstance(settings, dict):

@@ -125,7 +125,7 @@ class _Gettext:
             return translation
         try:
             return _fill_percent(translation, variables)
-        except (LookupError, TypeError, ValueError):
+        except LookupError, TypeError, ValueError:
             return show_source()
 
     def _is_new_style_pattern(self, text: str, variables: Iterable[str]) -> bool:
@@ -171,11 +171,11 @@ class _Translation(Markup):
         """Fill `%(name)s`. `{% trans %}` compiles to this operator."""
         try:
             return _fill_percent(self, values)
-        except (LookupError, TypeError, ValueError):
+        except LookupError, TypeError, ValueError:
             return self.untranslated() % values
 
     def format(self, *arguments: Any, **values: Any) -> Any:
         try:
             return Markup(self).format(*arguments, **values)  # noqa: S704 - it is escaped
-        except (LookupError, AttributeError, TypeError, ValueError):
+        except LookupError, AttributeError, TypeError, ValueError:
             return self.untranslated().format(*arguments, **values)

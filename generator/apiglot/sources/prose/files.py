@@ -146,7 +146,7 @@ class FileSet:
                     here = self.resolve(here.value["$ref"], here.file) or here
                 key = int(step) if isinstance(here.value, list) else step
                 here = Located(here.value[key], here.file, (*here.pointer, key))
-        except (SourceError, LookupError, TypeError, ValueError):
+        except SourceError, LookupError, TypeError, ValueError:
             return None
         return None if anchor else here  # A named anchor, as in `#pet`, is not a pointer.
 
@@ -192,7 +192,7 @@ class FileSet:
             try:
                 if not PathGuard(root).admit(path).is_file():
                     return None
-            except (SourceError, OSError, ValueError):
+            except SourceError, OSError, ValueError:
                 return None
             data = PathGuard(root).read(path, self._limits.size, name)
             document = replace(referrer, name=name, data=data, path=path, root=root)

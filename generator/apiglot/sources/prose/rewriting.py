@@ -13,7 +13,7 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -172,7 +172,7 @@ class Rewriter:
     def _yaml_documents(self) -> list[Any]:
         """The nodes of each document. An alias is a scalar at its own position, and not the node of its anchor."""
         text = self._file.text
-        tokens = yaml.scan(text, Loader=Loader) if "&" in text else ()
+        tokens: Iterable[Any] = yaml.scan(text, Loader=Loader) if "&" in text else ()
         aliases = {token.start_mark.index for token in tokens if isinstance(token, yaml.AliasToken)}
         # PyYAML resolves aliases as it composes. `_x` in place of `*x` is a plain scalar of the same length.
         masked = _apply_splices(text, [_Splice(start, start + 1, "_") for start in aliases]).decode()
@@ -232,6 +232,8 @@ def iter_comments(text: str) -> Iterator[str]:
     """Yield the comments of a YAML file, which are between its tokens, or in the first line of a block scalar."""
     done = 0
     for token in yaml.scan(text, Loader=Loader):
+        assert token.start_mark is not None
+        assert token.end_mark is not None
         start = token.start_mark.index
         end = token.end_mark.index
         yield from _COMMENT.findall(text, done, start)

@@ -83,7 +83,7 @@ def is_right_to_left(locale: str) -> bool:
 
     try:
         return babel.Locale.parse(locale.replace("_", "-"), sep="-").text_direction == "rtl"
-    except (ValueError, babel.UnknownLocaleError):
+    except ValueError, babel.UnknownLocaleError:
         return False
 
 

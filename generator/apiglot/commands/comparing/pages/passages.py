@@ -171,7 +171,7 @@ def _split_by_anchor(before: Sequence[Passage], after: Sequence[Passage]) -> Ite
     for _, old_start, old_end, new_start, new_end in matcher.get_opcodes():
         old_groups, new_groups = old[old_start:old_end], new[new_start:new_end]
         if len(old_groups) == len(new_groups):
-            hunks = list(map(Hunk, old_groups, new_groups))
+            hunks = list(map(Hunk, old_groups, new_groups, strict=True))
         else:
             hunks = [Hunk(list(chain(*old_groups)), list(chain(*new_groups)))]
         for hunk in hunks:

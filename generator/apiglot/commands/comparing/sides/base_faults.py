@@ -8,7 +8,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from typing import TypeVar
 
 from msgspec.structs import replace
 
@@ -19,7 +18,6 @@ from apiglot.model.overlays.baseline import parse_baseline
 from apiglot.model.paths import Stems
 from apiglot.model.storage.files import FORMAT, read_format
 
-_T = TypeVar("_T")
 Faults = dict[str, str]
 """The error of each faulty file."""
 MISSING = "the file is missing"
@@ -27,9 +25,9 @@ _HEADER = "api.yaml"
 _NEEDED_BY_OTHERS = (_HEADER, "parameters.yaml")
 
 
-def parse_sound_files(
-    files: Mapping[str, bytes], fallbacks: Mapping[str, bytes], parse: Callable[[Mapping[str, bytes]], _T], folder: str
-) -> tuple[_T, Faults]:
+def parse_sound_files[T](
+    files: Mapping[str, bytes], fallbacks: Mapping[str, bytes], parse: Callable[[Mapping[str, bytes]], T], folder: str
+) -> tuple[T, Faults]:
     """Parse a model, replacing or dropping one faulty file at a time until the rest is valid.
 
     Args:

@@ -10,7 +10,7 @@ import os
 from collections.abc import Callable
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec.structs import replace
@@ -47,9 +47,6 @@ class _Model(CacheEntry, frozen=True, kw_only=True):
     """The built-in translations of the model's messages, by locale."""
 
 
-_AnyEntry = TypeVar("_AnyEntry", bound=CacheEntry)
-
-
 class CacheEntries:
     """The build cache, as one command uses it."""
 
@@ -83,14 +80,14 @@ class CacheEntries:
         restore_parsed_model(project, entry.parsed)
         languages.supply_built_in(entry.built_in)
 
-    def load(
+    def load[AnyEntryT: CacheEntry](
         self,
-        kind: type[_AnyEntry],
+        kind: type[AnyEntryT],
         name: str,
         locales: tuple[str, ...],
-        compute: Callable[[_AnyEntry | None], _AnyEntry],
+        compute: Callable[[AnyEntryT | None], AnyEntryT],
         setting: str = "",
-    ) -> _AnyEntry:
+    ) -> AnyEntryT:
         """Return an entry from the cache, or else compute and store it.
 
         Args:
@@ -111,7 +108,7 @@ class CacheEntries:
         own_pages = self._describe_own_pages(links)
         return self._store(name, replace(compute(previous), key=key, links=links, own_pages=own_pages))
 
-    def read(self, kind: type[_AnyEntry], name: str) -> _AnyEntry | None:
+    def read[AnyEntryT: CacheEntry](self, kind: type[AnyEntryT], name: str) -> AnyEntryT | None:
         """Return a stored entry if it was made from the current model, even with other catalogs."""
         model_key = self._model_key
         entry = read_entry(self._project.root, name, kind)
@@ -126,7 +123,7 @@ class CacheEntries:
             )
         return self._own_pages[links]
 
-    def _store(self, name: str, entry: _AnyEntry) -> _AnyEntry:
+    def _store[AnyEntryT: CacheEntry](self, name: str, entry: AnyEntryT) -> AnyEntryT:
         entry = replace(entry, model=self._model_key)
         if not (self.is_read_only or self.track_files().were_modified()):
             write_entry(self._project.root, name, entry)

@@ -12,7 +12,7 @@ import pickle
 import sys
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from apiglot.document.nodes import Outline
 from apiglot.i18n.extraction.messages import Message
@@ -33,7 +33,6 @@ _OTHER_NAMES = frozenset(
     }
 )
 """What the records contain besides records, and what msgspec builds them with."""
-_AnyRecord = TypeVar("_AnyRecord", bound=Record)
 _ENTRY = "imported"
 if TYPE_CHECKING:
     from apiglot.workspace.state import ProjectState
@@ -56,11 +55,11 @@ def pickle_record(record: Record) -> bytes:
         return b""
 
 
-def unpickle_record(data: bytes, kind: type[_AnyRecord]) -> _AnyRecord | None:
+def unpickle_record[AnyRecordT: Record](data: bytes, kind: type[AnyRecordT]) -> AnyRecordT | None:
     """Return the record that `pickle_record` wrote, or None if the data is unusable."""
     try:
         record = _RecordReader(io.BytesIO(data)).load()
-    except (pickle.UnpicklingError, EOFError):
+    except pickle.UnpicklingError, EOFError:
         return None
     return record if isinstance(record, kind) else None
 

@@ -16,7 +16,7 @@ def list_former_built_in(languages: ProjectLanguages, locale: str) -> list[PoEnt
     """Return an entry for each source text that has a built-in translation, as 0.5.0 would have written it."""
     try:
         sources = languages.source_prose
-    except (ConfigError, SourceError):
+    except ConfigError, SourceError:
         return []
     texts: set[str] = set()
     for document in sources.documents:

@@ -37,7 +37,7 @@ def format_xml(finder: ShapeFinder, shapes: tuple[Shape, ...], value: Any, root:
     holder = etree.Element("holder")
     try:
         _XmlWriter(finder).add(holder, shapes, value, root, is_root=True)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     return _format_element(holder[0]) if len(holder) == 1 else None
 
@@ -52,7 +52,7 @@ def format_unnamed_xml(finder: ShapeFinder, shapes: tuple[Shape, ...], value: An
     root = etree.Element(UNNAMED_ROOT)
     try:
         _XmlWriter(finder).add_items(root, items, value, name_component(items) or UNNAMED_ROOT)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     return _format_element(root)
 

@@ -102,7 +102,7 @@ def _compile_units(language: str) -> re.Pattern[str]:
     """Return a pattern for the names of units in a language, with a group for each unit."""
     try:
         locale = Locale.parse(language)
-    except (UnknownLocaleError, ValueError):
+    except UnknownLocaleError, ValueError:
         # This pattern never matches.
         return re.compile("(?!)")
     groups = []

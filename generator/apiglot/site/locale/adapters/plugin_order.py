@@ -6,8 +6,6 @@ that other plugins use.
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 from apiglot.site.locale.adapters.private_api import set_default_priority
 
 FIRST = 1000
@@ -16,10 +14,8 @@ LAST = -1000
 _BEFORE_DEFAULT = 0.5
 """Other plugins then finish our output, as minify does. A handler that asks to run early still runs before ours."""
 
-_Plugin = TypeVar("_Plugin", bound=type)
 
-
-def runs_before_other_plugins(plugin: _Plugin) -> _Plugin:
+def runs_before_other_plugins[PluginT: type](plugin: PluginT) -> PluginT:
     """Decorate a plugin class, so that its handlers without a priority run as if it were first in the list."""
     events = [member for name, member in vars(plugin).items() if name.startswith("on_")]
     for event in events:

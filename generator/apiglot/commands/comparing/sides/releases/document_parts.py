@@ -58,7 +58,7 @@ def split_document(content: bytes) -> list[MappingSection]:
         return list(_split_yaml(content, ()))
     try:
         return list(_split_json(content, ()))
-    except (msgspec.DecodeError, UnicodeError, RecursionError):
+    except msgspec.DecodeError, UnicodeError, RecursionError:
         raise IndivisibleError from None
 
 
@@ -74,7 +74,7 @@ def parse_entry(entry: Entry) -> dict[Any, Any]:
             return {key: msgspec.json.decode(text)}
         document = InputFile(name="part.yaml", source="part.yaml", data=text)
         values = [value for value, _ in parse_values(document, Limits(), LimitUsage(), yaml_1_2=True)]
-    except (SourceError, msgspec.DecodeError, UnicodeError, RecursionError):
+    except SourceError, msgspec.DecodeError, UnicodeError, RecursionError:
         raise IndivisibleError from None
     if len(values) > 1 or not all(isinstance(value, dict) for value in values):
         raise IndivisibleError

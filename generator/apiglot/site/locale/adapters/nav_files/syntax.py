@@ -31,7 +31,7 @@ def parse_nav_file(content: bytes) -> dict[str, Any]:
     """Return the keys of a file, or none if it is invalid."""
     try:
         values = yaml.safe_load(content)
-    except (yaml.YAMLError, ValueError):
+    except yaml.YAMLError, ValueError:
         return {}
     return values if isinstance(values, dict) else {}
 
