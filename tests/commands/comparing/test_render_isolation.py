@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import os
 import re
 import subprocess
@@ -11,6 +12,7 @@ import venv
 from pathlib import Path
 
 import pytest
+from apiglot.commands.comparing.sides.rendering import python_startup
 
 from tests.commands.comparing.bakery import diff
 from tests.commands.comparing.ovens import diff_branch, format_crd, list_breaks, start_branch
@@ -220,3 +222,9 @@ def test_program_that_was_built_from_the_checkout_is_refused(edited, monkeypatch
     monkeypatch.setenv("PATH", f"{edited / 'tools'}{os.pathsep}{os.environ['PATH']}")
 
     assert "same output without" in explain_refusal("server > oven.yaml")
+
+
+def test_the_guard_has_the_syntax_of_the_oldest_python_that_a_command_may_start():
+    source = Path(python_startup.__file__).read_text(encoding="utf-8")
+
+    assert ast.dump(ast.parse(source)) == ast.dump(ast.parse(source, feature_version=(3, 8)))

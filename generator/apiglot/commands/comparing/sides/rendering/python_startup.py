@@ -64,7 +64,7 @@ class Checkout:
             try:
                 origin = json.loads(origin_file.read_bytes())
                 rows = origin_file.with_name("RECORD").read_text("utf-8").splitlines()
-            except OSError, ValueError:
+            except (OSError, ValueError):
                 continue
             url = urlsplit(origin.get("url", ""))
             if url.scheme != "file" or origin.get("dir_info", {}).get("editable"):
