@@ -182,6 +182,7 @@ def test_the_order_of_the_files_does_not_matter():
         (r"unpaired surrogate escape", '{"swagger": "2.0", "a": "\\ud800"}', "a.json"),
         (r"too many digits", '{"swagger": "2.0", "a": ' + "9" * 5000 + "}", "a.json"),
         (r"nested too deep", '{"swagger": "2.0", "a": ' + "[" * 100_000 + "]" * 100_000 + "}", "a.json"),
+        (r"document is nested", '{"swagger": "2.0", "a": ' + '[{"a": ' * 1500 + "1" + "}]" * 1500 + "}", "a.json"),
         (r"nested more than 200 deep", "a: " + "{a: " * 1000 + "1" + "}" * 1000, "a.yaml"),
         (r"^a\.yaml:1: ", "- " * 10_000 + "a", "a.yaml"),
     ],
