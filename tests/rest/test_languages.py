@@ -122,6 +122,14 @@ def test_each_method_with_and_without_a_body(receiver):
     assert {each.method.lower() for each in requests if each.body} == {*methods} - {"head"}
 
 
+def test_a_multipart_body_that_fetch_would_refuse(receiver):
+    paths = {"/a": {"get": with_body(MULTIPART, requiring(photo=FILE))}}
+
+    (request,) = send_samples(print_page(receiver.url, paths), receiver)
+
+    assert request.parts == [("photo", FILE_CONTENT, "application/octet-stream", "upload")]
+
+
 def test_parameters_and_the_values_of_a_reader(receiver):
     text = "a b&c/ї+%41"
     common = [require("path", "id"), require("query", "q"), require("header", "X-Empty", example="")]
