@@ -13,7 +13,7 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -172,8 +172,9 @@ class Rewriter:
     def _yaml_documents(self) -> list[Any]:
         """The nodes of each document. An alias is a scalar at its own position, and not the node of its anchor."""
         text = self._file.text
-        tokens: Iterable[Any] = yaml.scan(text, Loader=Loader) if "&" in text else ()
-        aliases = {token.start_mark.index for token in tokens if isinstance(token, yaml.AliasToken)}
+        tokens = yaml.scan(text, Loader=Loader) if "&" in text else ()
+        alias_marks = [token.start_mark for token in tokens if isinstance(token, yaml.AliasToken)]
+        aliases = {mark.index for mark in alias_marks if mark}
         # PyYAML resolves aliases as it composes. `_x` in place of `*x` is a plain scalar of the same length.
         masked = _apply_splices(text, [_Splice(start, start + 1, "_") for start in aliases]).decode()
         # Empty documents have no number, because `parse_values` drops them.
