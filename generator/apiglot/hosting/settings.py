@@ -69,7 +69,7 @@ def parse_settings(options: Mapping[str, object]) -> GuestSettings:
     return replace(settings, path=path)
 
 
-def convert_options[RT: Record](options: Mapping[str, object], cls: type[RT]) -> RT:
+def convert_options[RecordT: Record](options: Mapping[str, object], cls: type[RecordT]) -> RecordT:
     """Return options as a record. An option without a value keeps its default.
 
     Raises:
