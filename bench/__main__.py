@@ -1,7 +1,5 @@
 """Measure Apiglot against its performance targets."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

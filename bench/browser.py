@@ -1,7 +1,5 @@
 """Measure the work that a page causes in the browser."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager

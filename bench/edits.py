@@ -1,7 +1,5 @@
 """Pick messages that appear on exactly one page, spread over all catalogs, and edit them as a translator would."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """The rows for REST APIs with large tags."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Measure a command's time, instructions and memory."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

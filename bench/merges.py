@@ -6,8 +6,6 @@ Each branch makes one edit. An author runs `apiglot sync`; a translator only sav
 the reviewer whose commit the branches start from. `git merge-tree` then merges every pair.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import random

@@ -1,7 +1,5 @@
 """The rows about pages that a project writes itself, and shows in every language with `page_fallback`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.listing.translated_pages import compute_checksum, format_checksum_line

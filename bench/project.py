@@ -1,7 +1,5 @@
 """The installations and projects that the benchmark measures. Each is created when a row first needs it."""
 
-from __future__ import annotations
-
 import shutil
 import sys
 import tarfile

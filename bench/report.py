@@ -1,7 +1,5 @@
 """Format measurements as a Markdown table."""
 
-from __future__ import annotations
-
 import os
 import platform
 import re

@@ -1,7 +1,5 @@
 """The rows of the benchmark, each with its target. Times are CPU time of all processes unless stated."""
 
-from __future__ import annotations
-
 import shutil
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence

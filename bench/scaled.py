@@ -1,7 +1,5 @@
 """Write inputs of a chosen size. Their texts are all different, so that caches cannot make the copies free."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from pathlib import Path

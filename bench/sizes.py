@@ -1,7 +1,5 @@
 """Measure what a visitor downloads."""
 
-from __future__ import annotations
-
 import gzip
 import json
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Measure what 300 release tags add to a `diff` that blocks a pull request."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import time

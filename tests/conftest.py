@@ -1,7 +1,5 @@
 """Shared fixtures, automatic markers, and the rule that CI skips no test it could run."""
 
-from __future__ import annotations
-
 import gc
 import multiprocessing.spawn
 import os

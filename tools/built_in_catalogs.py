@@ -1,7 +1,5 @@
 """Merge Apiglot's labels, and the descriptions of the built-in model, into the catalogs that ship with it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.bundled import PACKAGE_DIR, bundled_path

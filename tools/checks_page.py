@@ -1,7 +1,5 @@
 """Generate the manual's page of checks from registry.yaml, for reference_pages.py."""
 
-from __future__ import annotations
-
 from apiglot.compat.check_ids import MERGED_CHECKS
 from apiglot.diagnostics.registry import CATEGORIES, Check
 

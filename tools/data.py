@@ -5,8 +5,6 @@ checksum has matched, and the next run fetches only the files that are missing.
 """
 # ruff: noqa: T201 - click is not installed yet
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import http.client

@@ -1,7 +1,5 @@
 """Read tools/data.toml, the list of the third-party documents that the tests use."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 from dataclasses import dataclass

@@ -6,8 +6,6 @@ by `apiglot check`. That is why this module builds them itself: the output of `m
 Each record becomes an object in `$defs`, and the docstring of each attribute becomes its `description`.
 """
 
-from __future__ import annotations
-
 import ast
 import inspect
 import json

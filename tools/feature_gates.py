@@ -4,8 +4,6 @@ The facts come from a checkout of kubernetes/kubernetes: its OpenAPI documents, 
 `+featureGate` tags of its Go types. Whatever needs a person's judgement is printed.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

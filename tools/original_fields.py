@@ -1,7 +1,5 @@
 """Add a release to the table of the fields of Kubernetes' types: `python -m tools.original_fields swagger.json`."""
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

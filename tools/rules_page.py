@@ -1,7 +1,5 @@
 """Generate the manual's page of diff rules from rules.yaml, for reference_pages.py."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.changes.rules import ADJUSTMENTS, CATEGORIES, ChangeRule, RuleLevels

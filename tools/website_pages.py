@@ -1,7 +1,5 @@
 """Write the table of the pages that kubernetes.io has for each type: `python -m tools.website_pages swagger.json`."""
 
-from __future__ import annotations
-
 import sys
 from collections import defaultdict
 

@@ -1,7 +1,5 @@
 """Run git so that it finds the repository from a folder, even inside a git hook."""
 
-from __future__ import annotations
-
 import io
 import os
 import re

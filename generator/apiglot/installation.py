@@ -1,7 +1,5 @@
 """Identify the installed code, so that nothing that it cached is used after an upgrade."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Iterator

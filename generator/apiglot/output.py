@@ -4,8 +4,6 @@ A name in a document can contain terminal control codes, a GitHub workflow comma
 keep such text readable and prevent it from being interpreted.
 """
 
-from __future__ import annotations
-
 import codecs
 import html
 import io

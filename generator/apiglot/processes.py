@@ -3,8 +3,6 @@
 Each worker watches a pipe to its parent and exits when that closes, so none outlives a run, however the run ends.
 """
 
-from __future__ import annotations
-
 import contextlib
 import gc
 import multiprocessing

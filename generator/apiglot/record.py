@@ -1,7 +1,5 @@
 """The base class of records: frozen, keyword-only, hashable, and strict about unknown keys."""
 
-from __future__ import annotations
-
 import msgspec
 
 

@@ -1,7 +1,5 @@
 """What is changed is a message of the API that one page shows, and it is as it was afterwards."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

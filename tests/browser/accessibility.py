@@ -1,7 +1,5 @@
 """Find the barriers of a page with axe."""
 
-from __future__ import annotations
-
 from typing import Any, Literal
 
 from axe_playwright_python.base import AXE_SCRIPT

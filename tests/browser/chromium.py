@@ -3,8 +3,6 @@
 In: a folder to serve. Out: pages in a real browser, with everything that went wrong on the way.
 """
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 import threading

@@ -1,7 +1,5 @@
 """Find and operate the rows of a field tree."""
 
-from __future__ import annotations
-
 from playwright.sync_api import Locator, Page, expect
 
 

@@ -1,7 +1,5 @@
 """One address of each kind of page, relative to a locale, for tests that hold for all of them."""
 
-from __future__ import annotations
-
 RESOURCE = "reference/storage/csi-driver-v1/"
 PRINT = "reference/storage/print/"
 PAGE_TYPES = {

@@ -1,7 +1,5 @@
 """Scroll and point as a reader does, and wait for an element to be at a place on the screen."""
 
-from __future__ import annotations
-
 from playwright.sync_api import Locator, Page
 
 _STAYS_AT = """async (element, [wanted, tolerance]) => {

@@ -1,7 +1,5 @@
 """Type into the theme's search box, and read its results."""
 
-from __future__ import annotations
-
 from playwright.sync_api import Locator, Page
 
 

@@ -1,7 +1,5 @@
 """No page has a barrier that WCAG 2.2 AA names and a program can find; all works by keyboard and without motion."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import pytest

@@ -1,7 +1,5 @@
 """The HTML report of `apiglot diff`, opened from disk."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.commands.comparing.pages.lamps import (

@@ -1,7 +1,5 @@
 """The site can be read from disk, as a person opens it who unpacked it: links lead to pages, not to lists of files."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

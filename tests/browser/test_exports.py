@@ -1,7 +1,5 @@
 """An export reads well in other people's themes, on a laptop and on a phone."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The fields of a kind are a tree: opened, filtered, copied and addressed by path, with the pointer or by keyboard."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import expect
 

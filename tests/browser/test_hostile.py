@@ -1,7 +1,5 @@
 """In a browser: nothing of a hostile project acts, and the policy that a build states lets the whole site work."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer

@@ -1,7 +1,5 @@
 """A visitor gets to their language, and from there to the same place in another one."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.browser.chromium import Opener

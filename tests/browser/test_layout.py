@@ -1,7 +1,5 @@
 """Every page fits every screen: nothing is wider than the page, and code scrolls or wraps in a box of its own."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Every type, field, operation and parameter can be linked to, and a link to a type shows what the type is."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import Page, expect
 

@@ -1,7 +1,5 @@
 """Programs get each page as Markdown, and a list of them."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Pages of which the bundled model has none: operations without a kind, old versions of a kind, what changed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

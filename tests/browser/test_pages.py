@@ -1,7 +1,5 @@
 """Every locale's pages open whole, from a sub-path, without a request that fails or leaves the host."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """`make pictures` still finds its pages, and takes exactly the pictures that the documents show."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The printable view of a group holds all of its pages, reads well on paper and stays out of the index."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

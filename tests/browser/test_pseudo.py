@@ -1,7 +1,5 @@
 """In the pseudo-locale every word of ours stands in brackets, and longer words break no page."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterator

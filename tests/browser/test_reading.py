@@ -1,7 +1,5 @@
 """What a reader relies on while reading: where one is, in which language, also without scripts and on paper."""
 
-from __future__ import annotations
-
 import pytest
 from axe_playwright_python.base import AXE_SCRIPT
 

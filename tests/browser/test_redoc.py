@@ -1,7 +1,5 @@
 """Redoc, which does not sanitize by default, runs nothing from a translated document and shows its texts as written."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """On right-to-left pages, values read as written and types follow the page. The translations are model-written."""
 
-from __future__ import annotations
-
 import json
 import shutil
 

@@ -1,7 +1,5 @@
 """What a reader types finds what they mean, in every locale, with the theme's own search box."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator

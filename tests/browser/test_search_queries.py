@@ -8,8 +8,6 @@ Enter must open.
 Queries go straight to the worker, because typing them all would take minutes. test_search.py uses the search box.
 """
 
-from __future__ import annotations
-
 import csv
 import re
 import shutil

@@ -1,7 +1,5 @@
 """A site that mike publishes: both switchers keep the page."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import expect
 

@@ -1,7 +1,5 @@
 """Small models, written in a line: one kind, Widget of example.com, with what a test is about."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """An example of each rule: two models that differ by it. A rule without one has that of its mirror, turned round."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from apiglot.changes.rules import RULES

@@ -1,7 +1,5 @@
 """Strategies for small models whose names meet often, so that most pairs have something in common."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

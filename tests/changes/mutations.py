@@ -4,8 +4,6 @@ In: the JSON of a document, which is edited in place, and an order. Out: nothing
 comparison has to find.
 """
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

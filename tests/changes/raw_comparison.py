@@ -5,8 +5,6 @@ It shares no code with the comparison that it checks: it walks two dicts. Both s
 Tags, schemes and vendor extensions that the model does not hold are left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A report with a little of everything, for the golden files; and a hostile one."""
 
-from __future__ import annotations
-
 from apiglot.changes.change import Change
 from apiglot.changes.diff import find_changes
 from apiglot.changes.reports.content import Cost, MessageImpact, Report, TranslationImpact

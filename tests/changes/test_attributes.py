@@ -1,7 +1,5 @@
 """No attribute of the model is dropped: one that differs is a change that a rule names, or is left out on purpose."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """What differs, how grave it is, and what belongs together."""
 
-from __future__ import annotations
-
 import hashlib
 
 import msgspec

@@ -1,7 +1,5 @@
 """Turned round, a comparison says the same in its mirrors; and it never drops what differs."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from typing import Any

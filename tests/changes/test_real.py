@@ -1,7 +1,5 @@
 """The real documents: everything that differs is told, nothing else is, and the counts are the known ones."""
 
-from __future__ import annotations
-
 import json
 import random
 from collections import Counter

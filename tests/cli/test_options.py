@@ -1,7 +1,5 @@
 """An option means the same in every command, and none is accepted and ignored."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 import re

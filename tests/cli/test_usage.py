@@ -1,7 +1,5 @@
 """The command as a person meets it: help, usage, exit codes, quiet, colour."""
 
-from __future__ import annotations
-
 import os
 import re
 import signal

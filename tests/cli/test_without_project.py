@@ -1,7 +1,5 @@
 """An operator exports its CRDs, checks the export and forwards its old pages without a project."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

@@ -1,8 +1,6 @@
 """Projects in a temporary folder, at each step from `init` to a commit."""
 # ruff: noqa: F811 - fixtures request the shared ones by name
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """What raw CRDs state, and whether pages say it: walks YAML and Markdown, and knows nothing of the code it checks."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

@@ -1,7 +1,5 @@
 """Save a catalog as Poedit does."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 

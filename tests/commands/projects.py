@@ -1,7 +1,5 @@
 """New projects as fixtures, and the edits that tests make to the project of one kind."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """What other people's machines and repositories are like: encodings, line ends, folders, a preview that is at work."""
 
-from __future__ import annotations
-
 import json
 import ntpath
 import os

@@ -1,7 +1,5 @@
 """The additions of OpenAPI 3.2 reach pages, catalogs, the diff and translated sources."""
 
-from __future__ import annotations
-
 import html
 import re
 from pathlib import Path

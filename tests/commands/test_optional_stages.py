@@ -1,7 +1,5 @@
 """A project can do without its own site, committed pages and catalogs, and `check` respects each choice."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot import Project
 

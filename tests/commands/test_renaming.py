@@ -1,7 +1,5 @@
 """Renaming a part of a hand-written model, or removing a language, costs little."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`build`, `serve` and `generate` take sources directly, and write only their output."""
 
-from __future__ import annotations
-
 import shutil
 
 import pytest

@@ -3,8 +3,6 @@
 `python -m tests.compat.manual` adds the present ones to manual.txt, and never removes any.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import lxml.html

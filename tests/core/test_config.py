@@ -1,7 +1,5 @@
 """apiglot.yml: what it may say, and how it is told what it may not."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """An interrupt reaches every process of a terminal; only the one that a person started takes it."""
 
-from __future__ import annotations
-
 import multiprocessing
 import os
 import signal

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 from apiglot.config import Ignore
 from apiglot.diagnostics.finding import Finding, create_finding

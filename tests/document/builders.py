@@ -1,7 +1,5 @@
 """Small APIs, and their pages, for the tests of pages."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Real documents, read and laid out once a run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Rendered Markdown as a reader gets it: its characters, its elements, its links."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from html.parser import HTMLParser
 

@@ -1,7 +1,5 @@
 """The pages of the model that ships: how much they hold, and that every locale has the same anchors."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.document.nodes import DefinitionPage, ResourcePage

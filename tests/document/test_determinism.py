@@ -1,7 +1,5 @@
 """The same document gives the same bytes, whatever the order of its keys and the seed of hashes."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

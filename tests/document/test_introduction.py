@@ -1,7 +1,5 @@
 """The description at the top of a page, and the order of the types below it."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Each type of a kind says at which paths it stands in the kind."""
 
-from __future__ import annotations
-
 from apiglot.document.fields.field_paths import path_suffix
 from apiglot.document.nodes import FieldPaths, ResourcePage
 from apiglot.model.api import Definition

@@ -1,7 +1,5 @@
 """What `apiglot explain` answers to what people type."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import pytest

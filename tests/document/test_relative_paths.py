@@ -1,7 +1,5 @@
 """Relative paths between pages do not depend on the working directory."""
 
-from __future__ import annotations
-
 import posixpath
 from itertools import product
 

@@ -1,7 +1,5 @@
 """The map from texts and partials to pages, and the pages that a change can affect."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot import Project
 from apiglot.document.locale_translations import LocaleTranslations

@@ -1,7 +1,5 @@
 """A client of yaml-language-server, which VS Code, Neovim, Zed and others run: one request at a time over stdio."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

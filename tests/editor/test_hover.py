@@ -1,7 +1,5 @@
 """What a person sees who writes a manifest: yaml-language-server with the schemas of the built site."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

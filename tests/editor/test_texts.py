@@ -1,7 +1,5 @@
 """Whether editors say what the site says: each type and field of a schema against its entry on the built page."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Planning and writing files: nothing lost, nothing touched that need not be, nothing outside the project."""
 
-from __future__ import annotations
-
 import errno
 import os
 import subprocess

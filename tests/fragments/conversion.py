@@ -1,7 +1,5 @@
 """Convert pages by both routes, for comparison."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """The fast route and Python-Markdown give the same DOM, contents, anchors and links."""
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A small API in the manner of Kubernetes, and what a harvest of pages about it gives."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

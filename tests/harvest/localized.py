@@ -4,8 +4,6 @@ It knows nothing of Apiglot. `rows` gives (type or request, field or parameter, 
 of the same place in the OpenAPI document, `pair_texts` both of a CRD, `letters` what two texts are compared by.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The short report of a harvest has the texts that a translator must look at."""
 
-from __future__ import annotations
-
 from apiglot.harvest.report import format_lines
 from apiglot.harvest.results import Harvest, Outcome, PageReport
 

@@ -1,7 +1,5 @@
 """The bundled reference, written as pages of kubernetes.io in letters that are no English, comes back as it was."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from html import escape

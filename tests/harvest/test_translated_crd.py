@@ -1,7 +1,5 @@
 """A translated custom resource definition is read by its tree."""
 
-from __future__ import annotations
-
 import yaml
 from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.pages.layouts import original_file_name, read_page

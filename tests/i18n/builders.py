@@ -1,7 +1,5 @@
 """Small messages and catalogs for the tests of i18n."""
 
-from __future__ import annotations
-
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message, match_pattern
 from apiglot.i18n.extraction.texts import TextPath

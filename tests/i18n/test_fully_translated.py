@@ -1,7 +1,5 @@
 """With every message translated into another script, no output has a word of the source language but names."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Every word of our own pages comes from a catalog."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.bundled import bundled_path
 from apiglot.errors import RenderError

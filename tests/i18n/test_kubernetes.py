@@ -1,7 +1,5 @@
 """The real Kubernetes documents: every text in one message, and 1.35 to 1.36 without a lost or guessed translation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A team's texts get only the team's translations, and titles that only repeat a name are not work to do."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Callable

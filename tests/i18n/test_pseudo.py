@@ -1,7 +1,5 @@
 """The pseudo-locale shows words that come from no catalog."""
 
-from __future__ import annotations
-
 from apiglot.i18n.translations import PseudoTranslations, pseudo
 
 

@@ -1,7 +1,5 @@
 """A reader gets the translation that a translator confirmed, or the English and knows it."""
 
-from __future__ import annotations
-
 from apiglot.i18n.glossary.terms import Glossary, Term
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import PoPosition, PseudoTranslations, Translations

@@ -1,7 +1,5 @@
 """The index tells the browser every page, field and text, each text once; the site has what a query needs."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Requests on a command line."""
 
-from __future__ import annotations
-
 import shlex
 import shutil
 import subprocess

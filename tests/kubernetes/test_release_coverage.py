@@ -3,8 +3,6 @@
 To see what a new release lacks, add its document to the data folder and run this file.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A starter is told from a home page that someone has written."""
 
-from __future__ import annotations
-
 import fnmatch
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The checksum of an original, and the state of its translations."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

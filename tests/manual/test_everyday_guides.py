@@ -1,7 +1,5 @@
 """The commands of the everyday guides print what the guides show. The tutorials have their own tests."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

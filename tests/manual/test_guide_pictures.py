@@ -1,7 +1,5 @@
 """The committed pictures are those that the documents show, and the labels in them are true."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The manual is complete, has the same structure in each language, and matches the code."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The Make targets of ci-recipes.md fetch Apiglot into bin/, and verify the reference."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Run the tutorial that writes a model by hand: its commands, its files and the outputs that it shows."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The guide "Make this site yours" gives a complete site in a copy of this repository."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The README's examples work, and its figures and links match the manual."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

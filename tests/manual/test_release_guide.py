@@ -1,7 +1,5 @@
 """The guide "Make a release" does what it says, twice: releases that add, remove and hide leave a sound project."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import takewhile
 from pathlib import Path

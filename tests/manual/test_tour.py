@@ -1,7 +1,5 @@
 """TOUR.md is true: its examples give the values that it shows, and a real build takes the path that it describes."""
 
-from __future__ import annotations
-
 import doctest
 import re
 import sys

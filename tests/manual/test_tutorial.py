@@ -1,7 +1,5 @@
 """Run the tutorial: its commands, its files and the outputs that it shows."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

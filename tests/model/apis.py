@@ -1,7 +1,5 @@
 """Small Apis, and Hypothesis strategies for any Api."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from apiglot.model.api import (

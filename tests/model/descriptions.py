@@ -1,7 +1,5 @@
 """Every description of the real documents, each once; and what blocks hold of theirs."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from functools import cache

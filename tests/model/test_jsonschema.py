@@ -1,7 +1,5 @@
 """The published JSON Schemas say what the loader takes."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import PurePosixPath

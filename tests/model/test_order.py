@@ -1,7 +1,5 @@
 """Types stand where the tree of fields meets them."""
 
-from __future__ import annotations
-
 from apiglot.model.api import Definition, Field
 from apiglot.model.order import group_by_branch, sort_for_reading
 from apiglot.model.types import Array, GroupVersionKind, Ref

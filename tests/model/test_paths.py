@@ -1,7 +1,5 @@
 """Stems of pages: readable for Kubernetes' names, safe and distinct for any."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

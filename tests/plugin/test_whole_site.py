@@ -1,7 +1,5 @@
 """The commands of MkDocs build the same site as `apiglot build`, from the current model and catalogs."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """`make release` rewrites every pin, in this repository as it is today and after any release."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 

@@ -1,7 +1,5 @@
 """`make data`, against a local server that stands in for GitHub."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import signal

@@ -1,7 +1,5 @@
 """The repository itself: make, the documents beside it, the layers, the lock; nothing in it names one machine."""
 
-from __future__ import annotations
-
 import ast
 import fnmatch
 import re

@@ -1,7 +1,5 @@
 """The hostile project, built once."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

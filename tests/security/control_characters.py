@@ -1,7 +1,5 @@
 """Find what would command a terminal or a runner of GitHub."""
 
-from __future__ import annotations
-
 import re
 
 # What the runner of GitHub takes for a command.

@@ -1,7 +1,5 @@
 """Hostile documents, made of the table of payloads: an OpenAPI document and custom resource definitions."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from tests.security.payloads import BROKEN_LINES, CONTROLS, GROUPS, KINDS, NAMES, TEXTS, VERSIONS, Payload

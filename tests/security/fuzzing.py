@@ -3,8 +3,6 @@
 In: a document, a model, catalogs, settings. Out: how far it came; an ApiglotError is an answer, anything else a fault.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

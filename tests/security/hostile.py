@@ -1,7 +1,5 @@
 """A project in which every way in holds payloads: documents, catalogs, glossary, overlay, settings."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Small wrongs done to a document: something gone, twice, of another type, renamed, cut or nested deeper."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

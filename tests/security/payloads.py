@@ -3,8 +3,6 @@
 Each payload that could act calls `pwned` or names it, so that one word finds whatever came of it.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 OUTSIDE = "evil.example"

@@ -1,7 +1,5 @@
 """A built page as a browser's parser meets it: elements, attributes, links, scripts, comments, visible text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from html.parser import HTMLParser
 from pathlib import Path

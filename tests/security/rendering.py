@@ -1,7 +1,5 @@
 """Render each output as the program that shows it would."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

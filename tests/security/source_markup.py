@@ -1,7 +1,5 @@
 """Descriptions with each kind of markup, and random translations that try to add their own."""
 
-from __future__ import annotations
-
 from random import Random
 
 SURROUNDINGS = (

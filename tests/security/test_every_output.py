@@ -1,7 +1,5 @@
 """A translation is text in every output."""
 
-from __future__ import annotations
-
 import json
 import shutil
 

@@ -1,7 +1,5 @@
 """Whatever ends a run, what was committed before is whole afterwards, nothing is half-written, and the next run works."""
 
-from __future__ import annotations
-
 import json
 import os
 import random

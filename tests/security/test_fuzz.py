@@ -3,8 +3,6 @@
 `make fuzz` runs the same tests longer, and on the whole document of Kubernetes.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Whatever documents, catalogs, overlays and settings hold, a reader sees its characters and nothing of it acts."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A document costs what its size is worth: limits are stated, can be set, and no short text takes long."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """No name of a document chooses where a file stands, and no two names meet in one file."""
 
-from __future__ import annotations
-
 import copy
 import json
 from collections import Counter

@@ -1,7 +1,5 @@
 """The page diff quotes every text of the hostile project, and none of them becomes markup or a command."""
 
-from __future__ import annotations
-
 import shutil
 
 import lxml.html

@@ -1,7 +1,5 @@
 """A report shows what a document holds; it commands no terminal, no runner of GitHub and no reader of Markdown."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -3,8 +3,6 @@
 In CI in English; `make fuzz` builds every locale, and the pseudo-locale, in which every text is translated.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from html.parser import HTMLParser
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A REST project whose source is harmless, and whose translations the test chooses."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Small projects to build: two locales, a handful of pages."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The page on the state of translation."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A build without the plugin says the same: the Markdown is whole without Apiglot."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

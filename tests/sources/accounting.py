@@ -1,7 +1,5 @@
 """What a raw OpenAPI v2 document holds, counted by walking the JSON; knows nothing of the readers it checks."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

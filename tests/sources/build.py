@@ -1,7 +1,5 @@
 """The smallest documents that show a trait, and what an import makes of them."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The real documents: their imports, and the releases of Kubernetes among them."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """An import decides whether an API is REST or Kubernetes, and records that."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.changes.diff import find_changes
 from apiglot.cli import main

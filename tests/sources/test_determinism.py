@@ -1,7 +1,5 @@
 """The same documents give the same model, whatever the hash seed and the order of keys."""
 
-from __future__ import annotations
-
 import os
 import random
 import subprocess

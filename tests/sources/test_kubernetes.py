@@ -1,7 +1,5 @@
 """Nothing of Kubernetes' own document is left without a place."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from typing import Any

@@ -1,7 +1,5 @@
 """Which page owns a type."""
 
-from __future__ import annotations
-
 from apiglot.model.api import Definition, Field
 from apiglot.model.types import Array, GroupVersionKind, Map, Ref
 from apiglot.sources.ownership import assign_pages

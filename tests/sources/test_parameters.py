@@ -1,7 +1,5 @@
 """Keys of parameters: readable, unique and the same whatever the order."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Documents that name no kinds: what their paths say instead."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Values change in the text of a file, and everything else stays as it was written."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What `--only` keeps."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.model.api import Api
 from apiglot.sources import import_documents, parse_selector

@@ -1,7 +1,5 @@
 """What custom and built-in kinds share has one text, that of the model that ships, and so one translation."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.bundled import bundled_path
 from apiglot.model.api import Api

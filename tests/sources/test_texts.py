@@ -1,7 +1,5 @@
 """Descriptions are normalised, and nothing else happens to them."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.model.api import Api
 from apiglot.sources.schemas.keywords import read_description as normalised

@@ -1,7 +1,5 @@
 """Run the `apiglot` command in the test's process."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable
 from contextlib import chdir, nullcontext

@@ -4,8 +4,6 @@ APIGLOT_DATA may have more files than `make data` downloads. Only `require_data`
 would fail without them fails on every machine.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 from functools import cache

@@ -1,7 +1,5 @@
 """Build a copy of this repository's own site, with whatever its owner has added, such as overrides and hooks."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The descriptions that a reference page should show, for the tests of this repository's site."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot import Project

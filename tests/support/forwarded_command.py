@@ -1,7 +1,5 @@
 """An `apiglot` command for the shell scripts under test. It runs in the test's process, in a third of the time."""
 
-from __future__ import annotations
-
 import json
 import os
 import socketserver

@@ -1,7 +1,5 @@
 """Run git with a fixed identity."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

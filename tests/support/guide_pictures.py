@@ -1,7 +1,5 @@
 """Find the pictures that the README and the guides show."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import NamedTuple
 

@@ -12,8 +12,6 @@ after the entries of the first YAML key of that name.
 In an output, `...` stands for any text within a line or, on a line of its own, for any lines.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Build an export as the sites of operators do: with Sphinx and MyST, or with Hugo and the Docsy theme."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

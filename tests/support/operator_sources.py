@@ -1,7 +1,5 @@
 """Small APIs in the shapes that operators have: embedded Kubernetes types, shared specs, and Crossplane's repeats."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

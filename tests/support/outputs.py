@@ -4,8 +4,6 @@ A test of a promise about every output, such as escaping or ownership, loops ove
 an export format or a writer is missing here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import chdir
 from dataclasses import dataclass, field, replace

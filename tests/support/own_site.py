@@ -1,7 +1,5 @@
 """Follow the guide "Make this site yours" in a copy of this repository's site, for its test and its pictures."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

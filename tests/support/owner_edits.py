@@ -3,8 +3,6 @@
 `python -m tests.support.owner_edits CLONE` edits that clone. Run `make docs golden` there afterwards.
 """
 
-from __future__ import annotations
-
 import shutil
 import sys
 from pathlib import Path

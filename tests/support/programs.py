@@ -1,7 +1,5 @@
 """Run a program in another process. `apiglot` and `mkdocs` start from a warm one."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Whole sites of real documents, which several tests read: built once for a run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tests.security.fuzzing import ROUNDS

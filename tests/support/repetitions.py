@@ -8,8 +8,6 @@ The last two also see the parameters of fixtures. In `pytestmark`, they leave a 
 If `ci_cases` matches no case of a test, all of its cases stay.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 import pytest

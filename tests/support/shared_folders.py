@@ -4,8 +4,6 @@ In: a name, and what fills an empty folder. Out: the folder, and what the fillin
 process with session fixtures of its own: the first that asks makes the thing, the others wait for it and read it.
 """
 
-from __future__ import annotations
-
 import os
 import pickle
 import shutil

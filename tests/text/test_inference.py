@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 from apiglot.text.blocks import Block, Paragraph
 from apiglot.text.defaults import find_stated_default

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 from apiglot.text.blocks import Item, ListBlock, Paragraph, split_first_sentence
 from apiglot.text.description import parse_description

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 from apiglot.text.blocks import Block, Item, ListBlock, Paragraph, iter_texts
 from apiglot.text.description import parse_description

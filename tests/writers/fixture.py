@@ -1,7 +1,5 @@
 """An API that has every kind of fact, and the outputs made from it."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

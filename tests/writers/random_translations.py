@@ -1,7 +1,5 @@
 """Random messages, put together from pieces whose reading is known."""
 
-from __future__ import annotations
-
 from random import Random
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """What each output shows of a Document, read back without Apiglot's own parser of inline markup."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Compiled templates outlive a run, but never their source or the code that compiled them."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

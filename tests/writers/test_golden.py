@@ -1,7 +1,5 @@
 """Whole pages, as they stand in docs/: a change of any template or rule shows here."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import pytest

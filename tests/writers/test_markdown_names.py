@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 import yaml
 from apiglot.document.anchors import anchor_id

@@ -1,7 +1,5 @@
 """Every output has the literal values, links and code of the msgstr, and the checks find the same ones."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from random import Random

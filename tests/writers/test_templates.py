@@ -1,7 +1,5 @@
 """The template context matches its guide, and templates can use gettext."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Replace the pictures of the README and the manual."""
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from pathlib import Path

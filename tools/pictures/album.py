@@ -1,7 +1,5 @@
 """List the pictures: the page that each one shows, and the path where it belongs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

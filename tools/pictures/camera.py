@@ -1,7 +1,5 @@
 """Cut pictures from the pages of a site, and frame them."""
 
-from __future__ import annotations
-
 import base64
 import sys
 from collections.abc import Iterator

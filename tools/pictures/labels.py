@@ -1,7 +1,5 @@
 """Label each part of a field with the template or the method of `md` that prints it."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from playwright.sync_api import FloatRect, Page

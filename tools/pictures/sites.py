@@ -1,7 +1,5 @@
 """Build the sites that the pictures show. Where a guide shows an edit, the edit is read from that guide."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

@@ -4,8 +4,6 @@ With `--check`, it needs only the standard library.
 """
 
 # ruff: noqa: T201 - a command
-from __future__ import annotations
-
 import argparse
 import re
 import sys

@@ -1,7 +1,5 @@
 """Keep the translated guides current through a release, which rewrites the pins in every language alike."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A Hatch hook that gives the package's page the README with absolute links. Hatch loads this file on its own."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

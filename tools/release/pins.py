@@ -9,8 +9,6 @@ Until the first release, the documents use these forms, and no others:
 - A passage between `<!-- release: NAME -->` and `<!-- /release -->` is replaced with passages/NAME.md.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

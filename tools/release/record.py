@@ -1,7 +1,5 @@
 """A release, and its record in pyproject.toml. Every URL and pin is derived from the repository and the version."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 from dataclasses import dataclass

@@ -9,8 +9,6 @@ An edit here changes every project. `make docs` writes the schemas, and updates 
 CONTRIBUTING.md says how to edit the catalogs.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

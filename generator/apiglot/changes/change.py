@@ -1,7 +1,5 @@
 """The records that a comparison produces."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable
 from typing import Literal

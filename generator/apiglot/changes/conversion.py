@@ -5,8 +5,6 @@ Without a webhook the server only rewrites `apiVersion`, then drops the fields t
 For example, if v2 has `spec.color` and the storage version v1 does not, a color that is sent to v2 is lost.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

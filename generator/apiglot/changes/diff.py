@@ -1,7 +1,5 @@
 """Compare two models, and list their differences. `find_changes` is the entry point of this package."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any
 

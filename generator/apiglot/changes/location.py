@@ -4,8 +4,6 @@ A comparison passes a `Location` down as it walks two schemas: `Lamp`, then `Lam
 adjustment, such as `implied` or `response-only`, replaces the usual level of a rule; rules.yaml lists them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace

@@ -6,8 +6,6 @@ Payment.option2.iban                       Payment (card).iban
 operations.put/lamps.body.color            PUT /lamps body.color, since the import made up the ID `put/lamps`
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """Notices: the limits of a comparison and the changes to its policy, which reports show with the verdict."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from apiglot.changes.change import Level

@@ -4,8 +4,6 @@ If the type of `Order.buyer` goes from `User` to `Customer`, which has no `email
 `Order.buyer` and `field-removed` at `Order.buyer.email`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The diff rules of rules.yaml: their levels and their sentences."""
 
-from __future__ import annotations
-
 from itertools import chain
 from pathlib import Path
 from typing import Literal

@@ -4,8 +4,6 @@ A change to one operation has a path such as `GET /pets query limit`. A shared c
 limit`, as its path, and lists the requests in `operations`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Compare two records with a table that has a row for each attribute."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Any
 

@@ -12,8 +12,6 @@ the revision. A change is unreleased if it lies inside an addition and causes no
 parent, such as `!has(self.color) || has(self.shade)`, if it names an addition and provably accepts the whole release.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import cached_property

@@ -4,8 +4,6 @@ For example, the change from `oneOf(Card, Cash)` to `oneOf(Card, Cash, operation
 "can now also be `object (iban)`". naming.py supplies the names of places.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping

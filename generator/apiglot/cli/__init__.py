@@ -7,8 +7,6 @@ List a new command under its task below. An option that several commands share a
 tools/reference_pages.py and `USERS` in tests/cli/test_options.py.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

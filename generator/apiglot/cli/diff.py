@@ -1,7 +1,5 @@
 """The `apiglot diff` command."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The Click group: global options, the sections of the help, and the mapping from errors to exit codes."""
 
-from __future__ import annotations
-
 import atexit
 import contextlib
 import gc

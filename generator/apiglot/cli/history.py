@@ -1,7 +1,5 @@
 """The `apiglot history` command."""
 
-from __future__ import annotations
-
 import click
 
 from apiglot.cli.context import Run, print_to_stderr

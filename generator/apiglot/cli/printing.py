@@ -1,7 +1,5 @@
 """Terminal output: colours, the pager, file lists and progress bars."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

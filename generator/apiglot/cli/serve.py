@@ -1,7 +1,5 @@
 """The `apiglot serve` command."""
 
-from __future__ import annotations
-
 import signal
 import threading
 

@@ -1,7 +1,5 @@
 """The `apiglot stats` command."""
 
-from __future__ import annotations
-
 import click
 
 from apiglot.cli.context import Run, report_format_option, warn_of_no_effect

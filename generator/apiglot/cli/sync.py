@@ -1,7 +1,5 @@
 """The `apiglot sync` command."""
 
-from __future__ import annotations
-
 import click
 
 from apiglot.cli.context import Run

@@ -1,7 +1,5 @@
 """The `apiglot templates` command."""
 
-from __future__ import annotations
-
 import click
 
 from apiglot.cli.context import Run, warn_of_no_effect

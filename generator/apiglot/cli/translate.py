@@ -1,7 +1,5 @@
 """The `apiglot translate` command."""
 
-from __future__ import annotations
-
 import json
 import os
 import time

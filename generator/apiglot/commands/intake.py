@@ -1,8 +1,6 @@
 """The steps of `sync` and `import --update`: import any sources, update the catalogs and generate the pages."""
 # ruff: noqa: PLC0415 - a project without catalogs needs neither the update nor the labels
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 

@@ -1,7 +1,5 @@
 """Check ids of earlier releases that were merged into other checks."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

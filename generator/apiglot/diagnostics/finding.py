@@ -1,7 +1,5 @@
 """The record that every check returns."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from apiglot.diagnostics.registry import CHECKS, SEVERITIES, Severity

@@ -1,7 +1,5 @@
 """Format findings as text, GitHub annotations or JSON. Only JSON and verbose text list every finding."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """Apply `checks.ignore` and `checks.levels` of apiglot.yml to findings."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from fnmatch import fnmatchcase
 

@@ -6,8 +6,6 @@ The paragraphs `> [!TIP]` and `> Book early.` become one callout, `<b>Tip:</b> B
 untranslated blocks, and the translated blocks at the same positions are changed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 

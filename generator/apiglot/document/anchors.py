@@ -1,7 +1,5 @@
 """HTML ids that are safe in URLs and attribute lists, and the same in every locale."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import chain, count

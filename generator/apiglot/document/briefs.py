@@ -5,8 +5,6 @@ Badges, constraints and rules become plain blocks of text. Code is in backticks 
 For example, `apiglot explain pod.spec.hostname` prints the `Brief` of that field, and an editor shows it as hover text.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator

@@ -9,8 +9,6 @@ msgids unchanged.
 Most descriptions are translated block by block. For those that are a single message, see unsegmented.py.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 

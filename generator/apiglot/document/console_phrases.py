@@ -3,8 +3,6 @@
 Each key is a path in Scalar's `localization.translations`. Rarely seen labels are left out, and stay English.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from apiglot.config import language_of

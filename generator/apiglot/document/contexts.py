@@ -4,8 +4,6 @@ Two fields can both say "The key." and need different translations. Each occurre
 also carries the contexts of its blocks, so that the code which builds pages need not pass them along.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterator, Mapping
 from typing import Any
 

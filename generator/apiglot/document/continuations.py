@@ -3,8 +3,6 @@
 "A name. Patches need it." adds "Patches need it." to "A name."
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.text.blocks import Block, Paragraph

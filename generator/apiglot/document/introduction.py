@@ -1,7 +1,5 @@
 """Divide the description at the top of a page, so that a very long one does not bury the fields."""
 
-from __future__ import annotations
-
 from itertools import accumulate
 from math import ceil
 

@@ -1,7 +1,5 @@
 """Look up one text or UI string in a locale's catalogs, and prepare it for a page."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cached_property
 

@@ -4,8 +4,6 @@ In "All StorageClasses, or one StorageClass", the first name becomes a link. Loc
 count too.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache

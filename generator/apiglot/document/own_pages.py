@@ -6,8 +6,6 @@ comes before it. All of these name `docs/uk/guides/paging.md` on a Ukrainian pag
     guides/paging.md    /guides/paging/    ../../guides/paging.md    /en/guides/paging    ../docs/en/guides/paging.md
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """Resolve a query such as `deploy.spec.replicas` to a kind, type or field. Names are case-insensitive."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Relative paths between the pages of a site."""
 
-from __future__ import annotations
-
 import posixpath
 
 

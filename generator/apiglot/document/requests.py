@@ -4,8 +4,6 @@ It has no syntax of any programming language. rest/request_builder.py fills it i
 A page also carries it as JSON, from which templates/theme/assets/operations/ prints Python and JavaScript.
 """
 
-from __future__ import annotations
-
 from typing import Literal
 
 from apiglot.record import Record

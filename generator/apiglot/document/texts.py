@@ -1,7 +1,5 @@
 """Parts of localized descriptions that several writers need."""
 
-from __future__ import annotations
-
 from itertools import dropwhile
 
 from apiglot.config import ENGLISH, language_of

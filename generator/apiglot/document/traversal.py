@@ -1,7 +1,5 @@
 """Find where nodes contain translatable text. It follows from their annotations, so new nodes need no code here."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any, get_args, get_type_hints
 

@@ -5,8 +5,6 @@ cannot be paired, so the description is one unsegmented message. Pages have only
 for the run of blocks that equals such a message's source.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

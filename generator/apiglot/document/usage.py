@@ -4,8 +4,6 @@ Nothing here renders a page. The map comes from translating each page once while
 knowledge of the nodes.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 

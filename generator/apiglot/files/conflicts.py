@@ -1,7 +1,5 @@
 """Read git's merge conflicts: the versions of a file in the index, and the markers in the work tree."""
 
-from __future__ import annotations
-
 import os
 import re
 import tempfile

@@ -8,8 +8,6 @@ While several PO files change, each old version therefore stays beside its file,
 `apiglot update` merges such a file like any other, even if the log is gone.
 """
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import os

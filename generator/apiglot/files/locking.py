@@ -1,7 +1,5 @@
 """The lock that keeps two processes from writing to one project, and the recovery from a killed one."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import sys

@@ -3,8 +3,6 @@
 A plan remembers what it read, and `files/writing.py` applies it only while those files are unchanged.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -1,7 +1,5 @@
 """Let a command clean up when it is told to stop. Python handles signals only in the main thread."""
 
-from __future__ import annotations
-
 import contextlib
 import signal
 import threading

@@ -1,7 +1,5 @@
 """Detect changed files without reading them: compare their stamps from two moments."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Iterator
 from contextlib import suppress

@@ -4,8 +4,6 @@ Git ignores the folder, but a pull request can still add files to it. A link the
 anywhere, so every path into the folder comes from `locate_state`.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator, Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Apply plans: the one place where Apiglot replaces and removes files, and so enforces the rule of `ownership`."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import stat

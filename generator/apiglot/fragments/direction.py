@@ -1,7 +1,5 @@
 """The script that isolates values in the right-to-left text that other scripts add to a page."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -5,8 +5,6 @@ The parent page keeps only the anchor of the operation or type. content.js forwa
 So `pets.md#get-pets-query-limit` works if that page has `get-pets`, and one of its subpages has the full anchor.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from mkdocs.structure.files import Files

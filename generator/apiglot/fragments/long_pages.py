@@ -4,8 +4,6 @@ The theme measures every heading and code block when it starts. On the page of a
 for seconds. assets/batches.js hides the batches until then.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 

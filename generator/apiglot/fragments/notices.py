@@ -7,8 +7,6 @@ For example, `<p lang="en" data-message="3f2a9c0d">` gets the class `english` an
 id. The page gets a notice such as "This page is 80% translated."
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from html import escape

@@ -7,8 +7,6 @@ The build replaces each id with a position in the page's originals.json, which t
 site the marks keep their ids, and the Markdown extension embeds the data; the MkDocs plugin then moves it to a file.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from hashlib import blake2b

@@ -3,8 +3,6 @@
 It is added at build time: in the committed Markdown, each release would change every page.
 """
 
-from __future__ import annotations
-
 import re
 from html import escape
 

@@ -15,8 +15,6 @@ Specific to a site generator:
     hosts.py        every use of an undocumented part of MkDocs, mkdocs-static-i18n or Zensical
 """
 
-from __future__ import annotations
-
 from markdown import Extension
 
 

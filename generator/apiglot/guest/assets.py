@@ -1,7 +1,5 @@
 """One style sheet and one script for host sites, assembled from the theme's own files."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.bundled import bundled_path

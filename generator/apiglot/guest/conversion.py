@@ -1,7 +1,5 @@
 """Convert the Markdown of the page templates to HTML, independently of the host's Markdown extensions."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

@@ -8,8 +8,6 @@ For `::: apiglot Lamp.spec`, `_FindDirectives` leaves a marker element, `_Expand
 that field, and `_FinishPage` tidies up after the `toc` extension.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from html import unescape

@@ -4,8 +4,6 @@ Python-Markdown does not tell an extension which page it converts. MkDocs, Prope
 processor that knows. Without one, the directive still works, in English unless `locale` is set.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 import sys

@@ -3,8 +3,6 @@
 If a page embeds Lamp twice, the second copy's `id="Lamp"` becomes `Lamp~2`, and its links to `#Lamp` follow.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Mapping

@@ -4,8 +4,6 @@ The entry `CRDs: reference/index.md` becomes a section "CRDs" with the pages of 
 of a previous generator, which now only forwards its anchors.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Collection, Iterator, Mapping

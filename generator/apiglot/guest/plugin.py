@@ -4,8 +4,6 @@ Each added page is a stub: a title and a directive such as `::: apiglot page:lig
 expands. `on_files` runs in four steps, because other plugins need to see different files.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial

@@ -1,7 +1,5 @@
 """Read the settings of the Markdown extension or the plugin from mkdocs.yml or zensical.toml."""
 
-from __future__ import annotations
-
 import tomllib
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager

@@ -3,8 +3,6 @@
 With directory URLs, `pod-v1.md` has the same URL. Without them, `pod-v1/index.html` redirects to `pod-v1.html`.
 """
 
-from __future__ import annotations
-
 import posixpath
 
 from apiglot.document.localize import Document

@@ -4,8 +4,6 @@ The text of the API enters a page only during its conversion, so plugins that pr
 see it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from html import escape

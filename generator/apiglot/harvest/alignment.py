@@ -10,8 +10,6 @@ sentences (sentence_alignment.py). A long description is first cut at the blocks
 ['Die Leistung der Lampe.', 'Sie ist unveränderlich.']
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -7,8 +7,6 @@ rows are source blocks and whose columns are translated ones. If the source has 
 C, the cheapest path skips X, and the pairs are (0, 0), (1, 2) and (2, 3).
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from statistics import fmean

@@ -4,8 +4,6 @@ Short type names can collide, also with a type that the project left out: RBAC a
 The Go import of the page decides between them, then the types that its kind uses.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

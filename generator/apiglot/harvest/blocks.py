@@ -1,7 +1,5 @@
 """The blocks of a description, and the features that can be compared between languages: sentences and names."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

@@ -7,8 +7,6 @@ This is a diff with fuzzy matching: equal blocks are paired first, then similar 
 [Aligned(text='Die Leistung.', doubt='')]
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 

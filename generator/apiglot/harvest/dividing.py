@@ -13,8 +13,6 @@ For three fields with the description "The key.":
 A `Spot` identifies one occurrence of the message, and its reading is the translation that was found there.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

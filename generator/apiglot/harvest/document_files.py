@@ -1,7 +1,5 @@
 """Load translated OpenAPI documents, and find the document that each was translated from."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path

@@ -6,8 +6,6 @@ and extensions, and comments.
 Each such value becomes a line, after its key path, in one archive entry for the file.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Follow the places of a translated document to its original, and on to the project's current source."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 from itertools import chain
 

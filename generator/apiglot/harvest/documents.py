@@ -16,8 +16,6 @@ and if that fails, the description is one message. Of a copy that Apiglot genera
 taken.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from enum import Enum, auto
 from typing import NamedTuple, Protocol

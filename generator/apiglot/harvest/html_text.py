@@ -4,8 +4,6 @@ r"""Parse Markdown or HTML pages, and convert their elements to the plain syntax
 'One of:\n\n* `On`'
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

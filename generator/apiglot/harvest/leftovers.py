@@ -10,8 +10,6 @@ Lines are compared by phrases: runs of words between markup and the ends of sent
 'Ask our team.'
 """
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterable, Iterator

@@ -6,8 +6,6 @@ Pages wrap names and URLs, link to localized pages, add or omit backticks, and e
 'Setze `hostPath`.'
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 

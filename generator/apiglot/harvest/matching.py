@@ -7,8 +7,6 @@ the source has changed since, so the translation is outdated:
 ('Up to 60 W.', 'Bis 40 W.', 'Up to 40 W.')
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher

@@ -1,7 +1,5 @@
 """Decide whether a description of a translated document has the blocks of its source. Nothing is cut or joined."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

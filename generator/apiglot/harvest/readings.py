@@ -4,8 +4,6 @@ Pages can be harvested one at a time. The record tells a later harvest which pla
 from, and that no translator has changed it since.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Set as AbstractSet

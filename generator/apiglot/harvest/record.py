@@ -4,8 +4,6 @@ A page is identified by a digest of its content. The record therefore holds in a
 was edited after the harvest.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Mapping

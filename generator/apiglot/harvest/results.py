@@ -1,7 +1,5 @@
 """The results of a harvest."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from typing import Literal, get_args

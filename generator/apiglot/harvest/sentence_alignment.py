@@ -5,8 +5,6 @@ a run of fragments, at a cost that grows with differences in length, sentence co
 A block is doubtful if another split is almost as cheap.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@
     depth: 2
 """
 
-from __future__ import annotations
-
 import re
 from typing import Annotated
 

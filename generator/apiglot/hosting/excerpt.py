@@ -5,8 +5,6 @@ types of the last one are the "roots". It collects the sections that the roots l
 on one page with unique anchors.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """The settings that the plugin and the Markdown extension share."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -4,8 +4,6 @@ Coverage counts the words of distinct source texts: a page with one translated t
 text of 10 has 75%. An untranslated text has the state `fallback`.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import Literal

@@ -4,8 +4,6 @@ The key `replicas` below `spec` becomes `<a href="#path=spec.replicas">replicas<
 positions, and the tags are inserted into the original text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from html import escape
 from urllib.parse import quote

@@ -1,7 +1,5 @@
 """The kinds and links of the home page."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 

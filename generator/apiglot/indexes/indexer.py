@@ -1,7 +1,5 @@
 """Build all indexes of a Document, page by page."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from msgspec.structs import replace

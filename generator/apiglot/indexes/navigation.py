@@ -1,7 +1,5 @@
 """The order of the reference's pages and their titles in the sidebar."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple

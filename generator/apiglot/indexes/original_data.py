@@ -1,7 +1,5 @@
 """The originals of a page's translations, as the browser gets them. They contain no markup."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from apiglot.config import ENGLISH

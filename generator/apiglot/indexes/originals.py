@@ -1,7 +1,5 @@
 """Collect the original of each translation on a page, and the place for its correction."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property, lru_cache

@@ -4,8 +4,6 @@ The entries have two levels: types with their fields, and operations with their 
 results show, and a `rest` that the browser loads on demand. search_files.py encodes them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache

@@ -4,8 +4,6 @@ This is query expansion. kubernetes/everyday_words.csv gives English synonyms fo
 operations of Kubernetes. A locale's glossary adds the local words for English ones.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cache
 from importlib.resources import files

@@ -1,7 +1,5 @@
 """Find the filters of a field tree that match no field. The browser would have to load all fields to know them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.document.nodes import Entry, Outline, ResourcePage, Section

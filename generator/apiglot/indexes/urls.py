@@ -1,7 +1,5 @@
 """URLs within one locale of a site."""
 
-from __future__ import annotations
-
 import posixpath
 from functools import lru_cache
 

@@ -3,8 +3,6 @@
 `GET /api/v1/namespaces/{namespace}/pods/{name}` becomes `kubectl get pods NAME -n NAMESPACE -o yaml`.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Sequence

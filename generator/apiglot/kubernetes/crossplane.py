@@ -6,8 +6,6 @@ A resource that is only observed needs no parameters, so providers require them 
     !('*' in self.managementPolicies || ...) || has(self.forProvider.name) || (... && has(self.initProvider.name))
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

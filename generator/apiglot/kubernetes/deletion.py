@@ -3,8 +3,6 @@
 `DELETE .../lamps/desk?dryRun=All` is a dry run, but with the body `{}` it deletes the lamp.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from typing import Literal
 

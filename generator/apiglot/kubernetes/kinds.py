@@ -3,8 +3,6 @@
 Short names, categories and `kubectl get` columns of the built-in kinds are read from kinds.yaml.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 from pathlib import Path

@@ -4,8 +4,6 @@ A CRD inlines all of Affinity at `spec.affinity`. If that copy is unchanged, the
 `io.k8s.api.core.v1.Affinity`, and the copy and all types inside it leave the model.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterator, Mapping
 from functools import cache
 from pathlib import Path

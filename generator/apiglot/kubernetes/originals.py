@@ -4,8 +4,6 @@
 `maxLength` there is the operator's own. Descriptions are compared by checksum, so the tables need not contain them.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Mapping, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """The RBAC rule that allows an operation, and the further permissions that it or its kubectl command can need."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Literal

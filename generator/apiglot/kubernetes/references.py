@@ -1,7 +1,5 @@
 """Recognize the fields that refer to another object by name. No schema states this, so some are missed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 

@@ -1,7 +1,5 @@
 """The former URLs of a page that a user renamed."""
 
-from __future__ import annotations
-
 import os
 import posixpath
 from collections.abc import Iterator, Mapping

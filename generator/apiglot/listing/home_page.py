@@ -5,8 +5,6 @@ With `page_fallback`, a written home page is translated or borrowed like any oth
 because each language can have one in its own words.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container
 

@@ -3,8 +3,6 @@
 They are the only files that are published from the docs folder itself, and not from the folder of a language.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ A borrowed page goes through the plugins, hooks and Markdown extensions of the l
 source language had a plugin that drops or encrypts a page, the other language would publish that page in full.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Mapping

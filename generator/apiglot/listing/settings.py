@@ -4,8 +4,6 @@ In a build, MkDocs' loader has evaluated their tags. Other commands read them wi
 runs no code, so a value there can be `UNKNOWN` or a `RelativePath`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import cached_property
 from pathlib import Path

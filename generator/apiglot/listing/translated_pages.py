@@ -4,8 +4,6 @@
 translated, as in `translated_from: v1a2b3c4d`. If the original now has another checksum, the translation is behind.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from hashlib import sha256

@@ -3,8 +3,6 @@
 `join_conditions` turns the two rules `{"if": A}` and `{"then": B}` of an older model into `{"if": A, "then": B}`.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from apiglot.model.types import Json

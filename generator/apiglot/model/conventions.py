@@ -1,7 +1,5 @@
 """The conventions by which Kubernetes names and shapes its types. Imports and pages both use them."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.model.api import Definition

@@ -1,7 +1,5 @@
 """Paths from a kind to one of its fields: `lights.example.org/v1/Lamp.spec.tls`."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.model.api import Api, Definition, Field

@@ -5,8 +5,6 @@ If Room uses a type of Lamp, it gets the hand-written one. The imported types th
 In names, `own` means hand-written.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 
 from msgspec.structs import replace

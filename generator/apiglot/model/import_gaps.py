@@ -4,8 +4,6 @@ An import of model format 3 lists `xml` among the keywords that it left out, so 
 model lacks. A hand-written part has no gaps: its author says all there is.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace

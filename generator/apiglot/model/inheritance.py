@@ -6,8 +6,6 @@ that limit. If both declare a field, the tighter limits win.
 An import stores the copies. A hand-written subtype gets them when it is rendered; see views/handwritten.py.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from msgspec.structs import asdict, replace

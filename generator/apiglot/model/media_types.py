@@ -1,7 +1,5 @@
 """Recognize the syntax of a media type."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Literal
 

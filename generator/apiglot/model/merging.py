@@ -4,8 +4,6 @@ A new import of the source `lamps` replaces that source's pages, and removes tho
 share parameters.yaml, so an imported `limit` gets another key if the model still needs a different one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 Elsewhere, that is the same as leaving the key out. In a subtype, a field without the key inherits `nullable: true`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Any
 

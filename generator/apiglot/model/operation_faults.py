@@ -3,8 +3,6 @@
 `action: create`, for example, is reported with the suggestion `post`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping
 from http import HTTPMethod

@@ -5,8 +5,6 @@ Unreferenced types and the kind's list come last. Everything below Spec precedes
 Container, a reader wants its ports. The outline sorts the sections of a custom kind again, depth first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from itertools import pairwise
 

@@ -4,8 +4,6 @@ If the project has written its own description of `dryRun`, and a source has a `
 imported operations use the project's parameter.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping

@@ -13,8 +13,6 @@ The importer knows only the documents, so its keys are called "proposed". For a 
     GET /b      "A."  q                   "B."              q.b
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from itertools import chain, count

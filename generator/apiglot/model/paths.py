@@ -3,8 +3,6 @@
 Stems are safe in URLs and on every file system, unique regardless of letter case, and independent of input order.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import unicodedata

@@ -4,8 +4,6 @@ A field with `maximum: 9` refers to the type `Count`, an integer with `minimum: 
 it has two layers of schema keywords: the field's, and then those of `Count`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

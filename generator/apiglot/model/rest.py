@@ -4,8 +4,6 @@ An imported type is what its document is. A hand-written one is a REST type unle
 Lamp, `Socket` belongs to Kubernetes if a field of `LampSpec` has that type, and to the REST API otherwise.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition, Operation

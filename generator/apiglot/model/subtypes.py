@@ -3,8 +3,6 @@
 If `Pet` has a discriminator, and `Cat` and `Dog` extend it with `allOf`, the subtypes of `Pet` are `Cat` and `Dog`.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from functools import cached_property

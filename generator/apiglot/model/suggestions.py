@@ -1,7 +1,5 @@
 """Suggest a correction for a misspelled name."""
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Collection, Iterable

@@ -4,8 +4,6 @@ A Type compares by its expression (`[]io.k8s.api.core.v1.Pod`) and can be matche
 of a type. A Json compares as canonical JSON, so `false`, `0` and `"0"` stay distinct and records stay hashable.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -3,8 +3,6 @@
 `exclusive_minimum: true` on a field without a `minimum` is such a key, and so is `servers` on an operation of a kind.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from apiglot.model.api import CommonDefinition, Definition, Field, Operation, Parameter, Resource, Source

@@ -4,8 +4,6 @@ Earlier imports took them for Go's zero values on required fields and list items
 an exclusive or an upper bound rejects.
 """
 
-from __future__ import annotations
-
 from typing import Any, cast
 
 from msgspec import UNSET

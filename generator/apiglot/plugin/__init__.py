@@ -1,8 +1,6 @@
 # ruff: noqa: PLC0415 - the workers of a build load this module too, and need neither a project nor the guest
 """The `apiglot` plugin that MkDocs loads. It owns the whole site, or is a guest in someone else's."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 

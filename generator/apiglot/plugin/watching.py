@@ -1,7 +1,5 @@
 """Keep `mkdocs serve` from rebuilding because of the pages that its last build wrote to `docs_dir`."""
 
-from __future__ import annotations
-
 import threading
 from contextlib import suppress
 from pathlib import Path

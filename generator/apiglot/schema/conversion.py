@@ -6,8 +6,6 @@ A list of strings with `min_items=1` becomes `{"type": "array", "minItems": 1, "
 `{"type": "string"}`. A raw rule is a keyword that the model keeps verbatim, in `other_rules`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping
 from functools import cached_property

@@ -6,8 +6,6 @@ A check has three results, because some of the server's parsers are only approxi
 [True, None, False]
 """
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections.abc import Callable

@@ -4,8 +4,6 @@
 {'exclusiveMinimum': 0}
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 from urllib.parse import unquote

@@ -1,7 +1,5 @@
 """Candidate strings and numbers for a schema. Generators try them in order and keep those that validation accepts."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Iterator
 

@@ -10,8 +10,6 @@ backtracking engine, or take exponential time on nested alternatives.
 False
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager

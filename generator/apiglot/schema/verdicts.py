@@ -1,7 +1,5 @@
 """What validation says about a value, and how a broken constraint is named to readers."""
 
-from __future__ import annotations
-
 import json
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ An entry is disposable. One that is missing, damaged or from another installatio
 So is one that was copied into the folder, as by a checkout: whoever committed it could have put anything in it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 from collections.abc import Container, Iterable, Iterator, Sequence

@@ -7,8 +7,6 @@ A hash must cover a script as the built page has it. So `hash_theme_scripts` tak
 accepts those that equal a template's once the variable part is removed from both.
 """
 
-from __future__ import annotations
-
 import glob
 import re
 from base64 import b64encode

@@ -1,7 +1,5 @@
 """Write files into a site that is being built."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from contextlib import suppress

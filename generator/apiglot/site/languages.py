@@ -1,7 +1,5 @@
 """The defaults of a locale in the MkDocs configuration."""
 
-from __future__ import annotations
-
 from apiglot.i18n.languages.locale_matching import find_closest_locale
 from apiglot.site.themes import find_theme_folder
 

@@ -1,7 +1,5 @@
 """Cope with the old packages that Apiglot allows, so that it installs beside the pins of a site that embeds it."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from importlib.metadata import PackageNotFoundError, version

@@ -4,8 +4,6 @@ Both install their files as the package `material`. So the one that was installe
 uninstalling either removes the files of both.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from importlib.util import find_spec
 from pathlib import Path

@@ -3,8 +3,6 @@
 A path proves nothing, because ordinary APIs use `/apis/catalog/v2` too. Later stages read `Operation.is_rest`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace

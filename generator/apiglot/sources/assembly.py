@@ -8,8 +8,6 @@ together with the types that it owns. Other types get common pages, and other op
 In a traced import, which records source positions, a duplicate only adds its positions to the first occurrence.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping

@@ -4,8 +4,6 @@ The steps are: parse each file into documents, read those into `Parts` (CRDs fir
 `--only`. Throughout, `Notes` collects the warnings and everything that is left out.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager

@@ -4,8 +4,6 @@ Such a mark passes to a flag where one fits: that of a tag group to its tags, an
 the import leaves the object out. Copies of a source follow the same rules; see prose/withholding.py.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -7,8 +7,6 @@ Each such entry is imported, even if nothing refers to it. Two cases can only be
 - A private type goes when it loses its last public user. An unused entry inside a marked object has no user to lose.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, Definition, FormerPage

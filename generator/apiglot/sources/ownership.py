@@ -5,8 +5,6 @@ steps from Pod and further from Deployment, so Pod's page shows it. After a tie,
 `PodSpec`, `PodStatus` and `PodList` stay with Pod, whoever else uses them.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple

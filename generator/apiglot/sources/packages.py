@@ -3,8 +3,6 @@
 If `acme.config.v1.Rule` and `acme.auth.v1.Rule` both have a page, the slugs are `config-v1-rule` and `auth-v1-rule`.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

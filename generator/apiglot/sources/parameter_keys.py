@@ -6,8 +6,6 @@ the tag: `search.coupons`. In Kubernetes, it is what the operations have in comm
 Only new parameters get these keys. `model/parameter_keys.py` keeps those that a project already has.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping

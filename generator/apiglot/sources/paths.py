@@ -4,8 +4,6 @@ Some documents, such as KubeVirt's, lack x-kubernetes-group-version-kind and x-k
 actions are inferred from the paths.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """The file, pointer and line of each part of an imported model."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Collect and format the omissions and warnings of an import."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from pathlib import PurePath

@@ -1,7 +1,5 @@
 """The result of an import."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from apiglot.errors import SourceError

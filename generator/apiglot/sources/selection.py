@@ -1,7 +1,5 @@
 """Apply `--only` or `only`: keep the selected kinds and the common definitions that they reference, transitively."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 
 import msgspec

@@ -1,7 +1,5 @@
 """The blocks of a parsed description, and functions that visit or replace their texts."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, Literal

@@ -1,7 +1,5 @@
 """Descriptions that carry the msgctxt of each of their blocks, so that it follows them wherever a page shows them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from apiglot.text.commonmark import CommonMark

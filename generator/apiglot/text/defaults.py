@@ -8,8 +8,6 @@ StatedDefault(text='10', quoted=False, unit='second')
 True
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import lru_cache

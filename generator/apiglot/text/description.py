@@ -1,7 +1,5 @@
 """Parse a description into paragraphs, lists, tables, code and enum tables. No sentence is dropped or changed."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

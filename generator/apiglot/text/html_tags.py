@@ -7,8 +7,6 @@ Tags that carry meaning, such as `<del>`, stay visible.
 'Press <code>q</code> in <name>'
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Only unconditional sentences about the field itself count. A list item, an enum 
 else that is deprecated implies nothing. Inference never changes the text.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import pairwise

@@ -10,8 +10,6 @@ The tokenizer is one regular expression, `_MARKUP`, with an alternative for each
 or `_` that an earlier step has found to be emphasis, and replaced with a sentinel character of sentinels.py.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache, lru_cache

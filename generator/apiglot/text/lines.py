@@ -11,8 +11,6 @@ possible bullet with its two spaces, so `place - 1` is the character before it, 
 `place + _BULLET_WIDTH`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise

@@ -7,8 +7,6 @@ Other packages use these functions instead of expressions of their own, so that 
 [('code', '`id`'), ('url', 'https://example.com/{id}')]
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from typing import Literal, NamedTuple

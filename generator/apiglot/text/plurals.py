@@ -4,8 +4,6 @@ The ending alone does not tell the singular: `Releases` loses -s, and `Aliases` 
 candidates, which the caller looks up among the names that it knows.
 """
 
-from __future__ import annotations
-
 import re
 
 _TAKES_ES = ("s", "x", "z", "ch", "sh", "o")

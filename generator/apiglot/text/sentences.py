@@ -4,8 +4,6 @@
 ['Set a unit, e.g. `Mi`.', 'It is optional.']
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import pairwise

@@ -4,8 +4,6 @@ They are Unicode noncharacters, which are reserved for a program's internal use.
 signs, so no output contains one.
 """
 
-from __future__ import annotations
-
 import re
 
 _SIGNS = "*_<>#|`[]~\\"

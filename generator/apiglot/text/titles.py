@@ -1,7 +1,5 @@
 """Make a heading from the first sentence of a description."""
 
-from __future__ import annotations
-
 from apiglot.text.blocks import Block, Paragraph, split_first_sentence
 from apiglot.text.html_tags import is_only_block_tags
 from apiglot.text.inline import has_only_images, parse_spans, plain_text

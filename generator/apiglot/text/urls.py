@@ -4,8 +4,6 @@
 ['https://a.org/wiki/루멘', 'https://a.org/cron']
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 

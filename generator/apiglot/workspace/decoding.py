@@ -1,7 +1,5 @@
 """Decode the text files of a project."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from apiglot.errors import ModelError

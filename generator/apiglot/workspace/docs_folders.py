@@ -1,7 +1,5 @@
 """Find the docs folder of another site generator, to which the paths of adopted pages are relative."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from apiglot.workspace.state import ProjectState

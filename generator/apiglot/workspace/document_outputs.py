@@ -1,7 +1,5 @@
 """Find the translated documents that the `source` outputs of a project have written, in any language."""
 
-from __future__ import annotations
-
 import glob
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Build a project's Document for one locale."""
 
-from __future__ import annotations
-
 from weakref import WeakKeyDictionary
 
 from apiglot.document.locale_translations import LocaleTranslations

@@ -1,7 +1,5 @@
 """Read the folder of a language, for the commands that build no site."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from apiglot.config import ConfigFile

@@ -4,8 +4,6 @@ If an import changes one field of `light/lamp-v1.yaml`, that file is written aga
 path without its extension. A "short form" is an author's abbreviation, such as `operations: standard`.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 

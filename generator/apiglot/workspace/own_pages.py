@@ -1,7 +1,5 @@
 """Find the project's own pages that its descriptions link to, in the reader's language or else the source language."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Read the sample manifests that the `examples` setting points at."""
 
-from __future__ import annotations
-
 import glob
 import os
 from collections.abc import Iterable

@@ -4,8 +4,6 @@ MkDocs' own loader runs Python tags and reads the environment, which can be anot
 of `!ENV` or `!!python/name` is `UNKNOWN`. The files combine as in site/locale/config.py.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from pathlib import Path
 from typing import Any

@@ -4,8 +4,6 @@ All other commands take these messages from the catalogs, so an edit of either m
 messages also stand in for a file that cannot be read, which keeps its translations out of the archive.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path

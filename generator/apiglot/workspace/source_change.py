@@ -3,8 +3,6 @@
 Changing `[en, de]` to `[de, en]` would declare the English descriptions to be German, and drop their translations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 

@@ -5,8 +5,6 @@ Overlays name texts by their path in the model. One that rewords the field `name
 several paths, so it changes only if overlays give all of them the same text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
 

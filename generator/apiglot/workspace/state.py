@@ -1,6 +1,6 @@
 """The state of a project: its model and its catalogs."""
 
-from __future__ import annotations
+from __future__ import annotations  # `inspect.signature` would fail on the names under TYPE_CHECKING
 
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -7,8 +7,6 @@ This is a source map, inverted. In a traced import, each string remembers its fi
 returns. So `components/schemas/Pet/properties/name/description` leads to the `TextPath` of the field `name` of Pet.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from itertools import chain

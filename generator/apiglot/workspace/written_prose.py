@@ -4,8 +4,6 @@ The document is written from the model that pages show. So it has the overlays' 
 internal parts. Of its texts, only the title of the API has no message for the pages.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from functools import cached_property

@@ -3,8 +3,6 @@
 They are stored outside the project, because they are code, and a pull request can add any file to the project.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from functools import cache, cached_property
 from hashlib import sha256

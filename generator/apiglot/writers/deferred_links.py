@@ -5,8 +5,6 @@ has `<a data-page="en/guides/paging.md#cursor">Paging</a>`, and the plugin adds 
 plugin, that is only text, and never a dead link.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 from urllib.parse import quote, unquote

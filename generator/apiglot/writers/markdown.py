@@ -8,8 +8,6 @@ supports that and as an entity otherwise.
 1\. Use &lt;name> or \*.org, not max_size
 """
 
-from __future__ import annotations
-
 import re
 import string
 from collections.abc import Callable, Iterable, Mapping, Sequence

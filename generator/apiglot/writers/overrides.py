@@ -1,7 +1,5 @@
 """Let an override extend, include or import the built-in template of the same name."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, MutableMapping
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Lay out descriptions as plain text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

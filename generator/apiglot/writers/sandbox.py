@@ -1,7 +1,5 @@
 """A Jinja environment for templates that nobody has reviewed, such as those of a pull request."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

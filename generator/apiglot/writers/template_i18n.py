@@ -4,8 +4,6 @@ Jinja's own new-style functions apply `%` formatting to every message, so "25% o
 translation would stop the build. These fill named placeholders only, then escape the result.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from functools import lru_cache

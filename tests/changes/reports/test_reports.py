@@ -1,7 +1,5 @@
 """The report in each format: what it says, and that nothing in an API's texts can act."""
 
-from __future__ import annotations
-
 import html.parser
 import itertools
 import json

@@ -1,7 +1,5 @@
 """The word diff, in the scripts that projects translate into."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """An object that gains its first field, or loses its last: that field is the change, and nothing else is."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """`check` fails on a missing include or `nav` page and on an unparsable mkdocs.yml, exactly if the build does."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import NamedTuple
 

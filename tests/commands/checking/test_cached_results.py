@@ -1,7 +1,5 @@
 """`check` skips the texts that it has seen, and its findings are those of a run without a cache."""
 
-from __future__ import annotations
-
 import os
 import random
 import shutil

@@ -1,7 +1,5 @@
 """Every check that the docs name can fire, and nothing else does."""
 
-from __future__ import annotations
-
 import ast
 import json
 import shutil

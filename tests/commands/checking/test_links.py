@@ -1,7 +1,5 @@
 """`check` finds a link that leads nowhere wherever it stands on a page, and takes no code for one."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

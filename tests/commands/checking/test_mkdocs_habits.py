@@ -1,7 +1,5 @@
 """`check` warns about the habits of MkDocs users that lose pages here, and is silent if nothing is lost."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

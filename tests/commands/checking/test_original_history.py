@@ -1,7 +1,5 @@
 """The revision of an original is found by its checksum."""
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 from pathlib import Path

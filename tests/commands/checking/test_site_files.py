@@ -1,7 +1,5 @@
 """`check` knows which files each language publishes, and warns about those that pages and settings name in vain."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """`check` reports project templates that have no effect."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """What `check` and `sync` say about the translations of hand-written pages."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A repository with two CRDs, in each way of using Apiglot."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

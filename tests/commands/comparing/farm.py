@@ -1,7 +1,5 @@
 """A small REST API in a repository."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """A small repository whose CRDs are written as people write them: YAML, one property on each line."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

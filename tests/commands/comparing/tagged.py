@@ -1,7 +1,5 @@
 """Histories with dates, branches and tags, written by one git process."""
 
-from __future__ import annotations
-
 import subprocess
 import time
 from collections.abc import Mapping

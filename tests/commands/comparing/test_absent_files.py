@@ -1,7 +1,5 @@
 """A gap that can never close fails the run, and a file that is merely absent does not."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

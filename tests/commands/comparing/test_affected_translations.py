@@ -1,7 +1,5 @@
 """What a change of the API costs each translation."""
 
-from __future__ import annotations
-
 from apiglot.changes.reports.content import Cost, MessageImpact, TranslationImpact
 from apiglot.commands.comparing.api.translations import find_translation_impacts
 

@@ -1,7 +1,5 @@
 """A `$ref` that only the revision cannot resolve fails the diff, unless its type is documented elsewhere."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Several releases: their history from git tags, and one set of catalogs for all of them."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

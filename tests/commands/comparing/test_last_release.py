@@ -1,7 +1,5 @@
 """A change to what no release has is reported at a lower level."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Reports say what was deprecated, and a policy can accept announced removals and unstable operations."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime, timedelta
 

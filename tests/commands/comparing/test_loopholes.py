@@ -1,7 +1,5 @@
 """Pull requests in which the API's files are not where the base has them."""
 
-from __future__ import annotations
-
 import shutil
 
 import pytest

@@ -1,7 +1,5 @@
 """A REST operation is identified by the URL that clients call."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Kubernetes' changes to an embedded type are one item, and the author's changes are never among them."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """In random histories, the removal of a field that any tag has fails the diff."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections import Counter

@@ -1,7 +1,5 @@
 """The report shows the effect first, at the author's own lines, and in the words of the place where it runs."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """A field is unreleased only if the tags prove it."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

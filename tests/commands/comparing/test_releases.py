@@ -1,7 +1,5 @@
 """`apiglot diff BASE --record RELEASE`: what a release changed stays in the model and shows on the pages."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """A report never points at a line that has nothing to do with the change."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot import Project
 

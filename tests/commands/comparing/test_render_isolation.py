@@ -1,7 +1,5 @@
 """`--render` never compares the checkout with itself: what leads into it is redirected or refused."""
 
-from __future__ import annotations
-
 import ast
 import os
 import re

@@ -1,7 +1,5 @@
 """`--render`, with the commands that the CI guide recommends."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -1,7 +1,5 @@
 """A change that several operations share names them, and an acknowledgement covers only those it was written for."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

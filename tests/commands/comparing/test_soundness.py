@@ -1,7 +1,5 @@
 """What was not checked never passes quietly, and a fault in the base never blocks its repair."""
 
-from __future__ import annotations
-
 import os
 import random
 import shutil

@@ -1,7 +1,5 @@
 """Nothing passes without the CEL library that fails with it. The library is hidden, as on Python 3.15."""
 
-from __future__ import annotations
-
 import json
 import math
 import os

@@ -1,7 +1,5 @@
 """The diff of a site that only has the plugin, of plain sources in git, and of two plain paths."""
 
-from __future__ import annotations
-
 import json
 import shutil
 

@@ -1,7 +1,5 @@
 """Custom resources from their definitions to pages: nothing that a CRD states is missing from the reference."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

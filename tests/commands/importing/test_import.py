@@ -1,7 +1,5 @@
 """`apiglot import`: what it brings, what it leaves, what it refuses."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

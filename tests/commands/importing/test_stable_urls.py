@@ -1,7 +1,5 @@
 """An address that was published stays, whatever is imported later."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -5,8 +5,6 @@ A text is secret if every way to it leads through a private part, and public if 
 Apiglot is free to decide about the rest, such as a list of a private type.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field

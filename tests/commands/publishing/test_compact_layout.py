@@ -1,7 +1,5 @@
 """The compact layout shows less of an API, and knows all of it."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

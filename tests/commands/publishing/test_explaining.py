@@ -1,7 +1,5 @@
 """`apiglot explain` as a person runs it: what is kept between two answers, the language, errors."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

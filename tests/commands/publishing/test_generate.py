@@ -1,7 +1,5 @@
 """`apiglot generate` and `apiglot check`: the pages that should stand, and whether they do."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

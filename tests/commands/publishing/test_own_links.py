@@ -1,7 +1,5 @@
 """A description links to the project's own pages in the reader's language, and no output gets a dead link."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """With `page_fallback`, a language publishes what it lacks from the source language, and nothing else."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What apiglot.yml says of the pages: what is hidden, where links lead, how groups are called."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`apiglot schemas`: the files that editors and kubeconform look for."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

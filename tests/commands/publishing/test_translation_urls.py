@@ -1,7 +1,5 @@
 """Where a text is translated, by the addresses that the settings name."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.commands.publishing.coverage import translation_url_pattern
 from apiglot.config import parse_config

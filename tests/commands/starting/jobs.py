@@ -1,7 +1,5 @@
 """Run the shell steps of a shipped workflow, as GitHub's runner would."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """The action installs into an environment of its own. Its step runs with real venv and pip, on two tiny wheels."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Every language has a home page: its own, a starter, or the one that the owner wrote in the source language."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

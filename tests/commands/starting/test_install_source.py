@@ -1,7 +1,5 @@
 """`init` pins the Apiglot that runs it, in a form that a runner and a contributor can install."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """A new locale: one line in apiglot.yml and one command."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A new project starts with files that fit each other, in any number of locales."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

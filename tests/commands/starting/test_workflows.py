@@ -1,7 +1,5 @@
 """The workflows and hooks that ship: least permissions, pinned actions, and steps that run as they stand."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """Pages become proposals that a translator confirms, alone or in bulk; nothing that is confirmed is touched."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Every real page: nearly all of its texts are taken or reported, and none stands under a wrong message."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

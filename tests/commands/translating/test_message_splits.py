@@ -1,7 +1,5 @@
 """A text that one translation does not fit everywhere is a message of its own where a translator asks for it."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Following "Translate a guide" in the manual gives a complete translation, and later leads to what changed."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What translators and readers get of a whole project: small diffs, proposals, and pages that say what is missing."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections import Counter, defaultdict

@@ -1,7 +1,5 @@
 """`apiglot update`: catalogs in step with the model, whatever an editor left; nothing written when one is broken."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Facts of a schema in words."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

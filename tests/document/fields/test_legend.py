@@ -1,7 +1,5 @@
 """The legend explains the badges that an API uses, and links to the others still reach it."""
 
-from __future__ import annotations
-
 from typing import get_args
 
 import pytest

@@ -1,7 +1,5 @@
 """Types as a reader sees them, and where their names lead."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.document.nodes import Link
 from apiglot.document.structure.sitemap import SiteMap

@@ -1,7 +1,5 @@
 """A type says which fields, operations and kinds have it."""
 
-from __future__ import annotations
-
 from apiglot.document import phrases
 from apiglot.document.fields.back_references import MAX_UNFOLDED_FIELDS, fold_links
 from apiglot.document.nodes import Link, Section

@@ -1,7 +1,5 @@
 """The outline as a value: it compares and hashes."""
 
-from __future__ import annotations
-
 from apiglot.document.nodes import Link, TypeText
 
 from tests.document.builders import orchard, outline_of

@@ -1,7 +1,5 @@
 """What was published once leads on: addresses of the first release of the bundled site, with some of their anchors."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from pathlib import Path

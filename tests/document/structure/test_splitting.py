@@ -1,7 +1,5 @@
 """Pages that would be too heavy are spread over several, wherever their weight stands."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.localize import localize

@@ -1,7 +1,5 @@
 """Pages of kubernetes.io, with every trap that was seen in them, give each message its own translation."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.harvest.alignment import align
 from apiglot.harvest.blocks import (

@@ -1,7 +1,5 @@
 """Print views, whichever way a browser copied their tables, give the same texts."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.harvest.lanterns import Harvested

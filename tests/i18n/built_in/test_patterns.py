@@ -1,7 +1,5 @@
 """Texts that differ in a name only are one message."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.i18n.extraction.messages import PATTERNS, explain_placeholders, match_pattern
 

@@ -1,7 +1,5 @@
 """The locales folder of a project, read and written as a whole."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """For each check of a single message: English sentences with a good and a bad translation in Ukrainian and Korean."""
 
-from __future__ import annotations
-
 from apiglot.diagnostics.finding import Finding
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs

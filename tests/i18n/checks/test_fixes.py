@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.formatting import apply_safe_fixes

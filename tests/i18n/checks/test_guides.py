@@ -1,7 +1,5 @@
 """Pages that somebody wrote by hand are judged as far as their English allows."""
 
-from __future__ import annotations
-
 from apiglot.i18n.checks.pages import WrittenPage, check_written_page
 
 from tests.i18n.checks.examples import context

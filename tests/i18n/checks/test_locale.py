@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from apiglot.errors import CatalogError
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs, report_catalog_error

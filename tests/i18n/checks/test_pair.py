@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 from apiglot.i18n.checks.pair import MaskedText, Names, collect_api_names
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Parameter

@@ -1,7 +1,5 @@
 """Each text of the API is in one message, in the domain where a translator looks for it."""
 
-from __future__ import annotations
-
 from apiglot.i18n.extraction.messages import Message, extract_api_messages
 from apiglot.i18n.po.entries import CONTINUES_VALUE
 from apiglot.model.api import (

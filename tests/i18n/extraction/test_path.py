@@ -1,7 +1,5 @@
 """References of a pot name a text for good, and gettext keeps them."""
 
-from __future__ import annotations
-
 from apiglot.i18n.extraction.texts import TextPath, parse_reference
 from hypothesis import given
 from hypothesis import strategies as st

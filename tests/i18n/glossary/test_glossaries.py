@@ -1,7 +1,5 @@
 """The glossaries that ship agree with themselves."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.bundled import bundled_path
 from apiglot.i18n.checks.context import CheckContext

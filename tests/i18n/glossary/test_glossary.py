@@ -1,7 +1,5 @@
 """A glossary states terms, their stems and forms."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

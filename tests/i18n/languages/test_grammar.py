@@ -1,7 +1,5 @@
 """What fills a placeholder fits the sentence."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.i18n.glossary.terms import Glossary, Term
 from apiglot.i18n.languages.grammar import choose_particle, fill_placeholders, find_missing_forms, find_reading

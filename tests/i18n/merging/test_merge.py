@@ -1,7 +1,5 @@
 """The merge keeps every translation, and gives a changed text the right predecessor or none."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message

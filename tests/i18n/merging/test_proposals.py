@@ -1,7 +1,5 @@
 """Another project's translations are offered by path, and nothing of them is published."""
 
-from __future__ import annotations
-
 from apiglot.i18n.merging.merge import Merged
 from apiglot.i18n.merging.proposals import PROPOSED, with_proposals
 

@@ -1,7 +1,5 @@
 """What GNU gettext, Poedit and Weblate make of a catalog comes back in the canonical form, byte for byte."""
 
-from __future__ import annotations
-
 import difflib
 import re
 import shutil

@@ -1,7 +1,5 @@
 """PO files are read whoever wrote them, and written in one form."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, PoEntry

@@ -1,7 +1,5 @@
 """Coverage by locale, domain and kind."""
 
-from __future__ import annotations
-
 from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.review.coverage import Coverage, measure_locales

@@ -1,7 +1,5 @@
 """The table of `apiglot stats` fits a screen, and leads with what is left to do."""
 
-from __future__ import annotations
-
 from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
 from apiglot.i18n.review.stats_report import format_stats
 

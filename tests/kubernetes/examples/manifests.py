@@ -1,7 +1,5 @@
 """Generate the example of a small schema."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import yaml

@@ -1,7 +1,5 @@
 """The manifest made from a schema, which accepts it, and the skeleton of its fields."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

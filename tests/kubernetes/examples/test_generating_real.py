@@ -1,7 +1,5 @@
 """Every example of the real documents is accepted by the schema that the document itself holds, rules included."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Overlays: texts, examples and links over an imported model."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 from apiglot.errors import ModelError

@@ -1,7 +1,5 @@
 """The model folder: an Api there and back, canonical, and what does not fit it."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """YAML to plain data, as an API server reads it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Pages leave out what every kind says, and nothing that an author wrote."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

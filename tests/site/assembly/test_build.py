@@ -1,7 +1,5 @@
 """A site is built whole and takes the former one's place in one step, or the former one stays."""
 
-from __future__ import annotations
-
 import os
 import re
 import signal

@@ -1,7 +1,5 @@
 """The preview's server gives what lies in its folders, to this machine."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import json

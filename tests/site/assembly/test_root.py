@@ -1,7 +1,5 @@
 """What stands outside the locales leads to each of them from any sub-path, absolute only where an address is known."""
 
-from __future__ import annotations
-
 import re
 import xml.etree.ElementTree as ET
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A folder takes the place of another one only when it may, and what a killed run left is put right."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

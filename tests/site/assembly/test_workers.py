@@ -1,7 +1,5 @@
 """A build runs in the caller's process if that is faster and safe, and gives the same site as workers do."""
 
-from __future__ import annotations
-
 import logging
 import os
 from threading import Thread

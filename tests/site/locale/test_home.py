@@ -1,7 +1,5 @@
 """A new project's home page lists its groups, and two kinds of one name have titles of their own."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`apiglot serve` rebuilds the pages that show data of other pages."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.site.projects import write_files

@@ -1,7 +1,5 @@
 """What the plugin adds to the settings of MkDocs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from apiglot.site.locale.adapters.settings import list_languages

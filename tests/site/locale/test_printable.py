@@ -1,7 +1,5 @@
 """The articles of a group become one page: numbered, unfolded, each link where it still leads."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.indexes.urls import relative_url

@@ -3,8 +3,6 @@
 It takes over the files of a locale where nothing has changed.
 """
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A locale for which nothing has changed is taken from the former site, unless that is not what it was."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Readers and translators see which translated pages are behind their originals."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 from typing import Any

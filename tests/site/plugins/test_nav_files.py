@@ -1,7 +1,5 @@
 """The files of awesome-pages and awesome-nav order and hide pages in every language, as they do in plain MkDocs."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Custom resource definitions to pages."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Nothing of a real CRD is left without a place: each property, keyword and text, found by walking the raw YAML."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """OpenAPI documents to pages, operations, parameters and responses."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """OpenAPI v2 and v3 of one release give the same model, save for what only one of them states."""
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import cache
 from typing import Any

@@ -1,7 +1,5 @@
 """What a file may be: YAML or JSON, one document or several, and how everything else is refused."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

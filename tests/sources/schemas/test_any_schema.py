@@ -1,7 +1,5 @@
 """Whatever a schema holds, an import ends with a model that its files can hold, or with an error of ours."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from apiglot.errors import SourceError

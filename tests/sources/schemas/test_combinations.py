@@ -1,7 +1,5 @@
 """allOf, oneOf, anyOf and not: what can be said in words, and what is kept as it is."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """JSON Schema with x-kubernetes-* to fields, types and facts."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

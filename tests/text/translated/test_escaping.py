@@ -1,7 +1,5 @@
 """A translation in a CommonMark description is text. markdown-it is the judge, since Apiglot uses another parser."""
 
-from __future__ import annotations
-
 import random
 
 import lxml.html

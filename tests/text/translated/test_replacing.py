@@ -1,7 +1,5 @@
 """The texts of a description are replaced in place, and its Markdown keeps its structure."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description

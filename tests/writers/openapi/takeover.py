@@ -1,7 +1,5 @@
 """Turn an imported document into a hand-written model, by the steps that the manual gives."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import msgspec

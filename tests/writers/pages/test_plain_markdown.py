@@ -1,7 +1,5 @@
 """The Markdown of a page reads without MkDocs: nothing that only its extensions know is left."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.writers import markdown
 from apiglot.writers.pages.plain_markdown import to_plain_markdown

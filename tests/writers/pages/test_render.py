@@ -1,7 +1,5 @@
 """Templates to Markdown: texts in a locale, overridden templates, errors."""
 
-from __future__ import annotations
-
 from itertools import permutations
 from pathlib import Path
 

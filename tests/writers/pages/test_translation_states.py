@@ -1,7 +1,5 @@
 """Texts carry their message key and state, and no output shows a draft as if it were reviewed."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import message_id

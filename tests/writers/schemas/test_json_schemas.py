@@ -1,7 +1,5 @@
 """Kinds as JSON Schema: what editors check and say."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -4,8 +4,6 @@ A revision usually has several changes, so an error alone proves nothing. If the
 only an error with the keyword `maximum` and the path `spec.watts` counts.
 """
 
-from __future__ import annotations
-
 import math
 from typing import Any, NamedTuple
 

@@ -7,8 +7,6 @@ Throughout, `binding` are the subschemas that the value must satisfy. `suggestin
 including those of the other schema, of `not`, and of the alternatives that were not chosen.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Collection, Iterator

@@ -6,8 +6,6 @@ A `Route` locates a schema, as in `("spec", "ports", None)`. A `Path` locates a 
 `UNSET` means that no valid value was found.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

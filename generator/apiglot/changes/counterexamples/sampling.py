@@ -7,8 +7,6 @@ items are proposed. An object starts with its required fields, and `_repair` add
 `UNSET` means that no value was found, because None is JSON's null.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence

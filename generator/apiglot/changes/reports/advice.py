@@ -3,8 +3,6 @@
 Like the explanation of a notice, advice is Apiglot's own text with `code` in backticks.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ Like the context of a unified diff, only the unchanged words near an edit stay:
 "Gives the ticket for your next … The gate closes 45 minutes before the ship …".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher

@@ -4,8 +4,6 @@ The parts are filled greedily, in order of importance. Once an item does not fit
 To make room, the entries after the acknowledgements can lose their rule, fingerprint and file.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass

@@ -5,8 +5,6 @@
 A title is HTML, in which GitHub renders no Markdown.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 

@@ -3,8 +3,6 @@
 A field that two versions of a kind lose is one entry, and so is a description that was edited alike in ten types.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """The report as one HTML file, without scripts or other resources. report.html.j2 lays it out."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path, PurePosixPath
 from urllib.parse import quote

@@ -1,7 +1,5 @@
 """The machine-readable report. It includes hidden changes, and releases only ever add keys to it."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from typing import Any

@@ -1,7 +1,5 @@
 """Styled lines for a terminal."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

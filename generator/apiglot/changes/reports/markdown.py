@@ -7,8 +7,6 @@ reviewer needs them: errors and warnings, operations and fields, changed texts, 
 explains, new pages, and last the descriptions of new entries.
 """
 
-from __future__ import annotations
-
 import html
 import re
 import textwrap

@@ -1,7 +1,5 @@
 """The text of added pages, for the reports that have a size limit. They show it in one language."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from apiglot.changes.pages import PageChange, PageDiff, join_runs

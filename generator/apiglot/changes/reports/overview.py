@@ -1,7 +1,5 @@
 """The tables at the end of the Markdown report, which count findings, pages and translations."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The GitHub annotations of the page diff. A loss gets one at any level, because a passing run shows nothing else."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A fold is the collapsible section of one page. A description that changes in Eng
 `PassageEdit` in that fold. A label that changes on 40 pages is one `RepeatedEdit`, to which the 40 folds refer.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 from typing import NamedTuple

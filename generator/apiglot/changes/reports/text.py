@@ -1,7 +1,5 @@
 """The report for a terminal, as styled lines. Control codes in API text are escaped."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 

@@ -1,7 +1,5 @@
 """The one table that counts translations, from the page diff if there is one and else from the catalogs."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from typing import NamedTuple
 

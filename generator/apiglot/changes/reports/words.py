@@ -3,8 +3,6 @@
 "The red lamp" and "The blue lamp" give three segments: "The ", the change from "red" to "blue", and " lamp".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher

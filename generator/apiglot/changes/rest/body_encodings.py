@@ -7,8 +7,6 @@ For example, `explode: false` on a form's list turns `tag=a&tag=b` into `tag=a,b
 clients break. A keyword that one side's import did not read is "unknown", and is not compared.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

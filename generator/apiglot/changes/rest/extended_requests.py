@@ -7,8 +7,6 @@ A subtype lists its inherited fields, so its own comparison shows whether respon
 parent's rules for the whole object, such as `minProperties`, so those keep both directions.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 

@@ -5,8 +5,6 @@ itself, or else `image/*`, or else `*/*`. "Pooled" media types are those of a wh
 `produces`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple

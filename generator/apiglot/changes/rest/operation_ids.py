@@ -1,7 +1,5 @@
 """Compare the `operationId`. An operation without one has an ID that the import made up, such as `get/pets`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.changes.change import Change

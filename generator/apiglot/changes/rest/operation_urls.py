@@ -1,7 +1,5 @@
 """Identify operations by the URLs that clients call, however a document divides them into servers and paths."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator

@@ -4,8 +4,6 @@ Operations are paired by URL, and each pair is compared with relative paths such
 then merged, so a parameter that 30 operations lose is one change that lists all 30.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

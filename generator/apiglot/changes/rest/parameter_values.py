@@ -3,8 +3,6 @@
 `?limit=5` is valid for an integer and for a string. In the exploded form style, it is also a list of one item.
 """
 
-from __future__ import annotations
-
 import math
 
 from msgspec import UNSET

@@ -5,8 +5,6 @@ name is not in the request, so its members are compared as parameters. They are 
 `deepObject`, or when a parameter moves into or out of an object that both sides have.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ From "key, or OAuth with the scope read" to "key, or OAuth with the scopes read 
 "Authentication with `oauth2` now also needs `scope orders`".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from msgspec.structs import replace

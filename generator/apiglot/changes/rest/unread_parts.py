@@ -4,8 +4,6 @@ Model format 1 stored no servers. If the document is imported again, its servers
 sides, and the report lists them as not compared. `model/import_gaps.py` decides what each source lacks.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change

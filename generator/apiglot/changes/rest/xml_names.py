@@ -5,8 +5,6 @@ comparison walks both schemas breadth-first, computes the XML path of each value
 code calls an `xml` object "hints".
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator, Mapping
 from functools import cached_property

@@ -4,8 +4,6 @@ The importer names a `oneOf` or `anyOf` branch after its title, or by position, 
 pairing, a new title would count as a change, and inserting or moving a branch would compare unrelated schemas.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator

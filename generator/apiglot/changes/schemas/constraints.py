@@ -1,7 +1,5 @@
 """Compare the constraints and texts of one value. `KEYWORD_COMPARISONS` has a row for each attribute of `Keywords`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from fractions import Fraction

@@ -4,8 +4,6 @@ With `oneOf: [Cat, Dog]` and no mapping, the values are `Cat` and `Dog`. A new m
 removes the value `Cat` and adds `cat`. A "member" is one alternative of the `oneOf`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace

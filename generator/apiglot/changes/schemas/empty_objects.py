@@ -7,8 +7,6 @@ If `Lamp.spec` gains its first field, `watts`, the base gets an empty definition
 one added field instead of a changed type.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

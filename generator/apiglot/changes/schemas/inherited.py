@@ -8,8 +8,6 @@ In the examples below, `Letter` has `type: Parcel` and `bases: [Insured]`. `Parc
 is a further ancestor.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 

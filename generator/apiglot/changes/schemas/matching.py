@@ -4,8 +4,6 @@ An old alternative is kept if a new one accepts its values, and a new one is kno
 From `oneOf(string, boolean)` to `oneOf(string, number)`, `boolean` is lost and `number` is unknown.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable
 from itertools import product

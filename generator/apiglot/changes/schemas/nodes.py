@@ -4,8 +4,6 @@ A field with `maxLength: 10` that refers to a string type with a `pattern` becom
 constraints. The field and each definition on the way are the node's `layers`, nearest first.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Mapping
 from functools import cached_property

@@ -4,8 +4,6 @@ This is greedy fuzzy matching, like git's rename detection. `self.size() < 5` an
 tokens, so they are one edited rule. A rule without a similar partner is added or removed.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator

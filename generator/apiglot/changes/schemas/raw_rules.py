@@ -6,8 +6,6 @@ one. A value that only the old schema accepts breaks requests; one that only the
 Adding a keyword that cannot be evaluated, such as `unevaluatedProperties`, can be breaking without a witness.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from contextlib import suppress

@@ -3,8 +3,6 @@
 It does not help a pet with `kind: cat` that Dog would accept it, if Cat requires a new field.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ springdoc    a `oneOf` whose members inherit the discriminator from their parent
 NSwag        a reference to the parent, which has the discriminator. Without a mapping, nothing refers to the subtypes.
 """
 
-from __future__ import annotations
-
 from apiglot.changes.schemas.discriminators import find_selector, list_enum_values, map_members
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.model.subtypes import Subtypes

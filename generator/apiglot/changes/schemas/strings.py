@@ -3,8 +3,6 @@
 Patterns are analyzed through the syntax tree of Python's `re` parser, a sequence of `(opcode, argument)` pairs.
 """
 
-from __future__ import annotations
-
 import math
 import re
 import warnings

@@ -6,8 +6,6 @@ the most severe difference. Unlike types are compared as sets of values: `intege
 reverse is `narrowed`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import chain, product
 from typing import Any

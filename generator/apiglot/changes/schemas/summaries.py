@@ -4,8 +4,6 @@ If the type of `Order.buyer` goes from `User` to `Customer`, which has no `email
 `type-changed` whose `differences` hold the `field-removed`. replacements.py later lists those as changes of their own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ If `Pet` becomes `oneOf: [Cat, Dog]`, and both have `name`, the union still has 
 `oneOf` belong to each alternative. If Cat has only `kind: cat`, it is compared with the pets of that kind.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

@@ -4,8 +4,6 @@ If a request takes a `Pet`, whose discriminator has no mapping, deleting `Cat` c
 Yet a request with `kind: Cat` is now refused.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

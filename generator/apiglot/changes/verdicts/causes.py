@@ -4,8 +4,6 @@ Removing the kind Lamp also removes the type LampSpec and the operation that lis
 `kind-removed`. The others are found in a table of causes, by a key such as `("definition-removed", "v1.LampSpec")`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace

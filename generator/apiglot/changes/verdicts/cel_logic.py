@@ -9,8 +9,6 @@ The new rule is the goal, and the old rules are premises. There are two ways to 
     _implies        implication between two syntax trees: an old rule said `self.watts <= 60`
 """
 
-from __future__ import annotations
-
 import math
 import re
 from bisect import bisect

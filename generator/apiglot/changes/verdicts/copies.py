@@ -11,8 +11,6 @@ A generator inlines a type such as PodSpec without its name, so it has to be rec
 A `Definition` is a type of the CRD. A `KnownType` is an upstream type, from the built-in tables of Kubernetes releases.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 The revision never counts, so a pull request cannot announce its own change.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from datetime import UTC, datetime
 

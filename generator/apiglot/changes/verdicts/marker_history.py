@@ -7,8 +7,6 @@ An older marker may appear because the project used to remove it with a patch, a
 if the base has no marker of that kind at all, because an older generator looks like a patch that strips them all.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cached_property
 

@@ -8,8 +8,6 @@ For example, a new default in an embedded PodSpec comes from Kubernetes if Kuber
 that the update spans (marker_history.py). A new `maxLength` there always comes from the author.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Apply a project's stability setting and level overrides."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from msgspec.structs import replace

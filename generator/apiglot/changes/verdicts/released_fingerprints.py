@@ -3,8 +3,6 @@
 Only acknowledgements.py uses this module. Nothing here affects which changes the diff finds, or their levels.
 """
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Sequence

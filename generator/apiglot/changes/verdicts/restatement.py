@@ -10,8 +10,6 @@ verdict is therefore "may break". For example, a revision adds `maximum: 5` to t
     self.surge <= 5                     No, because the rule cannot reach the field.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import lru_cache
 

@@ -4,8 +4,6 @@ This is a subtype check, keyword by keyword. `{"type": "integer", "maximum": 5}`
 because it guarantees each keyword of the latter. As in JSON Schema, `True` accepts everything and `False` nothing.
 """
 
-from __future__ import annotations
-
 from itertools import zip_longest
 from typing import Any
 

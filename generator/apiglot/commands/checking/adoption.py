@@ -1,7 +1,5 @@
 """Check the file that `apiglot adopt` wrote against the model."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.diagnostics.finding import Finding, create_finding

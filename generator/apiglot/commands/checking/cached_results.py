@@ -3,8 +3,6 @@
 A result is stored under a digest of the very values that it was computed from, so it cannot become stale.
 """
 
-from __future__ import annotations
-
 import marshal
 from collections.abc import Callable
 from pathlib import Path

@@ -4,8 +4,6 @@ A "mixed" entry has lines from two branches, such as one's msgid above the other
 translating/mixed_entries.py.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Iterator
 from pathlib import Path

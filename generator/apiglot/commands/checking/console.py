@@ -1,7 +1,5 @@
 """Read and check the inputs of the API console: Scalar's script, and a download in each locale."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Compare committed files with the files that Apiglot would generate."""
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Iterator

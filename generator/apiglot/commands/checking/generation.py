@@ -1,7 +1,5 @@
 """The checks of settings and examples that `generate` runs. Without a project, they take the place of `check`."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.commands.checking.model.examples import check_examples

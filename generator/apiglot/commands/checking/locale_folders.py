@@ -1,7 +1,5 @@
 """Find translations in the locales folder that Apiglot does not read."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from apiglot.config import FILE_NAME, is_locale_code

@@ -1,7 +1,5 @@
 """Find the translations that `check` rejects and that would harm readers. Nothing publishes a locale that has one."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.commands.checking.settings import apply_check_settings

@@ -1,7 +1,5 @@
 """The warnings that `apiglot sync` prints: mistakes in hand-written files, and sources that it could not import."""
 
-from __future__ import annotations
-
 from apiglot.commands.checking.model.handwritten import check_handwritten_files
 from apiglot.commands.checking.model.stored import check_types, report_unchecked_source
 from apiglot.commands.checking.model.written_files import list_written_files

@@ -1,7 +1,5 @@
 """Report the translations that a translated source leaves out because of their markup."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation

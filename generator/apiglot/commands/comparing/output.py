@@ -1,7 +1,5 @@
 """Render a report in the formats that the user chose."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterator
 from pathlib import Path

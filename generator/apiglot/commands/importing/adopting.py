@@ -4,8 +4,6 @@ For a page of crd-ref-docs at docs/api/spec.md, the file records the Go type of 
 anchor. Builds then put a forwarding page at api/spec.md, so that old links keep working.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import suppress

@@ -3,8 +3,6 @@
 The baselines say whether the source changed, because the two models also differ by manual edits.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cached_property
 from typing import Any

@@ -1,7 +1,5 @@
 """Read the API of a live cluster. The user's kubectl handles authentication, and nothing is written."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

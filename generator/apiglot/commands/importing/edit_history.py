@@ -1,7 +1,5 @@
 """Use git to recognize manual edits in a format 1 model, which has no baseline."""
 
-from __future__ import annotations
-
 import io
 import subprocess
 import zipfile

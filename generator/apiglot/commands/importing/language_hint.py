@@ -1,7 +1,5 @@
 """Notice an API whose text is clearly not English, in a project that takes it for English."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import islice

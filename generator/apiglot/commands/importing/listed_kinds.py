@@ -1,7 +1,5 @@
 """What an import says about the `only` setting. sources/selection.py applies it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace

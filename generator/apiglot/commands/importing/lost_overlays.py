@@ -6,8 +6,6 @@ the key `limit.tarts`, and the overlay stays with the other operations. Only the
 The entry `debugMode: null` removes a field. A rename in the source would publish that field, so the import stops.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any

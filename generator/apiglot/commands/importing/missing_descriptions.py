@@ -1,7 +1,5 @@
 """Warn of CRDs without descriptions. Operators often strip them, to stay within the size limit of `kubectl apply`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.kubernetes.kinds import is_custom_resource

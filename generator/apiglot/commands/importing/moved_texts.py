@@ -7,8 +7,6 @@ For example, two servers have the same description but different translations. I
 them, each context moves to the next position. The "owner" of a path is its type or operation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator, Mapping
 from typing import NamedTuple
 

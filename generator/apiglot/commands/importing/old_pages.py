@@ -9,8 +9,6 @@ Three layouts are tried in order:
 A type is "superseded" if the model lacks its version. Its anchor then leads to the preferred version.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from itertools import chain, pairwise

@@ -4,8 +4,6 @@
 added as `b/crd.yaml`. A file that is rewritten in place replaces its source, whatever it now contains.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import PurePosixPath

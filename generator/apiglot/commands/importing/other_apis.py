@@ -3,8 +3,6 @@
 A model has each request and each type name once. Kinds need none of this, because their group identifies them.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Collection

@@ -5,8 +5,6 @@ A model of format 1 has no import record either, so the missing record alone pro
 An import would replace such a file, so its line `source: kubernetes` is removed first. That marks it as hand-written.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 from itertools import chain

@@ -3,8 +3,6 @@
 The model does not show that a source has such a part. The record of origins does, so that its removal is noticed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from msgspec.structs import replace

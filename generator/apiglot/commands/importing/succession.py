@@ -6,8 +6,6 @@ For example, `api-1.37.yaml` replaces the source `api-1.36.yaml` if it still has
 rename detection, similar content decides. The less the names have in common, the more content must match.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import product

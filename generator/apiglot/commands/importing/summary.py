@@ -4,8 +4,6 @@ Three models occur here: `current` is the project's model before the import, `ap
 of the imported documents alone.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections import Counter
 from collections.abc import Collection, Container, Iterator

@@ -1,7 +1,5 @@
 """The sources that Apiglot can read again: those in apiglot.yml, and those imported from inside the repository."""
 
-from __future__ import annotations
-
 import glob
 import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence

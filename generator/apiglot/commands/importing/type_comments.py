@@ -1,7 +1,5 @@
 """Decide which comments on the Go types of an old page `apiglot adopt` stores, and find those that are lost anyway."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 

@@ -1,7 +1,5 @@
 """Read the three versions of a conflicted catalog."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

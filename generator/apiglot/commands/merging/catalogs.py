@@ -5,8 +5,6 @@ kept. If two people translate one message differently, their entries are "rivals
 markers, for a person to choose.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Mapping, Sequence

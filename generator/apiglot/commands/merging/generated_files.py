@@ -3,8 +3,6 @@
 A "file list" names the files that Apiglot generated in a folder. Each "writer", such as the export, has its own.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 from pathlib import Path, PurePosixPath

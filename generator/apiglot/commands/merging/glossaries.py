@@ -1,7 +1,5 @@
 """Merge a glossary that was empty, and that `sync` filled with its first terms on both branches."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from apiglot.files.conflicts import Conflict

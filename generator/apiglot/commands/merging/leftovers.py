@@ -1,7 +1,5 @@
 """Name what a merge would lose or leave broken, although `sync` can go on."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Container, Iterator
 from contextlib import suppress

@@ -7,8 +7,6 @@ The records are the baseline, which has a digest of each imported value, and the
 manual edit if neither side's baseline has its digest. A "stem" is the path of a model file without its extension.
 """
 
-from __future__ import annotations
-
 import json
 import posixpath
 from collections.abc import Mapping, Sequence

@@ -4,8 +4,6 @@ Model files are merged by value and catalogs by entry. Generated files are reset
 conflict in a hand-written model file or a template stops the command.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path

@@ -4,8 +4,6 @@ This is a three-way merge by key. From `{"a": 1, "b": 1}`, the versions `{"a": 2
 `{"a": 2, "b": 3}`. Types, fields and operations are matched by name, not by position.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from typing import Any

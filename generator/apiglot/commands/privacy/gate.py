@@ -1,8 +1,6 @@
 """Stop before anything is written. Most projects pass without loading the model or importing a source."""
 # ruff: noqa: PLC0415 - a build in which nothing changed needs none of these modules
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING

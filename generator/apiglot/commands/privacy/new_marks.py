@@ -3,8 +3,6 @@
 Only parts that the model has are compared: a held-back model lacks the new internal operations, and publishes none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import chain

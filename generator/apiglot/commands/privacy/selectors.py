@@ -3,8 +3,6 @@
 A pattern may match only the sources or the last import, if those have each name that the model publishes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from contextlib import suppress
 

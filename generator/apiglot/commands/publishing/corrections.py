@@ -1,7 +1,5 @@
 """Decide where a reader corrects each translation: in its entry, or in a new issue."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

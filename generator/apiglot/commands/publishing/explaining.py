@@ -4,8 +4,6 @@ Loading all of Kubernetes takes seconds, so the result is kept in the build cach
 """
 # ruff: noqa: PLC0415 - a cached answer must not pay for importing the model
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path

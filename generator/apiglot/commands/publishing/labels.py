@@ -6,8 +6,6 @@ it. A label is "listed" if a locale's `ui.po` has an entry for it.
 label_recording.py finds the labels of an output by rendering it. That is slow, so `FoundLabels` keeps the results.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from weakref import WeakKeyDictionary

@@ -1,7 +1,5 @@
 """Recommend the compact layout to a project that has not chosen one, if it would at least halve the pages' size."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

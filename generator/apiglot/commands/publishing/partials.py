@@ -3,8 +3,6 @@
 A partial is the Markdown file of a shared parameter. Pages include it with `--8<--`, the marker of pymdownx.snippets.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterator, Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Keep docs/ and the indexes up to date during a live preview, rendering only the pages whose content changed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from urllib.parse import quote

@@ -4,8 +4,6 @@ The layout is the one that kubeconform and yaml-language-server expect: `apps/de
 selects the schema by kind. The `-strict.json` variants reject unknown fields.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Write the pages and the statistics that MkDocs reads, for `build` and `prepare_site`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from apiglot.commands.publishing.cache.site_data import GeneratedSite

@@ -1,7 +1,5 @@
 """Read the public URL of a locale from its MkDocs configuration."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

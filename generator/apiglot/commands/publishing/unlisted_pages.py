@@ -7,8 +7,6 @@ So `storage/storage-class-v1.md` is Apiglot's if the model has or had that kind,
 "stem" is such a path without its extension.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator

@@ -3,8 +3,6 @@
 It is planned before the project exists, so that a bad source leaves no files behind.
 """
 
-from __future__ import annotations
-
 import glob
 import os
 from collections.abc import Collection, Sequence

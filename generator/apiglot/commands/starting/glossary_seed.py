@@ -1,7 +1,5 @@
 """Fill a new glossary with the terms that the project's API uses."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence

@@ -4,8 +4,6 @@ Only a package that records where it is published is ever installed by name. For
 code of whoever registers the name.
 """
 
-from __future__ import annotations
-
 import filecmp
 import json
 import re

@@ -4,8 +4,6 @@
 files in `model/` or `locales/`.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Sequence

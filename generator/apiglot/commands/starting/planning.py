@@ -1,7 +1,5 @@
 """Create projects, the files of new locales, and template overrides. Existing files are never replaced."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Render the files of a new project. Nothing is written here."""
 
-from __future__ import annotations
-
 import shlex
 from functools import cache
 

@@ -1,7 +1,5 @@
 """Count what each language has left to translate or review, for the summary of a new release."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 

@@ -4,8 +4,6 @@ mixed_entries.py needs both sides of each recent merge. A merge commit has them 
 from the reflog, and for an uncommitted merge from files such as MERGE_HEAD and SQUASH_MSG.
 """
 
-from __future__ import annotations
-
 import os
 import posixpath
 import re

@@ -6,8 +6,6 @@ A "label" is a UI string. "Hints" are the generated comments, references and fla
 file of a locale's obsolete entries.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 
 from apiglot.commands.translating.lost_drafts import Losses, collect_lost_drafts

@@ -1,7 +1,5 @@
 """Save drafts during a run, without overwriting what a translator has saved meanwhile."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from apiglot.files.locking import write_project

@@ -1,7 +1,5 @@
 """Describe the drafts that wait for review, as the Markdown of a pull request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from apiglot.commands.translating.drafting import TranslationReport

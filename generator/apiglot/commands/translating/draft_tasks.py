@@ -1,7 +1,5 @@
 """Select the entries that `apiglot translate` sends."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 
 from apiglot.commands.translating.catalog_merge import merge_project

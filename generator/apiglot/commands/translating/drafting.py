@@ -6,8 +6,6 @@ Messages are sent in batches, several at a time. A batch that fails is split, an
 rejected is sent again alone. Only a failure of a single message counts towards the limits that end a run.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field

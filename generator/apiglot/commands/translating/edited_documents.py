@@ -5,8 +5,6 @@ the catalogs, and may be unreviewed or outdated. publishing/documents/evidence.p
 edited, unproven and contested ones.
 """
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterable, Iterator, Sequence

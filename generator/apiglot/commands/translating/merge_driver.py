@@ -3,8 +3,6 @@
 Git runs it as `python -m apiglot.commands.translating.merge_driver %O %A %B %P`, and expects the result in `%A`.
 """
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

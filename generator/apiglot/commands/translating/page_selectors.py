@@ -1,7 +1,5 @@
 """Find the page that a value of `update --review` or `--accept` names, and the messages that it shows."""
 
-from __future__ import annotations
-
 import re
 from functools import cached_property
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Texts that have the copy as complete sentences win over those that only contain 
 copy of several paragraphs, each of its sentences is searched for separately.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator

@@ -4,8 +4,6 @@
 "original" is en.json. The "current" one is the project's source, which may have changed since.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path

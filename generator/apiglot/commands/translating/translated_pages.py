@@ -1,7 +1,5 @@
 """Find the hand-written pages that each language has left to translate or update, for `sync` and `stats`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache, partial
 

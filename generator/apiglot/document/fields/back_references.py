@@ -7,8 +7,6 @@ This is a reverse index of references, with up to three lines for a type:
     Referenced by: Claim spec.storageClassName    fields that hold the name of such an object
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain

@@ -4,8 +4,6 @@ A `BadgeFact` states what is true: `immutable`, but only in a Pod. `label_badges
 is a UI string: "immutable in Pod". A new badge needs a row in `BADGE_TYPES`; CONTRIBUTING.md has the other steps.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple

@@ -3,8 +3,6 @@
 To show a new keyword in every output format, yield a phrase for it here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Any

@@ -1,7 +1,5 @@
 """The shortest paths from a kind to each of its types, such as `spec.template.spec.containers[].ports`."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable, Iterator
 

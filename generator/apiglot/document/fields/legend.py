@@ -1,7 +1,5 @@
 """Build the legend, which explains the badges that an API uses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from apiglot.document import phrases

@@ -4,8 +4,6 @@
 link back, such as `PersistentVolumeClaim spec.storageClassName`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from fnmatch import fnmatchcase

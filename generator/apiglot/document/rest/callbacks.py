@@ -1,7 +1,5 @@
 """Connect callbacks with the operations that cause them."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 

@@ -1,7 +1,5 @@
 """Show the author's code samples of an operation."""
 
-from __future__ import annotations
-
 from apiglot.document.nodes import CodeSample
 from apiglot.model.api import Operation
 from apiglot.text.blocks import CodeBlock

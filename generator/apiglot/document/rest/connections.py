@@ -4,8 +4,6 @@ The server `https://{region}.example.com`, with the regions `eu` and `us`, gives
 alternative of `security` gives one entry of the credentials menu.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace

@@ -7,8 +7,6 @@ Values consist of "pieces": literals and environment variables. A DELETE whose p
 becomes `curl -X DELETE "https://example.com/pets/${ID:?}"`. Commands must work in any POSIX shell.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterable, Iterator

@@ -3,8 +3,6 @@
 The operations show their fields, so readers seldom need these types by themselves.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections import Counter

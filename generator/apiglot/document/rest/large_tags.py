@@ -7,8 +7,6 @@ For example, `operations/pets.md#get-pets` moves to `operations/pets/get-pets.md
 that is still too large on `get-pets~part-2.md`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from hashlib import blake2b

@@ -4,8 +4,6 @@ The import stores an object without fields, and X as a raw rule. Only pages read
 model would change the diff's findings. An X with a description or with fields stays raw: it would need new messages.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container
 from typing import Any, NamedTuple
 

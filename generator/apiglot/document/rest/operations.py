@@ -1,7 +1,5 @@
 """Add the facts of REST APIs to operations: summary, authentication, servers, payloads and the command."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

@@ -8,8 +8,6 @@ A page also has each sample's body as JSON, in a `Connection`, from which the br
 Those bodies take room too, so they move with their samples.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

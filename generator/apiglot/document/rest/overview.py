@@ -1,7 +1,5 @@
 """Build the overview page of a REST API: its description, servers, authentication and tags."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -7,8 +7,6 @@ Each node costs a fixed number of bytes for its markup, plus the length of its t
 decides which tags large_tags.py splits, so a changed number can change published URLs.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import string

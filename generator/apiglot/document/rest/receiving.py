@@ -3,8 +3,6 @@
 `application/json` is printed, `text/event-stream` is streamed, and `image/png` is saved as `response.png`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -4,8 +4,6 @@ A JSON sample is sent as text, and a form field by field. A sample that cannot b
 by a file that the reader supplies: `body.json`.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable

@@ -5,8 +5,6 @@ The author's examples keep anchors by their position, such as `post-pets-body-ex
 Leftovers come last, and have no command.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 
 from msgspec import UNSET

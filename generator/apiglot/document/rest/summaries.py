@@ -1,7 +1,5 @@
 """Give the section of an operation its title. i18n/extraction/operation_titles.py chooses it."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.document import phrases

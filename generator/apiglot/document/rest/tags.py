@@ -3,8 +3,6 @@
 An operation with `tags: [Pets, Admin]` is described on the page of Pets, and the page of Admin links to it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Name the environment variables of a request, so that no two inputs share one."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import count

@@ -4,8 +4,6 @@
 module finds the page and anchor at which the reference shows that path now.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
 

@@ -1,7 +1,5 @@
 """The header of a page: its notices, and properties such as the scope and short names."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace

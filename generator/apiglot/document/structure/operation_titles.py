@@ -3,8 +3,6 @@
 `GET .../pods/{name}/log` is titled "Read Log", and has the anchor `read-log`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 

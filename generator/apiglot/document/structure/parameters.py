@@ -12,8 +12,6 @@ The outline has the partials of unshared parameters too, because a user's page m
 `commands/publishing/partials.py` selects those that are written.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ For example, `reference/storage/csi-driver/` leads to `reference/storage/csi-dri
 yields pairs of a URL and its target. If several have the same URL, the first wins.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

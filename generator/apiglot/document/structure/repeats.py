@@ -4,8 +4,6 @@ Create, Replace, Patch and Delete all take `dryRun`. Create describes it, and th
 the link "More: Create".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """The order of the sections on a page: that of a custom kind's manifest, and that of the table of contents."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping
 

@@ -5,8 +5,6 @@
 splitting.py decides which types move to subpages, and type_speller.py displays types with these links.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Mapping
 from itertools import groupby

@@ -8,8 +8,6 @@ status and its List. A branch is all types below one of their fields. If the bra
 the subpage `template.md`, whose head is the type of that field.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 

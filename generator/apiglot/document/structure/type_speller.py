@@ -13,8 +13,6 @@ An inline type is one that its author did not name. Its `heading` is its path, a
 `label`, such as `Payment (card)`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 

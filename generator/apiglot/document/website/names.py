@@ -1,7 +1,5 @@
 """Read the group and version of a Kubernetes type from its Go package, as kubernetes.io does."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from apiglot.kubernetes.schema import is_built_in

@@ -4,8 +4,6 @@ The site's headings have no explicit ids. Hugo derives them from the English tex
 anchor of the third "Response" depends on the order of the operations.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 

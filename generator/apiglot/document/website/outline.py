@@ -1,7 +1,5 @@
 """Build the outline that has the pages of kubernetes.io."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 

@@ -11,8 +11,6 @@ For a page that is about to be replaced:
 A committed page can be an edit too; see `_find_committed_edits`.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cache

@@ -5,8 +5,6 @@ list is committed, ignored and copied together with the files. It has one path p
 only when a file is added or removed, and git can merge it.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable, Iterator

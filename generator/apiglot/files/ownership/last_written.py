@@ -4,8 +4,6 @@ The state folder has the checksums of what Apiglot wrote. A file with another ch
 copied to `.apiglot/replaced/docs/lamp.md.CHECKSUM`, unless edit_evidence.py finds that it came from git unedited.
 """
 
-from __future__ import annotations
-
 import os
 import zlib
 from collections.abc import Mapping, Sequence

@@ -7,8 +7,6 @@ list can also be incomplete, after a merge or a run of such a release. A file th
 its content and its path show that it is the writer's.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import cache

@@ -7,8 +7,6 @@
 4. Nothing is lost: it is blank, its new version has all its lines, or Apiglot has stored its content (`Plan.taken_in`).
 """
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

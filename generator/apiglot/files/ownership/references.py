@@ -1,7 +1,5 @@
 """Find the unsigned files that a signed one refers to. Before 0.3.0, no file list had them."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Recognize the files that say that Apiglot wrote them. These patterns must keep matching those of every release."""
 
-from __future__ import annotations
-
 import re
 from fnmatch import fnmatchcase
 

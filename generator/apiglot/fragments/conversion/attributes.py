@@ -1,7 +1,5 @@
 """Attribute lists (`{#id .class key=value}`), as Python-Markdown's attr_list extension reads them."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

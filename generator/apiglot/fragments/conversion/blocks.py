@@ -11,8 +11,6 @@ A field is one item of a definition list. Its first line becomes a `<dt>`, and t
     :   The socket of the bulb.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache, lru_cache
 from html import escape

@@ -8,8 +8,6 @@ The patterns below form a grammar of that common subset, which is called portabl
 portable, and `_now_` is not. Possessive quantifiers (`++`) and atomic groups (`(?>...)`) prevent backtracking.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

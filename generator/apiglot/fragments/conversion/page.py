@@ -10,8 +10,6 @@ a fast route:
 Whatever the fast route cannot reproduce raises `UnsupportedSyntaxError`, and Python-Markdown converts that page.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterator, Mapping

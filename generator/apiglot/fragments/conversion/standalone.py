@@ -1,7 +1,5 @@
 """Convert the Markdown of the page templates to HTML without an MkDocs build."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from pathlib import Path

@@ -4,8 +4,6 @@ A CRD has no names of Go types. If the page says that `Lamp.spec` is a `LampSpec
 breadth-first search from the kind Lamp finds `Timer` at `spec.timer`. A mention is a link from one type to another.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Iterator
 from functools import partial

@@ -6,8 +6,6 @@ package too. genref names the package in the anchor of each type.
 So `#### LampSpec` below `## lights.example.org/v1` gives the `GoType` `lights.example.org/v1.LampSpec`.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator

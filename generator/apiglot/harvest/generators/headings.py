@@ -1,7 +1,5 @@
 """Read the headings of another generator's page, with the anchors that links to them use."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator

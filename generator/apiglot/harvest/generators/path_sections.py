@@ -3,8 +3,6 @@
 crdoc reads CRDs, so it knows no Go types. It names each object by its path: `Lamp.spec.timers[index]`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Read translated pages, and the source pages that they were translated from, from disk."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple

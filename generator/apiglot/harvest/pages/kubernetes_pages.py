@@ -15,8 +15,6 @@ This page gives the text "Die Startzeit." for the field `timer.start` of LampSpe
 An inline type has no section. Its description follows that of its field, after an anchor: `<a name="Timer"></a>`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ A translated CRD, such as `doc-ru-widgets.yaml`, repeats the schema tree with tr
 or kind, so these come from the original CRD beside it, or from the plural in its file name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import islice

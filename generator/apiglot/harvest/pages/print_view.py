@@ -13,8 +13,6 @@ This copy gives the descriptions of LampSpec and of its field `watts`:
     | watts integer | Die Leistung. |
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from itertools import pairwise, takewhile

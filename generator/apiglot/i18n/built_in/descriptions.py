@@ -7,8 +7,6 @@ There are three tables, tried in this order: the titles of groups and links, Api
 wordings"), and the paragraphs of Kubernetes ("passages"). Only the last are matched loosely; see passages.py.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cache
 from pathlib import Path

@@ -11,8 +11,6 @@ A passage is one translated message. For the English "It glows. Use it.", it has
 The first digest finds an "opening": the message without its last sentences. The second finds a single sentence.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -8,8 +8,6 @@ A passage is one translated message. If "It waits. It glows." is known, "it wait
 glows." does not match, since only the end may be missing.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import string

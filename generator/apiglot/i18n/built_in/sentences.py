@@ -1,7 +1,5 @@
 """Pair the sentences of a translation with those of its source, so that each can be reused by itself."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.text.literals import find_literals

@@ -1,7 +1,5 @@
 """Credits for imported translations, which are stored in locales/<locale>/attribution.yaml and shown on the site."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

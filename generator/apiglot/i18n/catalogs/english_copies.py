@@ -7,8 +7,6 @@ In a German catalog, a copy of "The speed." is cleared, and one of "PodSpec" sta
 `clear_english_copies` needs only the file, and `settle_copies` corrects its result with the project's settings.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 from fnmatch import fnmatchcase

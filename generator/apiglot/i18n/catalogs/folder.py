@@ -3,8 +3,6 @@
 Reading continues after an error, so that one run reports every unreadable file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from fnmatch import fnmatch
 from pathlib import Path as FilePath

@@ -8,8 +8,6 @@ A line such as `e6688e49 9c46bdc4` has two checksums: of a message with its draf
 stays for as long as the message does, so that neither an approval nor its reversal changes the list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

@@ -10,8 +10,6 @@ are neither read nor removed.
 an application's `django.po` is foreign, and a backup named `storage-old.po` is a copy.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Container, Sequence
 from functools import cached_property

@@ -27,8 +27,6 @@ Without such a copy, nobody knows which English it translates:
 'doubtful'
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 Shared catalogs belong to another project, so they are only read, and only their reviewed entries are used.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

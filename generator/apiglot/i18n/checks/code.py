@@ -4,8 +4,6 @@
 missing is a warning. `house_style` is the setting that turns on the stricter rules.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches

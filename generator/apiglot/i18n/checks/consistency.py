@@ -4,8 +4,6 @@ If "It is set." and "It is not set." have the same translation, one of the two h
 sentences have, one is reported as repeated.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The input of a check of one translation, besides the two texts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import cached_property
 from typing import cast

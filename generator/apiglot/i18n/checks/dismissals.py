@@ -1,7 +1,5 @@
 """Drop the hits that a translator has dismissed with a comment or a flag in the PO entry."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -1,7 +1,5 @@
 """Check for untranslated text, punctuation and whitespace, and apply safe fixes. Code and URLs are never changed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Literal

@@ -1,7 +1,5 @@
 """The result of a check of one translation. With its file and line, a `Hit` becomes a `Finding`."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from apiglot.diagnostics.registry import CHECKS, Severity

@@ -4,8 +4,6 @@ A particle is attached to its word, and has one form after a consonant and anoth
 in a vowel, so 파드를 is right and 파드을 is reported. The "reading" of a Latin name is its pronunciation in Hangul.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

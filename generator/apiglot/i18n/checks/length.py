@@ -5,8 +5,6 @@ translations are usually 40% as long as their source, one of 100% is reported. W
 applies.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterable, Iterator

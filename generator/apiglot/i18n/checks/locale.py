@@ -4,8 +4,6 @@ An entry becomes one `Pair` of texts for each plural form. Each check yields `Hi
 the file and the line, which makes them `Finding`s. `recall` is the cache of hits; see reuse.py.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator
 from functools import lru_cache

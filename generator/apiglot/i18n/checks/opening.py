@@ -5,8 +5,6 @@ A Go comment starts with that name: "Replicas is the number of pods". The page s
 If the translation lacks "Replicas", the checks compare it with "the number of pods", and so miss no name.
 """
 
-from __future__ import annotations
-
 import re
 
 from apiglot.i18n.checks.context import CheckContext

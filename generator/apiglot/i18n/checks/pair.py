@@ -4,8 +4,6 @@ An identifier is a CamelCase word, a dotted name or a feature gate. Acronyms (AP
 neither are one-word names (`spec`, `Pod`), because many of them are ordinary English words.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator

@@ -3,8 +3,6 @@
 A modifier asks for a grammatical case or a particle, as in `{kind:gen}`; see languages/grammar.py.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

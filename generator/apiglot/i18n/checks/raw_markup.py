@@ -3,8 +3,6 @@
 An unclosed `**guide` is an example. Both texts are parsed first, so any mark that is left did not work.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -6,8 +6,6 @@ message. One that reads more, such as another message or a line number, must run
 This is memoization: the inputs are the key of a cache, and a `Recall` looks them up.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from msgspec.structs import replace

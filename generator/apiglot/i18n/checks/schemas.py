@@ -1,7 +1,5 @@
 """Collect what the schema says about the field that each message describes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from apiglot.i18n.extraction.messages import Message

@@ -5,8 +5,6 @@ English terms are matched as whole words, longest first. Translations are matche
 With the row `node,вузол`, "The node." translated as "Нода." is reported as `term-missing`.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator

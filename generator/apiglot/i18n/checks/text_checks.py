@@ -3,8 +3,6 @@
 Their hits are cached, and their patterns are slow to compile, so this module is imported only for a new text.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 

@@ -4,8 +4,6 @@ Some Latin and Cyrillic letters look alike (homoglyphs), such as `o` and `о`. A
 if its other letters show which script is meant.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

@@ -1,7 +1,5 @@
 """Report a copy of a PO file that has translations of its own, such as a download that got another name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.diagnostics.finding import Finding, create_finding

@@ -3,8 +3,6 @@
 It has the path and the message of `info.title` in a `source` output, so pages and documents share one translation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.i18n.extraction.contexts import Contexts

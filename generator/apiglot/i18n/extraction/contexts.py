@@ -8,8 +8,6 @@ Suppose that `Ferry.fare` and `Bus.fare` both say "The fare.", and the harvested
 then gets a msgctxt such as `as in Ferry.fare`, and so a PO entry of its own. A block is a paragraph or a list item.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@ Such a title is an optional message, and pages show it only in a language that h
 Only the generators' own spellings count. "First name" for `first_name` is an author's, and may be the label of a form.
 """
 
-from __future__ import annotations
-
 import re
 
 from apiglot.model.api import Definition, Field, Parameter

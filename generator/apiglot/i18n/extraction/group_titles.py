@@ -8,8 +8,6 @@
 The message leaves out the product, so the second title becomes "Netzwerk (Istio)" in German.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 

@@ -7,8 +7,6 @@ An ID can start with the name of a class. For `HensController_list`, an untransl
 stays "Hens controller list". A shorter msgid would change, and lose its translation, whenever another title repeats it.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

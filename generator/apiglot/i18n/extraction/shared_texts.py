@@ -5,8 +5,6 @@ Other texts keep the label and the position of their first use, which tell a tra
 A description that fields called `name` have in several groups gets a comment such as "Shared: the field name".
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Sequence

@@ -4,8 +4,6 @@
 or text of the API, and identifies it in a catalog. Unlike labels, these texts are in the project's source language.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from datetime import date

@@ -11,8 +11,6 @@ Each text is a `Described`. For the second paragraph about one field, it has:
     label   storage/v1 CSIDriverSpec.attachRequired (boolean), paragraph 2: the comment for translators
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from collections.abc import Set as AbstractSet

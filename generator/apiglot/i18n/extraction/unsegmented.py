@@ -7,8 +7,6 @@ with a text for that message list it, in place of the messages of its blocks. `a
 Places with the same description are told apart by the msgctxt of their first block.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from textwrap import dedent
 

@@ -7,8 +7,6 @@
 Most pages on the web have no translation, so these messages are optional: an empty one is not missing work.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from apiglot.config import FILE_NAME

@@ -3,8 +3,6 @@
 They are the terms of the glossary's `kind` rows. Titles, types and code keep the Latin name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from collections.abc import Set as AbstractSet

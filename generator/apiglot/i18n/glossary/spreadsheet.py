@@ -1,7 +1,5 @@
 """Read a table from a CSV file in the dialects that spreadsheet programs save."""
 
-from __future__ import annotations
-
 import csv
 import io
 import re

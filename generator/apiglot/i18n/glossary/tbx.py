@@ -1,7 +1,5 @@
 """Export a glossary as TBX, the terminology format of Weblate and other translation tools."""
 
-from __future__ import annotations
-
 from collections import Counter
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 

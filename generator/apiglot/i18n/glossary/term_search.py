@@ -3,8 +3,6 @@
 A search for "policy" also finds "policies". A translated term is matched without its ending.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable

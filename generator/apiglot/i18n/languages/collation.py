@@ -3,8 +3,6 @@
 Unicode's order is not the reader's: it puts the Ukrainian є and ї after я, and every accented letter after z.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from functools import cache

@@ -5,8 +5,6 @@ glossary gives the reading of Latin names; a compound such as `VolumeAttachment`
 in parentheses is skipped.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import partial

@@ -1,7 +1,5 @@
 """Find the locale that can stand in for another: `ja` for `ja-JP`, but never `sr` (Cyrillic) for `sr-Latn`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cache
 from typing import NamedTuple

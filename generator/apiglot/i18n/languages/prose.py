@@ -4,8 +4,6 @@
 is function words (stop words, such as "the"), letter case and final punctuation.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from http import HTTPStatus

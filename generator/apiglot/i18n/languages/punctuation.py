@@ -1,7 +1,5 @@
 """Find the punctuation of a locale. CLDR has the separator of lists, but neither colons nor brackets."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from msgspec.structs import replace

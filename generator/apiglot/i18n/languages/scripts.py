@@ -1,7 +1,5 @@
 """Tell the script of a text from the Unicode names of its letters."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections import Counter
 from functools import cache

@@ -4,8 +4,6 @@ The API's text is in the language of the project's first locale. Apiglot's label
 the descriptions of embedded Kubernetes types are English in every project.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache, lru_cache
 

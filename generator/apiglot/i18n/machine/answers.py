@@ -6,8 +6,6 @@ For German, an English sentence or an apology is rejected. An unchanged "Create 
 name. An unchanged "Status" passes.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from typing import Any, NamedTuple

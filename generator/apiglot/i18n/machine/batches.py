@@ -3,8 +3,6 @@
 A batch of 18 messages that gets no usable reply is sent again as three batches of 6.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter, deque

@@ -3,8 +3,6 @@
 Such an answer is "Crossing.berth (string)", the request's `context`, or a translation with the API's title appended.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

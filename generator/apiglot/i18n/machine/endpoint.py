@@ -1,7 +1,5 @@
 """Combine the settings and the options of a run into an endpoint, and explain the usual mistakes in its URL."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from dataclasses import dataclass, field

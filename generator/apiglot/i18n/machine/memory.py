@@ -4,8 +4,6 @@ This is a translation memory with fuzzy matching. An inverted index finds the ca
 coefficient of their words of four letters or more.
 """
 
-from __future__ import annotations
-
 import heapq
 import re
 from collections import Counter

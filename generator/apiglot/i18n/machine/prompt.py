@@ -1,7 +1,5 @@
 """Build the request for one message or a batch: texts, neighbours, glossary, related translations and style notes."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Recognize a model that apologizes, declines or asks for the text, instead of translating it."""
 
-from __future__ import annotations
-
 import re
 
 _REFUSALS = {

@@ -1,7 +1,5 @@
 """Read an endpoint's error responses. Servers agree on the status codes, but hardly on anything else."""
 
-from __future__ import annotations
-
 import json
 import re
 import time

@@ -4,8 +4,6 @@ An address is a URL or the target of a link. If "See [A](/a)." becomes "See [A](
 becomes "Siehe [A](/b)." and needs no review.
 """
 
-from __future__ import annotations
-
 import re
 
 from apiglot.text.literals import LiteralText, find_literals, replace_literals

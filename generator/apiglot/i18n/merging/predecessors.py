@@ -4,8 +4,6 @@ The old POT files say which paragraphs (blocks) each description had. A diff of 
 unchanged ones, and the rest are paired by their shared words. For `[A, B]` and `[A, B2]`, the predecessor of B2 is B.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher

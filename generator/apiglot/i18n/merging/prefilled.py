@@ -4,8 +4,6 @@ Apiglot prefills copies of built-in translations and drafts from known sentences
 checksum of its text. Until someone edits or approves it, it is nobody's work: it is replaced, not archived.
 """
 
-from __future__ import annotations
-
 import hashlib
 
 from apiglot.i18n.po.entries import BUILT_IN_COPY, INCOMPLETE, OUTDATED, SENTENCE_DRAFT, PoEntry

@@ -4,8 +4,6 @@ A rename changes the path of a description, so the path cannot lead to its prede
 `Light/power` is new, "The watts of a Lamp." precedes "The power of a Light.": they differ only in words of those paths.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence

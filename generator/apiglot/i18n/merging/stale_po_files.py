@@ -12,8 +12,6 @@ field in the `#.` comment, or else by similar words. The old entry is the "prede
 previous msgid.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet

@@ -5,8 +5,6 @@ translation stays, last and with a mark in the extracted comment, since `explain
 merge moves a draft or a comment to the archive, and restores it when the site starts to show the label.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Sequence
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The steps that all migrations of msgids share."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

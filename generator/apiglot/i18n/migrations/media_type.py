@@ -4,8 +4,6 @@ model/views/corrections.py corrects the English wherever a project has it, so th
 identifies the entry in every format, also in a stale file, in one side of a merge and in a shared catalog.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.i18n.merging.prefilled import checksum_text

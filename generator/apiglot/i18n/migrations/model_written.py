@@ -1,7 +1,5 @@
 """Give the fuzzy flag to the model-written entries of format 7, whose review state was only in a comment."""
 
-from __future__ import annotations
-
 import re
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ The operation "List the lit lamps. It is slow." had the msgid "It is slow." Its 
 missing sentence in English.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple

@@ -10,8 +10,6 @@ links as part of one paragraph.
     split         It glows.<br />It is hot.                 "It glows." and "It is hot."
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple

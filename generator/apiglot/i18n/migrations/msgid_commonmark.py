@@ -9,8 +9,6 @@ it contains, and keeps its own markup between them.
 between them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice

@@ -7,8 +7,6 @@ A sentence was cut if a badge or the table of enum values said all of it. So "Th
 immutable." had the msgid "The name." `find_cut_sentences` first infers the badges, and then tests each sentence.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from itertools import pairwise

@@ -4,8 +4,6 @@ If "A lamp." is now "A lamp. Read-only.", the translation gains a sentence: a st
 English. If one paragraph is now several blocks, its translation is split among them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 

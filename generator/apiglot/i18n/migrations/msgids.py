@@ -17,8 +17,6 @@ Each step derives the old and the new msgids from the current API. For "A lamp. 
 lamp.", and adapts that entry.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path

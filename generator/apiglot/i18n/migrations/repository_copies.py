@@ -3,8 +3,6 @@
 Such a copy has `built-in/` in its locales folder. Its catalogs were the built-in ones, and recorded no author.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from apiglot.i18n.built_in.descriptions import read_built_in_catalogs

@@ -1,7 +1,5 @@
 """Convert the comments and references of the entries of formats 8 and earlier."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.i18n.po import entries

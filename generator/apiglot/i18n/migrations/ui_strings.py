@@ -14,8 +14,6 @@ When you reword a UI string and its translations are still true, add an entry to
 Keep the entry when the string is reworded again: chains are followed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from functools import cache

@@ -5,8 +5,6 @@ file therefore has a fixed number of numbered comment lines, and each entry foll
 They are extracted comments, which every PO tool accepts and no release of Apiglot reads in an archive.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections import defaultdict
 from collections.abc import Iterable

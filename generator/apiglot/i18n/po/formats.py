@@ -32,8 +32,6 @@ Since 0.13.0, `ui.po` can have the contexts `title in nav` and `theme override`.
 earlier release archives like any unknown message, and which the next update restores. So the number stays.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from apiglot.errors import CatalogError

@@ -1,7 +1,5 @@
 """PO headers: the fields that Apiglot needs, and tolerance for everything that other tools write."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

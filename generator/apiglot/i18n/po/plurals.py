@@ -3,8 +3,6 @@
 The defaults are listed here because Babel's change between its releases, and these end up in committed files.
 """
 
-from __future__ import annotations
-
 import gettext
 import re
 from collections.abc import Callable

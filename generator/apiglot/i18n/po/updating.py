@@ -6,8 +6,6 @@ An entry whose content is unchanged is copied from the old file, character for c
 and their new strings are wrapped if most long strings of the file are.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable

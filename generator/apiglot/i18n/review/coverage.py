@@ -3,8 +3,6 @@
 Percentages count words, since a paragraph is more work than a label.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
 from functools import cache, partial

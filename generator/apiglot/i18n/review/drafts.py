@@ -1,7 +1,5 @@
 """Decide which drafts may be published or accepted in bulk."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import partial
 from types import MappingProxyType

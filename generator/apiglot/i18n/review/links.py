@@ -3,8 +3,6 @@
 For "A lamp", `/search/api/{locale}/?q={text}` becomes `/search/api/uk/?q=%22A%20lamp%22`.
 """
 
-from __future__ import annotations
-
 import re
 from urllib.parse import quote
 

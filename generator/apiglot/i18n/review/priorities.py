@@ -1,7 +1,5 @@
 """Order the untranslated or unreviewed messages of a locale by how soon a reader sees them."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable
 
 from apiglot.i18n.catalogs.folder import Layout

@@ -1,7 +1,5 @@
 """Format the output of `apiglot stats`."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

@@ -7,8 +7,6 @@ So the copied text "Create a Lamp." finds the message "Create a {kind}." A place
 matches like a wildcard.
 """
 
-from __future__ import annotations
-
 import html
 import re
 import unicodedata

@@ -5,8 +5,6 @@ same type. A context records whether a path has entered such a template, and whi
 paths share one context, so the contexts of a recursive or heavily reused type stay few.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import IntEnum

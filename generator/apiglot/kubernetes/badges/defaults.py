@@ -4,8 +4,6 @@
 those words only describe a value.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 

@@ -1,7 +1,5 @@
 """The record of a badge, before it has a label."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from apiglot.kubernetes.stages.maturity import StageHistory

@@ -4,8 +4,6 @@ Descriptions go stale: a field can still say "This is an alpha field" after it h
 `alpha` badge, and gets `stable` and `outdated-status`. A release is a minor number here: 34 is Kubernetes 1.34.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 

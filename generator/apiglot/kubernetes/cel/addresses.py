@@ -3,8 +3,6 @@
 An address or a range is its canonical text, so that `ip('::A') == ip('0::a')`.
 """
 
-from __future__ import annotations
-
 import re
 from ipaddress import ip_address, ip_interface, ip_network
 

@@ -10,8 +10,6 @@ The result is in conjunctive normal form (CNF): all clauses must hold, and each 
     type is S3, or s3 is not set
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import combinations, product

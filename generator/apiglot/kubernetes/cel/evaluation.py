@@ -1,7 +1,5 @@
 """Evaluate CEL expressions with cel-expr-python, which is loaded on first use."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 A function that is missing here makes a rule unchecked. So does one that raises NotImplementedError for an argument.
 """
 
-from __future__ import annotations
-
 import re
 from collections import ChainMap, defaultdict
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The string formats of Kubernetes' CEL library, which a rule uses as `format.uuid().validate(self)`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from functools import partial

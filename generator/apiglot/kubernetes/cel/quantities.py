@@ -4,8 +4,6 @@ On the server, `quantity('1000m') == quantity('1')`, yet only the second `isInte
 it. A quantity here is a list of its exact value and a zero, whose sign records the difference and does not affect `==`.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """The semantic versions of Kubernetes' CEL library. A version is its text without the build, which `==` ignores."""
 
-from __future__ import annotations
-
 import re
 
 _NUMBER = "(?:0|[1-9][0-9]*)"

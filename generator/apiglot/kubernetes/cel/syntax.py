@@ -7,8 +7,6 @@ For `has(self.a) || self.b > 1`, `parse_operation` gives `||` and the tokens of 
 again if it needs to go deeper.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable

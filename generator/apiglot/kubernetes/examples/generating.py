@@ -5,8 +5,6 @@ A spec that would have no value gets a few of its main fields, and so does a kin
 value_search.py finds the values, and main_fields.py ranks the fields. `UNSET` means that no value was found.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from itertools import product

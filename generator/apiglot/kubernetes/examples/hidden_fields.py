@@ -7,8 +7,6 @@ PyYAML drops comments when it writes, so the text is edited in place. To hide `s
 3. Parse the edited text. If it differs from `kept`, write `kept` afresh, without comments.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping
 from functools import partial

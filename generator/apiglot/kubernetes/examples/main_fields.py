@@ -7,8 +7,6 @@ For example, `image` comes before `exporterImage`, `tolerations` is minor, and `
 """
 # ruff: noqa: SIM905 - lists of words
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """Read manifests as kubectl does, and write them as block-style YAML with comments, which PyYAML cannot emit."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

@@ -4,8 +4,6 @@ Candidates are built from the literals in the constraints, and then tested again
 `self.metadata.name.startsWith('db-')` leads to `db-example`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import partial

@@ -5,8 +5,6 @@ needs `type: S3`. Each such implication is stored as a `Clause`: "`s3` is not se
 the schema and its CEL rules, and for built-in types from requirements.yaml.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import cache
 from itertools import islice, product

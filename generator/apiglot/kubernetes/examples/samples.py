@@ -1,7 +1,5 @@
 """Extract manifests from the author's sample files, such as those in an operator's config/samples."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """The skeleton of a manifest: its fields and their types, without values."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from apiglot.kubernetes.schema import RESOURCE_FIELDS

@@ -6,8 +6,6 @@ or `<string>`, and some common strings. An object tries its required fields, and
 until its rules pass. `UNSET` means that no value was found, because None is JSON's null.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import chain, combinations, islice, product
 from string import ascii_letters, digits

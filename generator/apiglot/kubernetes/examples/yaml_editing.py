@@ -1,7 +1,5 @@
 """Delete comments and fields from a YAML text, at the parser's positions. The other lines stay as they are."""
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Callable, Iterator

@@ -5,8 +5,6 @@ fields that PodSpec has always had, and few others. Each candidate is scored by 
 best one counts if it has no tie and is convincing: by its size, its descriptions, or a feature gate that it names.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import NamedTuple

@@ -5,8 +5,6 @@ by its name. In a CRD, it is found through the recognized copy of PodSpec that h
 with the feature gate in its description.
 """
 
-from __future__ import annotations
-
 from functools import cached_property
 from typing import NamedTuple
 

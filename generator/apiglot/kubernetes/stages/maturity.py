@@ -5,8 +5,6 @@ gate is alpha. Among alternatives, one that is on by default wins, and then the 
 number: 34 is Kubernetes 1.34.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Read the tables beside this module. README.md there describes their columns."""
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterator
 from functools import cache, cached_property

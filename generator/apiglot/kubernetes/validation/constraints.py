@@ -1,7 +1,5 @@
 """Check one value against the OpenAPI keywords of its schema, without descending into it."""
 
-from __future__ import annotations
-
 import json
 import math
 import re

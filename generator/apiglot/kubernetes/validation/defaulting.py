@@ -1,7 +1,5 @@
 """Prepare a value as the server does before validation: prune unknown fields, drop nulls and apply defaults."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec import UNSET

@@ -1,7 +1,5 @@
 """The server's checks of object metadata, which no schema states."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """One result of validation."""
 
-from __future__ import annotations
-
 from apiglot.kubernetes.schema import Path
 from apiglot.record import Record
 

@@ -3,8 +3,6 @@
 Few schemas have such fragments and jsonschema is slow to import, so it is loaded on first use.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import cache, lru_cache
 from typing import Any

@@ -4,8 +4,6 @@ The value is first converted as the server does it: the field `max-age` becomes 
 `format: duration` becomes a CEL duration. A rule whose result could differ from the server's is reported as unchecked.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Iterator

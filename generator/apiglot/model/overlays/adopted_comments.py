@@ -4,8 +4,6 @@ controller-gen writes the comment of the field `vent`, and drops that of its typ
 describes the section `Kiln.spec.vent`. That of a type without a section, such as a string, follows the field's own.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator

@@ -10,8 +10,6 @@ This entry gives the inline type `Lamp.spec.tls` its Go name, `TLSConfig`:
         paths: [lights.example.org/v1/Lamp.spec.tls]
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict

@@ -6,8 +6,6 @@ not an edit. They are kept per attribute, so an edit can be named even if the so
 The file has one line for each entry, of the form `"watts": "description=CHECKSUM type=CHECKSUM"`.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple

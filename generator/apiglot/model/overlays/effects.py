@@ -1,7 +1,5 @@
 """Find the keys of a valid overlay that change no page, so that `check` can report them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

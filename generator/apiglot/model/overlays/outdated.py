@@ -14,8 +14,6 @@ A patch that only adds items gets the source's new ones. Under any other, they w
 replace others: nothing tells a renamed item from a private one.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress

@@ -4,8 +4,6 @@
 `parameters.yaml`. An entry that matches nothing is an error, so that no text is lost silently.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import Any

@@ -4,8 +4,6 @@ If the file has `default: 40` and the overlay patches it to 60, the result names
 repeats 40 overrides nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

@@ -11,8 +11,6 @@ This patch sets one keyword of a field and removes another, as a JSON Merge Patc
     definitions: {org.example.v1.Lamp: {fields: {watts: {maximum: 60, default: null}}}}
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import zip_longest
 from typing import Any

@@ -4,8 +4,6 @@ When `history` finds the release that added a field, `{name: size, type: integer
 `{name: size, since: '1.2', type: integer}`. The rest of the file, such as `operations: standard`, stays as written.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

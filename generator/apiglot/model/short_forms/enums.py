@@ -5,8 +5,6 @@
 stands for `enum: [Delete, Retain]` and one entry of `values`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ With `list: [<<built_in>>, room]` in operations.yaml, a kind with a set gets `ro
 imported kind has a plain list, so it gets `room` here, after its overlays. Its file stays as the import wrote it.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, Operation, Resource

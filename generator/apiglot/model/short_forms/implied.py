@@ -1,7 +1,5 @@
 """The fields, the list type and the parameters that every kind has, and that neither a CRD nor an author writes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 from operator import attrgetter

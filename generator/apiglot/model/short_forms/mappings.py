@@ -1,7 +1,5 @@
 """Give the types in a discriminator's `mapping` their full names. They are strings, so converting leaves them short."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

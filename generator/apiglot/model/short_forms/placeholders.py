@@ -1,7 +1,5 @@
 """The placeholders of operation sets, such as `<<kind>>`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -4,8 +4,6 @@ With `all: {security: [token], responses: [{code: 401}]}`, each operation needs 
 operation opts out with `security: []` and `drop: [401]`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 

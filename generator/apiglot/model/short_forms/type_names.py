@@ -1,7 +1,5 @@
 """Find the definition that a short type name such as `LampSpec` means."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 

@@ -3,8 +3,6 @@
 `fieldManager.patch` is such a wording of `fieldManager`: the same query parameter, with another description.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from apiglot.model.api import Parameter

@@ -1,7 +1,5 @@
 """`write_only: true`, which stands for `other_rules: [{writeOnly: true}]`: the form in which an import stores it."""
 
-from __future__ import annotations
-
 from apiglot.model.api import Keywords
 from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.written_keys import iter_written_records

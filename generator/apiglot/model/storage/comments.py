@@ -5,8 +5,6 @@ comment follows its field when fields are sorted, added or removed. A round-trip
 new file is written from records, not by editing the old one.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections import defaultdict

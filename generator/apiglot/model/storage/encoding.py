@@ -1,7 +1,5 @@
 """Decode YAML and JSON files in the Unicode encodings that those formats allow."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.errors import ApiglotError

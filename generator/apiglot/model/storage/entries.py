@@ -1,7 +1,5 @@
 """A value of a YAML file together with its place, so that an error names the line that the author wrote."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Limits on the size of source documents."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from apiglot.record import Record

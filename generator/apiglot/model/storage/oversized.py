@@ -1,7 +1,5 @@
 """Read a project's files, and refuse those that would exhaust the memory or a parser."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -6,8 +6,6 @@ A value that prints as it was typed, such as `5`, keeps its YAML type unless a n
 that an import wrote always read the same.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress

@@ -4,8 +4,6 @@ The list is cut into one chunk of lines for each item. When an import adds a par
 chunk is generated. The result is parsed again, and is used only if it has the expected data.
 """
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Callable, Hashable, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Find types that are nested too deeply for the code that walks them, such as the generator of examples."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from apiglot.model.api import Definition

@@ -4,8 +4,6 @@ msgspec stops at the first mistake. A first draft with `writeOnly` in one file a
 for each, so the unknown keys are found here, all at once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 

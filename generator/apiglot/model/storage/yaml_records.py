@@ -7,8 +7,6 @@ msgspec does the conversion. Most of this module rewords its errors for the auth
 becomes the pointer `/fields/0/name` and "expected text, found a whole number; put it in quotes".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 from functools import partial

@@ -4,8 +4,6 @@ Any YAML 1.1 or 1.2 parser reads the output as the same data. Attributes at thei
 not wrapped. PyYAML emits the text; this module chooses block, flow and quoting styles.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from functools import cache, lru_cache

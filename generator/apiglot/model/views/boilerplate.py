@@ -6,8 +6,6 @@ the known wordings of these are left out; whatever else an author writes stays w
 The results are msgids: changing a pattern here needs a catalog migration.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from typing import Any

@@ -4,8 +4,6 @@ Up to 0.9.0, `fieldManager` named the media type `application/apply-patch`, whic
 of a CRD stored that paragraph in the project's parameters.yaml, and later imports keep what that file says.
 """
 
-from __future__ import annotations
-
 import re
 
 from msgspec.structs import replace

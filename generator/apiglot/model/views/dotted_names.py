@@ -5,8 +5,6 @@ Pages show `com.acme.Order` as `Order`. The same cut would turn API Platform's `
 Anchors, URLs and overlays keep using `short_name`.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Sequence

@@ -5,8 +5,6 @@ values. Model files keep each alternative as a definition: overlays, `hide` and 
 name. This step therefore runs after those, and gives the same result for every format of the model.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any

@@ -4,8 +4,6 @@ The import names an alternative by its position or its title, as in `Payment.opt
 anchors, overlays and catalogs. Readers see what sets it apart instead: `Payment (card)`.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping

@@ -3,8 +3,6 @@
 If the type `Fuel` is a string with an enum, a field of that type gets a copy of the enum. It still refers to `Fuel`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from msgspec.structs import asdict, replace

@@ -4,8 +4,6 @@ With `hide: [Bulb.species]`, Seed still publishes `species`. Bulb extends Seed, 
 names this field. Samples and the OpenAPI document then combine Bulb with a copy of Seed that lacks it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Mapping
 
 from msgspec.structs import asdict, replace

@@ -4,8 +4,6 @@ If Captain extends Sailor, and both declare the object `licence`, a value of `Ca
 `Sailor.licence`. The model stores no link between the two. schema/refinements.py copies those fields for the pages.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from apiglot.model.api import Definition

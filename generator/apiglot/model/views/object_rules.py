@@ -4,8 +4,6 @@ If `Parcel` needs exactly one of `street` and `locker`, so does its subtype `Let
 documents get no such copies, because they refer to the parent.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from functools import reduce

@@ -4,8 +4,6 @@ A release can be older than an overlay, or come from two source documents, which
 `Oven.mode` to "bake", the record that it also accepts "steam" must not be shown.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property

@@ -6,8 +6,6 @@ those parts, and `after` the model without them. A part that nothing used in `be
 `withhold_access` then removes the servers and security schemes that are themselves marked `x-internal`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

@@ -6,8 +6,6 @@ A shape is a definition without its name. If `Lamp.spec.client` and `Lamp.spec.s
 refer to the first, and the anchor of the second leads there too.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 

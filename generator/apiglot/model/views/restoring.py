@@ -4,8 +4,6 @@ A page goes with its first type. Suppose that a file defines `Seed` and then `Ne
 uses `Seed`. If a public operation takes a `NewSeed`, that type gets the page, under its own name.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Collection, Container
 from itertools import count

@@ -1,7 +1,5 @@
 """Point fields at other types, and remove the types that nothing uses any more."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterator, Mapping
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 `//api.example.com` becomes `https://api.example.com`, but `//localhost:8000` becomes `http://localhost:8000`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from ipaddress import ip_address
 from urllib.parse import urlsplit

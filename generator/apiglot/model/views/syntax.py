@@ -3,8 +3,6 @@
 `CommonMark` is a subclass of `str`, so the mark travels with the text to the parser of descriptions.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any, get_args, get_type_hints
 

@@ -4,8 +4,6 @@ It is read from a built home page, because settings, a file or a template can se
 its published files.
 """
 
-from __future__ import annotations
-
 import re
 from html import unescape
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Copy the host's files, such as `docs/_redirects`, to the root of the site. listing/host_files.py names them."""
 
-from __future__ import annotations
-
 import filecmp
 import os
 from collections.abc import Collection, Iterable, Iterator

@@ -4,8 +4,6 @@ The root page, the sitemaps and the CSP cover all locales. What they need to kno
 published files, because the site may come from another machine or release.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The llms.txt at the root of a site, where agents look for it. It links to each locale's llms.txt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

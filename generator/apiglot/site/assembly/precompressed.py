@@ -3,8 +3,6 @@
 They are the user's files, so they stay. A server that prefers them would go on showing the old pages.
 """
 
-from __future__ import annotations
-
 import gzip
 import zlib
 from collections.abc import Iterator

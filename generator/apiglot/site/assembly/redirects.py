@@ -1,7 +1,5 @@
 """Redirect pages, which work on any static host."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable
 from html import escape

@@ -1,7 +1,5 @@
 """The files above the locales: the language chooser, the 404 page, the CSP, llms.txt, sitemaps and redirects."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from urllib.parse import urlsplit
 

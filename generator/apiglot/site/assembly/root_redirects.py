@@ -4,8 +4,6 @@ With the `root_redirects` setting, each HTML file of the built source language g
 redirects of any plugin are covered, and a withheld page cannot be named. Adopted pages get one without the setting.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator

@@ -5,8 +5,6 @@ with new content, and that must not start the next build forever. So a change du
 case the author made it. A file that changes again in that build is taken for a hook's output.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 If `a/` exists in English and Korean, both entries list `en/a/`, `ko/a/` and an `x-default` for other languages.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from html import escape
 from pathlib import Path

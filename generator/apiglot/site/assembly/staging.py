@@ -9,8 +9,6 @@
 The file list names the files that a build wrote; see site_files.py.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import filecmp

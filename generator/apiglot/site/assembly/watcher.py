@@ -4,8 +4,6 @@ The operating system watches an inode, not a path. So single files, which an edi
 Folders are watched, and the watch starts again whenever one of them is replaced, as by `git checkout`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterable, Iterator, Mapping

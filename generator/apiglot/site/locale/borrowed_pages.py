@@ -1,7 +1,5 @@
 """Show an untranslated page under the reader's language: its partials, its canonical URL and its `lang`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from contextlib import suppress

@@ -4,8 +4,6 @@ Later layers override earlier ones: mkdocs.yml; the locale's own values, such as
 that ends in `/uk/`; mkdocs.uk.yml; the command line.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Mapping
 from functools import partial

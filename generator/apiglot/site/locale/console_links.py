@@ -3,8 +3,6 @@
 Only a site that Apiglot builds has a console, so the links are not part of the Markdown.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from html import escape, unescape

@@ -3,8 +3,6 @@
 The build decides whether there are any, from the sources, so the links are not part of the committed Markdown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import jinja2

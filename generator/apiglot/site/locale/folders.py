@@ -1,7 +1,5 @@
 """The files of every language, as the build of one of them sees them."""
 
-from __future__ import annotations
-
 from functools import cache, partial
 from pathlib import Path
 

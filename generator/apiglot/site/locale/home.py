@@ -1,7 +1,5 @@
 """Give the theme the data of the home page, and put the introduction of a REST API on that page."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from urllib.parse import unquote

@@ -3,8 +3,6 @@
 `<h2 id="a">A</h2><dl><dt id="b">b</dt><dd>Text.</dd></dl>` gives the entry A, with the child b and its text.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Any
 

@@ -4,8 +4,6 @@ They are listed explicitly: settings, pages and their snippets, themes, UI catal
 and unknown Markdown extensions can read anything, so a site that has them is always built in full.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Mapping

@@ -3,8 +3,6 @@
 The cards of the tags follow the whole overview, which can be several screens long.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import accumulate
 from unicodedata import east_asian_width

@@ -1,7 +1,5 @@
 """Publish the originals of a translated page beside it, and give the page its switch."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import jinja2

@@ -1,7 +1,5 @@
 """Finish the links from descriptions to the project's own pages."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container
 

@@ -10,8 +10,6 @@ The hooks in plugin.py lead `PageReuse` through three steps:
 """
 # ruff: noqa: PTH103, PTH114, PTH116 - a Path for each of thousands of files would take longer
 
-from __future__ import annotations
-
 import os
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path

@@ -6,8 +6,6 @@ The cache holds only digests of the output. A file is reused if the published on
 nothing is reused. Otherwise MkDocs runs, and page_reuse.py spares it the unchanged pages.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Turn validated MkDocs settings into plain data, for the key of the build cache."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Mapping
 from pathlib import PurePath

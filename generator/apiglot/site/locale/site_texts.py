@@ -3,8 +3,6 @@
 i18n/extraction/site_texts.py defines their messages. A text without a translation stays as it is.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass

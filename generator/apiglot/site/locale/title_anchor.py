@@ -4,8 +4,6 @@ Pages are generated without MkDocs' settings, so `# Прокат {#cafe-rental}`
 another `slugify`, links lead to `#café-rental`. On a home page that has the same title, they lead to `#cafe-rental_1`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

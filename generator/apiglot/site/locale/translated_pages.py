@@ -1,7 +1,5 @@
 """Show which translated pages are behind their originals: in a notice on each, and on the coverage page."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from html import escape
 from pathlib import Path

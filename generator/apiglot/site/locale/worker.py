@@ -1,7 +1,5 @@
 """Build one locale with MkDocs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache, partial
 from html import unescape

@@ -1,7 +1,5 @@
 """Read the sample manifests of an Operator Lifecycle Manager bundle."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """Read the Example objects of OpenAPI 3, whose value can be under four keys since 3.2."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from typing import Any

@@ -8,8 +8,6 @@ An "address" is a component's key path in the copy, such as `("components", "sch
 an OpenAPI object, as in places.py. `UNSET` stands for a value that is left out.
 """
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Callable, Mapping

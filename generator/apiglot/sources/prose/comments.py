@@ -3,8 +3,6 @@
 `Price.<!-- ask sales -->` becomes `Price.`. The patterns work on bytes, because pyromark's offsets count bytes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """Copy a file of a source with the changes that withholding.py has recorded."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import reduce
 from operator import getitem

@@ -5,8 +5,6 @@ such as `x-enumDescriptions`, and a default or example that has it. A value stay
 schema and still lists it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """The strings in the examples of an OpenAPI document. They are data, but some teams translate them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -4,8 +4,6 @@ A value is identified by its file and a `Pointer`, whose first step is the numbe
 pets.yaml#/Pet` resolves to `(0, "Pet")` in pets.yaml.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable, Iterator

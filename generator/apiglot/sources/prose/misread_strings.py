@@ -3,8 +3,6 @@
 With `schema: {$ref: zip.yaml}` and `example: 01006`, the bundle must have "01006", and not 1006.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from apiglot.model.storage.spellings import Spellings

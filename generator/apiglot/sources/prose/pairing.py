@@ -15,8 +15,6 @@ leaves alone, so the descriptions of `query limit` are paired even if the parame
 `left` belongs to the first document, and `right` to the second. places.py explains places and trails.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter, deque

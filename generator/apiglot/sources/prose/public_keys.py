@@ -1,7 +1,5 @@
 """The keys of an OpenAPI document that a published copy keeps: the standard ones, and extensions that pages show."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any
 

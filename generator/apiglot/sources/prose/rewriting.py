@@ -8,8 +8,6 @@ Each edit becomes a splice, which replaces a range of characters. The edit `{(0,
 `title: Shop  # short` into `title: Laden  # short`. The 0 is the number of the document in the file.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

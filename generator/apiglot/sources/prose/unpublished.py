@@ -1,7 +1,5 @@
 """Find the source positions of the parts that a model does not publish. withholding.py removes them from a copy."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple

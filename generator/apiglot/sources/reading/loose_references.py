@@ -6,8 +6,6 @@ references to schemas and other objects, whose names they keep.
 For example, `description: {$ref: intro.md}` becomes the text of that file, while `schema: {$ref: pet.yaml}` stays.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -3,8 +3,6 @@
 A pull request can add a symbolic link or a `$ref`, and whatever Apiglot reads may end up on a public page.
 """
 
-from __future__ import annotations
-
 import glob
 import os
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """Positions in source files, for error messages and notes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, NamedTuple, cast
 

@@ -10,8 +10,6 @@ Each combination gets the most readable form that keeps its meaning:
     not: {enum: [root]}                          a raw rule in `other_rules`, as the last resort
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, NamedTuple
 

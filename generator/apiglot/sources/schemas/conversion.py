@@ -10,8 +10,6 @@ constraints and texts. `_read_object` or `_read_type` then reads the structure, 
 Inline definitions accumulate in `_nested`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container
 from functools import lru_cache

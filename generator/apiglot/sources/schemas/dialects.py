@@ -3,8 +3,6 @@
 For example, `type: [string, "null"]` becomes `type: string` with `nullable: true`, and `const: a` becomes `enum: [a]`.
 """
 
-from __future__ import annotations
-
 import operator
 from typing import Any
 

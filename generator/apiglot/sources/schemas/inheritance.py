@@ -3,8 +3,6 @@
 This works on finished definitions. Merging the schemas instead would never end for a type that extends its container.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from apiglot.errors import SourceError

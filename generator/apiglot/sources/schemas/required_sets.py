@@ -10,8 +10,6 @@ With `R(a)` for `{required: [a]}`:
 A "member" is the tuple of fields that one branch requires together.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import combinations
 from typing import Any, Literal

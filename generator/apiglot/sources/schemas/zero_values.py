@@ -5,8 +5,6 @@ fills these in. The schema of a custom resource is different, also when a server
 default, and the server applies it. So did the author of a REST API.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from enum import Enum, auto
 from typing import Any

@@ -4,8 +4,6 @@ builder.py keeps them on a stack. `<ul><li>One</li></ul>` gives a "list" box wit
 becomes a `ListBlock`. A fold is a `<details>` element.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Literal
 

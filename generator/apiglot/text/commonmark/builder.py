@@ -4,8 +4,6 @@ A finished run goes through the parser for Go comments, to find lists that Commo
 `Modes: - All: each one - None: no one`.
 """
 
-from __future__ import annotations
-
 import re
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@
 [('Paragraph', None, 0, 2), ('Text', 'Öl', 0, 2), ('End', 'Paragraph', 0, 2)]
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import accumulate
 from typing import Any

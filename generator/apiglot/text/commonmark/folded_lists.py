@@ -4,8 +4,6 @@ CommonMark sees one item in `- All: each - None: no one`, which YAML has folded 
 `boxes` is always the stack of open containers, with the innermost last.
 """
 
-from __future__ import annotations
-
 import re
 
 from msgspec.structs import replace

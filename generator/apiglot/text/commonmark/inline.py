@@ -9,8 +9,6 @@ see text/sentinels.py.
 '[Set `id`](https://example.com) & go'
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container
 from dataclasses import dataclass, field

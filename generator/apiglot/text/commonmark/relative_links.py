@@ -4,8 +4,6 @@
 'See *paging* (`guides/paging.md`), [pets](#tag/Pets) and `[a](b.md)`.'
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple

@@ -9,8 +9,6 @@ indented prose would be a code block:
 'Add a kiln.\n\nIt must be new.'
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Each function yields the edits that keep the words. `repairs.py` applies them.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator

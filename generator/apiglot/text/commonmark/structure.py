@@ -11,8 +11,6 @@ The reader follows the parser's events. An inline event extends the current run 
 and can open or close a container. builder.py turns the runs and containers into blocks.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Find the HTML tags of a description. Authors also write placeholders such as `<table>`, which are text."""
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Container

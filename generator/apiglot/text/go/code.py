@@ -4,8 +4,6 @@ Each `find_` function returns the code that starts at a given line, or None. Ind
 many authors indent related prose.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

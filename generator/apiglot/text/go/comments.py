@@ -1,7 +1,5 @@
 """Parse the Go comments of Kubernetes and CRDs: prose in which only unambiguous markup counts as markup."""
 
-from __future__ import annotations
-
 import re
 
 from apiglot.text.blocks import Block, EnumTable, Paragraph

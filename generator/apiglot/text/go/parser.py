@@ -8,8 +8,6 @@ markup, so heuristics also recognize lists and code without any:
 ['Local - on the node.', 'None - off.']
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import pairwise

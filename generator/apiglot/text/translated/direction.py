@@ -7,8 +7,6 @@ Hebrew page shows `-1` as `1-`, and `C++` as `++C`. `find_values` finds such phr
 [(3, 6)]
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence

@@ -8,8 +8,6 @@ So `*prod*` in a translation of "It matches *prod*." stays a pattern with two wi
 with a sentinel character of text/sentinels.py.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator

@@ -11,8 +11,6 @@ This is a sanitizer whose allowlist is the source's own markup, with code, bold 
 inserting.py renders the result to verify it. `has_certain_code` explains why backticks cannot always be trusted.
 """
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterator

@@ -9,8 +9,6 @@ Scalar. Catalogs have the address of the source text, from which pages find thei
 '[hier](#section/Grenzen)'
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping
 from types import MappingProxyType

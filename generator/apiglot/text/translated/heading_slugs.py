@@ -6,8 +6,6 @@
 
 # ruff: noqa: RUF001 - the tables are about these very letters
 
-from __future__ import annotations
-
 import re
 import unicodedata
 

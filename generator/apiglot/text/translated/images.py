@@ -1,7 +1,5 @@
 """Decide which images a translation may show."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

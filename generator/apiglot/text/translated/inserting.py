@@ -7,8 +7,6 @@ means that its block keeps the source text.
 Insertion(text='- &lt;Eins>\n- Two', withheld=())
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache, partial
 from typing import Literal, NamedTuple

@@ -10,8 +10,6 @@ The HTML is cut into tags and single characters. direction.py searches the visib
 are mapped back to those pieces.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from html import unescape

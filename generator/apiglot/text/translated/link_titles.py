@@ -6,8 +6,6 @@ If "See URL" shows a long URL as "API conventions: resources", so does "URL ым╕ь
 translated. "Posts to URL" shows it in full, and so does every translation.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from functools import lru_cache

@@ -6,8 +6,6 @@ The parser joins wrapped lines, so the search ignores white space:
 [(2, 13)]
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

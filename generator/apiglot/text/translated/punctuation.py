@@ -1,7 +1,5 @@
 """The punctuation with which Apiglot joins labels, names and values in one language."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from apiglot.record import Record

@@ -4,8 +4,6 @@ The `*name*` of a translation is emphasis if the msgid is "The *name*.", and a p
 matches *name*.".
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

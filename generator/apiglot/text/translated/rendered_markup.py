@@ -7,8 +7,6 @@ The elements of the source are the allowlist for its translation:
 (True, False)
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ r"""Replace the texts of a description in place. List markers, code, tables, HTM
 '## Titel\n\n* eins\n* two'
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache

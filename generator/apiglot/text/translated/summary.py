@@ -1,7 +1,5 @@
 """Find the summary of a translation: the sentences that translate the first sentence of its source."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from functools import lru_cache

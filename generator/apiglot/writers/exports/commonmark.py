@@ -9,8 +9,6 @@ The methods override those of `PageMarkdown`, which writes for MkDocs. Facts are
 description, such as its constraints.
 """
 
-from __future__ import annotations
-
 import html
 import posixpath
 import re

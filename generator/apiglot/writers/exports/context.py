@@ -3,8 +3,6 @@
 The titles of pages and sections are shortened, because a host's sidebar and table of contents have little room.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from functools import cached_property

@@ -4,8 +4,6 @@ After `apiglot adopt`, this page takes the place of another generator's, so that
 leads to its type.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections import defaultdict

@@ -7,8 +7,6 @@ for the engines that derive slugs differently.
 A heading whose text has changed, as from `jsonld` to `Chat.jsonld`, also keeps its former slug as an anchor.
 """
 
-from __future__ import annotations
-
 import html
 import re
 from collections import defaultdict

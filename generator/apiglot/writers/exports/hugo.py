@@ -1,7 +1,5 @@
 """The `md` object of Hugo templates, which follow the page layout of kubernetes.io."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Choose the file of each page in a Hugo export, and its place in the sidebar."""
 
-from __future__ import annotations
-
 import posixpath
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping

@@ -6,8 +6,6 @@ joins `--` and removes backslashes. Its themes also let a table grow past the sc
 So `<code>--all</code>` is rewritten as a Markdown code span, and the page gets a style.
 """
 
-from __future__ import annotations
-
 import html
 import re
 

@@ -4,8 +4,6 @@ That site has a kind with a list operation in the folder of its Go package: `sto
 that has a page is in `definitions/`. A former URL becomes a Hugo alias, which redirects.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Mapping

@@ -3,8 +3,6 @@
 Nothing is put inside a word, where it would hide the word from `grep` and from the host's search.
 """
 
-from __future__ import annotations
-
 import html
 import re
 

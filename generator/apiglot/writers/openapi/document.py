@@ -1,7 +1,5 @@
 """Write the hand-written REST API of a model as one OpenAPI 3.1 document."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ The model has a callback as a webhook whose name ends with its operation, as in 
 into the `callbacks` of that operation.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence

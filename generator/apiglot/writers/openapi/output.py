@@ -1,7 +1,5 @@
 """What all parts of the writer share: the names of components, and the list of what the document lacks."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Any

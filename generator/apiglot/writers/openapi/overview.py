@@ -1,7 +1,5 @@
 """Write the parts of a document that describe the whole API: `info`, tags, servers and security schemes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

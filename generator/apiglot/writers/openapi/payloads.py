@@ -1,7 +1,5 @@
 """Write the data that an operation sends and receives: parameters, bodies, responses, headers and examples."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

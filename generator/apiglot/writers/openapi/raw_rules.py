@@ -4,8 +4,6 @@
 `{"type": ["number", "null"], "exclusiveMinimum": 0}`. Unlike `schema/raw_keywords.py`, this keeps the annotations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 from urllib.parse import unquote

@@ -8,8 +8,6 @@ openapi-python-client then takes the type for its parent. It also drops the fiel
 `required_sets` go inside `allOf` too.
 """
 
-from __future__ import annotations
-
 import json
 import math
 from collections.abc import Collection, Iterable, Iterator, Mapping

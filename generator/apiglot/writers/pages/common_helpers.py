@@ -1,7 +1,5 @@
 """`md.attr` and `md.heading`, which workers use for the translation status page without loading the localizer."""
 
-from __future__ import annotations
-
 from apiglot.writers import markdown
 from apiglot.writers.template_i18n import unescaped
 

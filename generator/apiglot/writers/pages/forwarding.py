@@ -1,7 +1,5 @@
 """Write a forwarding page as Markdown that needs no extension, so that any MkDocs site can check links to it."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable
 from urllib.parse import quote

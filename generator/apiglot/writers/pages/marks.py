@@ -1,7 +1,5 @@
 """Call the macros of parts/marks.md.j2, which mark the language and state of each text in a description."""
 
-from __future__ import annotations
-
 from functools import cache, cached_property
 from typing import Any
 

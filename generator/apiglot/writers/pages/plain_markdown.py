@@ -9,8 +9,6 @@ this syntax.
 '## Lamp\n\n- Scope: Cluster\n'
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections import deque

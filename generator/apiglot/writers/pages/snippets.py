@@ -1,7 +1,5 @@
 """Partials: their folder, and the lines by which a page includes one, in the syntax of pymdownx.snippets."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import NamedTuple

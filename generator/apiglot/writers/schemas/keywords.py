@@ -6,8 +6,6 @@ relaxed accordingly, so that an editor accepts what the server accepts.
 For example, a required field with a default is left out of `required`. `Keywords` are the model's form of the keywords.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from itertools import combinations

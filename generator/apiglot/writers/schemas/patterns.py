@@ -4,8 +4,6 @@ r"""Translate RE2 patterns for JSON Schema validators, most of which use ECMA-26
 '^([a-z_]+)$'
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

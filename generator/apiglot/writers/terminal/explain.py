@@ -1,7 +1,5 @@
 """Write the answers of `apiglot explain` as Markdown or JSON, and the parts that the terminal writer shares."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from typing import Any

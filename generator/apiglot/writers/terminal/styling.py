@@ -1,7 +1,5 @@
 """Write the answers of `apiglot explain` as styled lines for a terminal."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The author's examples: which one a page shows, and how `check` and `generate` report the invalid ones."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A translated project in git, and the edits that pull requests make to it."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

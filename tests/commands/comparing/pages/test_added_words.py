@@ -1,7 +1,5 @@
 """The causes of changes to what Apiglot adds to a description: link titles and stage badges."""
 
-from __future__ import annotations
-
 import pytest
 from apiglot import Project
 

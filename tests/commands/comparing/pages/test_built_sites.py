@@ -1,7 +1,5 @@
 """Random edits change the text of exactly the pages that the diff reports, as two real builds show."""
 
-from __future__ import annotations
-
 import json
 import os
 import random

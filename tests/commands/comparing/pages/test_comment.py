@@ -1,7 +1,5 @@
 """The comment on a pull request says what readers see change, and says it once."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

@@ -1,7 +1,5 @@
 """By default, a pull request fails if it deletes a published translation, and passes if it only hides one."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 

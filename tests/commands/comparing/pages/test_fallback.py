@@ -1,7 +1,5 @@
 """The diff knows the URLs that each language publishes, with `page_fallback` and with its own settings."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

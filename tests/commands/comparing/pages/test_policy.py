@@ -1,7 +1,5 @@
 """A deleted translation fails a run. Hidden ones, lost URLs and edited pages do so only if the project says so."""
 
-from __future__ import annotations
-
 import hashlib
 
 import pytest

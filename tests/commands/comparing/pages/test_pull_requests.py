@@ -1,7 +1,5 @@
 """The page diff of each kind of pull request, against real git."""
 
-from __future__ import annotations
-
 import json
 import shutil
 

@@ -1,7 +1,5 @@
 """The text report says each change once. Its whole output is pinned, so that a new line is a decision."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The diff names the translations that did not change with their original."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The page diff reports what the pages have: each field's own translation, and no words that neither side has."""
 
-from __future__ import annotations
-
 import json
 import pickle
 from pathlib import Path

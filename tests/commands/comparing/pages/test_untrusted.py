@@ -1,7 +1,5 @@
 """Either side of a diff can be a stranger's branch: its files run no code, read no secrets and add no markup."""
 
-from __future__ import annotations
-
 import re
 import shutil
 

@@ -1,7 +1,5 @@
 """Translated OpenAPI documents come into the catalogs, and go out again with only their prose changed."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Translated sources of real documents: only prose changes, and a team's own translations come back."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Render exported Markdown as GitHub and Hugo do, and check its links."""
 
-from __future__ import annotations
-
 import posixpath
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """An export can be read without Apiglot's field tree and styles, in either layout."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

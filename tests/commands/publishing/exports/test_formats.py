@@ -1,7 +1,5 @@
 """Pages for other docs sites say what ours say, in each engine that is to take them."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

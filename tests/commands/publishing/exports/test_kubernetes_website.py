@@ -1,7 +1,5 @@
 """The Hugo export of Kubernetes stands beside the English pages that the generator of kubernetes.io writes."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

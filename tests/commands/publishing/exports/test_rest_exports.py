@@ -1,7 +1,5 @@
 """The export of a REST API has the index and the reading order of the site, and Hugo builds it."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections import Counter

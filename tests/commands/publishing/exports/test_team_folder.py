@@ -1,7 +1,5 @@
 """An export shares its folder with a team's own pages, replaces the harvested ones on request, and credits them."""
 
-from __future__ import annotations
-
 import json
 import shutil
 

@@ -1,7 +1,5 @@
 """The rules by which a Hugo export places types, on the smallest APIs that show them."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

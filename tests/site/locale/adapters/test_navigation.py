@@ -1,7 +1,5 @@
 """The navigation of users' pages, and the table of contents. test_indexes.py covers generated pages."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

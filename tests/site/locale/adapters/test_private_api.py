@@ -1,7 +1,5 @@
 """The undocumented parts of MkDocs and Material that site/locale/adapters/private_api.py uses still exist."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 from functools import partial

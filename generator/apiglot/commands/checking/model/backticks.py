@@ -1,7 +1,5 @@
 """Find the descriptions with an unpaired backtick. In "Use `fast or `slow`", the page shows "fast or" as code."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 For example, a field has `enum: [File]`, but its description lists `File` and `Block` below "Valid values:".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

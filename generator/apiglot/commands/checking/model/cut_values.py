@@ -1,7 +1,5 @@
 """Find the values that an unquoted `#` cuts short. In YAML, `description: See ticket #12.` is only "See ticket"."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

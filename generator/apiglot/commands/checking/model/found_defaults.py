@@ -1,7 +1,5 @@
 """Tell a changed source from the defaults `false` and `0` that only an import since model format 10 keeps."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

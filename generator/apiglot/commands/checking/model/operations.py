@@ -1,7 +1,5 @@
 """Check the operations that an author has listed by hand. A mistake in a set of operations is a `ModelError`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from apiglot.diagnostics.finding import Finding, create_finding

@@ -1,7 +1,5 @@
 """Report the keys of overlays that change no page, or whose source has changed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.diagnostics.finding import Finding, create_finding

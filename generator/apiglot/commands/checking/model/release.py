@@ -1,7 +1,5 @@
 """Report imported pages that come from another Kubernetes release than the `release` setting names."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.config import FILE_NAME

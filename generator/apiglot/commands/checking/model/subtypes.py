@@ -5,8 +5,6 @@ string, no Kiln is valid. A refinement, such as a named type in place of `any`, 
 A subtype cannot widen a field either: `maximum: 100` has no effect if the parent has `maximum: 10`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import reduce
 

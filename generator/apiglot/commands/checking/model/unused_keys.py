@@ -4,8 +4,6 @@ The YAML is walked together with the records that it became, because only the YA
 where. Sets of operations have no records, so their keys are judged by name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ A file defines `Seed` and then `NewSeed`. With `hide: [Seed]`, both go, and an o
 fields. Publishing it could reveal what the author meant to hide, so the author has to decide.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The hand-written files of a model, with the line of each thing that they state."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cached_property
 

@@ -4,8 +4,6 @@ In other MkDocs sites they are in docs/, but here only the folders of the langua
 these settings, so the site would be built with a broken logo.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from urllib.parse import unquote

@@ -1,7 +1,5 @@
 """Find the mistakes in hand-written pages that a strict build accepts, although readers see them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ Pages show such a link as text, so it fails no build. Imported text is left alon
 site, and its author may be someone else.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container, Iterator
 from contextlib import suppress

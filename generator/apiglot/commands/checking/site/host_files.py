@@ -1,7 +1,5 @@
 """Find the host's files in a language's folder: docs/en/CNAME becomes /en/CNAME, where no host looks for it."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator, Mapping
 

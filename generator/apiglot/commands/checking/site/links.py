@@ -3,8 +3,6 @@
 Pages are converted as in a build, but without the project's plugins and extensions: `check` runs no code of theirs.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Container, Iterator
 from functools import cached_property

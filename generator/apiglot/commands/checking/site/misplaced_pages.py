@@ -4,8 +4,6 @@ docs/about.md is outside the folders of the languages, so no build publishes it.
 its author's machine, but the .gitignore of a new project keeps it out of every commit.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Find the entries of `nav` in mkdocs.yml that a strict build would not find, and a `nav` without the reference."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cache

@@ -4,8 +4,6 @@ Git does not know a page's checksum, so the revisions of the file are read, newe
 originals of a repository are searched together, because starting git costs more than reading a page.
 """
 
-from __future__ import annotations
-
 import os
 import posixpath
 import re

@@ -1,7 +1,5 @@
 """Read the links, the anchors or the prose of a page by converting it, without the project's plugins and extensions."""
 
-from __future__ import annotations
-
 from functools import cached_property
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tell what the plugins and hooks in mkdocs.yml can add to a site, without running them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import Flag, auto

@@ -1,7 +1,5 @@
 """Find the static files that every language gets from the theme and from `custom_dir`."""
 
-from __future__ import annotations
-
 import os
 from fnmatch import fnmatchcase
 from pathlib import Path

@@ -5,8 +5,6 @@ level of that removal only if the last release has the deprecation too. A remova
 and has no sunset date in the future.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime

@@ -3,8 +3,6 @@
 If v1.0 has a field, v1.1 and v1.2 deprecate it, and the revision removes it, `deprecated_since` is `v1.1`.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Sequence
 from contextlib import suppress

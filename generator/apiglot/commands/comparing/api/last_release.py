@@ -8,8 +8,6 @@ level. Unless `--released` names the release, the tags must prove three things:
 3. No other tag has it, as a backport to an older release would.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress

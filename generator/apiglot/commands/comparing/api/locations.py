@@ -5,8 +5,6 @@ shown at that field, and a removed one at `spec`. `SourceLines` searches source 
 model.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache, cached_property
 from itertools import chain

@@ -1,7 +1,5 @@
 """Find the UI strings that a change of the templates adds."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 

@@ -4,8 +4,6 @@ If a patch removes `Lamp.spec.watts`, only the pages lose the field, and the cha
 the field and a patch restores it, only the sources lose it, and that break keeps its level.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 With `list: [<<built_in>>, room]`, the model's kinds have `room`. A CRD cannot state it, and so has not lost it.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.commands.comparing.sides.loading import Side, Sides

@@ -1,7 +1,5 @@
 """Read the API of a release."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Rewording one translated sentence makes one message fuzzy in each locale. A new 
 unless a built-in or shared translation covers it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 

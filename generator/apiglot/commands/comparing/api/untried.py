@@ -4,8 +4,6 @@ The diff proves that a stricter constraint is breaking with a counterexample: an
 revision refuses. If it could not look for one, finding none proves nothing, and the change must not pass silently.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

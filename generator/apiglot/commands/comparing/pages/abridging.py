@@ -4,8 +4,6 @@ The operations of all kinds share hundreds of lines of parameters, notes and com
 of operations, and the texts that are new: descriptions of operations, bodies and responses, and each new parameter.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from apiglot.document.nodes import Entry, OperationSection, Outline, ResourcePage

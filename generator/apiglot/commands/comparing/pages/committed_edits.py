@@ -6,8 +6,6 @@ For example, a branch rewords a field and regenerates its page, while main chang
 page differs from what Apiglot would generate, but it is only stale.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Find generated files that the revision changed to something other than what Apiglot generates."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections import Counter

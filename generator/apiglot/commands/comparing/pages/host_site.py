@@ -4,8 +4,6 @@ A host is someone's MkDocs or Zensical site that shows the reference through the
 "languages" come from mkdocs-static-i18n or its theme, and each shows one "locale" of the reference.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import textwrap

@@ -9,8 +9,6 @@ include it. A parameter has up to three partials: collapsible (`dryRun.md`), exp
 sentence (`first/dryRun.md`).
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence

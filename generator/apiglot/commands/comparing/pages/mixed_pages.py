@@ -1,7 +1,5 @@
 """Compare the generated parts of hand-written pages: the kinds on a home page, and the types that a host embeds."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 
 from apiglot.changes.pages import PageChange, PassageChange, PassagePosition, is_from_model, sort_causes

@@ -4,8 +4,6 @@ This is a line diff with HTML blocks in place of lines. `<h2 id="spec">Spec</h2>
 both with the anchor `spec`. A passage consists of runs, which are pieces of either plain text or code.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence

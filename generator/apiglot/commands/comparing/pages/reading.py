@@ -1,7 +1,5 @@
 """Render the pages of an edition in one locale, as the site shows their content."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import cached_property

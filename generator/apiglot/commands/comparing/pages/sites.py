@@ -1,7 +1,5 @@
 """Where a side publishes its pages: the URLs of the reference, and the hand-written pages around it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property

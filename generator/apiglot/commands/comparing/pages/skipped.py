@@ -1,7 +1,5 @@
 """Name the changed files that can alter the site in ways that the page diff does not see."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from apiglot.changes.pages import SkippedInput

@@ -4,8 +4,6 @@
 Shared catalogs and examples that the commit lacks are taken from the working tree, and listed in `skipped`.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator, Mapping
 from functools import cached_property

@@ -4,8 +4,6 @@ If the default of `Lamp.watts` changed, the anchor `Lamp-watts` is `explained`. 
 operation that a finding on `query limit` names.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Name the translations of hand-written pages that did not change with their originals."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple

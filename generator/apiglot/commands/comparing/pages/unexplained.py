@@ -5,8 +5,6 @@ changed has a finding, so its passage is left out, as are the copies of that fie
 A passage that cannot be traced to a finding is shown.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections import Counter, defaultdict

@@ -3,8 +3,6 @@
 The revision's version of a faulty file takes its place, so that the file causes no differences.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress

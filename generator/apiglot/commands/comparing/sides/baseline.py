@@ -1,7 +1,5 @@
 """Choose the commit to compare with: the merge base for `BASE...REVISION`, and otherwise the one that was named."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import NamedTuple

@@ -4,8 +4,6 @@ That site is the host. Its mkdocs.yml or zensical.toml names the sources, and ea
 file. If the base's version is broken or lacks the plugin, the one in the working tree is used.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 

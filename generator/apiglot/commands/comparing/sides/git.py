@@ -4,8 +4,6 @@
 links and submodules are resolved as they were in that commit.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import posixpath

@@ -3,8 +3,6 @@
 Nothing here runs the host's plugins or evaluates its configuration, because either side can be a stranger's branch.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

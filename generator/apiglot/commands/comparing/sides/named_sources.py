@@ -1,7 +1,5 @@
 """Compare the sources that the user names at two git revisions."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 Either side can be a stranger's branch, and MkDocs' own loader would run its Python tags and read the environment.
 """
 
-from __future__ import annotations
-
 import tomllib
 from collections.abc import Mapping
 from pathlib import Path

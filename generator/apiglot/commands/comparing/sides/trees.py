@@ -4,8 +4,6 @@ Callers treat both alike: `tree.fetch(tree.top / "model")` makes sure that the f
 as ordinary files.
 """
 
-from __future__ import annotations
-
 import glob
 import os
 import shutil

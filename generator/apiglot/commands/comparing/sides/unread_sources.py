@@ -4,8 +4,6 @@ The diff of a project compares models. If someone removes a field from a CRD and
 unchanged, and the break would pass without this check.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import PurePosixPath
 

@@ -4,8 +4,6 @@ Each entry has two digests. If `model` differs, the entry is useless. If only `k
 file, the entry is outdated, but its unchanged parts can be reused.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Keep the UI strings of a project's templates in the build cache, because finding them parses every template."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -5,8 +5,6 @@ classes of nodes and shares their repeated parts. A pull request can add any fil
 only records, and the data cannot run code.
 """
 
-from __future__ import annotations
-
 import io
 import pickle
 import sys

@@ -1,7 +1,5 @@
 """Tell which pages of a Document a change to the catalogs affects, without rendering any."""
 
-from __future__ import annotations
-
 import msgspec
 
 from apiglot.bundled import is_built_in_template

@@ -4,8 +4,6 @@ A passage is a comment or a parsed value; in a longer text, it is one paragraph,
 therefore no change, and git merges the checksums of two regenerated copies as it merges the copies.
 """
 
-from __future__ import annotations
-
 import re
 import zlib
 from codecs import BOM_UTF8

@@ -1,7 +1,5 @@
 """Find what the API console needs to know about a download: its operations, its servers and the hosts that it calls."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress

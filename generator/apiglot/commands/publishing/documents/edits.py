@@ -11,8 +11,6 @@ The folder's file list names the files that Apiglot wrote, and evidence.py tells
     is neither recorded nor harvested     an error
 """
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 from collections.abc import Iterator, Sequence

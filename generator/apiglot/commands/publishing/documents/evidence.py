@@ -11,8 +11,6 @@ Then one of these things happens:
     "Die Kosten.", committed    "Der Tarif."           unproven: it may have been generated in between
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Recognize the built-in translations that 0.5.0 wrote into documents, which `harvest` must not take as reviewed."""
 
-from __future__ import annotations
-
 from apiglot.errors import ConfigError, SourceError
 from apiglot.i18n.built_in.descriptions import match_built_in
 from apiglot.i18n.built_in.labels import find_built_in_label

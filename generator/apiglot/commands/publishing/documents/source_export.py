@@ -6,8 +6,6 @@ folder with all files of the sources. An "orphan" is the document of a language 
 A hand-written REST API is one more file, `openapi.yaml`. An output that names one file has it only without sources.
 """
 
-from __future__ import annotations
-
 import os
 import posixpath
 from collections.abc import Iterator, Mapping, Sequence

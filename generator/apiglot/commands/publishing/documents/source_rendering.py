@@ -1,7 +1,5 @@
 """Render the files of a project's sources in each language."""
 
-from __future__ import annotations
-
 import posixpath
 from functools import cached_property
 

@@ -4,8 +4,6 @@ The result maps key paths in each file to new values: `description: The price.` 
 keeps its name, which operations refer to, and gets its translation in `x-displayName`.
 """
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Finish the OpenAPI document of a hand-written API in one language, for a `source` output and for the download."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation

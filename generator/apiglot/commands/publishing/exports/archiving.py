@@ -1,7 +1,5 @@
 """Archive the text of hand-edited pages and documents before an export replaces them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from apiglot.commands.publishing.exports.hand_edited import iter_replaced

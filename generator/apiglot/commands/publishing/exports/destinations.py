@@ -1,7 +1,5 @@
 """Tell whether the `folder` of an export names a folder or, as `docs/api.md` can, the export's only file."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Decide what an export does with the pages that people wrote in its folder."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Collection, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Choose the pages of an export and their files. Kubernetes' own API gets those of kubernetes.io in Hugo."""
 
-from __future__ import annotations
-
 from apiglot.config import Output
 from apiglot.document.nodes import Outline
 from apiglot.document.structure.shared_parameters import omit_parameters_page

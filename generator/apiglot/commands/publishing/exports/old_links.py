@@ -7,8 +7,6 @@ already, as an index has that of a Hugo `_index.md`, it carries the old anchors 
 For example, the old `docs/api.md` has the same URL as the exported `docs/api/index.md`, which is then its "carrier".
 """
 
-from __future__ import annotations
-
 import os
 from collections import defaultdict
 from collections.abc import Iterator

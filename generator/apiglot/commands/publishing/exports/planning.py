@@ -1,7 +1,5 @@
 """Plan the exports and the translated documents of `generate`. Nothing is written here."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterator, Mapping
 from functools import cache, partial

@@ -10,8 +10,6 @@ abandons an attempt that gets too long. A "stated" value is an example, default 
 shapes.py explains shapes.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ A type's example serves both requests and responses. If `id` is read-only, `{"id
 `{"name": "Rex"}` in a request. Each method walks the value and its schema together; shapes.py explains shapes.
 """
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from typing import Any

@@ -4,8 +4,6 @@ A body with `oneOf: [Cat, Dog]` has two alternatives, and so does a list of such
 discriminator value, or else by its title or its type's name.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ An example is either data, such as `{"a": "x"}`, or a string in the syntax of it
 validated and then serialized. An invalid example is kept, with the violation that the page reports.
 """
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from typing import Any

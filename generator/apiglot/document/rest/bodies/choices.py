@@ -1,7 +1,5 @@
 """The samples of a body that a reader can choose from, and who sends that body."""
 
-from __future__ import annotations
-
 from typing import Any, Literal
 
 from msgspec import UNSET

@@ -1,7 +1,5 @@
 """The value of a generated sample, with its length and its origin. Lists and objects inherit both from their parts."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 

@@ -8,8 +8,6 @@ This implements OpenAPI's Encoding Object. For a field `a` of a URL-encoded form
     [1]          contentType: application/json    a=%5B1%5D
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection, Iterator, Mapping

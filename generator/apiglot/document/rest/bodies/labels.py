@@ -1,7 +1,5 @@
 """Tell readers how far they can trust a sample."""
 
-from __future__ import annotations
-
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase
 from apiglot.document.rest.bodies.choices import BodySample

@@ -3,8 +3,6 @@
 For a user with the optional fields `username`, `bio` and `is_active`, the body is `{"bio": "string"}`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 

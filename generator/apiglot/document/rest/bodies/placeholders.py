@@ -4,8 +4,6 @@ The caller validates the candidates, and takes the first that passes. A string w
 which fails, and then shorter texts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from string import ascii_lowercase
 from typing import Any

@@ -6,8 +6,6 @@ For example, `{"prefixItems": [{"type": "integer", "minimum": 1}]}` gives one po
 `Keywords` with that minimum.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 Many documents use one schema for a resource and for a reference to it, so the ID that a client must send is read-only.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 

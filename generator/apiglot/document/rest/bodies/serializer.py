@@ -3,8 +3,6 @@
 `{"a": ["x", "y"]}` is indented JSON for `application/json`, and `a=x&a=y` for a URL-encoded form.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection

@@ -5,8 +5,6 @@ Base with Dog. The schemas that apply together are a shape's "layers". Its "sele
 choose it, such as `{"kind": ("Cat",)}`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property

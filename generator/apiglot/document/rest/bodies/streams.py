@@ -1,7 +1,5 @@
 """Write the items of a stream: JSON Lines, or server-sent events."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Choose the optional fields of a request for which the schema requires none and has no examples."""
 
-from __future__ import annotations
-
 from msgspec import UNSET
 
 from apiglot.document.rest.bodies.shapes import Shape

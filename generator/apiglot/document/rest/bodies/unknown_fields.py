@@ -3,8 +3,6 @@
 JSON Schema allows them, so they do not make an example invalid. But they remain after a field is renamed or removed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@
 if every reading of it fails: as written, as text that a server parses, and as JSON inside a string.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from contextlib import suppress

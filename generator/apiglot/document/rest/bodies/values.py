@@ -10,8 +10,6 @@ document, and "generated" ones are built from the schema. shapes.py explains sha
 last result that is short enough.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from itertools import chain

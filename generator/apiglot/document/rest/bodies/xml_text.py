@@ -4,8 +4,6 @@ This implements OpenAPI's XML Object, whose settings are called hints here. If `
 `{"id": 1, "name": "Rex"}` becomes `<Pet id="1"><name>Rex</name></Pet>`, with indentation.
 """
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A passage is a group of English sentences with the sentences that translate them
 of "It is not loud. It is fast." moves the "not" to the second sentence, that is reported.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

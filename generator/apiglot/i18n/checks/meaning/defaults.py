@@ -8,8 +8,6 @@ These translations are reported:
     Defaults to Quiet.        It is Quiet.                    default-missing: the word "default" is lost
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -12,8 +12,6 @@ check parses nothing. It counts these sorts of words:
 vocabulary.py lists the words of each language.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

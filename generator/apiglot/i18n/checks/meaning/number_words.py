@@ -3,8 +3,6 @@
 The languages here have different scripts, so a text can be read without knowing its language.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from decimal import Decimal

@@ -8,8 +8,6 @@ Both texts are read in the same way, so the source may be in any language.
     60 seconds      6 Sekunden      an error
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections import Counter

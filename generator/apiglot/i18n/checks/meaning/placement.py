@@ -9,8 +9,6 @@ them in another order. With the English "Wait 5 seconds, at most 2 minutes":
     "Wait 2 seconds, at most 5 minutes"    minute       second       reported
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import combinations

@@ -5,8 +5,6 @@ Only a contradiction is reported: the English has one unit or comparison, and th
 So "in seconds" translated as "in Minuten" is reported, and so is `<= 900` translated as `< 900`.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

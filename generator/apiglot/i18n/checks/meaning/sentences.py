@@ -8,8 +8,6 @@ A passage is one such group. If two sentences were translated as one, the three 
 dropped sentence is a passage of the shape (1, 0).
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ A value is a member of the field's enum, its default, `true` or `false`, or a wo
 value: "Must be Quiet or Boost" mentions two, and "Boost the fan" mentions none.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import lru_cache

@@ -4,8 +4,6 @@ If a field has the values Quiet and Boost, "In Boost mode" translated as "Im Mod
 may be translated freely. value_search.py decides which words are values, and defaults.py checks the stated default.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

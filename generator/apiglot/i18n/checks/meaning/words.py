@@ -1,7 +1,5 @@
 """Check single words that decide the meaning: opposites, feature stages and the strength of requirements."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import permutations

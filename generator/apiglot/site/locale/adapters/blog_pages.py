@@ -4,8 +4,6 @@ The URL of an ordinary page follows from its `src_uri`, so it is the same in all
 its date and title: `blog/posts/v2.md` is at `blog/2024/05/01/version-2/` in English, and elsewhere once translated.
 """
 
-from __future__ import annotations
-
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File
 from mkdocs.structure.pages import Page

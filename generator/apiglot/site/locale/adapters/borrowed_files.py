@@ -3,8 +3,6 @@
 listing/files.py decides which files those are. borrowed_pages.py finishes the pages among them.
 """
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Any

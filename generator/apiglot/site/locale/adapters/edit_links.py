@@ -5,8 +5,6 @@ to edit/main/docs/start.md. A project may correct that itself, in a hook or a te
 as late as possible, and only if they are still the ones that MkDocs made.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from urllib.parse import unquote

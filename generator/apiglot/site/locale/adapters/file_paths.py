@@ -4,8 +4,6 @@ MkDocs allows a file without one, but many plugins open `abs_src_path`, or ask g
 to the project's cache: git ignores that folder, and would refuse a temporary one outside the repository.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable
 

@@ -8,8 +8,6 @@ which has the kinds of the home page and the links below each page. So the frame
 An override may print the kinds or the links itself. The frame then leaves that part out.
 """
 
-from __future__ import annotations
-
 from functools import cache
 
 import jinja2

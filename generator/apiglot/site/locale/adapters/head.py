@@ -1,7 +1,5 @@
 """Keep the project's own parts of the block `site_meta`, which Apiglot's main.html replaces."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from html import escape, unescape

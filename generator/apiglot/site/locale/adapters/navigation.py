@@ -5,8 +5,6 @@ that tree in passes: it drops unlisted pages, lifts the groups out of Reference,
 subpages, and hides a very long list of types. A section has no path, so `_first_path` identifies it by its first page.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from html import escape
 

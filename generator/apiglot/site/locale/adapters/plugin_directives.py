@@ -3,8 +3,6 @@
 That plugin works during the conversion, when plugin_markdown.py has removed its mask and the partials are included.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

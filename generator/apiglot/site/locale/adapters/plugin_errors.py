@@ -1,7 +1,5 @@
 """Say which plugin cannot work with Apiglot, or has failed."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig

@@ -4,8 +4,6 @@ In plain MkDocs, all pages are in one folder. Here a link from docs/uk/start.md 
 out as `../en/fares.md`, although MkDocs knows that page as `fares.md`.
 """
 
-from __future__ import annotations
-
 import os
 import posixpath
 import re

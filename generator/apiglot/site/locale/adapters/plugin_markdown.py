@@ -8,8 +8,6 @@ A masked text looks the same when it is rendered, because some plugins publish t
 masks are removed from their files at the end of the build.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

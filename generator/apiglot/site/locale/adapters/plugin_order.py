@@ -4,8 +4,6 @@ MkDocs orders the handlers of an event by priority, and then by position. So non
 that other plugins use.
 """
 
-from __future__ import annotations
-
 from apiglot.site.locale.adapters.private_api import set_default_priority
 
 FIRST = 1000

@@ -7,8 +7,6 @@ The search worker's message protocol is the only other such dependency:
 see templates/theme/assets/search/worker.js, which tests/browser/test_search.py drives through the real search box.
 """
 
-from __future__ import annotations
-
 import copy
 import json
 import os

@@ -1,7 +1,5 @@
 """Let Apiglot arrange a navigation in which a plugin, such as section-index, has merged sections with their pages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any

@@ -1,7 +1,5 @@
 """Complete a site's MkDocs configuration with what the reference needs."""
 
-from __future__ import annotations
-
 from html import escape, unescape
 from pathlib import Path
 from typing import Any

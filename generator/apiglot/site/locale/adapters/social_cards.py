@@ -4,8 +4,6 @@ The plugin caches a card under the path of its page, which is the same in every 
 parallel, so one would publish the card that another has just drawn.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig

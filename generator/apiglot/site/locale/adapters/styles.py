@@ -1,7 +1,5 @@
 """Put Apiglot's style sheets and font between the theme's and the project's, so that the project's win."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 

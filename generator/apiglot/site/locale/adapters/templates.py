@@ -1,7 +1,5 @@
 """Add a template to the theme's environment, or wrap one of the theme's."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import jinja2

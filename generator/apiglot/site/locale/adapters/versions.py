@@ -1,7 +1,5 @@
 """Support for mike, which publishes each release at /<version>/<locale>/."""
 
-from __future__ import annotations
-
 import os
 from urllib.parse import urlencode
 

@@ -1,7 +1,5 @@
 """The inputs and the result of looking up a name."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import NamedTuple
 

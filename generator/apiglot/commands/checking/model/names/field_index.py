@@ -1,7 +1,5 @@
 """Tell which fields a value can have. In doubt it can have any, so that a correct name is never reported."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping

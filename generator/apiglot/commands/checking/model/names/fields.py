@@ -1,7 +1,5 @@
 """Look up the names of fields, and the paths that lead from a kind to a field."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from apiglot.commands.checking.model.names.context import Context, Fault, Payload, Schema, advise

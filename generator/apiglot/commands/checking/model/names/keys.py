@@ -1,7 +1,5 @@
 """The keys of a hand-written file that name something, and the walk that finds them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 Each can replace a built-in or shared one of the same name. If the name is misspelled, pages show the original.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 

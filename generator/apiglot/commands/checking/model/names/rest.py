@@ -1,7 +1,5 @@
 """Look up the names of a REST API: tags, OAuth flows and scopes, server variables and media types."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase

@@ -1,7 +1,5 @@
 """Look up the names of types outside type expressions: in `bases`, a discriminator's `mapping`, and `former`."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 from apiglot.commands.checking.model.names.context import Context, Fault, Schema, advise

@@ -6,8 +6,6 @@ Releases share most of these parts, so a search of many tags can parse each part
 section `()` with one. YAML is split by its indentation.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple

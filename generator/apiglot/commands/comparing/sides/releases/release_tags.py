@@ -4,8 +4,6 @@ A series is the prefix of a tag. For sources in `api/`, `v0.3.0` and `api/v0.3.0
 `cli/v0.3.0` may belong to another component of the repository.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from pathlib import PurePosixPath

@@ -5,8 +5,6 @@ If it read the working tree instead, both sides would be equal and every break w
 that.
 """
 
-from __future__ import annotations
-
 import filecmp
 import shutil
 import subprocess

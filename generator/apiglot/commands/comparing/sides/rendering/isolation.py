@@ -4,8 +4,6 @@ Paths in variables are redirected: `PYTHONPATH=/repo/src` leads to `src` in the 
 also load python_startup.py, "the guard", which redirects imports and logs the files that they open in the checkout.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

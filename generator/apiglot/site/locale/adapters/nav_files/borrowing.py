@@ -4,8 +4,6 @@ docs/en/.pages may list tax.md, which Ukrainian excludes, and cannot list docs/u
 first and hide the second. So it gets a version of the file without tax.md, and with visa.md at the end.
 """
 
-from __future__ import annotations
-
 import glob
 import re
 from collections.abc import Iterable

@@ -4,8 +4,6 @@ The plugin's order stands, and so do the titles in a language's own files. A tit
 language, so a translated page replaces it with its own. The reference keeps its usual form unless a file orders it.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import defaultdict
 from collections.abc import Collection, Iterator

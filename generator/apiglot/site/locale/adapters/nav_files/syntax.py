@@ -1,7 +1,5 @@
 """Read the keys that the nav files of both plugins share. The plugins validate the files."""
 
-from __future__ import annotations
-
 from pathlib import PurePosixPath
 from typing import Any
 
