@@ -1,6 +1,7 @@
 """Each thing that a release since 0.11.0 first stored keeps its meaning, and an upgrade disturbs no open work."""
 
 import json
+from functools import partial
 
 import polib
 import pytest
@@ -20,6 +21,7 @@ from tests.compat.project_0_18 import STAYS_ON
 from tests.compat.project_0_19 import DOOR_NAME, DOUBT, DOUBTED
 from tests.compat.project_0_20 import FRAME_NAME, LOOM_OVERLAY
 from tests.compat.project_0_21 import CASK_SIZE, STACK_SIZE
+from tests.compat.project_0_22 import HELD_BACK_DOOR, KOREAN_TIME, OVEN_WORDINGS, harvest_oven
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
 from tests.support.git_commands import git
 
@@ -36,9 +38,10 @@ of_0_18 = pytest.mark.parametrize("release", ["0.18.0"])
 of_0_19 = pytest.mark.parametrize("release", ["0.19.0"])
 of_0_20 = pytest.mark.parametrize("release", ["0.20.0"])
 of_0_21 = pytest.mark.parametrize("release", ["0.21.0"])
+of_0_22 = pytest.mark.parametrize("release", ["0.22.0"])
 
 
-@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 22)])
+@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 23)])
 def release(request):
     return request.param
 
@@ -192,6 +195,38 @@ def test_a_patch_that_only_adds_still_gets_the_new_item_of_the_source(built):
     article = read_article(built, "definitions/cask")
 
     assert ("cherry" in article, "acacia" in article) == (True, True)
+
+
+@of_0_22
+def test_a_split_message_keeps_each_wording_in_every_language(built):
+    ukrainian = read_article(built, "demo/oven-v1")
+    korean = read_page(built / "site/ko/reference/demo/oven-v1/index.html").find(".//article").text_content()
+
+    assert all(wording in ukrainian for wording in OVEN_WORDINGS)
+    assert (korean.count(KOREAN_TIME) >= 2, "The time of the last change." in korean) == (True, False)
+
+
+@of_0_22
+def test_a_held_back_draft_stays_off_the_page(built):
+    assert HELD_BACK_DOOR not in read_article(built, "demo/oven-v1")
+
+
+@of_0_22
+def test_a_recorded_release_is_still_shown(built):
+    assert "spelt" in read_article(built, "changes")
+
+
+@of_0_22
+def test_the_same_harvest_leaves_a_split_message_alone(frozen):
+    def read_translations():
+        catalogs = map(polib.pofile, map(str, sorted(frozen.glob("locales/*/*/demo.po"))))
+        return [(entry.msgctxt, entry.msgid, entry.msgstr, entry.fuzzy) for catalog in catalogs for entry in catalog]
+
+    before = read_translations(), read_tree(frozen / "model")
+
+    harvest_oven(frozen, partial(run, frozen))
+
+    assert before == (read_translations(), read_tree(frozen / "model"))
 
 
 def test_no_page_is_rewritten(frozen, built):
