@@ -22,7 +22,7 @@ CASES = [
 @pytest.fixture(scope="module")
 def api(data, default_cluster):
     minor = default_cluster.request("GET", "/version").body["minor"]
-    return Project.from_sources(next(data.glob(f"*/kubernetes-1.{minor}-swagger.json"))).visible.api
+    return Project.from_sources(next(data.rglob(f"kubernetes-1.{minor}-swagger.json"))).visible.api
 
 
 @pytest.fixture(scope="module")

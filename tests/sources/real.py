@@ -5,7 +5,8 @@ from pathlib import Path
 
 from apiglot.sources import ImportResult, InputFile, import_documents
 
-from tests.support.data_folder import list_data, require_data
+from tests.support.data_folder import require_data
+from tools.data_manifest import read_manifest
 
 
 def document(relative: str) -> InputFile:
@@ -15,14 +16,15 @@ def document(relative: str) -> InputFile:
 
 
 def kubernetes_releases() -> dict[str, str]:
-    """The path of each Kubernetes document in the data folder, by release and oldest first."""
-    releases = {Path(name).name.split("-")[1]: name for name in list_data("*/kubernetes-1.*-swagger.json")}
+    """The name of each Kubernetes document in tools/data.toml, by release and oldest first."""
+    names = [file.name for file in read_manifest() if Path(file.name).match("kubernetes-1.*-swagger.json")]
+    releases = {Path(name).name.split("-")[1]: name for name in names}
     return dict(sorted(releases.items()))
 
 
 def require_release(release: str) -> Path:
     """The document of a Kubernetes release, such as "1.36". Without it, the test is skipped."""
-    return require_data(kubernetes_releases().get(release, f"kubernetes/kubernetes-{release}-swagger.json"))
+    return require_data(kubernetes_releases()[release])
 
 
 @cache

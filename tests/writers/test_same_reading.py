@@ -123,7 +123,7 @@ def read_msgstr(msgstr: str, msgid: str) -> Expected:
 
 @pytest.fixture(scope="module")
 def kubernetes():
-    newest = max(kubernetes_releases(), default="1.36")
+    newest = max(kubernetes_releases())
     return Project.from_sources(require_release(newest), settings={"locales": ["en", "uk", "ko"]})
 
 

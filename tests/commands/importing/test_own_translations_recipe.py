@@ -55,7 +55,7 @@ def create_clone(folder):
 def team(tmp_path):
     """A shell in the project that the recipe makes."""
     shutil.copy(require_data("openapi/kubernetes-1.35-swagger.json"), tmp_path / "kubernetes-1.35.json")
-    shutil.copyfile(require_data("kubernetes/kubernetes-1.37-swagger.json"), tmp_path / "kubernetes-1.37.json")
+    shutil.copyfile(require_data("kubernetes/upstream/kubernetes-1.37-swagger.json"), tmp_path / "kubernetes-1.37.json")
     (tmp_path / "website").symlink_to(require_data("website/uk").parent)
     create_clone(tmp_path / "apiglot")
     reader = Reader(tmp_path, in_process=True)

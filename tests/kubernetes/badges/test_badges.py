@@ -129,7 +129,7 @@ class TestKubernetes:
         assert label(badges_at(api, path)) == badges
 
     def test_a_jobs_scheduling_is_immutable_only_where_nothing_below_can_change(self):
-        api = imported("kubernetes/kubernetes-1.37-swagger.json").api
+        api = imported("kubernetes/upstream/kubernetes-1.37-swagger.json").api
 
         assert "immutable" not in label(badges_at(api, "Job.spec.scheduling"))
         assert "immutable" not in label(badges_at(api, "Job.spec.scheduling.schedulingPolicy"))
