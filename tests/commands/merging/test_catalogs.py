@@ -126,8 +126,13 @@ def test_a_file_in_which_only_one_of_gits_conflicts_is_resolved_is_left_alone(te
 @pytest.mark.parametrize("way", ["merge", "rebase"])
 @pytest.mark.parametrize(
     ("msgid", "reworded", "state"),
-    [(DEPTH, DEEPER, "outdated"), (OWNER, DEEPER, "outdated"), (DEPTH, DEPTH.rstrip("."), "translated")],
-    ids=["corrected", "newly translated", "cosmetic change"],
+    [
+        (DEPTH, DEEPER, "outdated"),
+        (OWNER, DEEPER, "outdated"),
+        (DEPTH, DEPTH.rstrip("."), "translated"),
+        (DEPTH, DEPTH.replace("The", "depth is the"), "translated"),
+    ],
+    ids=["corrected", "newly translated", "cosmetic change", "added opening"],
 )
 @pytest.mark.ci_each_value
 def test_a_translation_follows_the_text_that_the_other_side_reworded(team, way, msgid, reworded, state):

@@ -162,11 +162,12 @@ def download_after_change(project, fields, tool):
     sync(project, tool)
 
 
-def test_a_download_keeps_the_translation_of_a_cosmetically_changed_text(ferry):
-    download_after_change(ferry, FIELDS | {"deck": DECK[:-1]}, export)
+@pytest.mark.parametrize("changed", [DECK[:-1], f"deck is {DECK[0].lower()}{DECK[1:]}"], ids=["stop", "opening"])
+def test_a_download_keeps_the_translation_of_a_cosmetically_changed_text(ferry, changed):
+    download_after_change(ferry, FIELDS | {"deck": changed}, export)
 
     assert_settled(ferry)
-    assert Project.load(ferry).languages.translations("de").entry(DECK[:-1]).translated
+    assert Project.load(ferry).languages.translations("de").entry(changed).translated
 
 
 def test_an_export_with_mostly_removed_keys_is_read_and_left_alone(ferry):

@@ -19,6 +19,7 @@ from apiglot.model.types import Json
 from apiglot.model.views.idioms import move_enum_to_items
 from apiglot.text.blocks import EnumTable
 from apiglot.text.description import parse_description
+from apiglot.text.openings import drop_added_opening
 
 
 def align_list_enums(base: Any, revision: Any, location: Location) -> tuple[Any, Any]:
@@ -293,11 +294,15 @@ _OPEN_SET = re.compile(
 
 
 def compare_descriptions(base: Any, revision: Any, location: Location) -> Iterator[Change]:
-    """Report a changed description. It is `restyled` if only letter case and white space differ.
+    """Report a changed description. It is `restyled` if only letter case, white space or an added opening differ.
 
     `base` and `revision` are any records with a `description`. The caller must have found that the two differ.
     """
-    is_restyled = _normalize_text(base.description) == _normalize_text(revision.description)
+    old, new = base.description, drop_added_opening(base.description, revision.description, location.field)
+    if new != revision.description:
+        # A label such as "Image name" gets its full stop when it becomes a sentence.
+        old, new = old.removesuffix("."), new.removesuffix(".")
+    is_restyled = _normalize_text(old) == _normalize_text(new)
     variant = "restyled" if is_restyled else ""
     yield location.create_change("description-changed", base.description, revision.description, variant=variant)
 

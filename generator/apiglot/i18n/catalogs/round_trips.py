@@ -31,7 +31,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.extraction.texts import ARCHIVE, parse_reference
 from apiglot.i18n.merging.addresses import has_own_address, mask_addresses
 from apiglot.i18n.merging.cosmetic import carry_translation, normalize_wording
 from apiglot.i18n.migrations.model_written import migrate_model_written
@@ -39,6 +39,7 @@ from apiglot.i18n.po.entries import AWAITS_REVIEW, COMMENTS_LOST, OUTDATED, Cata
 from apiglot.i18n.po.formats import FORMAT_HEADER, read_format, supports_round_trips
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.stored_entries import has_checksum, interpret_entries, interpret_entry, interpret_notes
+from apiglot.text.openings import list_without_opening
 
 _NO_ARCHIVE = Catalog(domain=ARCHIVE)
 
@@ -83,17 +84,19 @@ class _ArchiveIndex:
         """Return the archived entry whose translation an update has copied into an outdated entry."""
         return self._awaiting_review.get(entry.forms)
 
-    def carry_to(self, entry: PoEntry) -> str | None:
+    def carry_to(self, entry: PoEntry, field: str) -> str | None:
         """Return the translation that a message had before a cosmetic change, which is a new key to a platform."""
         old = self._by_wording.get((entry.msgctxt, normalize_wording(entry.msgid)))
         if old is None:
             old = self._by_text_around_urls.get((entry.msgctxt, mask_addresses(entry.msgid)))
+        for rest in list_without_opening(entry.msgid, field):
+            old = old or self._by_wording.get((entry.msgctxt, normalize_wording(rest)))
         if old is None or old.key == entry.key:
             return None
         # The translator chose another URL. It may be wrong here, since nothing shows that the place is the same.
         if has_own_address(old.msgstr, old.msgid, entry.msgid):
             return None
-        return carry_translation(old.msgstr, old.msgid, entry.msgid)
+        return carry_translation(old.msgstr, old.msgid, entry.msgid, field)
 
 
 def _restore_file(file: Catalog, pot: Catalog | None, archive: _ArchiveIndex) -> Catalog:
@@ -114,12 +117,12 @@ def _has_lost_format_header(file: Catalog, pot: Catalog) -> bool:
     return read_format(file) is None and file.by_key.keys() <= pot.by_key.keys()
 
 
-def _restore_empty_entry(stored: PoEntry, archive: _ArchiveIndex) -> PoEntry:
+def _restore_empty_entry(stored: PoEntry, field: str, archive: _ArchiveIndex) -> PoEntry:
     if interpret_notes(stored).doubts:
         return stored.as_fuzzy()  # msgmerge drops the flag of an empty entry.
     if is_unsegmented(stored.key):
         return stored
-    return replace(stored.as_reviewed(), msgstr=archive.carry_to(stored) or "")
+    return replace(stored.as_reviewed(), msgstr=archive.carry_to(stored, field) or "")
 
 
 def _restore_entry(stored: PoEntry, pot: Catalog | None, archive: _ArchiveIndex) -> PoEntry:
@@ -128,19 +131,27 @@ def _restore_entry(stored: PoEntry, pot: Catalog | None, archive: _ArchiveIndex)
         return stored
 
     # A tool that builds the entry from the POT file drops its checksum.
-    is_rebuilt = pot is not None and stored.key in pot.by_key and not has_checksum(stored)
+    message = pot.by_key.get(stored.key) if pot else None
+    is_rebuilt = message is not None and not has_checksum(stored)
     if is_rebuilt and not stored.has_text:
-        return _restore_empty_entry(stored, archive)
+        return _restore_empty_entry(stored, _find_opening_field(message), archive)
 
     if not _looks_like_draft(stored):
         return stored
     original = archive.find_original(stored)
     # A draft that was only respelled has the same text as its archived spelling, too.
-    if original is not None and carry_translation(original.msgstr, original.msgid, stored.msgid) is None:
+    field = _find_opening_field(message)
+    if original is not None and carry_translation(original.msgstr, original.msgid, stored.msgid, field) is None:
         return replace(stored, previous=original.msgid).with_notes(OUTDATED)
     if is_rebuilt:
         return stored.with_notes(COMMENTS_LOST)
     return stored
+
+
+def _find_opening_field(message: PoEntry | None) -> str:
+    """Return the field whose description starts with a POT file's message, if there is one."""
+    paths = map(parse_reference, message.references if message else ())
+    return next((path.field for path in paths if path.block == 1), "")
 
 
 def _looks_like_draft(stored: PoEntry) -> bool:

@@ -26,6 +26,7 @@ from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_records import parse_record
 from apiglot.model.storage.yaml_writer import dump_data
 from apiglot.record import Record
+from apiglot.text.openings import list_without_opening
 
 FORMAT = 1
 HARVESTED = "as in "
@@ -58,6 +59,11 @@ class Spot(NamedTuple):
     """The path of the description. `#2` follows for the second block with the same text."""
     wording: str
     """The msgid, without what a cosmetic change alters."""
+
+    @property
+    def path(self) -> TextPath:
+        """The path of the description, as that of its first block."""
+        return parse_reference(f"{self.place.partition('#')[0]}:1")
 
 
 def format_place(path: TextPath) -> str:
@@ -120,9 +126,13 @@ class Contexts:
     def list_harvested(self, paths: Iterable[TextPath], msgids: Sequence[str]) -> tuple[str, ...]:
         """Return the harvested msgctxt of each block of a description, from the first of its paths that has one."""
         contexts = [""] * len(msgids)
-        if not self.has_harvested(msgids):
+        if not self.harvested or not msgids:
             return tuple(contexts)
         for path in paths:
+            # A text also keeps its context when the name of its field is put in front.
+            earlier_texts = list_without_opening(msgids[0], path.field)
+            if not self.has_harvested((*msgids, *earlier_texts)):
+                continue
             spots = list_spots(path, msgids)
             masked = list(map(_mask_spot, spots))
             for index, spot in enumerate(spots):
@@ -130,6 +140,8 @@ class Contexts:
                 # Blocks that differ only in their URLs are equal once masked, so those need an exact match.
                 if entry is None and masked.count(masked[index]) == 1:
                     entry = self._by_masked_spot.get(masked[index])
+                for text in earlier_texts if index == 0 else ():
+                    entry = entry or self._by_spot.get(Spot(spot.place, normalize_wording(text)))
                 if entry and not contexts[index]:
                     contexts[index] = entry.context
         return tuple(contexts)

@@ -165,6 +165,11 @@ def group_by_field(items: Iterable[PoEntry | Message]) -> dict[str, list[Message
     return fields
 
 
+def read_field_name(comment: str) -> str:
+    """Return the name of the field in a `#.` comment, such as `spec`."""
+    return identify_field(comment).rpartition(".")[2]
+
+
 def identify_field(comment: str) -> str:
     """Return the part of a `#.` comment that stays the same when a field's text, type or API version changes.
 
