@@ -47,6 +47,16 @@ def test_a_field_behind_a_feature_gate_counts_one_level_lower(version: str, leve
     assert level == the_change(of_field(version, description=GATED), without_field(version)).level
 
 
+@pytest.mark.parametrize(("name", "level"), [("volumeHealth", "warning"), ("podIP", "error")])
+def test_the_tables_know_the_gate_of_a_built_in_field_whose_description_names_none(name: str, level: str):
+    def describe(*fields):
+        pod = resource(definition(*fields, name="io.k8s.api.core.v1.PodStatus"))
+        source = Source(name="api.json", format="openapi-v2", title="Kubernetes", version="1.37")
+        return Api(resources=(msgspec.structs.replace(pod, source=source.name),), sources=(source,))
+
+    assert level == the_change(describe(field(name=name)), describe()).level
+
+
 def test_a_change_names_type_field_path_operands_and_page():
     change = the_change(from_openapi(of_field()), from_openapi(without_field("v1")))
 
@@ -280,6 +290,19 @@ def test_letter_case_and_white_space_hide_a_change_of_text():
     (change,) = find_changes(of_field(description="Size of it."), of_field(description="size  of\nit."))
 
     assert ("description-changed", "hidden", "restyled") == (change.rule, change.level, change.variant)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "level"),
+    [
+        ("Width of it", "size is the width of it.", "hidden"),
+        ("Width of it.\n\nIn metres.", "size is the width of it.\n\nIn metres.", "hidden"),
+        ("Width of it.\n\nIn metres.", "size is the width of it.\n\nIn inches.", "note"),
+        ("size is the width of it.", "Width of it.", "note"),
+    ],
+)
+def test_an_added_opening_with_the_name_of_the_field_hides_a_change_of_text(old, new, level):
+    assert [level] == [change.level for change in find_changes(of_field(description=old), of_field(description=new))]
 
 
 def test_order_without_a_meaning_is_no_change():

@@ -228,3 +228,12 @@ def test_a_default_that_depends_on_something_is_none(description: str):
 )
 def test_a_sentence_that_says_more_than_its_mark_stays(text: str):
     assert paragraph(text.partition("\n")[0]) == blocks(text)[0]
+
+
+@pytest.mark.parametrize("stage", ["an alpha", "a beta", "an alpha-level"])
+def test_the_stage_of_one_value_is_not_that_of_its_field(stage: str):
+    value = f"OCI - a profile from a registry. This is {stage} value and requires enabling the Profiles feature gate."
+    field = "This is a beta field and requires the Lamps feature gate."
+
+    assert infer_status(f"The kind of profile. {value}") == Status()
+    assert infer_status(f"{value} {field}") == Status(stage="beta", feature_gate="Lamps")

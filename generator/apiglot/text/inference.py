@@ -60,6 +60,10 @@ _STAGE = re.compile(
     r"|(alpha|beta), gated by",
     re.IGNORECASE,
 )
+# `This is an alpha value and requires ...` is about one of the field's values.
+_ABOUT_VALUE = re.compile(
+    r"\W{0,2}(?:note\W{1,4})?this is (?:currently |still )?an? (?:alpha|beta)(?:[ -]level)? value\b", re.IGNORECASE
+)
 # `(Alpha)` before `Using this field requires ...`.
 _STAGE_TAG = re.compile(rf"\((alpha|beta)\)(?= (?:needs|requires|(?:using )?{_THIS})\b)", re.IGNORECASE)
 # These count only at the very start of a description.
@@ -143,10 +147,11 @@ def infer_status(description: str) -> Status:
     if not sentences:
         return Status()
 
+    about_field = [sentence for sentence in sentences if not _ABOUT_VALUE.match(sentence)]
     return Status(
         deprecated=any(map(_DEPRECATED.match, sentences)) or _deprecates_own_name(sentences),
-        stage=_find_stage(sentences),
-        feature_gate=_find_gates(sentences),
+        stage=_find_stage(about_field),
+        feature_gate=_find_gates(about_field),
         immutable=any(map(_states_immutability, sentences)),
         read_only=any(map(_READ_ONLY.fullmatch, sentences)),
     )

@@ -83,13 +83,13 @@ class StageLookup:
         return head != type_name and find_own_first_release(Subject(head)) >= find_own_first_release(Subject(type_name))
 
     def is_behind_gate(self, type_name: str, field: str, description: str) -> bool:
-        """Return whether a field needs the feature gate that its description names.
+        """Return whether a field needs a feature gate: by the tables, or else by its description.
 
         It does not if that gate is stable, or if a CRD names a gate of Kubernetes: a server stores every field of a
         custom resource, whatever its gates are.
         """
         gates = infer_status(description).feature_gate
-        if not gates:
+        if not gates and not type_name.startswith(KUBERNETES_PREFIXES):
             return False
         placement = self.place(type_name, field, description)
         if placement is None:
