@@ -34,6 +34,10 @@ def history(run: Run, tags: tuple[str, ...], match: str | None) -> None:
         run.info(f"{tag}: skipped, because it has neither the model nor the sources")
     for release in result.releases:
         run.info(f"{release.name}: {format_count(len(release.changes), 'change')} since {release.base}")
+        if labels := result.made_optional.get(release.name):
+            run.info(f"review: {release.name} made these fields optional, but your hand-written files require them:")
+            for label in labels:
+                run.info(f"  {label}")
         if labels := result.reworded.get(release.name):
             run.info(f"review: {release.name} changed the source descriptions of these hand-written parts:")
             for label in labels:
