@@ -161,7 +161,7 @@ def test_a_review_before_the_merge_is_committed_holds(tmp_path):
     project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
     translate_on_a_branch(project, project)
     reworded = MAY.replace("anyone", "anybody")
-    release(project, {"door": reworded})
+    reword_and_save_in_an_editor(project, reworded)
     assert git(project, "merge", "--no-commit", "translator") == 0
     run(project, "update")
 
@@ -185,6 +185,8 @@ def test_a_text_that_a_merge_commit_gives_to_a_second_message_is_not_mixed(tmp_p
 
 
 def reword_and_save_in_an_editor(project, english):
+    """Remove and add the field in separate runs. Its entry then gets no dots, and git reports no conflict."""
+    run(project, "import", write_crd(project, FIRST | LAST), "--update")
     run(project, "import", write_crd(project, FIRST | {"door": english} | LAST), "--update")
     save_with_gettext(project)
     commit(project)
@@ -366,3 +368,53 @@ def test_a_translation_that_git_merged_into_a_pot_file_is_not_overwritten(tmp_pa
 
     assert "has a translation, but a POT file keeps none" in run(project, "update", code=3)
     assert GERMAN in file.read_text("utf-8")
+
+
+def read_stored_text(project, english):
+    return polib.pofile(str(po_file(project, "de"))).find(english).msgstr
+
+
+@pytest.mark.parametrize("command", ["merge --squash translator", "cherry-pick translator"])
+@pytest.mark.parametrize("releases", [[NEVER], [NEVER, "Something else."]], ids=["reworded", "reworded twice"])
+def test_a_rewording_conflicts_with_a_wrapped_translation_of_the_old_english(tmp_path, command, releases):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY, "lid": f"Like the door: {MAY}"} | LAST)
+    translate_on_a_branch(project, tmp_path)
+    for english in releases:
+        fields = {"door": english, "lid": f"Like the door: {MAY}"}
+        run(project, "import", write_crd(project, FIRST | fields | LAST), "--update")
+        save_with_gettext(project)
+        commit(project)
+
+    assert git(project, *command.split()) == 1
+
+    run(project, "sync")
+    assert not any(entry.translated for entry in read_entries(project, "de").values())
+    assert read_entries(project, "de", "archive")[MAY].msgstr == GERMAN
+
+
+def test_the_dots_count_as_no_translation_and_stay_until_they_are_replaced(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    save_with_gettext(project)
+    run(project, "import", write_crd(project, FIRST | {"door": "The door."} | LAST), "--update")
+    content = po_file(project, "de").read_bytes()
+
+    run(project, "update")
+
+    assert (read_stored_text(project, "The door."), po_file(project, "de").read_bytes()) == ("...", content)
+    assert read_entries(project, "de")["The door."].state == "untranslated"
+    translate(project, "The door.", "Die Tür.")
+    run(project, "update")
+    assert read_entries(project, "de")["The door."].translated
+
+
+@pytest.mark.parametrize("change", ["reworded, unwrapped", "added, wrapped"])
+def test_no_other_entry_gets_dots(tmp_path, change):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    fields = {"door": NEVER}
+    if change == "added, wrapped":
+        save_with_gettext(project)
+        fields = {"door": MAY, "lid": NEVER}
+
+    run(project, "import", write_crd(project, FIRST | fields | LAST), "--update")
+
+    assert read_stored_text(project, NEVER) == ""

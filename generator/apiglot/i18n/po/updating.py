@@ -48,7 +48,7 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     if existing is None:
         return format_po(prepare_entries(catalog, stored=None)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
-    new = prepare_entries(catalog, old)
+    new = prepare_entries(catalog, old, is_wrapped=is_wrapped(existing))
     if existing == format_po(new).encode() or _is_current(old, new):
         return existing
     return "\n".join(format_entries(existing, old, new)).encode()
