@@ -33,6 +33,8 @@ class Finding(Record, frozen=True, kw_only=True):
     """The glossary term or phrase that the finding is about. Reports group findings by it."""
     cause: str = ""
     """Tells apart the findings of a check that replaced several, for `checks.ignore`. Reports do not show it."""
+    is_about_draft: bool = False
+    """Whether it concerns a translation that no page shows. Reports do not show this either."""
 
 
 def create_finding(check: str, file: str, advice: str = "", **fields: Any) -> Finding:

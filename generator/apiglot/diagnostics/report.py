@@ -143,9 +143,11 @@ def format_github(findings: Iterable[Finding], below: str = "") -> str:
     `below` is the path of the project within its repository, such as `website/api/`.
     """
     ordered = sorted(findings, key=finding_sort_key)
+    # A team can have many held-back drafts, whose warnings would crowd out a new mistake.
+    annotated = [finding for finding in ordered if finding.severity == "error" or not finding.is_about_draft]
     lines = []
     for severity in SEVERITIES[:2]:  # Errors and warnings.
-        of_level = [finding for finding in ordered if finding.severity == severity]
+        of_level = [finding for finding in annotated if finding.severity == severity]
         for finding in sorted(_group_by_term(of_level), key=_rank)[:MAX_ANNOTATIONS]:
             text = f"{finding.advice}\n{finding.text}" if finding.text else finding.advice
             title = _format_name(finding) + (f" ({finding.locale})" if finding.locale else "")
@@ -170,7 +172,8 @@ def format_json(findings: Iterable[Finding]) -> str:
 
 def convert_finding(finding: Finding) -> dict[str, object]:
     """Return a finding as the JSON reports have it."""
-    return {name: getattr(finding, name) for name in Finding.__struct_fields__ if name != "cause"}
+    names = (name for name in Finding.__struct_fields__ if name not in {"cause", "is_about_draft"})
+    return {name: getattr(finding, name) for name in names}
 
 
 def _format_location(finding: Finding) -> str:

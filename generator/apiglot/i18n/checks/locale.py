@@ -172,13 +172,11 @@ def _check_pairs(
         if only is not None and (file, pair.entry.lineno) not in only:
             continue
         hits = _check_pair(pair, context, limits, recall)
-        state = pair.entry.state
-        if state == "doubtful":
+        if pair.entry.state == "doubtful":
             # The entry is already marked for correction, so smaller findings would only be noise.
             hits = filter(_is_serious, hits)
-        is_published = pair.entry.is_published or (state == "draft" and context.publish_drafts)
         # A draft fails the run only if readers see it.
-        if not is_published:
+        if not _is_shown(pair.entry, context):
             hits = map(Hit.as_warning, hits)
         yield from locate_hits(hits, file, pair.entry, context)
 
@@ -186,6 +184,10 @@ def _check_pairs(
     for file, pair, problem in check_consistency(without_plurals):
         if not CHECKS[problem.check].needs_english or _has_english_source(pair, context):
             yield from locate_hits([problem], file, pair.entry, context)
+
+
+def _is_shown(entry: PoEntry, context: CheckContext) -> bool:
+    return entry.is_published or (context.publish_drafts and entry.state == "draft")
 
 
 def _has_english_source(pair: Pair, context: CheckContext) -> bool:
@@ -298,6 +300,7 @@ def locate_hits(hits: Iterable[Hit], file: str, entry: PoEntry | None, context: 
                 path=context.path(entry.key) or entry.comment.partition("\n")[0],
                 msgid=entry.msgid,
                 text=format_excerpt(entry.msgstr, problem.start, problem.end),
+                is_about_draft=entry.fuzzy and not _is_shown(entry, context),
             )
 
 
