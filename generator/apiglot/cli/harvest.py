@@ -15,6 +15,8 @@ from apiglot.output import format_count, sanitize_json, sanitize_line
 if TYPE_CHECKING:
     from apiglot.harvest.results import Harvest
 
+_MAX_UNUSED_EDITS = 5
+
 
 @click.command()
 @click.argument("pages", metavar="PAGE...", nargs=-1, required=True, type=click.Path(path_type=Path))
@@ -68,8 +70,9 @@ def harvest(
     """Import translations from existing pages for review.
 
     PAGE is a kubernetes.io page or print view, a translated OpenAPI document or CRD, or a folder of them. Translations
-    are added to the catalogs as fuzzy, unless you use --accept. Existing translations are not changed, except that
-    --accept takes the corrections that someone made in a generated document.
+    are added to the catalogs as fuzzy, unless you use --accept. A verified text replaces an outdated or held-back one
+    that nobody has edited or doubted. Other translations stay, except that --accept takes the corrections that someone
+    made in a generated document.
 
     \b
     Example:
@@ -106,7 +109,7 @@ def harvest(
     run.info(summarize_plan(plan, project.config.paths.locales))
     if accept:
         run.info(f"{locale}: {format_count(result.accepted, 'message')} accepted, {result.unaccepted} left for review")
-    _report_omissions(run, result)
+    _report_omissions(run, result, verbose=verbose)
     summary = summarize(result.pages)
     if summary["unverified"]:
         run.info(
@@ -123,7 +126,7 @@ def harvest(
         sys.exit(FINDINGS)
 
 
-def _report_omissions(run: Run, result: Harvest) -> None:
+def _report_omissions(run: Run, result: Harvest, *, verbose: bool) -> None:
     if count := sum(text.needs_source_output for page in result.pages for text in page.texts):
         advice = "to keep them, add an output with `format: source` to apiglot.yml, and harvest again"
         print_to_stderr(f"warning: {format_count(count, 'text')} that pages do not show had no message; {advice}")
@@ -135,6 +138,10 @@ def _report_omissions(run: Run, result: Harvest) -> None:
     if result.skipped:
         pages = format_count(result.skipped, "page")
         run.info(f"skipped {pages} that Apiglot generated, whose text may be model-written")
-    for place in result.unused_edits:
+    # The pages of a new release can reword over a thousand texts, which the report has counted.
+    places = result.unused_edits if verbose else result.unused_edits[:_MAX_UNUSED_EDITS]
+    for place in places:
         advice = "the page's is in the entry's comment, from where you can copy it"
         click.echo(sanitize_line(f"warning: {place}: the catalog keeps its own translation; {advice}"), err=True)
+    if others := len(result.unused_edits) - len(places):
+        print_to_stderr(f"warning: and {others} more; --verbose shows all")

@@ -1,7 +1,9 @@
-"""The record in locales/<locale>/harvested-places.txt of the texts that were read at only some of their places.
+"""The record in locales/<locale>/harvested-places.txt of what earlier harvests have read. It has two kinds of lines.
 
-Pages can be harvested one at a time. The record tells a later harvest which places the translation in the catalog came
-from, and that no translator has changed it since.
+Pages can be harvested one at a time. For a text that was read at only some of its places, a line tells a later harvest
+which places the translation in the catalog came from, and that no translator has changed it since.
+
+Since format 2, each translation also has a line with the English that it was read for; see stale_texts.py.
 """
 
 import hashlib
@@ -13,8 +15,8 @@ from typing import NamedTuple
 from apiglot.files.plan import Plan, plan_files, read_files
 from apiglot.harvest.record import decode_record
 
-FORMAT = 1
-_HEADER = f"# The places that `apiglot harvest` has read of the texts that have further ones. Format {FORMAT}\n"
+FORMAT = 2
+_HEADER = f"# The places that `apiglot harvest` has read, and digests of their texts. Format {FORMAT}\n"
 _LINE = re.compile(r"^(\S+) ([0-9a-f]{16})\s*$", re.MULTILINE)
 
 
@@ -28,8 +30,16 @@ class Reading(NamedTuple):
 
 def sign_reading(place: str, msgid: str, translation: str) -> Reading:
     """Return the record of a translation at a place."""
-    content = f"{msgid}\0{translation}".encode(errors="surrogatepass")
-    return Reading(place, hashlib.sha256(content).hexdigest()[:16])
+    return Reading(place, _digest(msgid, translation))
+
+
+def sign_source(place: str, translation: str, english: str) -> Reading:
+    """Return the record of the English of a translation. A digest of the translation and its place stands first."""
+    return Reading(_digest(place, translation), _digest(english))
+
+
+def _digest(*texts: str) -> str:
+    return hashlib.sha256("\0".join(texts).encode(errors="surrogatepass")).hexdigest()[:16]
 
 
 class Readings:

@@ -29,6 +29,8 @@ class Candidate(Record, frozen=True, kw_only=True):
     previous: str = ""
     """The source text that it translates, if that is known to differ from the msgid."""
     doubt: str = ""
+    has_warning: bool = False
+    """Whether a check warns about its content, for which `--accept` holds back the text of a page."""
     is_published: bool = False
     """Whether it comes from a team's own document, so that a warning does not make it doubtful."""
 

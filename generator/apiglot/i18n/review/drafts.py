@@ -9,7 +9,7 @@ from apiglot.diagnostics.finding import Finding
 from apiglot.diagnostics.registry import CONTENT_CHECKS
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.merging.proposals import proposal_origin
+from apiglot.i18n.merging.proposals import note_hold, proposal_origin
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft, record_model_written
 from apiglot.i18n.po.entries import DOUBTFUL, MODEL_WRITTEN, Catalog, MessageKey, PoEntry
 from apiglot.record import Record
@@ -60,6 +60,15 @@ def publishable_drafts(catalogs: Iterable[Catalog], context: CheckContext) -> It
             is_hidden = catalog.domain != ARCHIVE and entry.state == "draft" and not entry.is_published
             if is_hidden and not find_errors(entry, context):
                 yield key
+
+
+def is_held_back(entry: PoEntry, context: CheckContext) -> bool:
+    """Return whether a doubt, or a check of a harvested draft, would keep an entry from being accepted."""
+    from apiglot.i18n.checks.length import LengthLimits  # noqa: PLC0415 - `sync` runs no checks
+
+    if entry.state == "draft" and proposal_origin(entry):
+        return any(_find_objection(entry, context, LengthLimits(), allow_doubts=False))
+    return entry.state == "doubtful"
 
 
 def selector_names(catalog: Catalog, entry: PoEntry) -> tuple[str, ...]:
@@ -121,7 +130,9 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         skipped.append(
             SkippedDraft(locale=locale, file=catalog.where, msgid=msgid, msgctxt=context, reason=reason, detail=detail)
         )
-        return entry
+        # A doubtful entry has its reason already.
+        lacks_reason = detail and entry.state == "draft" and proposal_origin(entry)
+        return note_hold(entry, detail) if lacks_reason else entry
 
     accepted = tuple(catalog.mapped(partial(accept, catalog)) for catalog in catalogs)
     return accepted, tuple(skipped)
