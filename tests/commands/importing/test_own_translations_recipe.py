@@ -11,6 +11,7 @@ from tests.support.data_folder import require_data
 from tests.support.guide_runner import ROOT, Block, Reader, read_blocks, read_section
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("data")]
+FOLDERS = {"1.35": "openapi", "1.36": "openapi", "1.37": "kubernetes/upstream", "1.38": "kubernetes/upstream"}
 STORAGE_CLASS = "model/storage/storage-class-v1.yaml"
 SELECTOR = "Lists only the objects whose labels match this selector."
 
@@ -54,8 +55,9 @@ def create_clone(folder):
 @pytest.fixture
 def team(tmp_path):
     """A shell in the project that the recipe makes."""
-    shutil.copy(require_data("openapi/kubernetes-1.35-swagger.json"), tmp_path / "kubernetes-1.35.json")
-    shutil.copyfile(require_data("kubernetes/upstream/kubernetes-1.37-swagger.json"), tmp_path / "kubernetes-1.37.json")
+    for release, folder in FOLDERS.items():
+        document = require_data(f"{folder}/kubernetes-{release}-swagger.json")
+        shutil.copyfile(document, tmp_path / f"kubernetes-{release}.json")
     (tmp_path / "website").symlink_to(require_data("website/uk").parent)
     create_clone(tmp_path / "apiglot")
     reader = Reader(tmp_path, in_process=True)
@@ -67,6 +69,8 @@ def team(tmp_path):
 
 def check_the_teams_site(team):
     team.run("apiglot check")
+    team.run("git ls-files docs/uk/reference")
+    assert "" == team.output
     team.run("apiglot stats --locale uk --format json")
     (stats,) = json.loads(team.output)["locales"]
     assert stats["total"]["reviewed"] > 0.75 * stats["total"]["messages"]
@@ -99,14 +103,23 @@ def check_the_readmes_edits(team):
     assert "오브젝트만 나열한다" in read(team, "docs/ko/_partials/open/labelSelector.md")
 
 
+def take_in_newer_pages(team):
+    before = list_reviewed(team)
+    website = team.folder.parent / "website"
+    website.unlink()
+    website.symlink_to(require_data("website-1.38/uk").parent)
+    team.run(find_command("harvest"))
+    assert before.items() < list_reviewed(team).items()
+
+
 def take_in_a_release(team):
-    document = json.loads(read(team, "kubernetes-1.37.json"))
-    document["info"]["version"] = "v1.38.0"
+    document = json.loads(read(team, "kubernetes-1.38.json"))
+    document["info"]["version"] = "v1.39.0"
     fields = document["definitions"]["io.k8s.api.storage.v1.StorageClass"]["properties"]
     fields["tier"] = {"type": "string", "description": "The tier of new volumes."}
     del fields["allowVolumeExpansion"]
-    team.follow(Block("json", "kubernetes-1.38.json", json.dumps(document)))
-    team.run(find_command("1.38"))
+    team.follow(Block("json", "kubernetes-1.39.json", json.dumps(document)))
+    team.run(find_command("1.39"))
 
 
 def test_the_recipe_gives_a_site_that_takes_the_readmes_edits_and_another_release(team):
@@ -117,6 +130,7 @@ def test_the_recipe_gives_a_site_that_takes_the_readmes_edits_and_another_releas
     team.run(find_command("diff"))
     assert "StorageClass.encrypted is new: boolean; made by an overlay" in team.output
     assert "{+Questions? Ask the API team.+}" in team.output
+    take_in_newer_pages(team)
     team.run(find_command("history"))
     team.run("apiglot sync")
     assert "CSINode" in read(team, "docs/uk/reference/changes.md")
