@@ -1,7 +1,7 @@
 """Add a Kubernetes release to the tables in generator/apiglot/kubernetes/stages/.
 
 The facts come from a checkout of kubernetes/kubernetes: its OpenAPI documents, its list of feature gates, and the
-`+featureGate` tags of its Go types. Whatever needs a person's judgement is printed.
+`+featureGate` tags of its Go types. Whatever needs a person's judgement is returned as a note.
 """
 
 import json
@@ -17,7 +17,6 @@ from apiglot.kubernetes.stages.tables import (
     FEATURE_GATES,
     FIELD_GATES,
     FIELDS,
-    FOLDER,
     MARKERS,
     UNDATED,
     KnownType,
@@ -70,6 +69,32 @@ def add_fields(types: Mapping[str, KnownType], schemas: Schemas, release: int) -
                 openings[field] = sorted({*openings.get(field, ()), digest_opening(description)})
         updated[name] = KnownType(name, extend(known.lifetime), fields, targets, openings)
     return updated
+
+
+def date_replacements(old: Mapping[str, KnownType], types: dict[str, KnownType]) -> None:
+    """Give each new type that takes the place of an old one the old one's `first_at_path`, also in their common fields.
+
+    In 1.29, the `resources` of a volume claim became VolumeResourceRequirements, but `limits` was not new there.
+    """
+
+    def backdate(lifetime: Lifetime, release: int) -> Lifetime:
+        return lifetime._replace(first_at_path=min(lifetime.first_at_path, release))
+
+    def follow(before: KnownType, after: KnownType, since: int) -> None:
+        for field, target in before.targets.items():
+            new = types.get(after.targets.get(field, ""))
+            if new is None or new.name in old or target not in old or (target, new.name) in followed:
+                continue
+            followed.add((target, new.name))
+            first = max(since, before.fields[field].first_at_path)
+            for name in new.fields.keys() & old[target].fields.keys():
+                new.fields[name] = backdate(new.fields[name], max(first, old[target].fields[name].first_at_path))
+            types[new.name] = new._replace(lifetime=backdate(new.lifetime, first))
+            follow(old[target], new, first)
+
+    followed: set[tuple[str, str]] = set()
+    for name, known in old.items():
+        follow(known, types[name], UNDATED)
 
 
 def _find_target(schema: Any) -> str:
@@ -163,14 +188,20 @@ class Refresh:
         types = add_fields(self._old.types, self._schemas, self._release)
         if not any(lifetime.first == self._release for known in types.values() for lifetime in known.fields.values()):
             raise click.ClickException(f"{DOCUMENT} has no new field; check out the tag of the release.")
-        self._note_replaced_types(types)
-        field_gates: list[Row] = [*read_rows(self._folder / FIELD_GATES), *self._find_new_conditions()]
+        if self._release in self._old.releases and not self._has_recorded_fields():
+            raise click.ClickException(
+                f"{DOCUMENT} has other fields than the tables have for this release; check its tag."
+            )
+        date_replacements(self._old.types, types)
+        field_gates: list[Row] = [*read_rows(self._folder / FIELD_GATES), *self._find_new_conditions(types)]
         field_gates.sort(key=lambda row: (row[0], row[1], read_release(row[3])))
         needed = {gate for row in field_gates for gate in re.split("[,|]", row[2])}
+        states = [row for gate in sorted(needed | self._old.gates.keys()) for row in self._list_states(gate)]
+        self._note_removed_gates(field_gates, states)
         return {
             FIELDS: list(list_field_rows(types, self._release)),
             FIELD_GATES: field_gates,
-            FEATURE_GATES: [row for gate in sorted(needed | self._old.gates.keys()) for row in self._list_states(gate)],
+            FEATURE_GATES: states,
             MARKERS: list(self._list_marker_rows()),
         }
 
@@ -179,6 +210,9 @@ class Refresh:
         for path in (self._checkout / V3_DOCUMENTS).glob("*.json"):
             found.update(list_markers(json.loads(path.read_bytes()).get("components", {}).get("schemas", {})))
 
+        for marker in sorted(found - self._old.markers.keys()):
+            if marker.kind == "default":
+                self.notes.append(f"{marker.type}.{marker.field} has a new default; add it to kubernetes/originals.py")
         markers = {marker: self._date_new_marker(marker) for marker in found} | self._old.markers
         for marker, since in sorted(markers.items()):
             yield (*marker, "" if since == UNDATED else format_release(since))
@@ -188,13 +222,21 @@ class Refresh:
         known = self._old.types.get(marker.type)
         return self._release if known and marker.field in ("", *known.fields) else UNDATED
 
-    def _note_replaced_types(self, types: Mapping[str, KnownType]) -> None:
-        for name, old in self._old.types.items():
-            for field, target in old.targets.items():
-                if (new := types[name].targets[field]) != target and new not in self._old.types:
-                    self.notes.append(f"{new} replaces {target}; set its first_at_path in {FIELDS}")
+    def _has_recorded_fields(self) -> bool:
+        recorded = {name: known.list_fields(self._release) for name, known in self._old.types.items()}
+        return all(recorded.get(name) == set(schema.get("properties", ())) for name, schema in self._schemas.items())
 
-    def _find_new_conditions(self) -> Iterator[Row]:
+    def _note_removed_gates(self, field_gates: Iterable[Row], states: Iterable[Row]) -> None:
+        """A gate can be merged into another one, which no tag then names. Its fields would look stable."""
+        removed = {row[0] for row in states if row[2] == "removed" and read_release(row[1]) == self._release}
+        conditions = {(name, field): gates for name, field, gates, *_ in field_gates}
+        for (name, field), gates in conditions.items():
+            exists = field in self._schemas.get(name, {}).get("properties", ())
+            if exists and removed.intersection(re.split("[,|]", gates)):
+                advice = f"if another gate replaces it, add a row to {FIELD_GATES}"
+                self.notes.append(f"{name}.{field} outlives its gate {gates}; {advice}")
+
+    def _find_new_conditions(self, types: Mapping[str, KnownType]) -> Iterator[Row]:
         packages = {name.rpartition(".")[0] for name in self._schemas}
         tags = {package: read_gate_tags(self._find_go_package(package)) for package in packages}
         stored = read_rows(self._folder / FIELD_GATES)
@@ -204,16 +246,16 @@ class Refresh:
             for field, value in (("", schema), *schema.get("properties", {}).items()):
                 tagged, description = tags[package].get((struct, field), ""), value.get("description", "")
                 if (name, field) not in reviewed and (
-                    row := self._find_new_condition(name, field, tagged, description)
+                    row := self._find_new_condition(types[name], field, tagged, description)
                 ):
                     yield row
 
     def _find_go_package(self, package: str) -> Path:
         return self._checkout.joinpath(GO_MODULES, *package.removeprefix("io.k8s.").split("."))
 
-    def _find_new_condition(self, name: str, field: str, tagged: str, description: str) -> Row | None:
-        known = self._old.types.get(name)
-        is_new = known is None or (bool(field) and field not in known.fields)
+    def _find_new_condition(self, known: KnownType, field: str, tagged: str, description: str) -> Row | None:
+        name = known.name
+        is_new = known.fields.get(field, known.lifetime).first == self._release
         label = f"{name}.{field}".rstrip(".")
         # Descriptions go stale, so they count only for what is new.
         gates = tagged or (infer_status(description).feature_gate.replace(", ", ",") if is_new else "")
@@ -221,7 +263,7 @@ class Refresh:
         if not gates:
             # The fields of a new type are covered by the field that leads to it.
             is_kind = not field and "spec" in self._schemas[name].get("properties", {})
-            if is_new and (known or is_kind):
+            if is_new and (known.lifetime.first < self._release or is_kind):
                 self.notes.append(f"{label} is new and names no gate; if it has one, add it to {FIELD_GATES}")
             return None
         if gates == previous:
@@ -237,6 +279,8 @@ class Refresh:
         source = "tag" if tagged else "description"
         if not tagged:
             self.notes.append(f"{label} got {gates} from its description; check that all of it is gated")
+        elif "," in tagged:
+            self.notes.append(f"{label} is recorded as needing all of {gates}; write | if its description says either")
         return (name, field, gates, format_release(self._release), "field" if field else "type", source)
 
     def _list_states(self, gate: str) -> Iterator[Row]:
@@ -251,7 +295,9 @@ class Refresh:
         start = min(states, default=self._release + 1)
         stored = [row for row in read_rows(self._folder / FEATURE_GATES) if row[0] == gate]
         yield from (row for row in stored if read_release(row[1]) < start)
-        yield from (row for _, row in sorted(states.items()))
+        # A stored row that the list confirms keeps its source.
+        confirmed = {tuple(row[:4]): row for row in stored}
+        yield from (confirmed.get(tuple(row[:4]), row) for _, row in sorted(states.items()))
         if not states and stored and stored[-1][2] not in ("stable", "removed"):
             self.notes.append(f"{gate} left the list before it was stable; it is recorded as removed")
             yield (gate, format_release(self._release), "removed", "", "list")
@@ -263,14 +309,10 @@ def write_table(path: Path, rows: Iterable[Row]) -> None:
     path.write_text("".join(lines), encoding="utf-8", newline="\n")
 
 
-@click.command(help=__doc__)
-@click.argument("checkout", type=click.Path(exists=True, file_okay=False, path_type=Path))
-@click.argument("release")
-@click.option("--tables", "folder", default=FOLDER, type=click.Path(exists=True, file_okay=False, path_type=Path))
-def main(checkout: Path, release: str, folder: Path) -> None:
-    """Refresh the tables."""
+def add_release(checkout: Path, release: str, folder: Path) -> list[str]:
+    """Write the tables with the next release, or with their newest one again, and return what is left to review."""
     newest, number = Tables(folder).releases[-1], parse_release(release)
-    if number != newest + 1:
+    if number is None or number not in (newest, newest + 1):
         raise click.ClickException(
             f"The tables end at {format_release(newest)}; add {format_release(newest + 1)} next."
         )
@@ -278,17 +320,11 @@ def main(checkout: Path, release: str, folder: Path) -> None:
         if not (checkout / path).exists():
             raise click.ClickException(f"{checkout / path} is missing; name a checkout of kubernetes/kubernetes.")
     try:
-        refresh = Refresh(checkout, newest + 1, folder)
+        refresh = Refresh(checkout, number, folder)
         tables = refresh.build_tables()
     except (KeyError, TypeError, ValueError, yaml.YAMLError) as error:
         message = f"{DOCUMENT} or {GATE_LIST} has an unexpected form ({error!r}); adapt tools/feature_gates.py."
         raise click.ClickException(message) from None
     for name, rows in tables.items():
         write_table(folder / name, rows)
-    for note in refresh.notes:
-        click.echo(f"review: {note}")
-    click.echo(f"The tables now cover {format_release(newest + 1)}.")
-
-
-if __name__ == "__main__":
-    main()
+    return refresh.notes

@@ -1,11 +1,10 @@
-"""Add a release to the table of the fields of Kubernetes' types: `python -m tools.original_fields swagger.json`."""
+"""Add a release to the table of the fields of Kubernetes' types."""
 
 import json
-import sys
 from pathlib import Path
 from typing import Any
 
-from apiglot.kubernetes.originals import ORIGINAL_FIELDS, OriginalField, digest_words, load_original_fields
+from apiglot.kubernetes.originals import OriginalField, digest_words, load_original_fields
 from apiglot.model.types import stability
 
 Schema = dict[str, Any]
@@ -50,7 +49,3 @@ def _describe_shape(schema: Schema, definitions: dict[str, Schema]) -> str:
         if key in schema:
             return prefix + _describe_shape(schema[key], definitions)
     return str(schema["type"])
-
-
-if __name__ == "__main__":
-    ORIGINAL_FIELDS.write_text(render_table(Path(sys.argv[1])), encoding="utf-8")

@@ -1,19 +1,20 @@
-"""Write the table of the pages that kubernetes.io has for each type: `python -m tools.website_pages swagger.json`."""
+"""Work out the table of the pages that kubernetes.io has for each type."""
 
-import sys
 from collections import defaultdict
 
 from apiglot import Output, Project
 from apiglot.commands.publishing.exports.layouts import lay_out_export
 from apiglot.document.website.owners import Owners
-from apiglot.kubernetes.linking import WEBSITE_PAGES
 
 _OMITTED = frozenset(
     {
-        "BoundObjectReference", "DeploymentStrategy", "JSONSchemaPropsOrStringArray", "RollingUpdateDaemonSet",
-        "RollingUpdateDeployment", "TokenRequest", "TokenRequestSpec", "TokenRequestStatus",
+        "io.k8s.api.authentication.v1.BoundObjectReference",
+        "io.k8s.api.authentication.v1.TokenRequest",
+        "io.k8s.api.authentication.v1.TokenRequestSpec",
+        "io.k8s.api.authentication.v1.TokenRequestStatus",
+        "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray",
     }
-)  # fmt: skip
+)
 """The types that have a heading in Apiglot's export but not on the site. A test compares the table with its pages."""
 
 
@@ -26,11 +27,7 @@ def render_table(document: str) -> str:
     for page in export.outline.pages:
         for section in getattr(page, "sections", ()):
             package, _, name = section.definition.rpartition(".")
-            if owners.is_published(section.definition) and name not in _OMITTED:
+            if owners.is_published(section.definition) and section.definition not in _OMITTED:
                 rows[export.locations[page.src_uri].file.removesuffix(".md"), package].append(name)
     lines = [f"{page}\t{package}\t{' '.join(sorted(names))}\n" for (page, package), names in sorted(rows.items())]
     return "".join(["page\tpackage\ttypes\n", *lines])
-
-
-if __name__ == "__main__":
-    WEBSITE_PAGES.write_text(render_table(sys.argv[1]), encoding="utf-8")

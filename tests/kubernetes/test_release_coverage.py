@@ -1,6 +1,6 @@
-"""The built-in tables cover every Kubernetes release in the data folder, and name nothing that has ceased to exist.
+"""The built-in tables cover every Kubernetes release in the test data, and name nothing that has ceased to exist.
 
-To see what a new release lacks, add its document to the data folder and run this file.
+To see what a new release lacks, add its document to tools/data.toml and run this file.
 """
 
 import re
@@ -21,13 +21,11 @@ from apiglot.model.api import Api, Definition, Resource
 from apiglot.model.types import iter_references
 
 from tests.kubernetes.cases import definitions_of
-from tests.sources.real import imported, kubernetes_releases, require_release
+from tests.sources.real import imported, kubernetes_releases
 
 pytestmark = pytest.mark.usefixtures("data")
 
 RELEASES = kubernetes_releases()
-NEEDED_RELEASE = "1.37"
-"""The tables name its kinds and fields, so the older documents alone would make them look unused."""
 TABLES = PACKAGE_DIR / "kubernetes"
 WITHOUT_EXAMPLE = {("1.35", "certificates.k8s.io/v1beta1", "PodCertificateRequest")}
 """That release needs other fields than later releases of the same API version."""
@@ -39,7 +37,6 @@ def load(release: str) -> Api:
 
 @pytest.fixture
 def newest() -> Api:
-    require_release(NEEDED_RELEASE)
     return load(list(RELEASES)[-1])
 
 
@@ -70,7 +67,6 @@ def test_every_kind_that_can_be_listed_has_columns(release: str):
 
 
 def test_every_example_and_kind_is_in_some_release():
-    require_release(NEEDED_RELEASE)
     resources = [resource for release in RELEASES for resource in load(release).resources]
     versions = {(resource.gvk.api_version, resource.kind) for resource in resources}
     kinds = {f"{resource.group}/{resource.kind}".lstrip("/") for resource in resources}

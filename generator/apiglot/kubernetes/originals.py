@@ -34,7 +34,7 @@ _MARKERS = {
     "AzureDiskVolumeSource.fsType": Keywords(default=Json("ext4")),
     "AzureDiskVolumeSource.kind": Keywords(default=Json("Shared")),
     "AzureDiskVolumeSource.readOnly": Keywords(default=Json(value=False)),
-    "Condition.message": Keywords(max_length=32768),
+    "Condition.message": Keywords(default=Json(""), max_length=32768),
     "Condition.observedGeneration": Keywords(minimum=0),
     "Condition.reason": Keywords(min_length=1, max_length=1024, pattern="^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"),
     "Condition.status": Keywords(enum=(Json("True"), Json("False"), Json("Unknown"))),

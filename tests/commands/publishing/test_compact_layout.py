@@ -385,8 +385,8 @@ def test_descriptions_tell_real_types_with_the_same_fields_apart(data: Path):
 
 @pytest.mark.data
 def test_every_link_to_kubernetes_io_has_its_heading_there():
-    site = require_data("kubernetes/website-1.36")
+    site = require_data("website-1.38/uk")  # A translation keeps the paths and anchors of the English pages.
 
     for url in load_website_urls().values():
         page, anchor = url.partition("kubernetes-api/")[2].split("/#")
-        assert f"{{#{anchor}}}" in (site / f"{page}.md").read_text(), url
+        assert f"{{#{anchor}}}" in (site / f"{page}.md").read_text(encoding="utf-8"), url

@@ -22,7 +22,7 @@ from tests.i18n.projects import invoke, run, write_crd
 from tests.sources.real import kubernetes_releases, require_release
 from tests.support.data_folder import require_data
 
-RELEASES = ("1.32", "1.33", "1.34", "1.35", "1.36", "1.37")
+RELEASES = tuple(kubernetes_releases())
 LOCALES = ("uk", "ko")
 EXPLAINED = yaml.safe_load((Path(__file__).parent / "warnings.yaml").read_bytes())
 
@@ -38,8 +38,7 @@ def load_release():
 
 @pytest.fixture(scope="module")
 def releases(data):  # noqa: ARG001 - marks the test
-    """The releases that the data folder has, oldest first."""
-    return tuple(release for release in kubernetes_releases() if release in RELEASES)
+    return RELEASES
 
 
 @pytest.fixture(scope="module")

@@ -14,12 +14,11 @@ from apiglot.text.inline import iter_leaf_spans
 from apiglot.text.sentences import split_sentences
 from apiglot.workspace.documents import build_document
 
-from tests.sources.real import require_release
+from tests.sources.real import kubernetes_releases, require_release
 
-pytestmark = [pytest.mark.usefixtures("data"), pytest.mark.ci_cases(kubernetes=["1.36"])]
+RELEASES = tuple(kubernetes_releases())[-2:]
+pytestmark = [pytest.mark.usefixtures("data"), pytest.mark.ci_cases(kubernetes=RELEASES[-1:])]
 
-RELEASES = ("1.36", "1.37")
-"""The test data of 1.37 has rebuilt paths, so the last upstream document is read too."""
 LOCALES = ("uk", "ko")
 
 FENCE = re.compile(r"^( *)(`{3,})(\w*)\n(.*?)^\1\2$", re.MULTILINE | re.DOTALL)

@@ -74,7 +74,7 @@ def _documents(path: Path) -> Iterator[dict[str, Any]]:
 
 @pytest.mark.parametrize("release", kubernetes_releases())
 @pytest.mark.usefixtures("data")
-@pytest.mark.ci_cases(release=["1.36"])
+@pytest.mark.ci_cases(release=[max(kubernetes_releases())])
 def test_examples_of_the_whole_api_are_valid(release: str):
     relative = kubernetes_releases()[release]
     swagger = yaml.load(document(relative).data, yaml.CSafeLoader)

@@ -42,6 +42,7 @@ def describe_kubernetes(release):
         (36, UNSAFE, ("DeleteOptions", UNSAFE), ["alpha", "off by default", "added in 1.32"]),
         (37, UNSAFE, ("DeleteOptions", UNSAFE), ["beta", "added in 1.32"]),
         (37, "shardSelector", ("ListMeta", "shardInfo"), ["alpha", "off by default", "added in 1.36"]),
+        (38, "shardSelector", ("ListMeta", "shardInfo"), ["beta", "added in 1.36"]),
     ],
 )
 def test_an_imported_parameter_shows_what_its_field_shows(tmp_path, release, name, field, badges):
@@ -70,10 +71,12 @@ def test_a_custom_resource_gives_dated_facts_because_its_cluster_is_unknown(tmp_
 
     badges, constraints = show_parameter(Project.load(tmp_path), "shardSelector")
 
-    assert badges == ["off by default as of Kubernetes 1.37"]
+    assert badges == []
     assert constraints == [
-        "In Kubernetes: added in 1.36, off by default as of 1.37",
+        "In Kubernetes: added in 1.36, available by default from 1.38",
         "Feature gate: ShardedListAndWatch",
+        # The built-in text says alpha. Rewording it would cost existing projects their translation of it.
+        "The stage or gate in the description is out of date",
     ]
 
 

@@ -8,12 +8,12 @@ import pytest
 from apiglot import Project
 from apiglot.kubernetes.stages.tables import FOLDER
 
-from tests.sources.real import require_release
+from tests.sources.real import kubernetes_releases, require_release
 from tests.support.command_line import run_apiglot
 
 pytestmark = pytest.mark.slow
 STAGES = ("alpha", "beta", "stable")
-RELEASES = range(32, 38)
+RELEASES = [int(release.removeprefix("1.")) for release in kubernetes_releases()]
 _TERM = re.compile(r"^ *\[`[^`]+`\]\(#(?P<anchor>[^)]+)\) (?P<rest>.*)\{#(?P=anchor)\}$", re.MULTILINE)
 
 

@@ -1,16 +1,19 @@
-"""tools/feature_gates.py, which adds a release to the tables."""
+"""tools/kubernetes_release.py, and tools/feature_gates.py, which adds a release to the tables."""
 
 import json
 import shutil
+from copy import deepcopy
 
 import pytest
 import yaml
 from apiglot.kubernetes.stages.tables import FOLDER, Tables, load_tables
+from click import ClickException
 from click.testing import CliRunner
 
 from tests.kubernetes.stages.documents import CORE, fields_of, kubernetes
 from tests.site.projects import contents, write_files
-from tools.feature_gates import DOCUMENT, GATE_LIST, V3_DOCUMENTS, main
+from tools.feature_gates import DOCUMENT, GATE_LIST, V3_DOCUMENTS, add_release
+from tools.kubernetes_release import main
 
 NEWEST = load_tables().releases[-1]
 NEXT = f"1.{NEWEST + 1}"
@@ -42,7 +45,7 @@ def spec(version, stage, *, default=False):
 
 @pytest.fixture
 def tables(tmp_path):
-    return shutil.copytree(FOLDER, tmp_path / "tables", ignore=shutil.ignore_patterns("*.py*", "__pycache__"))
+    return shutil.copytree(FOLDER, tmp_path / "tables/stages", ignore=shutil.ignore_patterns("*.py*", "__pycache__"))
 
 
 @pytest.fixture
@@ -71,11 +74,17 @@ def checkout(tmp_path):
 
 
 def refresh(checkout, tables, release=NEXT):
-    return CliRunner().invoke(main, [str(checkout), release, "--tables", str(tables)])
+    return "\n".join(add_release(checkout, release, tables))
+
+
+def edit_document(checkout, edit):
+    document = json.loads((checkout / DOCUMENT).read_bytes())
+    edit(document)
+    write_files(checkout, {DOCUMENT: json.dumps(document)})
 
 
 def test_next_release_is_added(checkout, tables):
-    result = refresh(checkout, tables)
+    notes = refresh(checkout, tables)
     after = Tables(tables)
     states = {gate: [state[1:] for state in states] for gate, states in after.gates.items()}
 
@@ -92,18 +101,43 @@ def test_next_release_is_added(checkout, tables):
     added = {marker.field: since for marker, since in after.markers.items() - load_tables().markers.items()}
     assert {"destination": 0, "speed": 0, "subdomain": NEWEST + 1} == added
     assert (f"{CORE}PodSpec", "speed", "default", '"slow"') in after.markers
-    assert f"review: {CORE}PodSpec.speed is new and names no gate" in result.output
+    assert f"{CORE}PodSpec.speed is new and names no gate" in notes
+    assert f"{CORE}PodSpec.speed has a new default" in notes
+    assert f"{CORE}Volume.portal is recorded as needing all of Teleport,Portals" in notes
+    # The checkout's list lacks this gate.
+    assert f"{CORE}PodSpec.schedulingGroup outlives its gate GenericWorkload" in notes
+
+
+def test_a_type_that_replaces_another_keeps_the_dates_of_their_common_fields(checkout, tables):
+    def replace_types(document):
+        for old, owner, field in (
+            ("Lifecycle", "Container", "lifecycle"),
+            ("LifecycleHandler", "NewLifecycle", "preStop"),
+        ):
+            document["definitions"][f"{CORE}New{old}"] = deepcopy(document["definitions"][CORE + old])
+            fields_of(document, CORE + owner)[field] = {"$ref": f"#/definitions/{CORE}New{old}"}
+        fields_of(document, f"{CORE}NewLifecycle")["midLife"] = {"type": "string"}
+
+    edit_document(checkout, replace_types)
+    refresh(checkout, tables)
+    types = Tables(tables).types
+
+    dates = {name: lifetime.first_at_path for name, lifetime in types[f"{CORE}NewLifecycle"].fields.items()}
+    assert {"midLife": NEWEST + 1, "postStart": 0, "preStop": 0, "stopSignal": 33} == dates
+    assert 29 == types[f"{CORE}NewLifecycleHandler"].fields["sleep"].first_at_path
 
 
 def test_second_run_completes_a_reviewed_row(checkout, tables):
     refresh(checkout, tables)
-    shutil.copy(FOLDER / "fields.tsv", tables)
+    gates = tables / "feature-gates.tsv"
+    gates.write_text(gates.read_text().replace(f"{NEXT}\talpha\tfalse\tlist", f"{NEXT}\talpha\tfalse\twebsite"))
     with (tables / "field-gates.tsv").open("a", encoding="utf-8") as table:
         table.write(f"{CORE}PodSpec\tspeed\tUnrelated\t{NEXT}\tfield\treviewed\n")
 
-    result = refresh(checkout, tables)
+    notes = refresh(checkout, tables)
 
-    assert "PodSpec.speed" not in result.output
+    assert "PodSpec.speed" not in notes
+    assert f"Teleport\t{NEXT}\talpha\tfalse\twebsite" in gates.read_text()
     assert ["alpha"] == [state.stage for state in Tables(tables).gates["Unrelated"]]
     assert [(NEWEST + 1, "Teleport")] == Tables(tables).conditions[f"{CORE}PodSpec", "destination"]
 
@@ -112,6 +146,7 @@ def test_second_run_completes_a_reviewed_row(checkout, tables):
     ("release", "files", "message"),
     [
         ("1.99", {}, f"add {NEXT} next"),
+        (f"1.{NEWEST}", {}, "other fields than the tables"),
         (NEXT, {GATE_LIST: "- name: A"}, "unexpected form"),
         (NEXT, {DOCUMENT: json.dumps(kubernetes(NEWEST))}, "no new field"),
     ],
@@ -120,10 +155,42 @@ def test_wrong_input_changes_nothing(checkout, tables, release, files, message):
     write_files(checkout, files)
     before = contents(tables)
 
-    result = refresh(checkout, tables, release)
+    with pytest.raises(ClickException, match=message):
+        refresh(checkout, tables, release)
 
-    assert (1, True) == (result.exit_code, message in result.output)
     assert before == contents(tables)
+
+
+@pytest.mark.slow
+def test_one_command_writes_every_table_and_lists_what_is_left(checkout, tables, tmp_path):
+    def add_untranslated_parts(document):
+        fields_of(document, f"{CORE}PodSpec")["speed"]["description"] = "How fast the pod travels."
+        gvk = {"group": "teleport.k8s.io", "version": "v1", "kind": "Portal"}
+        document["definitions"]["io.k8s.api.teleport.v1.Portal"] = {
+            "properties": {"spec": {"type": "string"}},
+            "x-kubernetes-group-version-kind": [gvk],
+        }
+        document["paths"]["/apis/teleport.k8s.io/v1/portals"] = {
+            method: {"x-kubernetes-action": action, "x-kubernetes-group-version-kind": gvk, "responses": {}}
+            for method, action in (("post", "post"), ("get", "list"))
+        }
+
+    edit_document(checkout, add_untranslated_parts)
+    arguments = [checkout, NEXT, checkout / DOCUMENT, "--tables", tables.parent, "--catalogs", tmp_path / "po"]
+
+    output = CliRunner().invoke(main, list(map(str, arguments)), catch_exceptions=False).output
+
+    assert NEWEST + 1 == Tables(tables).releases[-1]
+    assert "\tdestination\t" in (tables.parent / "original_fields.tsv").read_text()
+    assert "teleport/portal-v1\t" in (tables.parent / "website_pages.tsv").read_text()
+    assert "How fast the pod travels." in (tmp_path / "po/ko.po").read_text(encoding="utf-8")
+    for note in ("speed is new", "Portal has no example", "Portal has no columns", "'Teleport' is not in"):
+        assert note in output
+
+    write_files(tmp_path, {"po/uk.po": "# Half translated"})
+    before = contents(tmp_path)
+    assert 0 == CliRunner().invoke(main, list(map(str, arguments))).exit_code
+    assert before == contents(tmp_path)
 
 
 def test_tables_refer_only_to_each_others_rows():

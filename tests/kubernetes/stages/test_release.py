@@ -31,7 +31,8 @@ OFF_IN = "Feature gate: ContainerStopSignals (off by default in Kubernetes {})"
 
 
 def stop_signal(project):
-    return shown(project, "Lifecycle", "stopSignal")[1]
+    """Return what the field says about its gate, which needs a known release."""
+    return [fact for fact in shown(project, "Lifecycle", "stopSignal")[1] if fact.startswith("Feature gate")]
 
 
 def home_label(project):

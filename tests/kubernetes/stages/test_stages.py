@@ -38,7 +38,7 @@ def pods(tmp_path_factory):
 @pytest.mark.parametrize(
     ("title", "field", "badges", "constraints"),
     [
-        ("Lifecycle", "stopSignal", ["alpha", "off by default", "added in 1.33"], [STOP_SIGNALS_OFF]),
+        ("Lifecycle", "stopSignal", ["alpha", "off by default", "added in 1.33"], [ON_FROM(38), STOP_SIGNALS_OFF]),
         (
             "PodSpec",
             "resources",
@@ -122,7 +122,8 @@ def test_kind_that_is_off_by_default_has_no_usable_field(tmp_path):
     project = opened(tmp_path, kubernetes(34, kinds=(DEVICE_CLASS,), version="v1.34.0"))
     root = next(page for page in project.outline.pages if page.src_uri.endswith("device-class-v1beta1.md")).sections[0]
 
-    assert {("1.28", "1.29", "1.30", "1.31", "1.32", "1.33")} == {entry.unusable_in for entry in root.fields}
+    # 1.38 removed this version.
+    assert {("1.28", "1.29", "1.30", "1.31", "1.32", "1.33", "1.38")} == {entry.unusable_in for entry in root.fields}
 
 
 def test_tables_apply_without_inference(tmp_path):
@@ -157,41 +158,44 @@ def test_overlay_overrides_the_tables(tmp_path, correction, badges, constraints)
 
 
 def test_newer_release_keeps_the_last_known_facts_with_their_date(tmp_path):
-    project = opened(tmp_path, kubernetes(37, STALE, version="v1.99.0"))
-    off = "off by default as of Kubernetes 1.37"
+    texts = STALE | {"Lifecycle.stopSignal": ALPHA.format("ContainerStopSignals")}
+    project = opened(tmp_path, kubernetes(38, texts, version="v1.99.0"))
+    off = "off by default as of Kubernetes 1.38"
 
     assert (
-        ["alpha as of Kubernetes 1.37", off, "added in 1.33"],
-        ["Feature gate: ContainerStopSignals"],
-    ) == shown(project, "Lifecycle", "stopSignal")
+        ["alpha as of Kubernetes 1.38", off, "added in 1.37"],
+        ["Feature gate: EvictionRequestAPI"],
+    ) == shown(project, "PodSpec", "evictionResponders")
     assert (
-        ["beta as of Kubernetes 1.37", "added in 1.32"],
-        [ON_FROM(34), "Feature gate: PodLevelResources (on by default in Kubernetes 1.37)", OUTDATED],
-    ) == shown(project, "PodSpec", "resources")
+        ["beta as of Kubernetes 1.38", "added in 1.33"],
+        [ON_FROM(38), "Feature gate: ContainerStopSignals (on by default in Kubernetes 1.38)", OUTDATED],
+    ) == shown(project, "Lifecycle", "stopSignal")
     assert [off] == shown(project, "PodSchedulingGroup", "podGroupName")[0]
     assert "Stable since Kubernetes 1.35" in shown(project, "PodSecurityContext", "supplementalGroupsPolicy")[1]
-    assert 1 == sum("shown as of 1.37" in notice for notice in project.notices)
+    assert 1 == sum("shown as of 1.38" in notice for notice in project.notices)
 
 
 def test_later_stage_in_the_description_of_a_newer_release_wins(tmp_path):
-    project = opened(tmp_path, kubernetes(37, {"Lifecycle.stopSignal": "This is a beta field."}, version="v1.99.0"))
+    texts = {"PodSpec.evictionResponders": "This is a beta field."}
+    project = opened(tmp_path, kubernetes(38, texts, version="v1.99.0"))
 
-    badges, constraints = shown(project, "Lifecycle", "stopSignal")
+    badges, constraints = shown(project, "PodSpec", "evictionResponders")
 
-    assert ["beta according to the description", "off by default as of Kubernetes 1.37", "added in 1.33"] == badges
+    assert ["beta according to the description", "off by default as of Kubernetes 1.38", "added in 1.37"] == badges
     assert OUTDATED not in constraints
 
 
 def test_unknown_release_states_only_settled_facts(tmp_path):
-    document = kubernetes(37, STALE, version="unversioned")
+    texts = STALE | {"Lifecycle.stopSignal": ALPHA.format("ContainerStopSignals")}
+    document = kubernetes(37, texts, version="unversioned")
     fields_of(document, f"{CORE}PodSpec")["teleport"] = {"type": "string"}
     project = opened(tmp_path, document)
 
-    assert (["added in 1.33"], []) == shown(project, "Lifecycle", "stopSignal")
+    assert (["added in 1.37"], []) == shown(project, "PodSpec", "evictionResponders")
     assert (
-        ["alpha according to the description", "added in 1.32"],
-        [ON_FROM(34), "Feature gate: PodLevelResources (according to the description)"],
-    ) == shown(project, "PodSpec", "resources")
+        ["alpha according to the description", "added in 1.33"],
+        [ON_FROM(38), "Feature gate: ContainerStopSignals (according to the description)"],
+    ) == shown(project, "Lifecycle", "stopSignal")
     assert "Stable since Kubernetes 1.35" in shown(project, "PodSecurityContext", "supplementalGroupsPolicy")[1]
     assert 1 == sum(notice.startswith("warning") for notice in project.notices)
 
@@ -214,10 +218,19 @@ def test_embedded_type_gets_dated_history(tmp_path, release):
         ["In Kubernetes: added in 1.31, available by default from 1.33, stable from 1.35", OUTDATED],
     ) == shown(project, "Widget.spec.pod.securityContext", "supplementalGroupsPolicy")
     assert (
-        ["off by default as of Kubernetes 1.37"],
-        ["In Kubernetes: added in 1.33, off by default as of 1.37", "Feature gate: ContainerStopSignals"],
+        [],
+        ["In Kubernetes: added in 1.33, available by default from 1.38", "Feature gate: ContainerStopSignals"],
     ) == shown(project, "Widget.spec.pod.containers.lifecycle", "stopSignal")
     assert not [notice for notice in project.notices if "Kubernetes" in notice]
+
+
+def test_embedded_field_that_is_still_off_says_as_of_which_release(tmp_path):
+    project = opened(tmp_path, widget(pod=inlined("PodSpec", 37)))
+
+    assert (
+        ["off by default as of Kubernetes 1.38"],
+        ["In Kubernetes: added in 1.37, off by default as of 1.38", "Feature gate: EvictionRequestAPI"],
+    ) == shown(project, "Widget.spec.pod", "evictionResponders")
 
 
 def test_embedded_type_of_a_later_release_is_recognized(tmp_path):

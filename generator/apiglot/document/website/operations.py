@@ -18,6 +18,7 @@ _ORDER = (
     "patch-status", "read-status", "replace-status",
     "read-resize", "patch-resize", "replace-resize",
     "patch-ephemeralcontainers", "read-ephemeralcontainers", "replace-ephemeralcontainers",
+    "read-dynamic", "patch-dynamic", "replace-dynamic",
     "create-connect-portforward", "create-connect-proxy", "create-connect-proxy-path",
     "delete-connect-proxy", "delete-connect-proxy-path",
     "get-connect-portforward", "get-connect-proxy", "get-connect-proxy-path",

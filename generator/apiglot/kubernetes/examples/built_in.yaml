@@ -891,6 +891,18 @@ spec:
           memory:
             value: 16Gi
 ---
+apiVersion: scheduling.k8s.io/v1beta1  # also v1alpha3
+kind: CompositePodGroup
+metadata:
+  name: training
+spec:
+  workloadRef:
+    workloadName: training
+    templateName: all-roles
+  schedulingPolicy:
+    gang:
+      minGroupCount: 2
+---
 apiVersion: scheduling.k8s.io/v1beta1  # also v1alpha3 v1alpha2
 kind: PodGroup
 metadata:

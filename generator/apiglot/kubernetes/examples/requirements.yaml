@@ -66,9 +66,9 @@ batch.v1.JobSpec:
 batch.v1.PodFailurePolicyRule: {one_of: [onExitCodes, onPodConditions], values: {action: [FailJob]}}
 batch.v1.PodFailurePolicyOnPodConditionsPattern: {values: {status: ['True', 'False', Unknown]}}
 batch.v1.SuccessPolicyRule: {always: [succeededCount|succeededIndexes]}
-scheduling.v1alpha3.WorkloadPodGroupDisruptionMode: {one_of: [single, all]}
-scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy: {one_of: [basic, gang]}
-scheduling.v1alpha3.WorkloadPodGroupResourceClaim: {one_of: [resourceClaimName, resourceClaimTemplateName]}
+scheduling.v1.WorkloadPodGroupDisruptionMode: {one_of: [single, all]}
+scheduling.v1.WorkloadPodGroupSchedulingPolicy: {one_of: [basic, gang]}
+scheduling.v1.WorkloadPodGroupResourceClaim: {one_of: [resourceClaimName, resourceClaimTemplateName]}
 core.v1.PodTemplateSpec: {always: [spec]}
 
 # Pods
