@@ -1,5 +1,164 @@
 # yaml-language-server: $schema=.schema/changes.json
 releases:
+- name: '1.38'
+  base: '1.37'
+  changes:
+  - rule: enum-value-added
+    level: warning
+    type: io.k8s.api.storage.v1.StorageHealthCondition
+    field: status
+    label: StorageHealthCondition.status
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    revision: '"StorageHealthUnknown"'
+    used_by: 1
+  - rule: enum-value-added
+    level: warning
+    type: io.k8s.api.storage.v1.StorageHealthCondition
+    field: status
+    label: StorageHealthCondition.status
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    revision: '"StorageHealthy"'
+    used_by: 1
+  - rule: field-became-optional
+    level: info
+    type: io.k8s.api.storage.v1.CSINode
+    field: spec
+    label: CSINode.spec
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    used_by: 1
+  - rule: field-added
+    level: info
+    type: io.k8s.api.storage.v1.CSINodeSpec
+    field: driverRegistrations
+    label: CSINodeSpec.driverRegistrations
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    revision: '[]io.k8s.api.storage.v1.CSINodeDriverRegistration'
+    used_by: 1
+  - rule: field-became-optional
+    level: info
+    type: io.k8s.api.storage.v1.CSINodeSpec
+    field: drivers
+    label: CSINodeSpec.drivers
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    used_by: 1
+  - rule: field-became-required
+    level: warning
+    type: io.k8s.api.storage.v1.VolumeAttributesClass
+    field: parameters
+    label: VolumeAttributesClass.parameters
+    page: io.k8s.api.storage.v1.VolumeAttributesClass
+    kind: storage.k8s.io/v1 VolumeAttributesClass
+    used_by: 1
+  - rule: field-became-optional
+    level: info
+    type: io.k8s.api.storage.v1.CSIDriver
+    field: spec
+    label: CSIDriver.spec
+    page: io.k8s.api.storage.v1.CSIDriver
+    kind: storage.k8s.io/v1 CSIDriver
+    used_by: 1
+  - rule: field-became-optional
+    level: info
+    type: io.k8s.api.storage.v1.TokenRequest
+    field: audience
+    label: TokenRequest.audience
+    page: io.k8s.api.storage.v1.CSIDriver
+    kind: storage.k8s.io/v1 CSIDriver
+    used_by: 1
+  - rule: field-became-optional
+    level: info
+    type: io.k8s.api.storage.v1.VolumeAttachmentStatus
+    field: attached
+    label: VolumeAttachmentStatus.attached
+    page: io.k8s.api.storage.v1.VolumeAttachment
+    kind: storage.k8s.io/v1 VolumeAttachment
+    used_by: 1
+  - rule: description-changed
+    level: note
+    type: io.k8s.api.storage.v1.CSINodeDriver
+    field: topologyKeys
+    label: CSINodeDriver.topologyKeys
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    revision: |-
+      If the driver is in `driverRegistrations`, its controller reports the topology, and external-attacher sets the labels.
+    used_by: 1
+  - rule: description-changed
+    level: note
+    type: io.k8s.api.storage.v1.StorageHealth
+    field: healthConditions
+    label: StorageHealth.healthConditions
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    base: The problems that the driver has found. The list has up to 16 items.
+    revision: |-
+      What the driver has found out about its storage system. The list has up to 16 items. An empty list does not mean that the storage is healthy: either the driver cannot report its health, or no report has arrived yet. Healthy storage has a condition with the status `StorageHealthy`.
+    used_by: 1
+  - rule: description-changed
+    level: note
+    type: io.k8s.api.storage.v1.StorageHealthCondition
+    field: lastTransitionTime
+    label: StorageHealthCondition.lastTransitionTime
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    base: When the problem entered its current state.
+    revision: When the condition entered its current state. A new `message` alone does not count as a new state.
+    used_by: 1
+  - rule: description-changed
+    level: note
+    type: io.k8s.api.storage.v1.StorageHealthCondition
+    field: message
+    label: StorageHealthCondition.message
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    base: An explanation of the problem for people, in up to 1,024 characters.
+    revision: An explanation of the condition for people, in up to 1,024 bytes.
+    used_by: 1
+  - rule: description-changed
+    level: note
+    type: io.k8s.api.storage.v1.StorageHealthCondition
+    field: reason
+    label: StorageHealthCondition.reason
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    base: It has up to 256 characters.
+    revision: It has up to 256 bytes.
+    used_by: 1
+  - rule: description-changed
+    level: note
+    type: io.k8s.apimachinery.pkg.api.resource.Quantity
+    label: Quantity
+    page: io.k8s.apimachinery.pkg.api.resource.Quantity
+    revision: |-
+      A number with more than 29 significant digits is rounded away from zero to that many. An exponent beyond ±2147483647 is reduced to that limit.
+    used_by: 1
+  - rule: description-changed
+    level: note
+    type: io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta
+    field: shardInfo
+    label: ListMeta.shardInfo
+    page: io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta
+    base: Requires the `ShardedListAndWatch` feature gate (alpha).
+    revision: Requires the `ShardedListAndWatch` feature gate (beta).
+    used_by: 8
+  - rule: description-changed
+    level: note
+    label: query sendInitialEvents
+    base: Without them, or on a server that has `WatchList` turned off, the request fails with the status 422.
+    revision: |-
+      Without them, the request fails with the status 422. Before Kubernetes 1.38, it also fails on a server that has `WatchList` turned off.
+    used_by: 34
+  - rule: description-changed
+    level: note
+    label: query shardSelector
+    base: Requires the `ShardedListAndWatch` feature gate (alpha).
+    revision: Requires the `ShardedListAndWatch` feature gate (beta).
+    used_by: 34
 - name: '1.37'
   base: '1.36'
   changes:

@@ -21,6 +21,7 @@ definitions:
   - {group: authentication.k8s.io, version: v1alpha1, kind: DeleteOptions}
   - {group: authentication.k8s.io, version: v1beta1, kind: DeleteOptions}
   - {group: authorization.k8s.io, version: v1, kind: DeleteOptions}
+  - {group: authorization.k8s.io, version: v1alpha1, kind: DeleteOptions}
   - {group: authorization.k8s.io, version: v1beta1, kind: DeleteOptions}
   - {group: autoscaling, version: v1, kind: DeleteOptions}
   - {group: autoscaling, version: v2, kind: DeleteOptions}
@@ -43,6 +44,7 @@ definitions:
   - {group: flowcontrol.apiserver.k8s.io, version: v1beta3, kind: DeleteOptions}
   - {group: imagepolicy.k8s.io, version: v1alpha1, kind: DeleteOptions}
   - {group: internal.apiserver.k8s.io, version: v1alpha1, kind: DeleteOptions}
+  - {group: lifecycle.k8s.io, version: v1alpha1, kind: DeleteOptions}
   - {group: networking.k8s.io, version: v1, kind: DeleteOptions}
   - {group: networking.k8s.io, version: v1beta1, kind: DeleteOptions}
   - {group: node.k8s.io, version: v1, kind: DeleteOptions}
@@ -58,11 +60,12 @@ definitions:
   - {group: resource.k8s.io, version: v1beta1, kind: DeleteOptions}
   - {group: resource.k8s.io, version: v1beta2, kind: DeleteOptions}
   - {group: scheduling.k8s.io, version: v1, kind: DeleteOptions}
-  - {group: scheduling.k8s.io, version: v1alpha2, kind: DeleteOptions}
+  - {group: scheduling.k8s.io, version: v1alpha3, kind: DeleteOptions}
   - {group: scheduling.k8s.io, version: v1beta1, kind: DeleteOptions}
   - {group: storage.k8s.io, version: v1, kind: DeleteOptions}
   - {group: storage.k8s.io, version: v1alpha1, kind: DeleteOptions}
   - {group: storage.k8s.io, version: v1beta1, kind: DeleteOptions}
+  - {group: storagemigration.k8s.io, version: v1, kind: DeleteOptions}
   - {group: storagemigration.k8s.io, version: v1beta1, kind: DeleteOptions}
   description: DeleteOptions are options that may be provided when an API object is deleted.
   fields:

@@ -44,5 +44,5 @@ definitions:
     description: |-
       The shard selector that was applied to this list. The field is set if the list is a subset of the full collection, filtered by a shard selector in the request. The selector is sent back so that clients can check which shard they have received, and can merge the responses for several shards. Clients should not cache the response for a shard as a full representation of the collection.
 
-      Requires the `ShardedListAndWatch` feature gate (alpha).
+      Requires the `ShardedListAndWatch` feature gate (beta).
     since: '1.36'

@@ -21,6 +21,7 @@ definitions:
   - {group: authentication.k8s.io, version: v1alpha1, kind: WatchEvent}
   - {group: authentication.k8s.io, version: v1beta1, kind: WatchEvent}
   - {group: authorization.k8s.io, version: v1, kind: WatchEvent}
+  - {group: authorization.k8s.io, version: v1alpha1, kind: WatchEvent}
   - {group: authorization.k8s.io, version: v1beta1, kind: WatchEvent}
   - {group: autoscaling, version: v1, kind: WatchEvent}
   - {group: autoscaling, version: v2, kind: WatchEvent}
@@ -43,6 +44,7 @@ definitions:
   - {group: flowcontrol.apiserver.k8s.io, version: v1beta3, kind: WatchEvent}
   - {group: imagepolicy.k8s.io, version: v1alpha1, kind: WatchEvent}
   - {group: internal.apiserver.k8s.io, version: v1alpha1, kind: WatchEvent}
+  - {group: lifecycle.k8s.io, version: v1alpha1, kind: WatchEvent}
   - {group: networking.k8s.io, version: v1, kind: WatchEvent}
   - {group: networking.k8s.io, version: v1beta1, kind: WatchEvent}
   - {group: node.k8s.io, version: v1, kind: WatchEvent}
@@ -58,11 +60,12 @@ definitions:
   - {group: resource.k8s.io, version: v1beta1, kind: WatchEvent}
   - {group: resource.k8s.io, version: v1beta2, kind: WatchEvent}
   - {group: scheduling.k8s.io, version: v1, kind: WatchEvent}
-  - {group: scheduling.k8s.io, version: v1alpha2, kind: WatchEvent}
+  - {group: scheduling.k8s.io, version: v1alpha3, kind: WatchEvent}
   - {group: scheduling.k8s.io, version: v1beta1, kind: WatchEvent}
   - {group: storage.k8s.io, version: v1, kind: WatchEvent}
   - {group: storage.k8s.io, version: v1alpha1, kind: WatchEvent}
   - {group: storage.k8s.io, version: v1beta1, kind: WatchEvent}
+  - {group: storagemigration.k8s.io, version: v1, kind: WatchEvent}
   - {group: storagemigration.k8s.io, version: v1beta1, kind: WatchEvent}
   description: A WatchEvent is a single event on a watched resource.
   fields:

@@ -2,7 +2,6 @@
 definitions:
 - name: io.k8s.apimachinery.pkg.api.resource.Quantity
   type: string
-  # Upstream lacks `n` and `u`, and names 3 decimal places and a cap for every suffix. A server returns 0.1m as 100u, and keeps 100E.
   description: |-
     A fixed-point number with an optional suffix, such as `500Gi` or `250m`.
 
@@ -15,10 +14,11 @@ definitions:
     <number>          ::= <digits> | <digits>.<digits> | <digits>. | .<digits>
     <sign>            ::= "+" | "-"
     <signedNumber>    ::= <number> | <sign><number>
+    <signedDigits>    ::= <digits> | <sign><digits>
     <suffix>          ::= <binarySI> | <decimalExponent> | <decimalSI>
     <binarySI>        ::= Ki | Mi | Gi | Ti | Pi | Ei
     <decimalSI>       ::= n | u | m | "" | k | M | G | T | P | E
-    <decimalExponent> ::= "e" <signedNumber> | "E" <signedNumber>
+    <decimalExponent> ::= "e" <signedDigits> | "E" <signedDigits>
     ```
 
     Notes on the format:
@@ -28,6 +28,8 @@ definitions:
     - `1Ki` is 1024, but `1k` is 1000.
 
     A quantity may have 9 decimal places at most, and more precise numbers are rounded up. For example, `0.1n` is rounded up to `1n`. Some fields are rounded further: in the resource requests of a container, `0.1m` becomes `1m`. With a suffix from `<binarySI>`, the magnitude is capped at 2^63-1.
+
+    A number with more than 29 significant digits is rounded away from zero to that many. An exponent beyond ±2147483647 is reduced to that limit.
 
     A Quantity that is parsed from a string keeps the type of its suffix and uses this type again when it is serialized.
 
