@@ -8,11 +8,19 @@ uk:
   A descending path is explained as one that must not leave the directory.:
   - a8e701fc8359a0e8 negation-added  # v1 SeccompProfile.localhostProfile
   The English repeats its first sentence by mistake, and the translation says it once.:
+  - a03e39297f1d900d sentence-missing  # v1 Taint.key
+  - 1f7b6eb6242063d2 sentence-missing  # v1 TopologySelectorTerm.matchLabelExpressions
+  - 9873c868cb01020d sentence-missing  # v1 NodeSelector.nodeSelectorTerms
+  - 15db87abdab119e6 sentence-missing  # v1 DownwardAPIVolumeSource.defaultMode
   - c752749ef16bf10e sentence-missing  # v1 DownwardAPIVolumeSource.defaultMode
   The translation has the negation, but the check does not recognise its wording.:
   - a409b9c9aa7a55ac negation-missing  # resource/v1alpha3 ResourcePoolStatusRequestStatus.conditions
   - 7a32008d50888700 negation-missing  # resource/v1 DeviceCounterConsumption.compatibilityGroups
 ko:
+  The English repeats its first sentence by mistake, and the translation says it once.:
+  - a03e39297f1d900d sentence-missing  # v1 Taint.key
+  - 1f7b6eb6242063d2 sentence-missing  # v1 TopologySelectorTerm.matchLabelExpressions
+  - 9873c868cb01020d sentence-missing  # v1 NodeSelector.nodeSelectorTerms
   The English runs sentences together without full stops, and the translation separates them.:
   - ccf02e376e6a3a17 sentence-added  # authorization/v1 ResourceAttributes.namespace
   The opening repeats the value, which the page shows beside the text.:

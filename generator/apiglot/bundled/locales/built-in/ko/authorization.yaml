@@ -1,5 +1,77 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
+io.k8s.api.authorization.v1.AuthorizationOptions:
+- 69e7f5ea0ba0e277 A12A66: 클라이언트의 인가 처리 능력을 지정하는 옵션을 담는다.
+io.k8s.api.authorization.v1.AuthorizationOptions/handledDecisionTypes:
+- 7bf585eacdbcc77b 7A7A66: 클라이언트가 현재 컨텍스트에서 처리할 수 있는 결정 타입을 지정한다.
+  8d6039651e83eead 893b3b067ab93732 A22: 현재 허용 값은 다음과 같다.
+- a78d3c28a2d35a42 A4A3A1A35: '[Allow, Deny, NoOpinion] (조건을 인식하지 않는 클라이언트용) 또는'
+- e49de632a9b067b5 A4A3A1A6A9A2A29A137A8A33A1A6: '[Allow, Deny, NoOpinion, ConditionsMap, Union, ...] (조건을 인식하는 클라이언트용). 인가자가 조건을 반환하려는데 클라이언트가 여기에서 조건을 처리하겠다고 선택하지 않았다면, 인가자는 허용하지 않는 쪽으로 처리하여 안전한 무조건적 결정(Deny 조건이 하나라도 있었으면 Deny, 그렇지 않으면 NoOpinion)을 내려야 한다.'
+- 6e25369e14aaa998 A52: 이 슬라이스에서 순서는 중요하지 않으며, 집합으로 취급해야 한다.
+  a9b9db42f8c84f18 7b49d21332dec8c0 A104: 서버는 인식하지 못하는 결정 타입을 거부하지 않으며, 서버가 지원하는 모드를 클라이언트도 지원하는지에 중점을 둔다.
+  a02d02f1aa71077d 7631e9b015379189 A57: 모든 클라이언트는 조건을 인식하지 않는 "전통적인" 인가를 지원해야 한다.
+io.k8s.api.authorization.v1.Condition:
+- 14e2e14d358c5bf6 A131: '요청 체인의 이후 단계에서 사용할 수 있는 데이터(예: 어드미션에서 사용할 수 있는 오브젝트)를 대상으로 평가할 인가 조건 하나를 나타낸다.'
+io.k8s.api.authorization.v1.Condition/condition:
+- cdc5eee5b1462713 58: 평가할 조건을 문자열로 인코딩한 값을 반환한다.
+  41c4d19a4c6f80c6 ed08a257bdab8708 A33A9A20: 조건은 ConditionsData를 받아 불리언(또는 오류)을 내는 결정론적 순수 함수이다.
+  b92831ae75fbc00d 1f671482b140a233 A29: 사람이 읽을 수 있는 형태일 수도 있고 아닐 수도 있다.
+  07b6dbc959739c07 3acb0a6b40fc9343 A12AA60: 인가자가 ID만으로 조건을 평가하는 방법을 알 수 있으면 선택 사항이다.
+io.k8s.api.authorization.v1.Condition/description:
+- 021500c8c6060d20 91: 오류 메시지나 디버깅 용도로 표시할 수 있는, 사람이 이해하기 쉬운 설명이다.
+  9163ed67ef6be714 ec91fdd9256cb75a A7: 선택 사항이다.
+io.k8s.api.authorization.v1.Condition/id:
+- 0b2939e02022123c 79A9A12: 이 조건을 작성한 인가자와 이 조건이 속한 ConditionsMap의 적용 범위 안에서 조건을 고유하게 식별한다.
+  aeb31926836a170f 14e0286a3fc1558f A11A17: 쿠버네티스 레이블 키로 검증된다.
+  f50efede01dff94f 321e5ce957ea0e5e A45A12: '*.k8s.io 또는 *.kubernetes.io 형식의 도메인은 모두 쿠버네티스용으로 예약되어 있다.'
+io.k8s.api.authorization.v1.Condition/type:
+- 57df6f46c74798c2 65: 가능한 타입이 여러 가지인 경우 조건의 타입을 나타낸다.
+  a4da2710276ba6b0 5a304aa955bd3280 A19A17: 쿠버네티스 레이블 키 형식이어야 한다.
+  e49b92cda5b2d3e4 321e5ce957ea0e5e A45A12: '*.k8s.io 또는 *.kubernetes.io 형식의 도메인은 모두 쿠버네티스용으로 예약되어 있다.'
+  5baa8b92161cfdc2 c2ca0471deeaf99b 45AAA22: authorizer.kubernetes.io/cel은 CEL용 조건 타입이며 kube-apiserver가 처리한다.
+  1b28ae0b47a182dc ec91fdd9256cb75a A7: 선택 사항이다.
+  7f0b7755bdf474fd f7842347977e9a7e A63: 인가자가 조건을 평가하는 방법을 이미 알고 있으면 생략할 수 있다.
+io.k8s.api.authorization.v1.ConditionsAwareDecision:
+- f022fd3df71a4157 A9A4A39: 인가자 하나의 결정을 나타낸다.
+  fe430bf0e761be42 33b16d46a041194a A36A9A4A7A22: ConditionsAwareDecisionType에 설명된 선택지가 있는 열거형 타입이며, 여기에 사유와 오류가 더해진다.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/allow:
+- 3f4b6a1764134dac 30A12: 무조건적 Allow 결정을 나타낸다.
+  95737081a415c85f 95c43d1d8a436228 A20A33: type == "Allow"이면 null이 아니어야 하며, 그렇지 않으면 이 필드를 설정해서는 안 된다.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/conditionsMap:
+- daf13ed43d074f8d 10A58: 조건의 맵으로 모델링한 조건부 결정을 나타낸다.
+  fefa04941f0a39a5 90e7fdb672fa9ee4 A20A9A31: type == "ConditionsMap"이면 null이 아니어야 하며, 그렇지 않으면 이 필드를 설정해서는 안 된다.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/deny:
+- 6a67f29e8ca3e5dd 29A11: 무조건적 Deny 결정을 나타낸다.
+  e03e903bc6ac4073 226c19f5039af970 A20A32: type == "Deny"이면 null이 아니어야 하며, 그렇지 않으면 이 필드를 설정해서는 안 된다.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/noOpinion:
+- c4744fd6e9051d94 2A31A1A14: 무조건적 NoOpinion 결정을 나타낸다.
+  2a7b8ec5a9216510 9cff64ba0a012b14 A20A1A35: type == "NoOpinion"이면 null이 아니어야 하며, 그렇지 않으면 이 필드를 설정해서는 안 된다.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/type:
+- 3a5fa74aa93c327b 61: 결정의 타입을 나타내며, 열거형의 선택지를 구별하는 값으로 쓰인다.
+- 527d8214470ef171 25A22: 인가자의 무조건적 Allow 결정을 나타낸다.
+- 956f2265ac1b9c57 118: 요청 체인의 이후 단계에서 사용할 수 있는 요청 데이터에 따라 달라지므로 현 단계에서는 조건부인 인가자 결정을 나타낸다.
+- 357c270e4465dc3d 25A21: 인가자의 무조건적 Deny 결정을 나타낸다.
+- d923c9ed9f2cf887 25A1A173: 인가자의 무조건적 NoOpinion 결정을 나타낸다. 인가자가 요청을 허용할지 거부할지 특별히 판단하지 않았으므로, 유니온에서 뒤에 오는 다른 인가자가 판단할 수 있다는 뜻이다.
+- 236e04da5262b6bd 102: 순서가 있는 하위 인가자 목록과 각 하위 인가자의 개별 결정으로 최종 결정을 계산하는 결정 타입이다.
+  87d295ec62d253eb e20b7df314623280 A39A34A3A4A1A6A9A57: 따라서 결정은 Union 결정이 내부 노드이고 Deny/Allow/NoOpinion/ConditionsMap 결정이 리프 노드인 트리로 표현할 수 있으며, 리프 노드는 깊이 우선 순서로 방문한다.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/union:
+- 77ce4ae665b0e77b 120A67A6A18A111A14A32A9A57A4A3A1A6: 순서가 있는 결정 트리를 구성하며, 이 트리에서 유니온 결정은 내부 노드로 표현되고 그 밖의 결정 타입은 모두 리프 노드이다. 평가할 때는 Allow 또는 Deny 결정을 찾을 때까지 리프 결정을 깊이 우선 순서로 평가한다. 해석하기 쉽도록 결정의 순서는 유니온 인가자 안의 인가자 순서와 일치하는 것이 좋지만, 맵의 키는 authorizerName이다. 리프 중 하나 이상은 ConditionsMap 타입이어야 한다. 그렇지 않으면 유니온을 Allow/Deny/NoOpinion 하나로 간단히 줄일 수 있기 때문이다.
+- 4b975115396d69ab A32A33: type == "Union"이면 요소가 하나 이상 있어야 하며, 그렇지 않으면 이 필드를 설정해서는 안 된다.
+io.k8s.api.authorization.v1.ConditionsMap:
+- acb57f5131495e37 A9A35AA35: 모든 효과의 모든 조건에 걸쳐 ID를 키로 사용하는 조건의 맵을 나타낸다.
+  5c9970b090f54bc5 b6df18af42e13a9a A2A9A20A25A12: ConditionsMap에는 Allow 조건이 하나 이상 있거나 Deny 조건이 하나 이상 있어야 한다.
+  93f50b5dd6179859 5300d4a0cecbcebe A39: 조건은 모두 합쳐 128개를 넘을 수 없다.
+  6603b3abb08cdd27 8482531a89c9c321 A129: 조건을 작성한 인가자가 요청을 허용하는지 거부하는지는 이후에 사용할 수 있는 데이터를 대상으로 조건을 평가하여 결정한다.
+  66699b11c166606d 8f5ff05302884ff5 A59A1A6: 맵의 모든 조건이 false로 평가되면 최종 결정은 NoOpinion이어야 한다.
+io.k8s.api.authorization.v1.ConditionsMap/allowConditions:
+- f1c41cece4625bd5 5A34A10: 효과가 Allow인 조건을 담는다.
+  066a22646034a591 5757401c1df093e9 A35A9A24A4: 이런 조건이 하나라도 true로 평가되면 ConditionsMap 전체가 Allow로 평가되어야 한다.
+io.k8s.api.authorization.v1.ConditionsMap/denyConditions:
+- ec5b674fce3eafe8 4A34A9: 효과가 Deny인 조건을 담는다.
+  6274775d765b1bf7 27a10b36aa2d9f5b A42A9A24A3: 이런 조건이 하나라도 true 또는 오류로 평가되면 ConditionsMap 전체가 Deny로 평가되어야 한다.
+io.k8s.api.authorization.v1.ConditionsMap/noOpinionConditions:
+- 65f05ab44f668a1a 2A6A34A1A12: 효과가 NoOpinion인 조건을 담는다.
+  ce8c1b645a897ca3 b2a1de6f81d022dd A42A9A24A1A6: 이런 조건이 하나라도 true 또는 오류로 평가되면 ConditionsMap 전체가 NoOpinion으로 평가되어야 한다.
 io.k8s.api.authorization.v1.FieldSelectorAttributes:
 - ac90f006eeb5243a A4A7A37: 필드를 기준으로 제한된 접근을 나타낸다.
   434cd8dbab5e0545 89476bdd6d8023c5 A28: 웹훅 작성자에게는 다음을 권장한다.
@@ -38,6 +110,14 @@ io.k8s.api.authorization.v1.LocalSubjectAccessReview/spec:
   a399e317610d07e3 37521ef1bb877440 A19: 비어 있으면 기본값이 적용된다.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/status:
 - 5aa30e46d7df4b52 70: 서버가 채우며 요청의 허용 여부를 나타낸다.
+io.k8s.api.authorization.v1.NamedConditionsAwareDecision:
+- c05ee64f9eebf469 A4A9A4A15A9A4A35: 이름이 있는 ConditionsAwareDecision이며, 유니온으로 묶인 인가자가 반환한다.
+io.k8s.api.authorization.v1.NamedConditionsAwareDecision/authorizerName:
+- 36669d4cbad2e800 10A72A77AAA14: 조건을 작성한 인가자의 이름이며, 조건을 평가할 때 API 서버 레플리카가 서로 다르더라도 올바른 Decision을 올바른 인가자와 짝지을 수 있게 한다.
+  421822025106cf02 f9f0056d64cb740a A26: 이름은 시간이 지나도 동일하게 유지되어야 한다.
+  b47006b23bf8dfbd 16c73086a64c9888 A68: 이 이름은 해당 유니온 인가자 안에서 고유해야 하며, 전역에서 고유할 필요는 없다.
+io.k8s.api.authorization.v1.NamedConditionsAwareDecision/decision:
+- 4acc2dbcbb58be03 56: 인가자가 반환한 내부 결정을 담는다.
 io.k8s.api.authorization.v1.NonResourceAttributes:
 - 04b8ef2e857a1deb A2A7A79A18: 리소스가 아닌 대상을 요청할 때 Authorizer 인터페이스에 제공되는 인가 속성을 담는다.
 io.k8s.api.authorization.v1.NonResourceAttributes/path:
@@ -115,6 +195,10 @@ io.k8s.api.authorization.v1.SelfSubjectAccessReview/spec:
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec:
 - f69e5811373874a1 A3A6A5A5A35A19A15A7A18: 접근 요청의 내용이다. resourceAttributes와 nonResourceAttributes 중 정확히 하나를 설정해야 한다.
 - 060a3e507dd4cbf7 A3A6A5A5A35A11A7A12A12A2A7A12A18: 접근 요청의 내용이다. ResourceAuthorizationAttributes와 NonResourceAuthorizationAttributes 중 정확히 하나를 설정해야 한다.
+io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/authorizationOptions:
+- 69e7f5ea0ba0e277 13A66: 클라이언트의 인가 처리 능력을 지정하는 옵션을 담는다.
+  4c9235df1752c967 b117751a4317f4f5 A72: 설정하지 않으면 하위 호환성을 위해 무조건적 인가만 지원된다.
+  0ce1a0bcd0b8501a bdba43ed22942e9c A10A10A30: ConditionalAuthorization 기능을 활성화해야 한다.
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/nonResourceAttributes:
 - 9700b35d9ce94456 3A7A57: 리소스가 아닌 대상에 접근하는 요청의 정보이다.
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/resourceAttributes:
@@ -153,8 +237,15 @@ io.k8s.api.authorization.v1.SubjectAccessReviewStatus:
 - 7a8d10ffc505f34b A6A5A5A5: SubjectAccessReviewStatus
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/allowed:
 - e33be7cb314fa010 17A42: '필수: 액션이 허용되면 true, 그렇지 않으면 false이다.'
+- e5720c7241796481 52: 액션이 허용되면 true, 그렇지 않으면 false이다.
+  d50bfbb101d7453b 45667625da50e941 58A10: allowed=true는 denied=true 및 conditionalDecision != nil과 함께 사용할 수 없다.
+io.k8s.api.authorization.v1.SubjectAccessReviewStatus/conditionalDecision:
+- 78d0e2df6b073c96 11A60A14A44A27A30A9A4A7A3A9A4A9A4A7A3A6A4A3A1A35A6A5A5A5A9A6A5A5A5A10A30A13A7A12A9A5A4A10A10A30: 인가자가 반환한 조건부 결정을 나타낸다. conditionalDecision이 설정되어 있으면 allowed, denied, reason, evaluationError는 각각 제로 값이어야 한다. Allow/Deny/NoOpinion 결정은 SubjectAccessReviewStatus.Allowed와 SubjectAccessReviewStatus.Denied만으로 표현할 수 있으므로, 최상위 결정 타입은 ConditionsAwareDecisionTypeConditionsMap 또는 ConditionsAwareDecisionTypeUnion이어야 한다. spec.authorizationOptions.handledDecisionTypes에 `ConditionsMap`과 `Union`이 포함된 경우에만 설정할 수 있다. ConditionalAuthorization 기능을 활성화해야 한다.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/denied:
 - 7fc92b7e9f7aebc1 16A41A93A19A12: '선택 사항: 액션이 거부되면 true, 그렇지 않으면 false이다. allowed와 denied가 모두 false이면 인가자가 그 액션의 인가 여부를 판단하지 않은 것이다. Allowed가 true이면 Denied는 true일 수 없다.'
+- 29d9b804e8bcc673 16: '선택 사항: 액션이 거부되면 true, 그렇지 않으면 false이다.'
+  d4f86f56872ec3d1 31e3797cf8fa6c83 A41A42A72: allowed가 false이고 denied가 false이며 conditionalDecision이 설정되어 있지 않으면 인가자가 그 액션의 인가 여부를 판단하지 않은 것이다.
+  af1a2fb94c48d465 8ed130f91e36370b 58A10: denied=true는 allowed=true 및 conditionalDecision != nil과 함께 사용할 수 없다.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/evaluationError:
 - 832def818a8e30b7 10A66: 인가 확인 중에 오류가 발생했음을 나타낸다.
   765cb7c7e903097a 86f49a58e6c91723 A89: 오류가 발생하더라도 인가 여부를 판단할 수 있는 경우는 얼마든지 있다.
@@ -177,3 +268,5 @@ io.k8s.api.authorization.v1.SubjectRulesReviewStatus/nonResourceRules:
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/resourceRules:
 - 4c8a70f918540ac2 8A61: 주체가 리소스에 수행할 수 있는 액션의 목록이다.
   314186815aea78d8 8f64bfba23c9d627 A72: 목록의 순서에는 의미가 없으며, 항목이 중복되거나 빠져 있을 수 있다.
+io.k8s.api.authorization.v1.UnconditionalDecision:
+- f24a56e6302f0d86 A12A61: 무조건적 결정과 관련된 데이터를 나타낸다.

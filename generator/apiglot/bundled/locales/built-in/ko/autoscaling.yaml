@@ -151,6 +151,7 @@ io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/reason:
 - 831e1b9fbc3881f4 47: 컨디션의 상태가 마지막으로 바뀐 사유이다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/status:
 - 2a70e2b2ce46fea0 31A3A4A6: 컨디션의 상태(True, False, Unknown)이다.
+- e288fb68eb42654d 44A3A4A6: 컨디션의 상태이며 True, False, Unknown 중 하나여야 한다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/type:
 - 872749f023886a26 32: 현재 컨디션을 나타낸다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerList:

@@ -5,9 +5,13 @@ io.k8s.api.batch.v1.CronJob:
 io.k8s.api.batch.v1.CronJob/spec:
 - 9479965a4cfd962a A62: 스케줄을 포함하여 크론잡의 의도한 동작을 정의한 명세이다.
   b604eb0259971e35 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 4a3619c9a3b58a90 72: 스케줄을 포함하여 크론잡의 의도한 동작을 정의한 명세이다.
+  c1d47ea95b984b59 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.CronJob/status:
 - 6baa8c1dc34da911 A22: 크론잡의 현재 상태이다.
   2946fad33da7558c 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 5bca8e78f3027cf1 34: 크론잡의 현재 상태이다.
+  9970462c44ea0c70 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.CronJobList:
 - 918354f0fff6647e A3A2A26: 크론잡 목록이다.
 io.k8s.api.batch.v1.CronJobList/items:
@@ -23,24 +27,38 @@ io.k8s.api.batch.v1.CronJobSpec/concurrencyPolicy:
 - a31a7eae7a60bf23 6A3A20: 크론잡의 동시 실행을 허용한다.
 - a443ee788e9e428a 62: 동시 실행을 금지하며, 이전 실행이 아직 끝나지 않았으면 다음 실행을 건너뛴다.
 - ee34e82f9c0cf143 50: 현재 실행 중인 잡을 취소하고 새 잡으로 교체한다.
+- d99990600fc52ce1 11A47A2: 잡의 동시 실행을 처리하는 방법을 지정한다.
+  dd8612a137c066fa 867eade567bb07d2 A13: 허용 값은 다음과 같다.
 io.k8s.api.batch.v1.CronJobSpec/failedJobsHistoryLimit:
 - 052e50d405eb5a51 A36: 실패로 끝난 잡의 보존 개수이다.
   8bd980fc8f5355b9 32ece9309e362e6a A28: 값은 음이 아닌 정수여야 한다.
   fa5bdf9ab46a73e8 0b370f0837de1e0a A9: 기본값은 1이다.
+- 518656a0490039ba 6A3A6A43: 실패로 끝난 잡의 보존 개수이다.
+  c98e7fb79fe00200 32ece9309e362e6a A28: 값은 음이 아닌 정수여야 한다.
+  005e65357ed274e3 0b370f0837de1e0a A9: 기본값은 1이다.
 io.k8s.api.batch.v1.CronJobSpec/jobTemplate:
 - 78c5b7d0266da98e A45A3A2: 크론잡을 실행할 때 생성할 잡을 지정한다.
+- 8c1106ed943797f0 3A53A3A2: 크론잡을 실행할 때 생성할 잡을 지정한다.
 io.k8s.api.batch.v1.CronJobSpec/schedule:
 - 628b0cc293457253 A12A35A3: Cron 형식의 스케줄이다(https://en.wikipedia.org/wiki/Cron 참고).
+- 57c780d53b7206a0 23A35A3: Cron 형식의 스케줄이다(https://en.wikipedia.org/wiki/Cron 참고).
 io.k8s.api.batch.v1.CronJobSpec/startingDeadlineSeconds:
 - ded1f1593f7c760b A76: '선택 사항: 어떤 이유로든 예정된 시각을 놓친 잡을 시작할 수 있는 기한(초)이다.'
   87cb09aa9bb16a8c 049a571cad208bb6 A44: 실행 시기를 놓친 잡은 실패한 것으로 집계된다.
+- df56600fab0a3916 8A7A88: '선택 사항: 어떤 이유로든 예정된 시각을 놓친 잡을 시작할 수 있는 기한(초)이다.'
+  db1441f70379f2a2 049a571cad208bb6 A44: 실행 시기를 놓친 잡은 실패한 것으로 집계된다.
 io.k8s.api.batch.v1.CronJobSpec/successfulJobsHistoryLimit:
 - 6c75ae3019ef0bb1 A40: 성공으로 끝난 잡의 보존 개수이다.
   7d883a8fae93f102 32ece9309e362e6a A28: 값은 음이 아닌 정수여야 한다.
   6c34d139f4dca591 61f3e9e5a73c5aae A9: 기본값은 3이다.
+- b65a489db0b2d134 10A3A6A47: 성공으로 끝난 잡의 보존 개수이다.
+  3b541c2daaa24b0e 32ece9309e362e6a A28: 값은 음이 아닌 정수여야 한다.
+  a89398cb2063bd7a 61f3e9e5a73c5aae A9: 기본값은 3이다.
 io.k8s.api.batch.v1.CronJobSpec/suspend:
 - f131c8e0c05964e2 A94: 컨트롤러가 이후의 실행을 일시 중지하게 하는 플래그이며, 이미 시작된 실행에는 적용되지 않는다.
   feeb5f2165498891 091922e67c5d0453 A14: 기본값은 false이다.
+- 3fd784c2e4033fe0 105: 컨트롤러가 이후의 실행을 일시 중지하게 하는 플래그이며, 이미 시작된 실행에는 적용되지 않는다.
+  1488513bb99faee6 091922e67c5d0453 A14: 기본값은 false이다.
 io.k8s.api.batch.v1.CronJobSpec/timeZone:
 - 1e08f323fbc08c74 A59A24: 지정한 스케줄의 시간대 이름이다(https://en.wikipedia.org/wiki/List_of_tz_database_time_zones 참고).
   b3ab44dba03e37ab e9689e6daf69ef1a A74: 지정하지 않으면 기본값은 kube-controller-manager 프로세스의 시간대이다.
@@ -48,6 +66,12 @@ io.k8s.api.batch.v1.CronJobSpec/timeZone:
   1aada221c20bf23e 77c324b7810c8443 A80: 시스템 전역 시간대 데이터베이스를 찾을 수 없으면 번들로 포함된 데이터베이스를 대신 사용한다.
   1a7056197e3d84e9 4bcc810f06882234 A50A3A70A41A6A3A3: 크론잡이 존재하는 동안 시간대 이름이 유효하지 않게 되거나 호스트 구성이 바뀌어 그렇게 되면, 컨트롤러는 새 잡 생성을 중지하고 사유가 UnknownTimeZone인 시스템 이벤트를 생성한다.
   39545df268c2bc8f 7682821a2f2fd9e8 A92: 자세한 내용은 https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones 문서를 참고한다.
+- a4b467542b904aef 4A65A24: 지정한 스케줄의 시간대 이름이다(https://en.wikipedia.org/wiki/List_of_tz_database_time_zones 참고).
+  c2173ddd251bae00 e9689e6daf69ef1a A74: 지정하지 않으면 기본값은 kube-controller-manager 프로세스의 시간대이다.
+  5260247c8ae8ac4b 7df34585a7337d07 A91AAA12A3A50: 크론잡을 검증할 때는 API 서버가, 실행할 때는 컨트롤러 매니저가 시스템 전역 시간대 데이터베이스에서 유효한 시간대 이름의 집합과 시간대 오프셋을 로드한다.
+  6598e8e003dd789f 77c324b7810c8443 A80: 시스템 전역 시간대 데이터베이스를 찾을 수 없으면 번들로 포함된 데이터베이스를 대신 사용한다.
+  8a63a1dd11335ab2 4bcc810f06882234 A50A3A70A41A6A3A3: 크론잡이 존재하는 동안 시간대 이름이 유효하지 않게 되거나 호스트 구성이 바뀌어 그렇게 되면, 컨트롤러는 새 잡 생성을 중지하고 사유가 UnknownTimeZone인 시스템 이벤트를 생성한다.
+  d02377cf0d7addbe 7682821a2f2fd9e8 A92: 자세한 내용은 https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones 문서를 참고한다.
 io.k8s.api.batch.v1.CronJobStatus:
 - 2bd63766c342498c A3A2A40: 크론잡의 현재 상태를 나타낸다.
 io.k8s.api.batch.v1.CronJobStatus/active:
@@ -61,15 +85,25 @@ io.k8s.api.batch.v1.Job:
 io.k8s.api.batch.v1.Job/spec:
 - 1bd8153db70b1e49 A38: 잡의 의도한 동작을 정의한 명세이다.
   2b4b54ebaf7277b7 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 3a3a39867fcdf04c 48: 잡의 의도한 동작을 정의한 명세이다.
+  3b24de388a70b5bc 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.Job/status:
 - 3770199177a43b01 A18: 잡의 현재 상태이다.
   0a6359483b102845 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 910eb5ddab4d3077 30: 잡의 현재 상태이다.
+  3666b69678aca795 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.JobCondition:
 - 5ee4d99ec7634e57 A2A35: 잡의 현재 상태를 나타낸다.
 io.k8s.api.batch.v1.JobCondition/lastProbeTime:
 - b74ef1d4415c719c A29: 컨디션을 마지막으로 확인한 시각이다.
+- cfc3b7688f73988d 4A4A38: 컨디션을 마지막으로 확인한 시각이다.
+io.k8s.api.batch.v1.JobCondition/message:
+- 8eba7eb6a53ad574 65: 마지막 상태 전환의 세부 정보를 사람이 읽을 수 있게 설명한 메시지이다.
+io.k8s.api.batch.v1.JobCondition/reason:
+- a6855d4f6396cc9f 52: 컨디션의 상태가 마지막으로 바뀐 사유를 간략히 나타낸다.
 io.k8s.api.batch.v1.JobCondition/type:
 - 0920ea8609d72390 A17A9A5: 잡 컨디션의 타입으로, Complete 또는 Failed이다.
+- 80dea2550d3630d4 27A9A5: 잡 컨디션의 타입으로, Complete 또는 Failed이다.
 io.k8s.api.batch.v1.JobList:
 - 8ee643a154fc9ee7 A2A22: 잡 목록이다.
 io.k8s.api.batch.v1.JobList/items:
@@ -99,12 +133,17 @@ io.k8s.api.batch.v1.JobSpec:
 io.k8s.api.batch.v1.JobSpec/activeDeadlineSeconds:
 - dcc98245ff4d5bdb A46A95: 잡이 startTime부터 계속 액티브 상태로 있을 수 있는 기간(초, 양의 정수만 허용)으로, 이 기간이 지나면 시스템이 잡의 종료를 시도한다.
   4fe2cae5c05609ee a1a536433e48fc55 A2A88A16: 잡이 생성 시점에 또는 업데이트로 일시 중지되면 이 타이머는 사실상 멈추고, 잡이 재개될 때 재설정된다.
+- fb9d8243afca1da7 6A7A53A95: 잡이 startTime부터 계속 액티브 상태로 있을 수 있는 기간(초, 양의 정수만 허용)으로, 이 기간이 지나면 시스템이 잡의 종료를 시도한다.
+  94828483746137b1 a1a536433e48fc55 A2A88A16: 잡이 생성 시점에 또는 업데이트로 일시 중지되면 이 타이머는 사실상 멈추고, 잡이 재개될 때 재설정된다.
 io.k8s.api.batch.v1.JobSpec/backoffLimit:
 - f5ed5eee44d893c5 A52: 이 잡을 실패로 표시하기 전까지의 재시도 횟수를 지정한다.
   d811383fa8010269 6a8ea97b994649c5 A22A4A2A8A6A13: backoffLimitPerIndex(Indexed 잡 전용)를 지정하지 않는 한 기본값은 6이다.
   fb175aa1a1074c88 7793c30951329a9c A10A4A2A22A14: backoffLimitPerIndex를 지정하면 backoffLimit의 기본값은 2147483647이다.
 - f5ed5eee44d893c5 A52: 이 잡을 실패로 표시하기 전까지의 재시도 횟수를 지정한다.
   fc92845a9badd86d e79cb4a7f60d2471 A9: 기본값은 6이다.
+- c44d50c85d6e2b30 7A57: 이 잡을 실패로 표시하기 전까지의 재시도 횟수를 지정한다.
+  33f6c305d021593a 6a8ea97b994649c5 A22A4A2A8A6A13: backoffLimitPerIndex(Indexed 잡 전용)를 지정하지 않는 한 기본값은 6이다.
+  d6cd343757d30216 7793c30951329a9c A10A4A2A22A14: backoffLimitPerIndex를 지정하면 backoffLimit의 기본값은 2147483647이다.
 io.k8s.api.batch.v1.JobSpec/backoffLimitPerIndex:
 - 001a600a346a7df5 A80: 인덱스별 재시도 횟수의 한도로, 이를 넘으면 그 인덱스는 실패로 표시된다.
   fb71a7937a8aaeae c387891c24450324 A99: 활성화하면 인덱스별 실패 횟수가 파드의 batch.kubernetes.io/job-index-failure-count 어노테이션에 기록된다.
@@ -116,6 +155,10 @@ io.k8s.api.batch.v1.JobSpec/backoffLimitPerIndex:
   5d738a5f3d28e138 6f9af0fbc0293aec A18: 이 필드는 변경할 수 없다.
   ddafbd059b63627c 3ed75ea74817910f A19: 베타 필드이다.
   f2bbd0e0a7dfe4e7 fe3d45af1d512ca8 A17A2A6A4A2A40: '`JobBackoffLimitPerIndex` 기능 게이트가 활성화되어 있으면 사용할 수 있다(기본적으로 활성화됨).'
+- 40515e1c44c77a9b 7A4A2A85: 인덱스별 재시도 횟수의 한도로, 이를 넘으면 그 인덱스는 실패로 표시된다.
+  d3305f2e5d2b90ff c387891c24450324 A99: 활성화하면 인덱스별 실패 횟수가 파드의 batch.kubernetes.io/job-index-failure-count 어노테이션에 기록된다.
+  6f36c57b20547c0a 11dc148952516f47 A17A13A3A12A18A4: 잡의 completionMode가 Indexed이고 파드의 재시작 정책이 Never인 경우에만 설정할 수 있다.
+  fa47ebdbb28ac3e6 6f9af0fbc0293aec A18: 이 필드는 변경할 수 없다.
 io.k8s.api.batch.v1.JobSpec/completionMode:
 - aeaa56c1deed01e4 10A15A23: 파드의 완료를 추적하는 방법을 지정한다.
   2e7477c26f8a0758 5107a04a3d41f466 A6A2A15A6: '`NonIndexed`(기본값) 또는 `Indexed`이다.'
@@ -138,6 +181,10 @@ io.k8s.api.batch.v1.JobSpec/completions:
   a4c9a8c052541fda b27880a93628666f A107: null로 설정하면 파드가 하나라도 성공할 때 모든 파드가 성공한 것으로 보며, parallelism에는 임의의 양수를 지정할 수 있다.
   b97166a20ff538b9 0a25a3f2673c3e0e A86: 1로 설정하면 parallelism이 1로 제한되고, 그 파드가 성공하면 잡이 성공한 것으로 본다.
   3b2421c07d7de09a a76beb9eaa400c7f A75: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
+- 8886ffec17bbeb6a 83: 잡을 실행할 때 성공적으로 끝나야 하는 파드 수를 지정한다.
+  36b2a61d75010a88 b27880a93628666f A107: null로 설정하면 파드가 하나라도 성공할 때 모든 파드가 성공한 것으로 보며, parallelism에는 임의의 양수를 지정할 수 있다.
+  d7103538b9c7559b 0a25a3f2673c3e0e A86: 1로 설정하면 parallelism이 1로 제한되고, 그 파드가 성공하면 잡이 성공한 것으로 본다.
+  65d572f0f54ec8b1 a76beb9eaa400c7f A75: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
 io.k8s.api.batch.v1.JobSpec/managedBy:
 - e4786e34bf859f1f A6A40A2: 잡을 관리하는 컨트롤러를 나타낸다.
   d482b8a624b4367a 4355d2ab557225d5 A4A131A31: 쿠버네티스 잡 컨트롤러는 이 필드가 아예 없거나 필드 값이 예약된 문자열 `kubernetes.io/job-controller`인 잡을 조정하지만, 사용자 정의 값이 지정된 잡은 조정하지 않는다.
@@ -170,15 +217,28 @@ io.k8s.api.batch.v1.JobSpec/maxFailedIndexes:
   cd46522df3dbafc6 31817fb734a83def A65: completions가 10^5보다 크면 필수이며 10^4 이하여야 한다.
   bac68f934b4c725d 3ed75ea74817910f A19: 베타 필드이다.
   77262b5004bda3db fe3d45af1d512ca8 A17A2A6A4A2A40: '`JobBackoffLimitPerIndex` 기능 게이트가 활성화되어 있으면 사용할 수 있다(기본적으로 활성화됨).'
+- 53748d5d4d0f4fdb 3A5A62A21A4A2A9: backoffLimitPerIndex가 설정된 경우, 잡을 실패로 표시하기 전까지 허용할 실패 인덱스의 최대 개수를 지정한다.
+  69f0aac1b3c6bf31 d2677398e74ff69b A53A12A32: 실패한 인덱스 수가 이 값을 초과하면 잡 전체가 Failed로 표시되고 실행이 종료된다.
+  3362adbff8067a85 f107f419792b82b2 A72A7A11: null로 두면 모든 인덱스가 계속 실행되며 잡에 `Complete` 컨디션이 설정된다.
+  2fe1af4713812a75 6184321cc48fa1ca A30A4A2A9: backoffLimitPerIndex가 설정된 경우에만 지정할 수 있다.
+  443a2ba3ffdc9662 6762ef4d9fd5a2a2 A27: null 또는 completions 이하의 값을 지정할 수 있다.
+  74a352cee4c4bf92 31817fb734a83def A65: completions가 10^5보다 크면 필수이며 10^4 이하여야 한다.
 io.k8s.api.batch.v1.JobSpec/parallelism:
 - c17b847edca3f436 A66: 잡이 동시에 실행할 파드의 의도한 최대 개수를 지정한다.
   961c105ee3c053c9 4a999f3bcae4964b A159: ((.spec.completions - .status.successful) < .spec.parallelism)인 경우, 즉 남은 작업이 최대 병렬 처리 수보다 적은 경우에는 안정 상태에서 실제로 실행되는 파드 수가 이 값보다 적다.
   f61c6342c81627af a76beb9eaa400c7f A75: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
+- 4c9aa93f4d6efe59 78: 잡이 동시에 실행할 파드의 의도한 최대 개수를 지정한다.
+  d2e366d27586363d 4a999f3bcae4964b A159: ((.spec.completions - .status.successful) < .spec.parallelism)인 경우, 즉 남은 작업이 최대 병렬 처리 수보다 적은 경우에는 안정 상태에서 실제로 실행되는 파드 수가 이 값보다 적다.
+  cdee7b48dd932a48 a76beb9eaa400c7f A75: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
 io.k8s.api.batch.v1.JobSpec/podFailurePolicy:
 - ce64b0101cfb9d68 A37: 실패한 파드를 처리하는 정책을 지정한다.
   de82c23696511625 a57b0fceb9231238 A103: 구체적으로는 여러 액션과, 각 액션을 수행하려면 충족해야 하는 조건을 지정할 수 있다.
   4850f28fe31730b1 225737818647868b A136A4: 비어 있으면 기본 동작에 따라 실패한 파드의 카운터(잡의 .status.failed 필드)를 올린 뒤 그 값을 backoffLimit과 비교한다.
   a61321b7dfa6da30 313f61769f082dd1 A44A5A1A6: 이 필드는 restartPolicy=OnFailure와 함께 사용할 수 없다.
+- ea188f395d128874 3A6A43: 실패한 파드를 처리하는 정책을 지정한다.
+  fae7bfef129c7616 a57b0fceb9231238 A103: 구체적으로는 여러 액션과, 각 액션을 수행하려면 충족해야 하는 조건을 지정할 수 있다.
+  7064dbc029457f83 225737818647868b A136A4: 비어 있으면 기본 동작에 따라 실패한 파드의 카운터(잡의 .status.failed 필드)를 올린 뒤 그 값을 backoffLimit과 비교한다.
+  051140f9ffb6644d 313f61769f082dd1 A44A5A1A6: 이 필드는 restartPolicy=OnFailure와 함께 사용할 수 없다.
 io.k8s.api.batch.v1.JobSpec/podReplacementPolicy:
 - 98a9e7b1ff08ecee 3A10A37A3: 교체 파드를 언제 생성할지 지정한다.
   7e7849436eec23a6 0f48bb7964b96017 A16: 허용 값은 다음과 같다.
@@ -199,10 +259,18 @@ io.k8s.api.batch.v1.JobSpec/scheduling:
   0419b3faeba73fa6 5ebefa8289b0b406 A13A76: 생략하면 기본값으로 basic 스케줄링 정책이 적용되어, 표준 방식대로 파드를 하나씩 스케줄링한다.
   35931f1f538977ef 381687978813c9af A34A7A3A13: 알파 필드이며 WorkloadWithJob 기능 게이트를 활성화해야 한다.
   809e625bc7e3bfc0 d2c2aae924cd5059 A64A29: 생성 후에는 policy.gang.minCount 외에 어떤 값도 변경할 수 없으며, 이 필드를 추가하거나 제거할 수도 없다.
+- 04d22c1c16b0a067 20A12A29A2: 이 잡의 워크로드 인식 스케줄링 구성을 정의한다.
+  08031dd4291b2795 73f7a98697efa690 A103: 설정하면 스케줄링 정책(basic 또는 gang), 토폴로지 제약 조건, 중단 모드, 공유 리소스클레임을 지정한다.
+  0419b3faeba73fa6 5ebefa8289b0b406 A13A76: 생략하면 잡에 기본값으로 basic 스케줄링 정책이 적용되어, 표준 방식대로 파드를 하나씩 스케줄링한다.
+  b7d019bed2389245 646c3937ac62938d A20A7A3A13: 이 필드는 WorkloadWithJob 기능 게이트로 제어된다.
+- d2c2aae924cd5059 A64A29: 이 필드는 설정 여부까지 포함하여 변경할 수 없으며, 생성 후에는 policy.gang.minCount만 변경할 수 있다.
 io.k8s.api.batch.v1.JobSpec/selector:
 - 44a07a07e638f985 A44: 파드를 선택하는 레이블 쿼리로, 선택된 파드의 수가 잡의 파드 수와 일치해야 한다.
   f2232b724be65089 ffdef6313e7a66ed A35: 보통은 시스템이 이 필드를 대신 설정한다.
   65cf0b96d7b7ca7a 29fd5591c690d415 A82: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
+- a824efbd74045dca 55: 파드를 선택하는 레이블 쿼리로, 선택된 파드의 수가 잡의 파드 수와 일치해야 한다.
+  9b0d7e277be3b032 ffdef6313e7a66ed A35: 보통은 시스템이 이 필드를 대신 설정한다.
+  be2a749accf6e13e 29fd5591c690d415 A82: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
 io.k8s.api.batch.v1.JobSpec/successPolicy:
 - bee5759dbd818f77 7A30A26: 잡을 언제 성공으로 판정할 수 있는지 정하는 정책이다.
   2959e78ee81a5ad8 1eec426faa388b8f A34A77: 비어 있으면 기본 동작이 적용되어, 성공한 파드 수가 completions와 같을 때만 잡이 성공으로 판정된다.
@@ -221,6 +289,9 @@ io.k8s.api.batch.v1.JobSpec/template:
 - 9a4e1e2e9ee5b09e A48: 잡을 실행할 때 생성할 파드를 정의한다.
   bd1b3f67203fd936 57eb45f80733e9a3 A32A14A6A1A6: template.spec.restartPolicy의 허용 값은 "Never" 또는 "OnFailure"뿐이다.
   e6d620ea63c88eaf a76beb9eaa400c7f A75: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
+- 456099bcc6a29b7f 57: 잡을 실행할 때 생성할 파드를 정의한다.
+  e6c0ce7910d2b2cc 57eb45f80733e9a3 A32A14A6A1A6: template.spec.restartPolicy의 허용 값은 "Never" 또는 "OnFailure"뿐이다.
+  9011629838916a15 a76beb9eaa400c7f A75: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
 io.k8s.api.batch.v1.JobSpec/ttlSecondsAfterFinished:
 - 507ffedb69a17b61 3A6A4A27A32A9A5: 실행이 끝난(Complete 또는 Failed) 잡의 수명을 제한한다.
   d30e4cd9f412bfc0 fece95b1bc90f7dd A18A6A4A15A46: 이 필드를 설정한 잡은 끝난 후 ttlSecondsAfterFinished가 지나면 자동 삭제 대상이 된다.
@@ -296,9 +367,13 @@ io.k8s.api.batch.v1.JobTemplateSpec:
 io.k8s.api.batch.v1.JobTemplateSpec/metadata:
 - 3dd710f736b19064 A54: 이 템플릿으로 생성하는 잡의 표준 오브젝트 메타데이터이다.
   72b7d9a6aede57a9 03d756ab96962417 A84: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
+- 8ceeb68341c0f04b 68: 이 템플릿으로 생성하는 잡의 표준 오브젝트 메타데이터이다.
+  73cd3f42ef99b87e 03d756ab96962417 A84: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
 io.k8s.api.batch.v1.JobTemplateSpec/spec:
 - eb4387b27b1de677 A40: 잡의 의도한 동작을 정의한 명세이다.
   3bf47a3d13b19c7b 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- fe6eb17cf7589d82 50: 잡의 의도한 동작을 정의한 명세이다.
+  d92d6e9944afe37c 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.PodFailurePolicy:
 - b038328570cedfab A2A6A46A4: 실패한 파드가 backoffLimit에 미치는 영향을 정의한다.
 io.k8s.api.batch.v1.PodFailurePolicy/rules:
@@ -307,6 +382,11 @@ io.k8s.api.batch.v1.PodFailurePolicy/rules:
   cd450fddc119fea7 56d4ad2cb7085761 A16A41: 파드 실패와 일치하는 규칙이 나오면 나머지 규칙은 무시된다.
   116c4c74a7791a93 3323986bedca3805 A19A101A4: 파드 실패와 일치하는 규칙이 없으면 기본 동작에 따라 파드 실패 카운터를 올린 뒤 그 값을 backoffLimit과 비교한다.
   e684a7b11bb26c95 1cb745089eae1183 A23: 요소는 최대 20개까지 허용된다.
+- c1e33ba7138101df 35: 파드 실패 정책 규칙의 목록이다.
+  48ea4c805b8f1f55 0ef0e53718898971 A26: 규칙은 순서대로 평가된다.
+  5ca4eb473722fba6 56d4ad2cb7085761 A16A41: 파드 실패와 일치하는 규칙이 나오면 나머지 규칙은 무시된다.
+  30b09e54c0a782bd 3323986bedca3805 A19A101A4: 파드 실패와 일치하는 규칙이 없으면 기본 동작에 따라 파드 실패 카운터를 올린 뒤 그 값을 backoffLimit과 비교한다.
+  9edc871c7e1f01c3 1cb745089eae1183 A23: 요소는 최대 20개까지 허용된다.
 io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement:
 - ee647a32d0032557 A2A6A5A1A3A4A82: 실패한 파드를 컨테이너 종료 코드에 따라 처리하기 위한 요구 사항을 정의한다.
   d59c1a71eeb18d8b 8af4d8211b209dbb A42A75A20A8A18A20: 구체적으로는 각 앱 컨테이너의 상태(파드의 .status.containerStatuses 필드)와 초기화 컨테이너의 상태(파드의 .status.initContainerStatuses 필드)에서 .state.terminated.exitCode를 조회한다.
@@ -315,6 +395,9 @@ io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/containerName:
 - af923d04dd6810b9 A62: 지정한 이름의 컨테이너에서만 종료 코드를 검사한다.
   1c18257385e21d89 6c2bc68c5a0fa8aa A36: null이면 규칙은 모든 컨테이너에 적용된다.
   d6ac9ef1cb291dcd a32816eb3c916919 A46A29: 지정하는 경우 파드 템플릿에 있는 컨테이너 또는 initContainer의 이름 중 하나와 일치해야 한다.
+- a0aff68cf3a9b805 9A66: 지정한 이름의 컨테이너에서만 종료 코드를 검사한다.
+  85b8978b3652b325 6c2bc68c5a0fa8aa A36: null이면 규칙은 모든 컨테이너에 적용된다.
+  5160a4072509785a a32816eb3c916919 A46A29: 지정하는 경우 파드 템플릿에 있는 컨테이너 또는 initContainer의 이름 중 하나와 일치해야 한다.
 io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/operator:
 - 90d49ca62d118adb A73: 컨테이너 종료 코드와 지정한 값 사이의 관계를 나타낸다.
   1e53bf2ae495012a 2a457d54a3ebabcc A71: 성공적으로 완료된(종료 코드 0) 컨테이너는 요구 사항 검사에서 제외된다.
@@ -323,6 +406,9 @@ io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/operator:
 - e249f2ef54910901 A2A125A38: 'NotIn: 컨테이너 종료 코드(''containerName'' 필드로 제한하지 않았고 컨테이너가 여럿이면 코드도 여러 개일 수 있다) 중 적어도 하나가 지정된 값의 집합에 없으면 요구 사항이 충족된다.'
 - fdc07f72f34ea8a8 A48: 앞으로 값이 더 추가될 수 있다.
   d512215b51463914 30a0d49ac1fc5dea A74: 클라이언트는 알 수 없는 연산자가 있으면 요구 사항이 충족되지 않은 것으로 간주해야 한다.
+- 4f26840e0a9c28c0 82: 컨테이너 종료 코드와 지정한 값 사이의 관계를 나타낸다.
+  b13cc415ddb10d4b 2a457d54a3ebabcc A71: 성공적으로 완료된(종료 코드 0) 컨테이너는 요구 사항 검사에서 제외된다.
+  6d96b5d8ae8d8f28 0f48bb7964b96017 A16: 허용 값은 다음과 같다.
 io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/values:
 - 05ad8913eb4c0062 A22: 값의 집합을 지정한다.
   fb1729bda03ecf88 8ed9c98f4f934d26 A124: 반환된 각 컨테이너 종료 코드(컨테이너가 여럿이면 코드도 여러 개일 수 있다)는 연산자에 따라 이 값의 집합과 비교된다.
@@ -330,15 +416,26 @@ io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/values:
   8947682bf81501a6 2e37a399be308569 A22A9: In 연산자에는 값 '0'을 사용할 수 없다.
   5dc032e828c3c1af d5ee8d7f7c095bd4 A26: 요소가 적어도 하나 필요하다.
   00bfcb0b2badbc5b 33d3cb1429805e8c A23: 요소는 최대 255개까지 허용된다.
+- 77f610660c70b7c5 29: 값의 집합을 지정한다.
+  fbbea6c87a53d12c 8ed9c98f4f934d26 A124: 반환된 각 컨테이너 종료 코드(컨테이너가 여럿이면 코드도 여러 개일 수 있다)는 연산자에 따라 이 값의 집합과 비교된다.
+  17825f1b71b9e412 7107952c2c81146b A54: 값의 목록은 정렬되어 있어야 하며 중복이 있어서는 안 된다.
+  53835dc3d6188c2d 2e37a399be308569 A22A9: In 연산자에는 값 '0'을 사용할 수 없다.
+  132165d7e4d62ef5 d5ee8d7f7c095bd4 A26: 요소가 적어도 하나 필요하다.
+  a11fe0220d76efab 33d3cb1429805e8c A23: 요소는 최대 255개까지 허용된다.
 io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern:
 - eaf99840d24a0b45 A2A6A5A1A2A9A58: 실제 파드 컨디션의 타입과 대조할 패턴이다.
 io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern/status:
 - 5ee839e52d5241bd A19A17: 일치해야 하는 파드 컨디션 상태를 지정한다.
   a76d601c51260017 61929437d5452299 A80: 파드 컨디션과 일치하려면 지정한 상태가 파드 컨디션의 상태와 같아야 한다.
   0a959e741c724662 d099c59bbebbc5f7 A9A3: 기본값은 True이다.
+- 24c775723acf9bb5 26A17: 일치해야 하는 파드 컨디션 상태를 지정한다.
+  f7047a4827d19872 61929437d5452299 A80: 파드 컨디션과 일치하려면 지정한 상태가 파드 컨디션의 상태와 같아야 한다.
+  dd8a7ff8d7641326 d099c59bbebbc5f7 A9A3: 기본값은 True이다.
 io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern/type:
 - 65330c020334662f A19A15: 일치해야 하는 파드 컨디션 타입을 지정한다.
   6ae055411718dbc9 d660f74dc9466eaa A73: 파드 컨디션과 일치하려면 지정한 타입이 파드 컨디션의 타입과 같아야 한다.
+- 6292da7ac1bfb66d 24A15: 일치해야 하는 파드 컨디션 타입을 지정한다.
+  399f53794bf9e652 d660f74dc9466eaa A73: 파드 컨디션과 일치하려면 지정한 타입이 파드 컨디션의 타입과 같아야 한다.
 io.k8s.api.batch.v1.PodFailurePolicyRule:
 - 015875a2652de488 A2A6A5A60: 요구 사항이 충족될 때 파드 실패를 처리하는 방법을 정의한다.
   d48a8362a24fd5c4 2fddd5876a3de875 A6A3A9A2A38: 각 규칙에는 onExitCodes와 onPodConditions 중 하나만 사용할 수 있다.
@@ -359,13 +456,27 @@ io.k8s.api.batch.v1.PodFailurePolicyRule/action:
   67ed46e528645a31 f7f65cf4daab58be A33A4A2A9: 이 액션은 backoffLimitPerIndex가 설정된 경우에만 사용할 수 있다.
 - ee58f3a6c4b377a9 A59A31: 파드 실패 시 적용할 수 있는 액션으로, 파드의 잡을 Failed로 표시하고 실행 중인 모든 파드를 종료한다.
 - b81ff3804f105833 A67A84: 파드 실패 시 적용할 수 있는 액션으로, .backoffLimit과 비교하는 카운터(잡의 .status.failed 필드)를 늘리지 않고 교체 파드를 생성한다.
+- da309bf49182395a 73: 요구 사항이 충족될 때 파드 실패에 적용할 액션을 지정한다.
+  edc7a74f9d2227b5 0f48bb7964b96017 A16: 허용 값은 다음과 같다.
+io.k8s.api.batch.v1.PodFailurePolicyRule/name:
+- 5260969ba8b86eb8 29: 파드 실패 정책 규칙의 이름이다.
+  21f2a3c071c5eda5 dc00d3daa8f90412 A15A3A16A24A25: 액션이 FailJob인 규칙 때문에 잡이 실패하면 그 규칙의 이름이 잡 실패 컨디션의 메시지에 포함된다.
+  90ed4c3db4f1b69b 5b7d265fa780eaa4 A24A2A6A5: 컨디션의 사유는 그대로 PodFailurePolicy이다.
+  b3926951fc7ef649 c09a6003dbae6637 A57: 이름이 없는 규칙은 메시지에서 0부터 시작하는 인덱스로 식별된다.
+  d9411e29b55e342c 4953143d7072dc75 A21AAA145A2: 이름은 비어 있지 않은 63자 이하의 DNS 레이블로서 소문자 영숫자나 하이픈만 포함하고 영숫자로 시작하고 끝나야 하며, 잡 안에서 고유해야 한다.
+  fc3efd3a436296e1 71184459bfe33f0a A58A2A6A5A14: 알파 필드이며 PodFailurePolicyName 기능 게이트를 활성화한 서버에서만 적용된다.
 io.k8s.api.batch.v1.PodFailurePolicyRule/onExitCodes:
 - c37391386c8d3068 A46: 컨테이너 종료 코드에 관한 요구 사항이다.
+- e5330cb460ce24fa 2A3A51: 컨테이너 종료 코드에 관한 요구 사항이다.
 io.k8s.api.batch.v1.PodFailurePolicyRule/onPodConditions:
 - 2ef7c7d0117fa04b A41: 파드 컨디션에 관한 요구 사항이다.
   67304d1c7402a35d f674866bb8fd3b41 A55: 요구 사항은 파드 컨디션 패턴의 목록으로 표현된다.
   f36e6ac4eddf8752 74d0590aa8b8c62d A70: 패턴이 하나라도 실제 파드 컨디션과 일치하면 요구 사항이 충족된다.
   b6da4dfc7c19a211 1cb745089eae1183 A23: 요소는 최대 20개까지 허용된다.
+- 5988a35e0dd3be6f 2A2A51: 파드 컨디션에 관한 요구 사항이다.
+  4e76d9e2d272e8ad f674866bb8fd3b41 A55: 요구 사항은 파드 컨디션 패턴의 목록으로 표현된다.
+  558e6cbbbc687fef 74d0590aa8b8c62d A70: 패턴이 하나라도 실제 파드 컨디션과 일치하면 요구 사항이 충족된다.
+  66f8e6a6df4577a6 1cb745089eae1183 A23: 요소는 최대 20개까지 허용된다.
 io.k8s.api.batch.v1.SuccessPolicy:
 - f79bb35517cd3b8d A6A19A56: 일부 인덱스의 성공을 근거로 잡을 성공으로 판정하는 조건을 정의한다.
 io.k8s.api.batch.v1.SuccessPolicy/rules:

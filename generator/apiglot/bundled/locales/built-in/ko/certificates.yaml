@@ -86,6 +86,9 @@ io.k8s.api.certificates.v1.CertificateSigningRequestSpec/usages:
 - 05f9594b83ce1e38 A10AAA75: TLS 클라이언트 인증서에는 보통 "digital signature", "key encipherment", "client auth"를 요청한다.
 - 843c4f7879edc439 A10AAA76: TLS 서빙 인증서에는 보통 "key encipherment", "digital signature", "server auth"를 요청한다.
 - 6df1e48a0fd5316a A269: 허용 값은 "signing", "digital signature", "content commitment", "key encipherment", "key agreement", "data encipherment", "cert sign", "crl sign", "encipher only", "decipher only", "any", "server auth", "client auth", "code signing", "email protection", "s/mime", "ipsec end system", "ipsec tunnel", "ipsec user", "timestamping", "ocsp signing", "microsoft sgc", "netscape sgc"이다.
+- c573107a7944377f A10AAA60: TLS 클라이언트 인증서에는 보통 "digital signature", "client auth"를 요청한다.
+- 712079d95ed43753 A10AAA61: TLS 서빙 인증서에는 보통 "digital signature", "server auth"를 요청한다.
+- fc703c556dccbcee A57AAAAA168: request에 ML-DSA 키로 서명한 x509 인증서 서명 요청이 들어 있으면, usages는 "digital signature", "content commitment", "cert sign", "crl sign" 중 하나 이상을 포함해야 하며 "key encipherment", "key agreement", "data encipherment", "encipher only", "decipher only" 중 어느 것도 포함해서는 안 된다.
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/username:
 - 3da2e6002ae24b9d 46A10A6A6: CertificateSigningRequest를 생성한 사용자의 이름이다.
   71929bdaacd125e4 ef3162058469d2d8 A13AAA28: 생성 시 API 서버가 채우며 변경할 수 없다.
@@ -111,6 +114,10 @@ io.k8s.api.certificates.v1.ClusterTrustBundle:
 - 3fed9af667ec13f4 A106: 필요하면 특정 서명자와 연결할 수 있으며, 이 경우 그 서명자의 유효한 트러스트 앵커 집합 하나를 담는다.
   6445909e032b2e22 6c37c7d68cc86ac5 A31A6A4A55: 한 서명자에 클러스터트러스트번들을 여러 개 연결할 수 있으며, 각 번들은 그 서명자의 독립적인 트러스트 앵커 집합이다.
   9d93d5c49478febf b9c32bd1f4f39069 A108: 서명자에 대한 권한이 있는 사용자만 해당 번들을 생성하거나 수정할 수 있도록 어드미션 제어로 제한한다.
+io.k8s.api.certificates.v1.PodCertificateRequestSpec/stubPKCS10Request:
+- d32d5858411120cb 4AAAAA9AAAA25AAA21A31: Kubelet이 주체의 개인 키를 사용하여 생성한 PKCS#10 인증서 서명 요청(DER로 직렬화됨)이다.
+- 3562ef101c700c9f A29AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA2AAAAA: 주체의 공개 키는 RSA3072, RSA4096, ECDSAP256, ECDSAP384, ECDSAP521, ED25519, MLDSA44, MLDSA65, MLDSA87 중 하나여야 한다.
+  72bf7b2300f60a47 18bfe7fdc791ccce A39: 이 목록은 앞으로 늘어날 수 있다.
 io.k8s.api.certificates.v1beta1.ClusterTrustBundle:
 - 5207059c4ec1dea6 A6A4A33A28: 클러스터트러스트번들(ClusterTrustBundle)은 X.509 트러스트 앵커(루트 인증서)를 담는 클러스터 범위의 오브젝트이다.
 - d36f3d0f5de98cf9 A6A4A115A4A15: 클러스터트러스트번들 오브젝트는 파드가 `clusterTrustBundle` 프로젝션으로 마운트할 수 있으므로, 클러스터에서 인증된 사용자라면 누구나 읽을 수 있는 것으로 간주한다.
@@ -175,6 +182,7 @@ io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/proofOfPossession:
 - 5d9a283d6fdfa50d A11AA36AAA64A3: ED25519 키이면 [ED25519 명세](https://ed25519.cr.yp.to/)에 설명된 방식으로 서명한다(golang 라이브러리 crypto/ed25519.Sign의 구현과 같다).
 - 8e924a53ab88a46a A9A20A3AAAAA6: '사용 중단: 이 필드는 StubPKCS10Request로 대체되었다.'
   0fa7dbcb2957db05 10fbb90bc97f94da A1A3AAAAA31: StubPKCS10Request가 설정되어 있으면 이 필드는 비어 있어야 한다.
+- aa2c324db530fca4 5A1A78A5A2: 요청하는 Kubelet이 pkixPublicKey에 대응하는 개인 키를 보유하고 있다는 증명이다.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/serviceAccountName:
 - 323fc8441cf49ad7 7A6A48: 파드가 실행될 때 사용하는 서비스어카운트의 이름이다.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/serviceAccountUID:

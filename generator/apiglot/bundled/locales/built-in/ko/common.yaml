@@ -67,10 +67,13 @@ io.k8s.api.core.v1.NodeAllocatableOverheadResources/perContainer:
 - 6c4a40271673ec20 A29A10A2A2A2A35: '컨테이너 수준 cgroup(한도만): 클레임을 참조하는 컨테이너마다 Kubelet이 PerPod + PerContainer를 더한다.'
 io.k8s.api.core.v1.NodeCondition/lastTransitionTime:
 - b238c7fa39a73f43 A48: 컨디션의 상태가 마지막으로 바뀐 시각이다.
+- 79bf43c6190dde8e 4A9A57: 컨디션의 상태가 마지막으로 바뀐 시각이다.
 io.k8s.api.core.v1.NodeCondition/message:
 - e41b6438a55169f8 A55: 마지막 상태 전환의 세부 정보를 사람이 읽을 수 있게 설명한 메시지이다.
 io.k8s.api.core.v1.NodeCondition/reason:
 - 08120885cf346114 41: 컨디션의 상태가 마지막으로 바뀐 사유를 간략히 나타낸다.
+io.k8s.api.core.v1.NodeCondition/status:
+- d70985f833080475 36A3A4A6: 컨디션의 상태이며 True, False, Unknown 중 하나이다.
 io.k8s.api.core.v1.ObjectReference/apiVersion:
 - 891844eae5d5e049 AAA20: 참조 대상의 API 버전이다.
 io.k8s.api.core.v1.ObjectReference/kind:
@@ -117,6 +120,8 @@ io.k8s.api.core.v1.ReplicationControllerCondition/reason:
 io.k8s.api.core.v1.ReplicationControllerSpec/minReadySeconds:
 - b621958a46756ae5 A118: 새로 생성된 파드가 준비 상태를 유지해야 하는 최소 시간(초)으로, 이 시간 동안 비정상 종료된 컨테이너가 없어야 사용 가능한 파드로 간주된다.
   43da094239f6de5b 037b61c6f3e74bc4 A54: 기본값은 0이다(파드는 준비되는 즉시 사용 가능한 것으로 간주된다).
+- 1e97f7c1b6a34ba3 3A4A130: 새로 생성된 파드가 준비 상태를 유지해야 하는 최소 시간(초)으로, 이 시간 동안 비정상 종료된 컨테이너가 없어야 사용 가능한 파드로 간주된다.
+  b20a663b79822f19 037b61c6f3e74bc4 A54: 기본값은 0이다(파드는 준비되는 즉시 사용 가능한 것으로 간주된다).
 io.k8s.api.core.v1.SecretList:
 - 495c95aec13d3fdd 17: '{kind|은는} {item} 오브젝트 목록이다.'
 io.k8s.api.core.v1.TopologySelectorLabelRequirement/key:
@@ -176,6 +181,21 @@ io.k8s.apimachinery.pkg.api.resource.Quantity:
 - 7495f972948e3771 A94: 정규 형식이 아닌 값도 형식이 올바르기만 하면 파싱되지만, 다시 출력할 때는 정규 형식이 된다.
   e2c3750c56b17f91 01ad8bb3e0d5cd2e A33: (그러므로 항상 정규 형식을 사용하거나, 아니면 diff로 비교하지 않는다.)
 - b83f531a40b54f18 A169: 별도의 처리 코드 없이는 수를 다루기 어렵도록 일부러 설계한 형식으로, 구현자도 고정 소수점 방식을 쓰도록 유도하려는 것이다.
+- 105330d0ce9be5d9 14A11: '`<quantity>`: `<signedNumber><suffix>`'
+- 190266220c5ee75a 5: '`<digit>`: `0 | 1 | ... | 9`'
+- 2d564fe999d3e265 22: '`<digits>`: `<digit> | <digit><digits>`'
+- fe40ca7e74f70589 36: '`<number>`: `<digits> | <digits>.<digits> | <digits>. | .<digits>`'
+- ec7074f6d5a0023e 4: '`<sign>`: `"+" | "-"`'
+- 4546eff03feb7071 6A21: '`<signedNumber>`: `<number> | <sign><number>`'
+- 1b0eb89a29aea593 6A21: '`<signedDigits>`: `<digits> | <sign><digits>`'
+- 57944672e8ea732a 12AA7A14AA: '`<suffix>`: `<binarySI> | <decimalExponent> | <decimalSI>`'
+- 1db12fccef4454d0 6AAA1A1A1A1A1A1: '`<binarySI>`: `Ki | Mi | Gi | Ti | Pi | Ei`'
+- f9bde68af2b6cded 7AA4AAAAA: '`<decimalSI>`: `n | u | m | "" | k | M | G | T | P | E`'
+- 61f84cc820ee1b29 7A14A5A6A5: '`<decimalExponent>`: `"e" <signedDigits> | "E" <signedDigits>`'
+- b66a12587e7a83c1 A43AA: 참고로 `<decimalSI>`에 `""`인 경우가 있으므로 `<suffix>`는 비어 있을 수 있다.
+  594ccc3dcd07e14f a24e6955dbac82ce A8AAA5A28: '`<binarySI>`에서는 1024 = 1Ki이지만 1000 = 1k이며, 이 대소문자 표기는 작성자가 정한 것이 아니다.'
+  4e2200fa83d06f9e 46567fb4f8e39238 A23A14: http://physics.nist.gov/cuu/Units/binary.html 문서를 참고한다.
+- 03cefb679a9e6eca A114A17A20AA18A9A112A88A104A47A4A4A7A5A4: 10진 수량의 크기는 2^63-1로 제한되지 않으며, 어떤 수량도 소수점 이하 세 자리로 제한되지 않는다. "18446744073709551616"은 값이 유지되고, "1.2345"는 정밀도가 유지된다(String은 이 값을 "1234500u"로 표시한다). 다만 binarySI 수량은 파싱할 때 경고 없이 2^63-1로 제한되므로 "8Ei"는 2^63-1로 파싱된다. 파싱할 때 유효 숫자는 최대 29자리까지 유지되며(모든 int64 값을 나노 정밀도로 표현하기에 충분하다), 이를 넘는 정밀도는 0에서 멀어지는 방향으로 올림된다. 또한 파싱할 때 값은 나노 단위까지만 보존되고, 그보다 세밀한 0이 아닌 값은 0에서 멀어지는 방향으로 올림되므로 "0.9n"은 "1n"이 된다. 파싱할 때 지수는 소수점 이하 자릿수를 반영한 뒤 [-2147483647, 2147483647] 범위를 벗어나면 경곗값으로 고정되므로, "0.01e2147483649"는 값이 유지되지만 "1e4294967297"은 1e2147483647로 파싱된다. 여기에 더해 int64 접근자는 값을 어림하며 오버플로를 일으킬 수 있다. Value, MilliValue, ScaledValue를 참고한다.
 io.k8s.apimachinery.pkg.apis.meta.v1.APIGroup:
 - ad09ae317d24da38 AAAA69: 그룹의 이름, 지원되는 버전, 선호 버전을 담는다.
 io.k8s.apimachinery.pkg.apis.meta.v1.APIGroup/name:
@@ -376,6 +396,7 @@ io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta/shardInfo:
   19e5676a1f5bfa98 cc93d3fc6a837ecc A86: 클라이언트가 어떤 샤드를 받았는지 확인하고 샤딩된 응답을 병합할 수 있도록 셀렉터를 그대로 돌려준다.
   ce40c7d0c664893a 4a4bc1831e3d4c2f A76: 클라이언트는 샤딩된 목록 응답을 컬렉션 전체인 것처럼 캐시해서는 안 된다.
 - 97775599a9096459 A39A6A3A2A15: 알파 필드이며 ShardedListAndWatch 기능 게이트를 활성화해야 한다.
+- 77863597ca2a043d A42A6A3A2A15: 베타 필드이며 ShardedListAndWatch 기능 게이트를 통해 기본적으로 활성화되어 있다.
 io.k8s.apimachinery.pkg.apis.meta.v1.ManagedFieldsEntry:
 - 6f542487209b0ba9 A6A5A18A4A57: 워크플로우 ID, FieldSet, 그리고 그 필드 집합이 적용되는 리소스의 그룹 버전으로 이루어진다.
 io.k8s.apimachinery.pkg.apis.meta.v1.ManagedFieldsEntry/apiVersion:
@@ -657,12 +678,16 @@ parameters/command:
 parameters/container.attach:
 - cf941d54988d3f6b A37: 명령을 실행할 컨테이너이다.
   0c1130a291cdf30e ea13aa4bb1f3d91c A55: 파드에 컨테이너가 하나뿐이면 기본값은 그 컨테이너이다.
+- 5250f490975cee7d 49: 명령을 실행할 컨테이너이다.
+  638983f68417ec9d ea13aa4bb1f3d91c A55: 파드에 컨테이너가 하나뿐이면 기본값은 그 컨테이너이다.
 parameters/container.exec:
 - d128615ac8dedcee A34: 명령을 실행할 컨테이너이다.
   72edd8b00ee3deac ea13aa4bb1f3d91c A55: 파드에 컨테이너가 하나뿐이면 기본값은 그 컨테이너이다.
 parameters/container.log:
 - c531c15975ff001a A31: 로그를 스트리밍할 컨테이너이다.
   8300076f44b09dac 131782ba1d011259 A51: 파드에 컨테이너가 하나뿐이면 기본값은 그 컨테이너이다.
+- f65cc34aa3d0376d 43: 로그를 스트리밍할 컨테이너이다.
+  fed00c47c368612b 131782ba1d011259 A51: 파드에 컨테이너가 하나뿐이면 기본값은 그 컨테이너이다.
 parameters/continue:
 - 1a1c7dff07ff516e A65A193A150A7A37A75A318: 서버에서 결과를 더 가져올 때는 continue 옵션을 설정해야 한다. 이 값은 서버가 정의하므로, 클라이언트는 이전 쿼리에서 받은 continue 값을 나머지 쿼리 파라미터가 모두 같을 때만 사용할 수 있으며, 서버는 인식하지 못하는 continue 값을 거부할 수 있다. 지정한 continue 값이 만료(일반적으로 5분에서 15분)나 서버의 구성 변경 때문에 더 이상 유효하지 않으면, 서버는 continue 토큰과 함께 410 ResourceExpired 오류로 응답한다. 일관된 목록이 필요하면 클라이언트는 continue 필드 없이 목록 조회를 다시 시작해야 한다. 필요하지 않으면 410 오류와 함께 받은 토큰으로 목록 요청을 다시 보낼 수 있으며, 서버는 최신 스냅샷에서 다음 키부터의 목록을 반환한다. 이 목록은 이전 결과와 일관성이 없으며, 첫 번째 목록 요청 이후에 생성, 수정 또는 삭제된 오브젝트도 키가 "다음 키" 뒤에 있으면 응답에 포함된다.
 - a820d5593d36df5c A37: watch가 true이면 이 필드는 지원되지 않는다.
@@ -690,6 +715,8 @@ parameters/fieldValidation:
 parameters/follow:
 - 7a737c27e02452d1 A25: 파드의 로그 스트림을 계속 받을지 지정한다.
   12ab366881a89227 091922e67c5d0453 A14: 기본값은 false이다.
+- 34d7352fdf8563b7 50: 파드의 로그 스트림을 계속 받을지 지정한다.
+  dacaaeeeef67482d 091922e67c5d0453 A14: 기본값은 false이다.
 parameters/force:
 - 11dd1a5ae11bba03 A18A12: 적용 요청을 "강제"할지 지정한다.
   745590bc799546ad 8e373b2081191b05 A58: 강제하면 다른 사람이 소유하고 있어 충돌하는 필드의 소유권을 사용자가 다시 가져온다.
@@ -713,6 +740,8 @@ parameters/limit:
 parameters/limitBytes:
 - c98f5516b1cc4297 A68: 설정하면 서버에서 이 바이트 수만큼 읽은 후 로그 출력을 끝낸다.
   d2348a301433de27 0c76eaff000474b6 A102: 로그의 마지막 줄이 완전하게 표시되지 않을 수 있으며, 지정한 한도보다 조금 많거나 적게 반환될 수 있다.
+- 42709b90a935ac87 5A70: 로그 출력을 끝내기 전까지 서버에서 읽을 바이트 수이다.
+  be96a3ae6571ce0f 0c76eaff000474b6 A102: 로그의 마지막 줄이 완전하게 표시되지 않을 수 있으며, 지정한 한도보다 조금 많거나 적게 반환될 수 있다.
 parameters/logpath:
 - 82b18f4f5003bce1 12: 로그의 경로이다.
 parameters/name.APIService:
@@ -731,12 +760,15 @@ parameters/path.services:
   bc5eec8aa1a8322f 1f58f684d7dc2a70 A22: 이때 Path는 _search?q=user:kimchy이다.
 parameters/ports:
 - b6972620dbdda3cc A19A16A2A6: 포워딩할 포트의 목록이다. WebSockets를 사용할 때는 필수이다.
+- 442e4083144a53c9 30A16A2A6: 포워딩할 포트의 목록이다. WebSockets를 사용할 때는 필수이다.
 parameters/pretty:
 - a91233a44f76594b A33: '''true''이면 출력을 읽기 좋은 형식으로 표시한다.'
   9843d204317da258 b5c9d892ede4edef A62AAAA15: user-agent가 브라우저나 커맨드라인 HTTP 도구(curl과 wget)가 아니면 기본값은 'false'이다.
 parameters/previous:
 - 7879c44bf102cf21 A36: 이전에 종료된 컨테이너의 로그를 반환할지 지정한다.
   db95dcd650d684f4 091922e67c5d0453 A14: 기본값은 false이다.
+- a13772a4e72927f3 63: 이전에 종료된 컨테이너의 로그를 반환할지 지정한다.
+  d27cd9f238a6e5cf 091922e67c5d0453 A14: 기본값은 false이다.
 parameters/resourceVersion:
 - d336ae4ab6fcfe84 8A66: 요청을 처리하는 데 쓸 수 있는 리소스 버전을 제한한다.
   b15b31d991070533 5e6adb4ef4ae522f A77: 자세한 내용은 https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions 문서를 참고한다.
@@ -769,37 +801,54 @@ parameters/sinceSeconds:
   13e2f850b525cd00 80615f34b26ca7df A77: 이 시점이 파드가 시작된 시각보다 앞서면 파드 시작 이후의 로그만 반환된다.
   5421cb410685b81c 325a9f05d1f41b62 A43: 이 시점이 미래이면 로그가 반환되지 않는다.
   219193b57a958ca3 dfa470202de2a32d A13A13A17: sinceSeconds와 sinceTime 중 하나만 지정할 수 있다.
+- d3d3a29a3eaf0fce 5A69: 현재 시각을 기준으로 몇 초 전의 로그부터 표시할지 나타낸다.
+  bed66e552ecd0f30 80615f34b26ca7df A77: 이 시점이 파드가 시작된 시각보다 앞서면 파드 시작 이후의 로그만 반환된다.
+  d3a35145e0f295cf 325a9f05d1f41b62 A43: 이 시점이 미래이면 로그가 반환되지 않는다.
+  8d4f39fdf0af6bc8 dfa470202de2a32d A13A13A17: sinceSeconds와 sinceTime 중 하나만 지정할 수 있다.
 parameters/stderr.attach:
 - 48f2e1413197f87a A62: true이면 어태치 호출에서 stderr를 리다이렉트한다.
   821793a628177b2f d099c59bbebbc5f7 A13: 기본값은 true이다.
 parameters/stderr.exec:
 - cd98e3389e338649 A48: 이 호출에서 파드의 표준 오류 스트림을 리다이렉트할지 지정한다.
+- 76bdae206bd91fb4 56: 이 호출에서 파드의 표준 오류 스트림을 리다이렉트할지 지정한다.
 parameters/stdin.attach:
 - dcc15818aa56f884 A60: true이면 이 호출에서 파드의 표준 입력 스트림을 리다이렉트한다.
   7c15821fc2f3e7c0 091922e67c5d0453 A14: 기본값은 false이다.
 parameters/stdin.exec:
 - 62637d299b1fd99b A48: 이 호출에서 파드의 표준 입력 스트림을 리다이렉트할지 지정한다.
   46f3cdad50428635 091922e67c5d0453 A14: 기본값은 false이다.
+- fc624bf58e6d79a0 55: 이 호출에서 파드의 표준 입력 스트림을 리다이렉트할지 지정한다.
+  2e29d27bf80b06d1 091922e67c5d0453 A14: 기본값은 false이다.
 parameters/stdout.attach:
 - ac36447bf95addfd A62: true이면 어태치 호출에서 stdout을 리다이렉트한다.
   66e9e35ea6e58816 d099c59bbebbc5f7 A13: 기본값은 true이다.
 parameters/stdout.exec:
 - 163e54bb00288497 A49: 이 호출에서 파드의 표준 출력 스트림을 리다이렉트할지 지정한다.
+- 588ce443430559e6 57: 이 호출에서 파드의 표준 출력 스트림을 리다이렉트할지 지정한다.
 parameters/stream:
 - dcfc6504f67ef338 A48: 클라이언트에 반환할 컨테이너 로그 스트림을 지정한다.
   5428af3d4392d6b0 6de4cbc4e64daeb0 A18A2A8A5: 허용 값은 "All", "Stdout", "Stderr"이다.
   74a762d448da0606 c9b71a3218040cda A13A52: 지정하지 않으면 "All"이 사용되며, stdout과 stderr가 모두 섞여서 반환된다.
   6d0e1fc0d4f9592d a27795671cb84d95 A11A3A15A24A2: 참고로 "TailLines"를 지정하면 "Stream"은 nil 또는 "All"로만 설정할 수 있다.
+- ceaecc8d5e3f637b 57: 클라이언트에 반환할 컨테이너 로그 스트림을 지정한다.
+  61c2e5c4a0440f74 6de4cbc4e64daeb0 A18A2A8A5: 허용 값은 "All", "Stdout", "Stderr"이다.
+  088d165c0fae3578 c9b71a3218040cda A13A52: 지정하지 않으면 "All"이 사용되며, stdout과 stderr가 모두 섞여서 반환된다.
+  dfabe53d227b72af a27795671cb84d95 A11A3A15A24A2: 참고로 "TailLines"를 지정하면 "Stream"은 nil 또는 "All"로만 설정할 수 있다.
 parameters/tailLines:
 - 980f31a6f25c3ccc A45: 설정하면 로그의 끝에서부터 지정한 줄 수만큼 표시한다.
   4201cdfb34a4b070 97aef227d260fcd9 A61A13A3: 지정하지 않으면 컨테이너 생성 시점부터, 또는 sinceSeconds나 sinceTime으로 지정한 시점부터 로그가 표시된다.
   12cb15e82aa53544 a27795671cb84d95 A11A3A15A24A2: 참고로 "TailLines"를 지정하면 "Stream"은 nil 또는 "All"로만 설정할 수 있다.
+- a3316630d2feb261 4A47: 로그의 끝에서부터 표시할 줄 수이다.
+  6173f6e8a8f446ad 97aef227d260fcd9 A61A13A3: 지정하지 않으면 컨테이너 생성 시점부터, 또는 sinceSeconds나 sinceTime으로 지정한 시점부터 로그가 표시된다.
+  b7131e1a580286b0 a27795671cb84d95 A11A3A15A24A2: 참고로 "TailLines"를 지정하면 "Stream"은 nil 또는 "All"로만 설정할 수 있다.
 parameters/timeoutSeconds:
 - 473235738803d59e A25: 목록/감시 호출의 타임아웃이다.
   ac5f946abdfa7961 2b47a89d3f8358a3 A64: 데이터가 오가는지와 관계없이 호출의 지속 시간을 제한한다.
 parameters/timestamps:
 - 7c34b26afeb55c84 A10AAA2AAAA48: true이면 로그 출력의 각 줄 앞에 RFC3339 또는 RFC3339Nano 타임스탬프를 추가한다.
   eed82e4d05584fcd 091922e67c5d0453 A14: 기본값은 false이다.
+- dee15695e6fa018d 33AAA2AAAA48: 로그 출력의 각 줄 앞에 RFC3339 또는 RFC3339Nano 타임스탬프를 추가할지 지정한다.
+  2eb5ac3a427e04ff 091922e67c5d0453 A14: 기본값은 false이다.
 parameters/tty.attach:
 - 693ffaf673e3d6ac AAA54: true이면 어태치 호출에 tty를 할당한다.
   2061f5f447e699dc 55e96bc342db710a A92: 이 값은 컨테이너 런타임에 전달되므로, 컨테이너 런타임이 워커 노드에 tty를 할당한다.

@@ -27,10 +27,13 @@ io.k8s.api.core.v1.Affinity:
 - b4916df593fc25f4 A40: 어피니티 스케줄링 규칙의 모음이다.
 io.k8s.api.core.v1.Affinity/nodeAffinity:
 - c01f3cb9fc8f9c62 A44: 파드의 노드 어피니티 스케줄링 규칙이다.
+- 4f86626758a9a691 4A52: 파드의 노드 어피니티 스케줄링 규칙이다.
 io.k8s.api.core.v1.Affinity/podAffinity:
 - 1a712ff0fc1429cc A86: '파드 어피니티 스케줄링 규칙이다(예: 이 파드를 다른 파드와 같은 노드, 영역 등에 함께 배치).'
+- f807b55d69899ee1 3A94: '파드 어피니티 스케줄링 규칙이다(예: 이 파드를 다른 파드와 같은 노드, 영역 등에 함께 배치).'
 io.k8s.api.core.v1.Affinity/podAntiAffinity:
 - 3b7348af2696c825 A94: '파드 안티-어피니티 스케줄링 규칙이다(예: 이 파드를 다른 파드와 같은 노드, 영역 등에 배치하지 않음).'
+- a838a60852224bf0 3A3A102: '파드 안티-어피니티 스케줄링 규칙이다(예: 이 파드를 다른 파드와 같은 노드, 영역 등에 배치하지 않음).'
 io.k8s.api.core.v1.AppArmorProfile:
 - a0db022322b54928 A2A4A29A2A12: 파드나 컨테이너의 AppArmor 설정을 정의한다.
 io.k8s.api.core.v1.AppArmorProfile/localhostProfile:
@@ -51,6 +54,9 @@ io.k8s.api.core.v1.AttachedVolume:
 - 552bbef7f32d73d4 A7A36: 노드에 연결된 볼륨을 나타낸다.
 io.k8s.api.core.v1.AttachedVolume/devicePath:
 - d9c77d80034872b8 A5A57: 볼륨에 접근할 때 사용할 디바이스 경로이다.
+- 45529559b1e81d83 6A62: 연결된 볼륨을 노드에서 사용할 수 있는 경로이다.
+  d67f3aa3fc99cba0 3836a14bb8d58508 A1A45A43: '리눅스 노드에서는 Kubelet이 볼륨을 마운트하고 포맷하는 데 사용하는 호스트의 블록 디바이스 노드(예: /dev/xvdX)이다.'
+  437abc3ef9f4d17d 754cae51e2958f6b A1A49AAAA5AA30AAA26: 윈도우 노드에는 /dev 디바이스 트리가 없으므로, 디바이스 경로 대신 CSI VolumeID(CSI 드라이버가 보고한 연결 식별자)가 담긴다.
 io.k8s.api.core.v1.AttachedVolume/name:
 - 82f5290d34b8175b A22: 연결된 볼륨의 이름이다.
 io.k8s.api.core.v1.AzureDiskVolumeSource:
@@ -79,8 +85,10 @@ io.k8s.api.core.v1.AzureFilePersistentVolumeSource/shareName:
 - 66041ebfa09a84a1 5A13A4A3: Azure 공유 이름이다.
 io.k8s.api.core.v1.Binding:
 - 7f7d0e5238dad0cd A68: 바인딩(Binding)은 한 오브젝트를 다른 오브젝트에 연결한다. 예를 들어 스케줄러는 파드를 노드에 바인딩한다.
+- 23da2c9092e35f07 A24: 바인딩(Binding)은 파드를 노드에 배정한다.
 io.k8s.api.core.v1.Binding/target:
 - 28d90183a304fa1b A50: 표준 오브젝트에 바인딩할 대상 오브젝트이다.
+- c162fcb137141f50 40: 파드를 바인딩할 노드이다.
 io.k8s.api.core.v1.CSIPersistentVolumeSource:
 - 9ac9b7dba36eebf9 A41AAA12: 외부 CSI 볼륨 드라이버가 관리하는 스토리지를 나타낸다.
 io.k8s.api.core.v1.CSIPersistentVolumeSource/controllerExpandSecretRef:
@@ -137,10 +145,12 @@ io.k8s.api.core.v1.Capabilities:
 - de40dd4fd0c2f0c4 A13AAAAA33: 실행 중인 컨테이너에서 POSIX 캐퍼빌리티(capability)를 추가하거나 제거한다.
 io.k8s.api.core.v1.Capabilities/add:
 - feda8e73ecd746a3 A16: 추가할 캐퍼빌리티이다.
+- 505610153a618aff 42: 컨테이너에 추가할 캐퍼빌리티 목록이다.
 io.k8s.api.core.v1.Capabilities/add/items:
 - e24a1935eb2f8220 A18AAAAA16: POSIX 캐퍼빌리티의 타입이다.
 io.k8s.api.core.v1.Capabilities/drop:
 - ffe2be76f9d8ce51 A18: 제거할 캐퍼빌리티이다.
+- d16ef34ea5ae89ac 48: 컨테이너에서 제거할 캐퍼빌리티 목록이다.
 io.k8s.api.core.v1.CephFSPersistentVolumeSource:
 - 074d4d7f1f2b485a A10A3A40A45AAA14: 파드의 수명 동안 유지되는 Ceph 파일시스템 마운트를 나타낸다. Cephfs 볼륨은 소유권 관리나 SELinux 레이블 재지정을 지원하지 않는다.
 io.k8s.api.core.v1.CephFSPersistentVolumeSource/monitors:
@@ -158,6 +168,17 @@ io.k8s.api.core.v1.CephFSPersistentVolumeSource/secretRef:
   af21349ee8b672bd 82a1f7f67deea224 A37AAAAAA12: '자세한 정보: https://examples.k8s.io/volumes/cephfs/README.md#how-to-use-it'
 io.k8s.api.core.v1.CephFSPersistentVolumeSource/user:
 - e96ffa329b0653a3 6A7A35A37AAAAAA12: '선택 사항: rados 사용자 이름이며 기본값은 admin이다. 자세한 정보: https://examples.k8s.io/volumes/cephfs/README.md#how-to-use-it'
+io.k8s.api.core.v1.CgroupOptions:
+- e4caad0135eedeb3 A5A45: cgroup 파일시스템 접근 옵션을 정의한다.
+io.k8s.api.core.v1.CgroupOptions/mountMode:
+- 422a3735bafe7c7b 5A56: cgroup 파일시스템을 컨테이너에 마운트하는 방식을 제어한다.
+  7f152366a556d26b a845135b72d4595f A13A3A6A3A4: 허용 값은 "ReadOnly"와 "ReadWrite"이다.
+  7439b69620d76c67 ad52012b6847f14f A55: 지정하지 않으면 컨테이너 런타임의 기본 마운트 모드가 사용된다.
+  d1f32f596396dc8c 1f6f4cb5511be2d5 A57: Kubelet은 인식할 수 없는 값이 지정된 컨테이너의 생성을 거부한다.
+  80ce514fb0ca3c11 d8ff874b53181178 A3A52: 컨테이너의 privileged 필드가 true이면 "ReadOnly"를 설정할 수 없다.
+  a4bc6db540385cd3 869e835c3423a9e1 A3A27A23A11: spec.hostNetwork가 true이고 spec.hostUsers가 false이면 "ReadWrite"를 설정할 수 없다.
+- 55d6020660d7588e 33: cgroup 파일시스템을 읽기 전용으로 마운트한다.
+- c4ed384e74343bb2 34: cgroup 파일시스템을 읽기/쓰기로 마운트한다.
 io.k8s.api.core.v1.CinderPersistentVolumeSource:
 - 796eca6eacc089e6 A32A8: OpenStack의 cinder 볼륨 리소스를 나타낸다.
   7f983437a712a7e5 7555ba2491641542 AA46: Cinder 볼륨을 컨테이너에 마운트하려면 볼륨이 미리 생성되어 있어야 한다.
@@ -202,24 +223,40 @@ io.k8s.api.core.v1.ClusterTrustBundleProjection/labelSelector:
   3c6db8dcb85286b8 e8ca3f8c1746451d A24: name과 함께 사용할 수 없다.
   018e6c0f54a77248 84a9894212610c70 A31: 설정하지 않으면 "아무것과도 일치하지 않음"으로 해석된다.
   2a3b58f3370842dd 49822e6e56d11747 A40: 설정했지만 비어 있으면 "모든 것과 일치"로 해석된다.
+- cbf8069487285e94 5A17A6A4A32: 이 레이블 셀렉터와 일치하는 모든 클러스터트러스트번들을 선택한다.
+  546a7ba2be4755da 7f4e9c112f6cb3e6 A20A8: signerName을 설정한 경우에만 효과가 있다.
+  c7b056f26c1211b6 e8ca3f8c1746451d A24: name과 함께 사용할 수 없다.
+  e2066a1e77b4bf12 84a9894212610c70 A31: 설정하지 않으면 "아무것과도 일치하지 않음"으로 해석된다.
+  558fd8842f71fdbe 49822e6e56d11747 A40: 설정했지만 비어 있으면 "모든 것과 일치"로 해석된다.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/name:
 - a530b605783cbf92 A12A6A4A17: 오브젝트 이름으로 클러스터트러스트번들 하나를 선택한다.
   5319591b5255a61f 6d9d637b3b7f4cc1 A26A11A7: signerName 및 labelSelector와 함께 사용할 수 없다.
+- b999d5a8fefc998d 18A6A4A17: 오브젝트 이름으로 클러스터트러스트번들 하나를 선택한다.
+  562d92a9ce8c0ec9 6d9d637b3b7f4cc1 A26A11A7: signerName 및 labelSelector와 함께 사용할 수 없다.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/optional:
 - 37d34fed1d5a3b64 A39A6A4A20: true이면 참조한 클러스터트러스트번들을 사용할 수 없어도 파드 시작을 막지 않는다.
   ef28a29ec90deeb3 c51e86f152ddd0e5 A22A6A4A24: name을 사용하는 경우 그 이름의 클러스터트러스트번들이 존재하지 않아도 된다.
   a58840497616c958 36acb78edc0f2ebf A12A29A11A27A6A4A6: signerName을 사용하는 경우 signerName과 labelSelector에 모두 일치하는 클러스터트러스트번들이 하나도 없어도 된다.
+- cb6a042b1e0f752e 61A6A4A20: true이면 참조한 클러스터트러스트번들을 사용할 수 없어도 파드 시작을 막지 않는다.
+  2240ca4fdab55fa7 c51e86f152ddd0e5 A22A6A4A24: name을 사용하는 경우 그 이름의 클러스터트러스트번들이 존재하지 않아도 된다.
+  239f31d5f4146e05 36acb78edc0f2ebf A12A29A11A27A6A4A6: signerName을 사용하는 경우 signerName과 labelSelector에 모두 일치하는 클러스터트러스트번들이 하나도 없어도 된다.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/path:
 - c96dca151f2afc18 A44: 번들을 기록할 경로이며 볼륨 루트 기준의 상대 경로이다.
+- 42bcd069b10c9bd0 54: 번들을 기록할 경로이며 볼륨 루트 기준의 상대 경로이다.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/signerName:
 - 7e7486c5af8b6b2b A8A6A4A29: 이 서명자 이름과 일치하는 모든 클러스터트러스트번들을 선택한다.
   696d7f2161a56887 e8ca3f8c1746451d A24: name과 함께 사용할 수 없다.
   15efb1ba659af42b 7947bf76b54d586b A23A6A4A34: 선택된 모든 클러스터트러스트번들의 내용을 합치고 중복을 제거한다.
+- 316782ee1cb95e7c 6A13A6A4A29: 이 서명자 이름과 일치하는 모든 클러스터트러스트번들을 선택한다.
+  99dcb68b632e7b01 e8ca3f8c1746451d A24: name과 함께 사용할 수 없다.
+  640400796f8b8343 7947bf76b54d586b A23A6A4A34: 선택된 모든 클러스터트러스트번들의 내용을 합치고 중복을 제거한다.
 io.k8s.api.core.v1.ComponentCondition:
 - 2b19a485f107e3d4 A39: 컴포넌트의 컨디션 정보이다.
 io.k8s.api.core.v1.ComponentCondition/error:
 - 4cdc3afde591a480 A30: 컴포넌트 컨디션의 오류 코드이다.
   5c65d4356669c923 0a0d1bde314bff90 A30: 헬스 체크 오류 코드가 그 예이다.
+- 3c0e90801d044998 41: 컴포넌트 컨디션의 오류 코드이다.
+  a36a66ab6ce42220 0a0d1bde314bff90 A30: 헬스 체크 오류 코드가 그 예이다.
 io.k8s.api.core.v1.ComponentCondition/message:
 - 711cb9fddf8ade7a A36: 컴포넌트 컨디션을 설명하는 메시지이다.
   63182db37ea90a6f 02781c013a05a20d A37: 헬스 체크 정보가 그 예이다.
@@ -262,6 +299,9 @@ io.k8s.api.core.v1.ConfigMap/immutable:
 - ceee1c984e393e46 A45A5A48: true로 설정하면 컨피그맵에 저장된 데이터를 업데이트할 수 없다(오브젝트 메타데이터만 수정할 수 있다).
   31cf7454ee0519e9 27eea3eca28eda39 A43: true로 설정하지 않으면 언제든지 필드를 수정할 수 있다.
   949c297372f4ebda 7257d0d6ef7b8577 A13: 기본값은 nil이다.
+- 5d53335b82ebb608 46A5A48: true로 설정하면 컨피그맵에 저장된 데이터를 업데이트할 수 없다(오브젝트 메타데이터만 수정할 수 있다).
+  c3b7df03e713bbb4 27eea3eca28eda39 A43: true로 설정하지 않으면 언제든지 필드를 수정할 수 있다.
+  5f4ee86ce7acfa30 7257d0d6ef7b8577 A13: 기본값은 nil이다.
 io.k8s.api.core.v1.ConfigMapEnvSource:
 - 7fa49581b1f5a255 A5A2A2A13A5A39: 환경 변수를 채우는 데 사용할 컨피그맵을 선택한다.
 - cd64967815ca08b6 A21A5A3A59: 대상 컨피그맵의 Data 필드에 있는 키-값 쌍이 환경 변수가 된다.
@@ -269,14 +309,18 @@ io.k8s.api.core.v1.ConfigMapEnvSource:
   5fdd5a66c3f5d2d9 69f4ed39271a5b0b A8A5A51: 현재 BinaryData 필드의 키는 컨테이너 환경 변수로 전달되지 않는다.
 io.k8s.api.core.v1.ConfigMapEnvSource/optional:
 - 2ff48a0018254884 A16A5A15: 컨피그맵이 정의되어 있어야 하는지를 지정한다.
+- 8c3ca30455d6bb31 27A5A15: 컨피그맵이 정의되어 있어야 하는지를 지정한다.
 io.k8s.api.core.v1.ConfigMapKeySelector:
 - 2888d97590de80d0 A15A5A2: 컨피그맵에서 키를 선택한다.
 io.k8s.api.core.v1.ConfigMapKeySelector/key:
 - 5d3197eb8a5df63f A13: 선택할 키이다.
 - 2b2acae01aee80fd A20A5A3A8: 컨피그맵의 Data 필드에서 선택할 키이다.
   119eeac74b0909c5 69f4ed39271a5b0b A8A5A51: 현재 BinaryData 필드의 키는 컨테이너 환경 변수로 전달되지 않는다.
+- 5cb5b4df7c15c546 26A5A3A8: 컨피그맵의 Data 필드에서 선택할 키이다.
+  8fb8ebb4140f3fda 69f4ed39271a5b0b A8A5A51: 현재 BinaryData 필드의 키는 컨테이너 환경 변수로 전달되지 않는다.
 io.k8s.api.core.v1.ConfigMapKeySelector/optional:
 - c77356c3525e946a A16A5A23: 컨피그맵 또는 그 키가 정의되어 있어야 하는지를 지정한다.
+- 88bd43034b2f965d 27A5A23: 컨피그맵 또는 그 키가 정의되어 있어야 하는지를 지정한다.
 io.k8s.api.core.v1.ConfigMapList/items:
 - d2dfcb005c313757 A15A5A3: 컨피그맵 목록이다.
 io.k8s.api.core.v1.ConfigMapNodeConfigSource:
@@ -314,6 +358,9 @@ io.k8s.api.core.v1.ConfigMapVolumeSource/defaultUser:
 - 35af4895d8b0b2c6 7A5A7A7AAA26: '선택 사항: 생성되는 파일의 기본 소유자 UID이다.'
   5e085bcb67650ba5 7e8d50ae0af1a466 A9A61: defaultUser 필드는 항목 수준의 user 필드를 설정하지 않은 경우에만 대신 사용된다.
   de925028495f9986 f0ff3185a86708f8 A4A19A5A4A5A3A27: (알파) 이 필드를 사용하려면 AtomicWriteVolumeUserFields 기능 게이트를 활성화해야 한다.
+- 35af4895d8b0b2c6 7A5A7A7AAA26: '선택 사항: 생성되는 파일의 기본 소유자 UID이다.'
+  5e085bcb67650ba5 7e8d50ae0af1a466 A9A61: defaultUser 필드는 항목 수준의 user 필드를 설정하지 않은 경우에만 대신 사용된다.
+  ffbe68670b2c0728 d2dc765a61274ee7 A3A19A5A4A5A3A27: (베타) 이 필드를 사용하려면 AtomicWriteVolumeUserFields 기능 게이트를 활성화해야 한다.
 io.k8s.api.core.v1.ConfigMapVolumeSource/items:
 - 6bc182783ff46271 39A23A5A74: 지정하지 않으면 참조한 컨피그맵의 Data 필드에 있는 각 키-값 쌍이 볼륨에 파일로 프로젝션되며, 키는 파일 이름이 되고 값은 파일 내용이 된다.
   e46ec81fdfc1e215 9664de2f8066a08b A90: 지정하면 나열한 키는 지정한 경로에 프로젝션되고, 나열하지 않은 키는 제외된다.
@@ -337,6 +384,14 @@ io.k8s.api.core.v1.Container/args:
   7dfd7d2905b1e418 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
   049485a3a23efa7d d2ca280e92af802b A14: 업데이트할 수 없다.
   0b451b1b3d7188ce 93484592f573b2d8 A107: '자세한 정보: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+- d781088dbe15958f 34: 진입점에 전달할 인자이다.
+  c28956a89e0be3de c80a1c8a7c165654 A17AAA25: 지정하지 않으면 컨테이너 이미지의 CMD가 사용된다.
+  8534f3b9514ac2e5 745cfe46bc49d925 A17AAAAAAA40: 변수 참조 $(VAR_NAME)은 컨테이너의 환경 변수 값으로 치환된다.
+  76f0545f6dbae31e 20a433a2d5d47eb8 A69: 변수를 찾을 수 없으면 입력 문자열의 참조는 그대로 남는다.
+  411db93f16f632b8 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: $$는 $ 하나로 바뀌므로 $(VAR_NAME) 구문을 이스케이프할 수 있다(즉, "$$(VAR_NAME)"은 문자열 리터럴 "$(VAR_NAME)"이 된다).
+  00b517e5fd8a1aa4 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
+  e1b7372c254c6b46 d2ca280e92af802b A14: 업데이트할 수 없다.
+  fcceb7ff854c865b 93484592f573b2d8 A107: '자세한 정보: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
 io.k8s.api.core.v1.Container/command:
 - f0a358a49e22cba0 A14: 진입점 배열이다.
   9fa4ed78f5175d7c 1096136a63d9b09b A22: 셸 안에서 실행되지 않는다.
@@ -347,9 +402,20 @@ io.k8s.api.core.v1.Container/command:
   0040d2156f526646 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
   5268c857af34e4da d2ca280e92af802b A14: 업데이트할 수 없다.
   9f24a76e1261e778 93484592f573b2d8 A107: '자세한 정보: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+- 4586e61e9a48701f 27: 진입점 배열이다.
+  4ea3d427c05d9b15 1096136a63d9b09b A22: 셸 안에서 실행되지 않는다.
+  12efbc00694e8791 d3f4417a6a9d41c7 A17AAAAAAAAAA25: 지정하지 않으면 컨테이너 이미지의 ENTRYPOINT가 사용된다.
+  90b151d84b5369e8 745cfe46bc49d925 A17AAAAAAA40: 변수 참조 $(VAR_NAME)은 컨테이너의 환경 변수 값으로 치환된다.
+  8c743e03fba56bf4 20a433a2d5d47eb8 A69: 변수를 찾을 수 없으면 입력 문자열의 참조는 그대로 남는다.
+  0d33bfc999c4e854 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: $$는 $ 하나로 바뀌므로 $(VAR_NAME) 구문을 이스케이프할 수 있다(즉, "$$(VAR_NAME)"은 문자열 리터럴 "$(VAR_NAME)"이 된다).
+  d764b69a94b7a92b 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
+  c8cebca7dc21e140 d2ca280e92af802b A14: 업데이트할 수 없다.
+  aa1ba1378a6bd8ed 93484592f573b2d8 A107: '자세한 정보: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
 io.k8s.api.core.v1.Container/env:
 - e3b1cba790c95c76 A44: 컨테이너에 설정할 환경 변수 목록이다.
   80604ce7e0743ccd d2ca280e92af802b A14: 업데이트할 수 없다.
+- 450504068d0d6d4a 53: 컨테이너에 설정할 환경 변수 목록이다.
+  0b2b265d4784beb7 d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.Container/envFrom:
 - db32320309a5ab0f A56: 컨테이너의 환경 변수를 채울 소스 목록이다.
   631fffaddc37916c 4a0850a06c507322 A50AAAAA16: 소스에 정의하는 키에는 '='를 제외한 출력 가능한 ASCII 문자를 모두 사용할 수 있다.
@@ -362,9 +428,26 @@ io.k8s.api.core.v1.Container/envFrom:
   df176942a3d819b4 f0584c6403d674b2 A83: 같은 키가 여러 소스에 있으면 마지막 소스의 값이 우선한다.
   ffcc49d9e8f7be35 cfe8d13147565079 A16A37: Env에 같은 키가 정의되어 있으면 그 값이 우선한다.
   1dc35379ce7b3dc8 d2ca280e92af802b A14: 업데이트할 수 없다.
+- 3e6818d449afc0de 3A65: 컨테이너의 환경 변수를 채울 소스 목록이다.
+  bbb2858f47569bc9 4a0850a06c507322 A50AAAAA16: 소스에 정의하는 키에는 '='를 제외한 출력 가능한 ASCII 문자를 모두 사용할 수 있다.
+  17be5e9deea1d1fe f0584c6403d674b2 A83: 같은 키가 여러 소스에 있으면 마지막 소스의 값이 우선한다.
+  501eb5b42ec670b0 cfe8d13147565079 A16A37: Env에 같은 키가 정의되어 있으면 그 값이 우선한다.
+  b92fe9942d3bc5ea d2ca280e92af802b A14: 업데이트할 수 없다.
+io.k8s.api.core.v1.Container/hostCgroupNamespace:
+- d78b1b8ea21c3446 4A5A63: 컨테이너가 호스트의 cgroup 네임스페이스를 사용할지 지정한다.
+  da5c09bfe61f72ff 5dfe7e45345e91ca A116: true이면 컨테이너가 호스트와 cgroup 네임스페이스를 공유하므로, 컨테이너에서 자신의 cgroup이 아닌 다른 cgroup도 볼 수 있다.
+  0b35d3d8c743bfa3 3f00995498762ace A79: false이면 컨테이너 자신의 cgroup을 루트로 하는 컨테이너용 cgroup 네임스페이스가 새로 생성된다.
+  14389bd88f55f40e 013328caeaa2aace A43: 설정하지 않으면 컨테이너 런타임이 동작을 선택한다.
+  654b78b3e312ef99 bcdce1a58d15e929 A53A11: 파드가 사용자 네임스페이스를 사용하면(spec.hostUsers가 false이면) true로 설정해서는 안 된다.
+  9db0613fa0a4094f 042834ec615ffab9 A29A12A11A8A3A18A22: securityContext.privileged가 true인 경우가 아니면, securityContext.cgroupOptions.mountMode를 ReadWrite로 설정한 상태에서 true로 설정해서는 안 된다.
+  4f6a9de7cc9c088e 18c5be83b51609f4 A34: spec.os.name이 windows이면 설정해서는 안 된다.
+  b2625b1520971f78 ae19650d47189be2 A79: 런타임 핸들러가 cgroup 네임스페이스를 지원해야 하며, 그렇지 않으면 컨테이너 시작에 실패한다.
+  a457c7f10fb8a5db d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.Container/image:
 - 047d09559619eeaf A17: 컨테이너 이미지 이름이다.
   7561f55e4eedc552 20ebef53ce2f2202 A52A111A13A7A3: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images 이 필드가 선택 사항인 것은 디플로이먼트, 스테이트풀셋 같은 워크로드 컨트롤러의 컨테이너 이미지를 상위 수준의 구성 관리 도구가 기본값으로 채우거나 오버라이드할 수 있게 하기 위해서이다.'
+- d66ecd1035fd26b5 28: 컨테이너 이미지 이름이다.
+  13cfe649f805e731 20ebef53ce2f2202 A52A111A13A7A3: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images 이 필드가 선택 사항인 것은 디플로이먼트, 스테이트풀셋 같은 워크로드 컨트롤러의 컨테이너 이미지를 상위 수준의 구성 관리 도구가 기본값으로 채우거나 오버라이드할 수 있게 하기 위해서이다.'
 io.k8s.api.core.v1.Container/imagePullPolicy:
 - 7934aedf9c01eab3 A14: 이미지 풀(Pull) 정책이다.
   126388b9a88df3bf 58f2ec11dbcc1067 A4A5A4A1A2A6: Always, Never, IfNotPresent 중 하나이다.
@@ -377,14 +460,25 @@ io.k8s.api.core.v1.Container/imagePullPolicy:
   f1867c30a33c5c12 8aaba3805f30955a A52: 이미지가 없는데 가져오지도 못하면 컨테이너는 실패한다.
 - 84fd402f6cb59b6b 55: Kubelet이 이미지를 가져오지 않고 로컬 이미지만 사용한다.
   e04c8f512d1c82d7 84ce1c7fba258dc6 A37: 이미지가 없으면 컨테이너는 실패한다.
+- eb00682a28336649 5A3A25: 이미지 풀(Pull) 정책이다.
+  ca7da2a141b161ee 58f2ec11dbcc1067 A4A5A4A1A2A6: Always, Never, IfNotPresent 중 하나이다.
+  d99e1e0a2035dd74 f22988417261ea89 A9A29A1A2A15: 기본값은 :latest 태그를 지정하면 Always이고, 그렇지 않으면 IfNotPresent이다.
+  f280e46506aa183f d2ca280e92af802b A14: 업데이트할 수 없다.
+  3f5cc71563a674db 9c075bbb332c0d46 A66: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images#updating-images'
 io.k8s.api.core.v1.Container/lifecycle:
 - 9c2e14fca08ece1c A75: 컨테이너 라이프사이클 이벤트에 대응하여 관리 시스템이 수행해야 하는 액션이다.
   7a285efbe2323057 d2ca280e92af802b A14: 업데이트할 수 없다.
+- da55c4dd647a0406 91: 컨테이너 라이프사이클 이벤트에 대응하여 관리 시스템이 수행해야 하는 액션이다.
+  0e9bf9bb42944ef2 d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.Container/livenessProbe:
 - db4c3359a7e2fa28 A31: 컨테이너의 활성 여부를 주기적으로 확인하는 프로브이다.
   1ec503e309b4d5bf cced1efb947d91a7 A38: 프로브가 실패하면 컨테이너가 재시작된다.
   07d64de4986dafa0 d2ca280e92af802b A14: 업데이트할 수 없다.
   d532d7423ddeb6a2 33512e53f46ab66f A76: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
+- 02d41dd29a8ce24e 8A41: 컨테이너의 활성 여부를 주기적으로 확인하는 프로브이다.
+  437628f972f59d13 cced1efb947d91a7 A38: 프로브가 실패하면 컨테이너가 재시작된다.
+  ec8b8f7fb419a498 d2ca280e92af802b A14: 업데이트할 수 없다.
+  aa291e61b0c4e207 33512e53f46ab66f A76: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
 io.k8s.api.core.v1.Container/name:
 - 794ea6e6c73824e8 A29AAAAAAAA: 컨테이너의 이름이며 DNS_LABEL 형식으로 지정한다.
   22a8f3f19418759f 1c115dd5a9fb1819 A37AAAAAAAA: 파드의 컨테이너마다 이름(DNS_LABEL)이 고유해야 한다.
@@ -396,18 +490,33 @@ io.k8s.api.core.v1.Container/ports:
   4ec8beee79e7d14e 0a31fdfa11f1fcc7 A57: 전략적 병합 패치로 이 배열을 수정하면 데이터가 손상될 수 있다.
   ce96a1fe309c0af1 ea622add70062ab1 A17A42: 자세한 내용은 https://github.com/kubernetes/kubernetes/issues/108255 문서를 참고한다.
   3f8875a9dfccef93 d2ca280e92af802b A14: 업데이트할 수 없다.
+- 051a662dfa0375a3 45: 컨테이너에서 노출할 포트 목록이다.
+  c1dcfd02863e0ff4 3d8f9842000953e3 A21AAAAAAA31: 여기에 지정하지 않은 포트라고 해서 노출되지 않는 것은 아니다.
+  806879b350ac157a deede9fc128fa2aa A87: 컨테이너 안에서 기본 "0.0.0.0" 주소로 수신 대기하는 모든 포트는 네트워크에서 접근할 수 있다.
+  f37783c2872c53c9 0a31fdfa11f1fcc7 A57: 전략적 병합 패치로 이 배열을 수정하면 데이터가 손상될 수 있다.
+  2d28e7d8fc5418be ea622add70062ab1 A17A42: 자세한 내용은 https://github.com/kubernetes/kubernetes/issues/108255 문서를 참고한다.
+  8ee2de3d15a762cb d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.Container/readinessProbe:
 - 50101fbc3fc577c1 A39: 컨테이너가 서비스를 제공할 준비가 되었는지 주기적으로 확인하는 프로브이다.
   92be91604acc7430 11c3741e2f45225c A56: 프로브가 실패하면 컨테이너가 서비스 엔드포인트에서 제거된다.
   d35f71304b518b08 d2ca280e92af802b A14: 업데이트할 수 없다.
   f626ca34674f62a9 33512e53f46ab66f A76: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
+- 22fd4bcadc651f4f 9A49: 컨테이너가 서비스를 제공할 준비가 되었는지 주기적으로 확인하는 프로브이다.
+  42291912d5ba1f72 11c3741e2f45225c A56: 프로브가 실패하면 컨테이너가 서비스 엔드포인트에서 제거된다.
+  c19ee1e54c416352 d2ca280e92af802b A14: 업데이트할 수 없다.
+  9664423fa012552e 33512e53f46ab66f A76: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
 io.k8s.api.core.v1.Container/resizePolicy:
 - 63e0769a6561c420 A35: 컨테이너의 리소스 크기 조정 정책이다.
   28576929de4ec492 7823fcaf0a4a193d A40: 임시 컨테이너에는 이 필드를 설정할 수 없다.
+- fc4e775ec4063444 6A37: 컨테이너의 크기 조정 정책이다.
+  df9c1a7342529e95 7823fcaf0a4a193d A40: 임시 컨테이너에는 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.Container/resources:
 - f41783c5fa644a77 A6A31: 이 컨테이너에 필요한 컴퓨트 리소스이다.
   48dba5061deb7e9e d2ca280e92af802b A14: 업데이트할 수 없다.
   5b784c23bfd7a509 ee4ae2d15ae53470 A74: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'
+- 950ae5bc6bbe22c8 21A31: 이 컨테이너에 필요한 컴퓨트 리소스이다.
+  5c50484f323a14f1 d2ca280e92af802b A14: 업데이트할 수 없다.
+  0dacf602551c7501 ee4ae2d15ae53470 A74: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'
 io.k8s.api.core.v1.Container/restartPolicy:
 - 63c9b57c557960c1 A6A58: 파드에 있는 개별 컨테이너의 재시작 동작을 정의한다.
   5e14055d59b284f7 a391ef90c329734a A36: 파드 수준의 재시작 정책보다 우선한다.
@@ -435,6 +544,11 @@ io.k8s.api.core.v1.Container/restartPolicyRules:
 - b0a615c603f9e046 A24: 여러 규칙의 액션이 같아도 된다.
 - 9fadb6c3a80c241f A41: 동일한 규칙이 있어도 검증에서 거부되지 않는다.
 - 295de3c267cb2410 A29AAAA3A6A33A3A6A5: 규칙을 지정할 때는 파드의 RestartPolicy와 일치하는 값이라도 컨테이너에 RestartPolicy를 반드시 명시해야 한다.
+- c83f7d4672041e15 7A5A85: 컨테이너가 종료되었을 때 재시작할지 판단하는 데 쓰는 규칙 목록이다.
+  25ab91bb4f3bc066 0ef0e53718898971 A26: 규칙은 순서대로 평가된다.
+  0afe2e31f8178acf 0ed7adece835d79a A65: 컨테이너 종료 조건과 일치하는 규칙을 찾으면 나머지 규칙은 무시된다.
+  369d302e4b4f5c3a 2470999d5924c5c2 A42A74: 컨테이너 종료 조건과 일치하는 규칙이 없으면 컨테이너 수준의 재시작 정책에 따라 재시작 여부가 결정된다.
+  1442cc0ec0d34363 6e04372b3e3d8854 A20: 규칙에는 다음 제약 조건이 적용된다.
 io.k8s.api.core.v1.Container/securityContext:
 - 1727ee0b1f779d3b A7A58: 컨테이너를 실행할 때 적용할 보안 옵션을 정의한다.
   c185d9f677ebe505 b78bc40dedfb7478 A15A7A35A2A7A6: 설정하면 SecurityContext의 필드가 PodSecurityContext의 해당 필드보다 우선한다.
@@ -450,8 +564,12 @@ io.k8s.api.core.v1.Container/stdin:
 - 754fd72850af3009 A69: 컨테이너 런타임에 이 컨테이너의 stdin 버퍼를 할당할지 여부이다.
   eceef577d7b425aa 84af7772eede7095 A59AAA: 설정하지 않으면 컨테이너에서 stdin을 읽을 때 항상 EOF가 반환된다.
   5f5167ba202ea14b cf7c9b1aedda547a A13: 기본값은 false이다.
+- e67fbe89811fdb9f 84: 컨테이너 런타임에 이 컨테이너의 stdin 버퍼를 할당할지 여부이다.
+  ccb1dc372f55a628 84af7772eede7095 A59AAA: 설정하지 않으면 컨테이너에서 stdin을 읽을 때 항상 EOF가 반환된다.
+  1c895ee6eff00f91 cf7c9b1aedda547a A13: 기본값은 false이다.
 io.k8s.api.core.v1.Container/stdinOnce:
 - bb6384e746222258 A86A70A6A209A71AAAA13: 어태치가 한 번 끝나면 그때 열린 stdin 채널을 컨테이너 런타임이 닫을지 여부이다. stdin이 true이면 stdin 스트림은 어태치 세션이 여러 번 바뀌어도 계속 열려 있다. stdinOnce를 true로 설정하면 stdin은 컨테이너가 시작될 때 열려 첫 번째 클라이언트가 어태치할 때까지 비어 있다. 이후 열린 채로 데이터를 받다가 클라이언트가 연결을 끊으면 닫히며, 컨테이너가 재시작될 때까지 다시 열리지 않는다. 이 플래그가 false이면 stdin을 읽는 컨테이너 프로세스는 EOF를 받지 않는다. 기본값은 false이다.
+- 124778ca2988914d 5A99A70A6A209A71AAAA13: 어태치가 한 번 끝나면 그때 열린 stdin 채널을 컨테이너 런타임이 닫을지 여부이다. stdin이 true이면 stdin 스트림은 어태치 세션이 여러 번 바뀌어도 계속 열려 있다. stdinOnce를 true로 설정하면 stdin은 컨테이너가 시작될 때 열려 첫 번째 클라이언트가 어태치할 때까지 비어 있다. 이후 열린 채로 데이터를 받다가 클라이언트가 연결을 끊으면 닫히며, 컨테이너가 재시작될 때까지 다시 열리지 않는다. 이 플래그가 false이면 stdin을 읽는 컨테이너 프로세스는 EOF를 받지 않는다. 기본값은 false이다.
 io.k8s.api.core.v1.Container/terminationMessagePath:
 - 4960b5bb1f21c922 A7A104: '선택 사항: 컨테이너의 종료 메시지를 기록할 파일의 경로이며, 파일은 컨테이너 파일시스템의 이 경로에 마운트된다.'
   36b01107fc02b7d6 3d987bdfc4aa50a3 A74: 이 메시지는 어서션 실패 메시지처럼 최종 상태를 간략히 알리는 용도이다.
@@ -459,6 +577,12 @@ io.k8s.api.core.v1.Container/terminationMessagePath:
   27e5628b60b5c5a9 dc1e5ba46761b52d A56: 모든 컨테이너의 메시지를 합한 길이는 12kb로 제한된다.
   7122bdaa21334ada 79fff2405e103bc0 A26: 기본값은 /dev/termination-log이다.
   bd6ceb8b4527a87d d2ca280e92af802b A14: 업데이트할 수 없다.
+- 0c48d61309af91f3 11A6A121: '선택 사항: 컨테이너의 종료 메시지를 기록할 파일의 경로이며, 파일은 컨테이너 파일시스템의 이 경로에 마운트된다.'
+  7e6d11e15384247a 3d987bdfc4aa50a3 A74: 이 메시지는 어서션 실패 메시지처럼 최종 상태를 간략히 알리는 용도이다.
+  60b77288767d19fa f393e813f6073481 A41: 4096바이트보다 크면 노드가 잘라 낸다.
+  5788e08460e23b23 dc1e5ba46761b52d A56: 모든 컨테이너의 메시지를 합한 길이는 12kb로 제한된다.
+  bb2c5001d0b724b3 79fff2405e103bc0 A26: 기본값은 /dev/termination-log이다.
+  3f0d63916675733d d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.Container/terminationMessagePolicy:
 - 96cbb816f95e0df2 A48: 종료 메시지를 채우는 방법을 나타낸다.
   d1337ed53dcf9030 e79ea9b04c8999a3 A34A6A61: File은 성공했을 때와 실패했을 때 모두 terminationMessagePath의 내용으로 컨테이너 상태 메시지를 채운다.
@@ -468,26 +592,42 @@ io.k8s.api.core.v1.Container/terminationMessagePolicy:
   96c9f00338175ebd d2ca280e92af802b A14: 업데이트할 수 없다.
 - 76483362c4527d60 124A6A16: 컨테이너가 오류로 종료되고 terminationMessagePath에 내용이 없으면 컨테이너 로그의 가장 최근 내용을 읽어 컨테이너 상태 메시지로 사용한다.
 - 53671e19995a3e00 94A6A24: 기본 동작이며, 컨테이너가 종료될 때 그 컨테이너의 terminationMessagePath에 있는 내용을 컨테이너 상태 메시지로 사용한다.
+- bb821a9b994c84f4 11A6A55: 종료 메시지를 채우는 방법을 나타낸다.
+  e951e960b204e1eb e79ea9b04c8999a3 A34A6A61: File은 성공했을 때와 실패했을 때 모두 terminationMessagePath의 내용으로 컨테이너 상태 메시지를 채운다.
+  1cd994420e3776c1 f40960361a29b5af A7A1A3A1A109: FallbackToLogsOnError는 종료 메시지 파일이 비어 있고 컨테이너가 오류로 종료된 경우 컨테이너 로그 출력의 마지막 부분을 사용한다.
+  9465a50a2998c3a1 b4f2436ddb034167 A52: 로그 출력은 2048바이트와 80줄 중 더 작은 쪽으로 제한된다.
+  fec4702b8bdda245 c531bbb112c4a528 A9A3: 기본값은 File이다.
+  16e4ffc9ca08578e d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.Container/tty:
 - 2f9f254da1e0f7ba A34AAA34: 이 컨테이너에 TTY를 할당할지 여부이며, 할당하려면 'stdin'도 true여야 한다.
   c0b2dce0b1e1a97c cf7c9b1aedda547a A13: 기본값은 false이다.
+- 2afdc99a4da2f1ed 47AAA34: 이 컨테이너에 TTY를 할당할지 여부이며, 할당하려면 'stdin'도 true여야 한다.
+  017ace8fb6ca1f17 cf7c9b1aedda547a A13: 기본값은 false이다.
 io.k8s.api.core.v1.Container/volumeDevices:
 - 44a7381c1f20d69b 6A51: 컨테이너가 사용할 블록 디바이스 목록이다.
 io.k8s.api.core.v1.Container/volumeMounts:
 - 1432605d4d9afa88 A43: 컨테이너의 파일시스템에 마운트할 파드 볼륨이다.
   87cc794c1f43740e d2ca280e92af802b A14: 업데이트할 수 없다.
+- 57c7767b2919a969 6A55: 컨테이너의 파일시스템에 마운트할 파드 볼륨이다.
+  3f31c5361c421ea4 d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.Container/workingDir:
 - d114f514cb704489 A25: 컨테이너의 작업 디렉터리이다.
   e04283b450358de2 f3073f35f0e705e7 A91: 지정하지 않으면 컨테이너 런타임의 기본값이 사용되며, 이 기본값은 컨테이너 이미지에 구성되어 있을 수 있다.
   3109dfdfdbad7098 d2ca280e92af802b A14: 업데이트할 수 없다.
+- f8672268e4d66d56 7A7A25: 컨테이너의 작업 디렉터리이다.
+  824037c8e0b34b8f f3073f35f0e705e7 A91: 지정하지 않으면 컨테이너 런타임의 기본값이 사용되며, 이 기본값은 컨테이너 이미지에 구성되어 있을 수 있다.
+  6145589ec59670cc d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.ContainerExtendedResourceRequest:
 - 2e200a4c33f3370a A8A7A7A76: 컨테이너 이름과 확장 리소스 이름을 디바이스 요청 이름에 매핑한다.
 io.k8s.api.core.v1.ContainerExtendedResourceRequest/containerName:
 - 44985ec836c313bd A39: 리소스를 요청하는 컨테이너의 이름이다.
+- 7f3233b8d83672ef 9A45: 리소스를 요청하는 컨테이너의 이름이다.
 io.k8s.api.core.v1.ContainerExtendedResourceRequest/requestName:
 - e94089628461aa23 A30A7A41: 특수 리소스클레임에서 확장 리소스에 대응하는 요청의 이름이다.
+- 6c49c50f6ab19b82 7A36A7A41: 특수 리소스클레임에서 확장 리소스에 대응하는 요청의 이름이다.
 io.k8s.api.core.v1.ContainerExtendedResourceRequest/resourceName:
 - f6c8c07dd393ed56 A59AAA: 해당 컨테이너에 있는 DRA 기반 확장 리소스의 이름이다.
+- 41542bb460a1905b 8A65AAA: 해당 컨테이너에 있는 DRA 기반 확장 리소스의 이름이다.
 io.k8s.api.core.v1.ContainerImage:
 - 28954c060b43bbc1 A22: 컨테이너 이미지를 나타낸다.
 io.k8s.api.core.v1.ContainerImage/names:
@@ -495,41 +635,63 @@ io.k8s.api.core.v1.ContainerImage/names:
   6559d4acf2f90a30 75189c29a552092a 76: '예: ["kubernetes.example/hyperkube:v1.0.7", "cloud-vendor.registry.example/cloud-vendor/hyperkube:v1.0.7"]'
 io.k8s.api.core.v1.ContainerImage/sizeBytes:
 - e1c77f3ae67c37a1 A23: 이미지의 크기(바이트)이다.
+- 2f8fa05f8da1eacf 4A30: 이미지의 크기(바이트)이다.
 io.k8s.api.core.v1.ContainerPort:
 - e22880e1dce4068b A8A43: 단일 컨테이너의 네트워크 포트를 나타낸다.
 io.k8s.api.core.v1.ContainerPort/containerPort:
 - bf2184464d0e7426 A28AA7: 파드의 IP 주소에 노출할 포트 번호이다.
   97b3eddb1f7fee91 eb1ff3604f5961e2 A26: 유효한 포트 번호(0 < x < 65536)여야 한다.
+- 0db034d66709233a 9A37AA7: 파드의 IP 주소에 노출할 포트 번호이다.
+  17112c7511dc041d eb1ff3604f5961e2 A26: 유효한 포트 번호(0 < x < 65536)여야 한다.
 io.k8s.api.core.v1.ContainerPort/hostIP:
 - ef1ab58e011d859e A7AA23: 외부 포트를 바인딩할 호스트 IP이다.
+- c204fce3ad43dcd0 4AA9AA23: 외부 포트를 바인딩할 호스트 IP이다.
 io.k8s.api.core.v1.ContainerPort/hostPort:
 - 5d5eaf1f43f849e3 A28: 호스트에 노출할 포트 번호이다.
   c0c36ecdc3168d6b 9f742ee0e69ca9a5 A37: 지정하는 경우 유효한 포트 번호(0 < x < 65536)여야 한다.
   3f6c6099c963e950 3b4c011d9558935f A1A3A30A8A3: HostNetwork를 지정하면 이 값은 ContainerPort와 일치해야 한다.
   dd438a78b5816398 afa7d338e6623d26 A26: 대부분의 컨테이너에는 필요하지 않다.
+- 58a2b1faa3369069 4A37: 호스트에 노출할 포트 번호이다.
+  52314be68415da31 9f742ee0e69ca9a5 A37: 지정하는 경우 유효한 포트 번호(0 < x < 65536)여야 한다.
+  ca2af6abce2531c2 3b4c011d9558935f A1A3A30A8A3: HostNetwork를 지정하면 이 값은 ContainerPort와 일치해야 한다.
+  75409ac0cddd3b90 afa7d338e6623d26 A26: 대부분의 컨테이너에는 필요하지 않다.
 io.k8s.api.core.v1.ContainerPort/name:
 - 5dfdd91b6efe41de A22AAAAAAAAAAA21: 지정하는 경우 IANA_SVC_NAME이어야 하며 파드 안에서 고유해야 한다.
   2b6bd00106602c35 ddac5bfcc6cecb3d A37: 한 파드의 여러 포트에 같은 이름을 붙일 수 없다.
   585a47090085b237 93cc1d3edde51d73 A42: 서비스에서 이 이름으로 포트를 참조할 수 있다.
+- cd1f507508e0c306 22: 포트의 이름이다.
+  1f8b4c69d16d423a 5dfdd91b6efe41de A22AAAAAAAAAAA21: 지정하는 경우 IANA_SVC_NAME이어야 하며 파드 안에서 고유해야 한다.
+  0c733d6bc75b30e0 ddac5bfcc6cecb3d A37: 한 파드의 여러 포트에 같은 이름을 붙일 수 없다.
+  d5814bcd6f2e13c2 93cc1d3edde51d73 A42: 서비스에서 이 이름으로 포트를 참조할 수 있다.
 io.k8s.api.core.v1.ContainerPort/protocol:
 - 0d9461f42d3c67b5 A14: 포트의 프로토콜이다.
   42136c4f92ee96da 7f89963190506dcb A5AAAAAA2AAAA: UDP, TCP 또는 SCTP여야 한다.
   8d9c63a1bdc7fb67 e089e658b4aec1fb A9AAA: 기본값은 "TCP"이다.
+- 93557e81ccb2302e 28: 포트의 프로토콜이다.
+  3ebbb13e57cb90ce 7f89963190506dcb A5AAAAAA2AAAA: UDP, TCP 또는 SCTP여야 한다.
+  412ba8f817a24815 e089e658b4aec1fb A9AAA: 기본값은 "TCP"이다.
 io.k8s.api.core.v1.ContainerResizePolicy:
 - 7440a6f0773b2810 A8A5A50: 컨테이너의 리소스 크기 조정 정책을 나타낸다.
 io.k8s.api.core.v1.ContainerResizePolicy/resourceName:
 - 27f18b8d545546bd A54: 이 리소스 크기 조정 정책이 적용되는 리소스의 이름이다.
   60a0db4c43547110 e38c40e808aafbd7 A23: 지원되는 값은 cpu와 memory이다.
+- e485c64c774dda19 8A63: 이 리소스 크기 조정 정책이 적용되는 리소스의 이름이다.
+  9fc83c16652a1304 e38c40e808aafbd7 A23: 지원되는 값은 cpu와 memory이다.
 io.k8s.api.core.v1.ContainerResizePolicy/restartPolicy:
 - c40e04413e9e932f A49: 지정한 리소스의 크기가 조정될 때 적용할 재시작 정책이다.
   21d8444b56a751ad d1e0da80f195441c A25A2A7: 지정하지 않으면 기본값은 NotRequired이다.
+- 4b6f681814d79971 7A60: 지정한 리소스의 크기가 조정될 때 적용할 재시작 정책이다.
+  877d5f3039c61941 d1e0da80f195441c A25A2A7: 지정하지 않으면 기본값은 NotRequired이다.
 io.k8s.api.core.v1.ContainerRestartRule:
 - 7f87a565313d1f4c A8A6A38: 컨테이너 종료를 처리하는 방법을 나타낸다.
 io.k8s.api.core.v1.ContainerRestartRule/action:
 - 14df3a7550be22a7 A67: 컨테이너 종료 시 요구 사항이 충족되면 수행할 액션을 지정한다.
   2605614bfb2b2db0 e00c0c92dc624af7 A21A27: 허용 값은 컨테이너를 재시작하는 "Restart"뿐이다.
+- d1138e2288957d61 74: 컨테이너 종료 시 요구 사항이 충족되면 수행할 액션을 지정한다.
+  a01b75a5f1951a01 e00c0c92dc624af7 A21A27: 허용 값은 컨테이너를 재시작하는 "Restart"뿐이다.
 io.k8s.api.core.v1.ContainerRestartRule/exitCodes:
 - c2654200d8e1291a A44: 컨테이너 종료 시 확인할 종료 코드를 나타낸다.
+- f9dc754dc733a80a 4A49: 컨테이너 종료 시 확인할 종료 코드를 나타낸다.
 io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes:
 - c44114d4809230b8 A8A6A3A1A3A72: 종료된 컨테이너를 종료 코드에 따라 처리하는 조건을 나타낸다.
 io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes/operator:
@@ -537,45 +699,59 @@ io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes/operator:
   9ad1fe081ce04dec 0f48bb7964b96017 A16: 허용 값은 다음과 같다.
 - e26b1c774af885c5 A75: 'In: 컨테이너 종료 코드가 지정한 값의 집합에 있으면 요구 사항이 충족된다.'
 - 8ffbf180fa9936fd A2A78: 'NotIn: 컨테이너 종료 코드가 지정한 값의 집합에 없으면 요구 사항이 충족된다.'
+- 4f26840e0a9c28c0 82: 컨테이너 종료 코드와 지정한 값 사이의 관계를 나타낸다.
+  b2737b63961aefb0 0f48bb7964b96017 A16: 허용 값은 다음과 같다.
 io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes/values:
 - 20310b1ed8fa40ea A50: 컨테이너 종료 코드와 대조할 값의 집합을 지정한다.
   a5a1494a7c56bad6 33d3cb1429805e8c A23: 요소는 최대 255개까지 허용된다.
+- ba9a57e937fe58df 57: 컨테이너 종료 코드와 대조할 값의 집합을 지정한다.
+  8763a7a7b9a53702 33d3cb1429805e8c A23: 요소는 최대 255개까지 허용된다.
 io.k8s.api.core.v1.ContainerState:
 - 5b093e9f97e5288b A8A34: 컨테이너의 여러 상태 중 하나를 나타낸다.
   0198d359120461d7 a46dd47496a6c10f A32: 멤버 중 하나만 지정할 수 있다.
   b310955209643f69 0a355b9dc1964f10 A37A8A4A6: 아무것도 지정하지 않으면 기본값은 ContainerStateWaiting이다.
 io.k8s.api.core.v1.ContainerState/running:
 - 26bbe482ef52799b A28: 실행 중인 컨테이너의 세부 정보이다.
+- aa8f75b2bce5291c 38: 실행 중인 컨테이너의 세부 정보이다.
 io.k8s.api.core.v1.ContainerState/terminated:
 - ef0303613da6b0f2 A31: 종료된 컨테이너의 세부 정보이다.
+- 23a296cb2ad28538 44: 종료된 컨테이너의 세부 정보이다.
 io.k8s.api.core.v1.ContainerState/waiting:
 - 865b0a44db2481cc A28: 대기 중인 컨테이너의 세부 정보이다.
+- 50e3fc0971efaaad 38: 대기 중인 컨테이너의 세부 정보이다.
 io.k8s.api.core.v1.ContainerStateRunning:
 - 61938837e391a395 A8A4A33: 컨테이너가 실행 중인 상태이다.
 io.k8s.api.core.v1.ContainerStateRunning/startedAt:
 - 9fd18268298028ad A38: 컨테이너가 마지막으로 (재)시작된 시각이다.
+- 38cc204e7a68042f 7A45: 컨테이너가 마지막으로 (재)시작된 시각이다.
 io.k8s.api.core.v1.ContainerStateTerminated:
 - b7aabdff12b2ec31 A8A4A39: 컨테이너가 종료된 상태이다.
 io.k8s.api.core.v1.ContainerStateTerminated/containerID:
 - fe1cee23993ea0db A9AA26: '''<type>://<container_id>'' 형식의 컨테이너 ID이다.'
+- b0029cf8db129da2 9AA15AA26: '''<type>://<container_id>'' 형식의 컨테이너 ID이다.'
 io.k8s.api.core.v1.ContainerStateTerminated/exitCode:
 - a39a064082662a3f A45: 컨테이너가 마지막으로 종료되었을 때의 상태 코드이다.
+- bce94228bff34557 4A54: 컨테이너가 마지막으로 종료되었을 때의 상태 코드이다.
 io.k8s.api.core.v1.ContainerStateTerminated/finishedAt:
 - 5cc6b181d02203ea A36: 컨테이너가 마지막으로 종료된 시각이다.
+- 53f9920910fe9791 8A43: 컨테이너가 마지막으로 종료된 시각이다.
 io.k8s.api.core.v1.ContainerStateTerminated/message:
 - dfe24276456e3faf A47: 컨테이너의 마지막 종료에 관한 메시지이다.
 io.k8s.api.core.v1.ContainerStateTerminated/reason:
 - d0009c8b543f80b2 47: 컨테이너가 마지막으로 종료된 사유를 간략히 나타낸다.
+- 660406791c455ff3 42: 컨테이너가 마지막으로 종료된 사유이다.
 io.k8s.api.core.v1.ContainerStateTerminated/signal:
 - 49710478d7ca95bb A41: 컨테이너가 마지막으로 종료되었을 때의 시그널이다.
 io.k8s.api.core.v1.ContainerStateTerminated/startedAt:
 - a646d3f92293af75 A48: 컨테이너가 이전에 실행을 시작한 시각이다.
+- 4709a0cf8a9d3af4 7A55: 컨테이너가 이전에 실행을 시작한 시각이다.
 io.k8s.api.core.v1.ContainerStateWaiting:
 - b7d84e7e58800de1 A8A4A33: 컨테이너가 대기 중인 상태이다.
 io.k8s.api.core.v1.ContainerStateWaiting/message:
 - fce591f91d04ff48 A45: 컨테이너가 아직 실행되지 않은 이유를 설명하는 메시지이다.
 io.k8s.api.core.v1.ContainerStateWaiting/reason:
 - d762cc3a0bcbfe2a 38: 컨테이너가 아직 실행되지 않은 사유를 간략히 나타낸다.
+- 7927eafec022a620 33: 컨테이너가 아직 실행되지 않은 사유이다.
 io.k8s.api.core.v1.ContainerStatus:
 - 59f63bf54803d828 A8A54: 이 컨테이너의 현재 상태에 관한 세부 정보이다.
 io.k8s.api.core.v1.ContainerStatus/allocatedResources:
@@ -596,6 +772,8 @@ io.k8s.api.core.v1.ContainerStatus/imageID:
 io.k8s.api.core.v1.ContainerStatus/lastState:
 - 5a85db5315a2a95d A3A10A84: 컨테이너의 마지막 종료 상태로, 비정상 종료와 재시작을 디버깅하는 데 도움이 된다.
   e41f50f874896cf5 213fd16d5a68bbca A53A6A6: 컨테이너가 아직 실행 중이고 RestartCount가 0이면 이 필드는 채워지지 않는다.
+- ad14d67aedc1876a 4A84: 컨테이너의 마지막 종료 상태로, 비정상 종료와 재시작을 디버깅하는 데 도움이 된다.
+  5fd591f53b89b7b7 213fd16d5a68bbca A53A6A6: 컨테이너가 아직 실행 중이고 RestartCount가 0이면 이 필드는 채워지지 않는다.
 io.k8s.api.core.v1.ContainerStatus/name:
 - 60999ea7ba0615f4 A6AAAAAAAA39: 컨테이너의 고유한 이름을 나타내는 DNS_LABEL이다.
   205865c228b9d96e 755fca1cd390c4ce A60: 파드의 각 컨테이너 이름은 모든 컨테이너 타입을 통틀어 고유해야 한다.
@@ -626,6 +804,7 @@ io.k8s.api.core.v1.ContainerStatus/user:
 - bf3a2be3545c27d5 A84: 컨테이너의 첫 번째 프로세스에 처음 부여된 사용자 신원 정보이다.
 io.k8s.api.core.v1.ContainerStatus/volumeMounts:
 - 0e023f9a2765f67f A19: 볼륨 마운트의 상태이다.
+- fa0d78c794cdaab1 6A38: 볼륨 마운트의 상태이다.
 io.k8s.api.core.v1.ContainerUser:
 - a0e62c6f54f8ca2f A8A36: 사용자 신원 정보이다.
 io.k8s.api.core.v1.ContainerUser/linux:
@@ -644,18 +823,28 @@ io.k8s.api.core.v1.DownwardAPIVolumeFile:
 - 6fb0790b711683e5 A7AAAA5A60: 파드 필드를 담는 파일을 생성하는 데 필요한 정보를 나타낸다.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/fieldRef:
 - 0f2400bc0e6fde2c A7A72: '필수: 파드의 필드를 선택한다. 어노테이션, 레이블, 이름, 네임스페이스, uid만 지원된다.'
+- 082e15bd42d89dff 5A75A7: 파드의 필드를 선택한다. 어노테이션, 레이블, 이름, 네임스페이스, uid만 지원된다. 필수이다.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/mode:
 - e2931f2ed8d65bde A98: '선택 사항: 이 파일의 권한을 설정하는 모드 비트이며, 0000에서 0777 사이의 8진수 값이거나 0에서 511 사이의 10진수 값이어야 한다.'
   dbb2812e3353fb95 5273ea850a4581df AAAA32AAAA32: YAML은 8진수 값과 10진수 값을 모두 허용하지만, JSON에서는 모드 비트에 10진수 값을 사용해야 한다.
   44fa142e97bb32da f8714759f6e953c9 A29A13: 지정하지 않으면 볼륨의 defaultMode가 사용된다.
   8b3c1d9e19366cd1 cf88f3d682df95c3 A63A37: fsGroup처럼 파일 모드에 영향을 주는 다른 옵션과 충돌할 수 있으며, 그 결과 다른 모드 비트가 설정될 수 있다.
+- c98412434f06a210 105: '선택 사항: 이 파일의 권한을 설정하는 모드 비트이며, 0000에서 0777 사이의 8진수 값이거나 0에서 511 사이의 10진수 값이어야 한다.'
+  f92deca627a6fab7 5273ea850a4581df AAAA32AAAA32: YAML은 8진수 값과 10진수 값을 모두 허용하지만, JSON에서는 모드 비트에 10진수 값을 사용해야 한다.
+  1c13f6cc33a34eec f8714759f6e953c9 A29A13: 지정하지 않으면 볼륨의 defaultMode가 사용된다.
+  5072174b3a022b50 cf88f3d682df95c3 A63A37: fsGroup처럼 파일 모드에 영향을 주는 다른 옵션과 충돌할 수 있으며, 그 결과 다른 모드 비트가 설정될 수 있다.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/path:
 - f330fb1af91cc29c A7A44: '필수: 생성할 파일의 상대 경로 이름이다.'
   03331dabceff8658 a400544d8f608be0 A32: 절대 경로여서는 안 되며 '..' 경로를 포함해서도 안 된다.
   b3196d5f2c8176f3 e7d7b75e961601dd A15: utf-8로 인코딩되어야 한다.
   2c8596a41611c0f3 0ab6de17477410cf A44: 상대 경로의 첫 번째 항목은 '..'으로 시작해서는 안 된다.
+- c1e7bf419b4edb9b 45: 생성할 파일의 상대 경로 이름이다.
+  7d80156ac0125757 a400544d8f608be0 A32: 절대 경로여서는 안 되며 '..' 경로를 포함해서도 안 된다.
+  dc1b91d9086856f3 e7d7b75e961601dd A15: utf-8로 인코딩되어야 한다.
+  2016687e0c86dbcf 0ab6de17477410cf A44: 상대 경로의 첫 번째 항목은 '..'으로 시작해서는 안 된다.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/resourceFieldRef:
 - 8e86bf27c06d91b6 A129: 컨테이너의 리소스를 선택한다. 현재는 리소스 한도와 요청량(limits.cpu, limits.memory, requests.cpu, requests.memory)만 지원된다.
+- b72e07c267061089 8A4A132: 컨테이너의 리소스를 선택한다. 현재는 리소스 한도와 요청량(limits.cpu, limits.memory, requests.cpu, requests.memory)만 지원된다.
 io.k8s.api.core.v1.DownwardAPIVolumeSource:
 - 48be30a1442ebe1c A7AAAA5A40AAA4: 다운워드 API 정보가 담긴 볼륨을 나타낸다.
   f34a80a5ac6f26c9 abccd6f531c68291 A7AAA36AAA14: 다운워드 API 볼륨은 소유권 관리와 SELinux 레이블 재지정을 지원한다.
@@ -667,6 +856,13 @@ io.k8s.api.core.v1.DownwardAPIVolumeSource/defaultMode:
   1cd57e8dafa59bf7 3dd51031ea17b6cb A9: 기본값은 0644이다.
   8e60990c9dcf6c0e c2fb94deb0e576b9 A50: 경로 안의 디렉터리는 이 설정의 영향을 받지 않는다.
   c752749ef16bf10e cf88f3d682df95c3 A63A37: fsGroup처럼 파일 모드에 영향을 주는 다른 옵션과 충돌할 수 있으며, 그 결과 다른 모드 비트가 설정될 수 있다.
+- fa4187df730777aa 7A41: 생성되는 파일에 기본적으로 사용할 모드 비트이다.
+  6bf477b830ce6f2a 1406b591c1378b9a A6A58: '선택 사항: 생성되는 파일의 기본 권한을 설정하는 데 사용된다.'
+  45b1acf5ba7d6046 35cc91b819e96597 A52: 0000에서 0777 사이의 8진수 값이거나 0에서 511 사이의 10진수 값이어야 한다.
+  4faa082453b7b84e 5273ea850a4581df AAAA32AAAA32: YAML은 8진수 값과 10진수 값을 모두 허용하지만, JSON에서는 모드 비트에 10진수 값을 사용해야 한다.
+  3d307d6166fc23ab 3dd51031ea17b6cb A9: 기본값은 0644이다.
+  6a28c350d78b77b2 c2fb94deb0e576b9 A50: 경로 안의 디렉터리는 이 설정의 영향을 받지 않는다.
+  15db87abdab119e6 cf88f3d682df95c3 A63A37: fsGroup처럼 파일 모드에 영향을 주는 다른 옵션과 충돌할 수 있으며, 그 결과 다른 모드 비트가 설정될 수 있다.
 io.k8s.api.core.v1.DownwardAPIVolumeSource/items:
 - 514b0e70f18874fa A21AAA10: 다운워드 API 볼륨 파일 목록이다.
 io.k8s.api.core.v1.EmptyDirVolumeSource:
@@ -757,6 +953,7 @@ io.k8s.api.core.v1.EnvFromSource:
 - d9644e8e39be7428 A2A3A32A5A3: 컨피그맵 집합의 소스를 나타낸다.
 io.k8s.api.core.v1.EnvFromSource/configMapRef:
 - ee5e3c78b21e6e6a A2A5A14: 값을 가져올 컨피그맵이다.
+- 33c6cacd186094f2 6A2A7A5A14: 값을 가져올 컨피그맵이다.
 io.k8s.api.core.v1.EnvFromSource/prefix:
 - a387d6f84a6c3974 A54: 각 환경 변수의 이름 앞에 붙일 텍스트이며 선택 사항이다.
   4830734b01effd40 8493505dcfc69dc2 A23AAAAA16: 출력 가능한 ASCII 문자는 '='를 제외하고 모두 사용할 수 있다.
@@ -764,8 +961,11 @@ io.k8s.api.core.v1.EnvFromSource/prefix:
   15576ad89e25d9f0 b1ace7479ff9856d A6AAAAAAAAAAA: C_IDENTIFIER여야 한다.
 - 3ce96f642122f213 A42A5A2: 컨피그맵의 각 키 앞에 붙일 식별자이며 선택 사항이다.
   db9e2203735c3242 b1ace7479ff9856d A6AAAAAAAAAAA: C_IDENTIFIER여야 한다.
+- 2c50652e2217a566 58: 각 환경 변수의 이름 앞에 붙일 텍스트이다.
+  5f40f1a9c5b9c14d 8493505dcfc69dc2 A23AAAAA16: 출력 가능한 ASCII 문자는 '='를 제외하고 모두 사용할 수 있다.
 io.k8s.api.core.v1.EnvFromSource/secretRef:
 - 056225030d5ba541 A2A17: 값을 가져올 시크릿이다.
+- 879158e925b98670 6A7A17: 값을 가져올 시크릿이다.
 io.k8s.api.core.v1.EnvVar:
 - f8b4fa7208638665 A2A43A8: 컨테이너에 있는 환경 변수를 나타낸다.
 io.k8s.api.core.v1.EnvVar/name:
@@ -773,28 +973,42 @@ io.k8s.api.core.v1.EnvVar/name:
   24202d7a3c5cf668 8493505dcfc69dc2 A23AAAAA16: 출력 가능한 ASCII 문자는 '='를 제외하고 모두 사용할 수 있다.
 - f4bdcd1ad6125a18 A27: 환경 변수의 이름이다.
   768f2fb30d8cab1a b1ace7479ff9856d A6AAAAAAAAAAA: C_IDENTIFIER여야 한다.
+- dcc49a19e5aad0e7 37: 환경 변수의 이름이다.
+  1b4f9e926439ae12 8493505dcfc69dc2 A23AAAAA16: 출력 가능한 ASCII 문자는 '='를 제외하고 모두 사용할 수 있다.
 io.k8s.api.core.v1.EnvVar/value:
 - e393ca331fbfa5fa A17AAAAAAA103: 변수 참조 $(VAR_NAME)은 컨테이너에서 먼저 정의한 환경 변수나 서비스 환경 변수의 값으로 치환된다.
   f7a402d3b1e8063e 20a433a2d5d47eb8 A69: 변수를 찾을 수 없으면 입력 문자열의 참조는 그대로 남는다.
   b62d9217313b7a40 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: $$는 $ 하나로 바뀌므로 $(VAR_NAME) 구문을 이스케이프할 수 있다(즉, "$$(VAR_NAME)"은 문자열 리터럴 "$(VAR_NAME)"이 된다).
   4156eeb8faeaca2e 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
   52d29f20bf2639d0 cc460d215555efdc A9: 기본값은 ""이다.
+- f69145e581718681 39: 환경 변수의 값이다.
+  f60f5fdad847842b e393ca331fbfa5fa A17AAAAAAA103: 변수 참조 $(VAR_NAME)은 컨테이너에서 먼저 정의한 환경 변수나 서비스 환경 변수의 값으로 치환된다.
+  052503df6900d16e 20a433a2d5d47eb8 A69: 변수를 찾을 수 없으면 입력 문자열의 참조는 그대로 남는다.
+  669844e9ef28e411 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: $$는 $ 하나로 바뀌므로 $(VAR_NAME) 구문을 이스케이프할 수 있다(즉, "$$(VAR_NAME)"은 문자열 리터럴 "$(VAR_NAME)"이 된다).
+  cc3d38f69696fc1c 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
+  fd1e72b4798e4a3e cc460d215555efdc A9: 기본값은 ""이다.
 io.k8s.api.core.v1.EnvVar/valueFrom:
 - b5ff4f604e2bda40 A36: 환경 변수 값의 소스이다.
   15702df8cf7811ce 00d78d9617d95467 A28: value가 비어 있지 않으면 사용할 수 없다.
+- 010e2e630a93ce60 5A45: 환경 변수 값의 소스이다.
+  a4a90ce6ffc7a138 00d78d9617d95467 A28: value가 비어 있지 않으면 사용할 수 없다.
 io.k8s.api.core.v1.EnvVarSource:
 - 98d19997e32dac49 A2A2A37A2A2: EnvVar 값의 소스를 나타낸다.
 io.k8s.api.core.v1.EnvVarSource/configMapKeyRef:
 - 3cf6285425bca3ef A13A5A2: 컨피그맵의 키를 선택한다.
+- f5edc3bba8c734eb 6A2A2A16A5A2: 컨피그맵의 키를 선택한다.
 io.k8s.api.core.v1.EnvVarSource/fieldRef:
 - 3da60572a8fa8753 A71AAA19AAA8A14A6A13AA9AA9AA1: 파드의 필드를 선택한다. metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`, spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs를 지원한다.
+- fb02a216454b8d40 5A74AAA19AAA8A14A6A13AA9AA9AA1: 파드의 필드를 선택한다. metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`, spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs를 지원한다.
 io.k8s.api.core.v1.EnvVarSource/fileKeyRef:
 - f141d2a8c04833d6 A3A2A25: env 파일의 키를 선택한다.
   cb1bb2f4ddc5bb23 5f9586d1e2f5e59f A10A2A26: EnvFiles 기능 게이트를 활성화해야 한다.
 io.k8s.api.core.v1.EnvVarSource/resourceFieldRef:
 - be13ea8e13824855 A175: 컨테이너의 리소스를 선택한다. 현재는 리소스 한도와 요청량(limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory, requests.ephemeral-storage)만 지원된다.
+- d5fdb27852513838 8A4A178: 컨테이너의 리소스를 선택한다. 현재는 리소스 한도와 요청량(limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory, requests.ephemeral-storage)만 지원된다.
 io.k8s.api.core.v1.EnvVarSource/secretKeyRef:
 - fe6e277bd43fee92 A37: 파드의 네임스페이스에 있는 시크릿의 키를 선택한다.
+- fcbcdafe889fc307 6A2A40: 파드의 네임스페이스에 있는 시크릿의 키를 선택한다.
 io.k8s.api.core.v1.EphemeralContainer:
 - 7fec7e8e884c410d A1A8A54A43: 사용자가 디버깅 같은 작업을 직접 수행하려 할 때 기존 파드에 일시적으로 추가할 수 있는 컨테이너이다.
   a666c18dbdffe411 c88cffd621354d65 A98A22: 임시 컨테이너는 리소스나 스케줄링을 보장받지 못하며, 실행이 끝나거나 파드가 제거 또는 재시작되어도 다시 시작되지 않는다.
@@ -810,6 +1024,14 @@ io.k8s.api.core.v1.EphemeralContainer/args:
   70eb2607fb7f2560 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
   fcccbd0323afc4ce d2ca280e92af802b A14: 업데이트할 수 없다.
   1341d7c37439d8fe 93484592f573b2d8 A107: '자세한 정보: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+- d781088dbe15958f 34: 진입점에 전달할 인자이다.
+  b5301b210512a871 00e15c420dd7da32 A8AAA25: 지정하지 않으면 이미지의 CMD가 사용된다.
+  ec255fffd56e7806 745cfe46bc49d925 A17AAAAAAA40: 변수 참조 $(VAR_NAME)은 컨테이너의 환경 변수 값으로 치환된다.
+  6fb18042e1bfda06 20a433a2d5d47eb8 A69: 변수를 찾을 수 없으면 입력 문자열의 참조는 그대로 남는다.
+  93a89756906d2b0f 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: $$는 $ 하나로 바뀌므로 $(VAR_NAME) 구문을 이스케이프할 수 있다(즉, "$$(VAR_NAME)"은 문자열 리터럴 "$(VAR_NAME)"이 된다).
+  95ef7ad7544b4250 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
+  e49c8838cd790907 d2ca280e92af802b A14: 업데이트할 수 없다.
+  61c2908864a0528e 93484592f573b2d8 A107: '자세한 정보: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
 io.k8s.api.core.v1.EphemeralContainer/command:
 - f0a358a49e22cba0 A14: 진입점 배열이다.
   9fa4ed78f5175d7c 1096136a63d9b09b A22: 셸 안에서 실행되지 않는다.
@@ -820,20 +1042,37 @@ io.k8s.api.core.v1.EphemeralContainer/command:
   e0c13a31201c0c47 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
   a5f9c2d89030ac1c d2ca280e92af802b A14: 업데이트할 수 없다.
   2039b5481b46a06f 93484592f573b2d8 A107: '자세한 정보: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+- 4586e61e9a48701f 27: 진입점 배열이다.
+  4ea3d427c05d9b15 1096136a63d9b09b A22: 셸 안에서 실행되지 않는다.
+  48a8be5526d64328 66dde5f777fb3b5c A8AAAAAAAAAA25: 지정하지 않으면 이미지의 ENTRYPOINT가 사용된다.
+  b633855f8c81327c 745cfe46bc49d925 A17AAAAAAA40: 변수 참조 $(VAR_NAME)은 컨테이너의 환경 변수 값으로 치환된다.
+  6f337ad1fdd3adb7 20a433a2d5d47eb8 A69: 변수를 찾을 수 없으면 입력 문자열의 참조는 그대로 남는다.
+  d2bd50a0da2d8c3f 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: $$는 $ 하나로 바뀌므로 $(VAR_NAME) 구문을 이스케이프할 수 있다(즉, "$$(VAR_NAME)"은 문자열 리터럴 "$(VAR_NAME)"이 된다).
+  f89953cb77ffebf5 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
+  1fcf1b42d8fcc1c5 d2ca280e92af802b A14: 업데이트할 수 없다.
+  d47507bf69e13c7d 93484592f573b2d8 A107: '자세한 정보: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+io.k8s.api.core.v1.EphemeralContainer/hostCgroupNamespace:
+- a817d10e0a5fe89b 4A5A42: 임시 컨테이너에는 hostCgroupNamespace를 설정할 수 없다.
 io.k8s.api.core.v1.EphemeralContainer/image:
 - 047d09559619eeaf A17: 컨테이너 이미지 이름이다.
   e5f309fb2544143e 3b6cabd5b9bbe66c A52: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images'
+- d66ecd1035fd26b5 28: 컨테이너 이미지 이름이다.
+  3ffed7e6c46a9baf 3b6cabd5b9bbe66c A52: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images'
 io.k8s.api.core.v1.EphemeralContainer/lifecycle:
 - 590a5a3bd82b67d1 A42: 임시 컨테이너에는 라이프사이클을 설정할 수 없다.
 io.k8s.api.core.v1.EphemeralContainer/livenessProbe:
 - c9dfcc8b3facaffc A40: 임시 컨테이너에는 프로브를 설정할 수 없다.
+- 1183bb686a6576a2 8A38: 임시 컨테이너에는 livenessProbe를 설정할 수 없다.
 io.k8s.api.core.v1.EphemeralContainer/name:
 - ee57058433cfe2c0 A38AAAAAAAA: 임시 컨테이너의 이름이며 DNS_LABEL 형식으로 지정한다.
   d3852468ed3917f6 acac1c508d16b752 A73: 이 이름은 일반 컨테이너, 초기화 컨테이너, 임시 컨테이너를 통틀어 고유해야 한다.
 io.k8s.api.core.v1.EphemeralContainer/ports:
 - 562d73bbb1f63c42 A39: 임시 컨테이너에는 포트를 설정할 수 없다.
+io.k8s.api.core.v1.EphemeralContainer/readinessProbe:
+- 8cfff41fad9032ce 9A38: 임시 컨테이너에는 readinessProbe를 설정할 수 없다.
 io.k8s.api.core.v1.EphemeralContainer/resizePolicy:
 - 63e0769a6561c420 A35: 컨테이너의 리소스 크기 조정 정책이다.
+- 0016e7ee3249c812 6A46: 컨테이너의 리소스 크기 조정 정책이다.
 io.k8s.api.core.v1.EphemeralContainer/resources:
 - 73deb3f7229a7ae6 A43: 임시 컨테이너에는 리소스를 설정할 수 없다.
   04cefeac366e1938 41aac8b07277203b A59: 임시 컨테이너는 파드에 이미 할당된 리소스 중 남는 것을 사용한다.
@@ -843,22 +1082,40 @@ io.k8s.api.core.v1.EphemeralContainer/restartPolicy:
 - e62285b3d7119879 A78: 파드 안에서 재시작 동작을 컨테이너별로 관리하는 정책이다.
   539f07691cd81180 90fe4c9f8580a5be A32: 초기화 컨테이너에만 설정할 수 있다.
   0ab40c1ddaa79b2f 1db0c092a48cfaa9 A41: 임시 컨테이너에는 이 필드를 설정할 수 없다.
+- 0086b03672732aff 7A89: 파드 안에서 재시작 동작을 컨테이너별로 관리하는 정책이다.
+  aae1ab82f06bac52 1db0c092a48cfaa9 A41: 임시 컨테이너에는 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.EphemeralContainer/restartPolicyRules:
 - 3dae59d6b3306f30 A80: 컨테이너가 종료되었을 때 재시작할지 판단하는 데 쓰는 규칙 목록이다.
   7dc97b9b6aed8edb 1db0c092a48cfaa9 A41: 임시 컨테이너에는 이 필드를 설정할 수 없다.
+- c83f7d4672041e15 7A5A85: 컨테이너가 종료되었을 때 재시작할지 판단하는 데 쓰는 규칙 목록이다.
+  f5e14e29e0d07cb3 1db0c092a48cfaa9 A41: 임시 컨테이너에는 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.EphemeralContainer/securityContext:
 - 6dbf49fa73997e90 A7A7A67: '선택 사항: 임시 컨테이너를 실행할 때 적용할 보안 옵션을 정의한다.'
   082bb3d1f68dbc5b b78bc40dedfb7478 A15A7A35A2A7A6: 설정하면 SecurityContext의 필드가 PodSecurityContext의 해당 필드보다 우선한다.
+- de7f70f7c5e228e1 8A16A7A67: '선택 사항: 임시 컨테이너를 실행할 때 적용할 보안 옵션을 정의한다.'
+  5058efbd47ed621d b78bc40dedfb7478 A15A7A35A2A7A6: 설정하면 SecurityContext의 필드가 PodSecurityContext의 해당 필드보다 우선한다.
+io.k8s.api.core.v1.EphemeralContainer/startupProbe:
+- 141f6e9becb476f3 7A38: 임시 컨테이너에는 startupProbe를 설정할 수 없다.
 io.k8s.api.core.v1.EphemeralContainer/targetContainerName:
 - a82e5dd76ebc3ba5 A29A2A36: PodSpec의 컨테이너 중 이 임시 컨테이너가 대상으로 삼을 컨테이너의 이름이다.
   6f21f98ec9f6a8f8 3fb1684c09fcc3c5 A44AAAAAA18: 설정하면 임시 컨테이너는 대상 컨테이너의 네임스페이스(IPC, PID 등)에서 실행된다.
   bb09785e511aef24 e813b2941f6c827d A64A6: 설정하지 않으면 임시 컨테이너는 파드 명세에 구성된 네임스페이스를 사용한다.
 - a858e3c19536e30d A52: 컨테이너 런타임이 이 기능을 지원해야 한다.
   339dc432f8231dc4 6dc0c8b1958cd7f7 A85: 대상 네임스페이스를 지정하는 기능이 없는 런타임에서 이 필드를 설정했을 때의 동작은 정의되어 있지 않다.
+- 47fa4e81c6b346e2 6A8A33A2A36: PodSpec의 컨테이너 중 이 임시 컨테이너가 대상으로 삼을 컨테이너의 이름이다.
+  f1bce5848fa83644 3fb1684c09fcc3c5 A44AAAAAA18: 설정하면 임시 컨테이너는 대상 컨테이너의 네임스페이스(IPC, PID 등)에서 실행된다.
+  33a1fdad6005b126 e813b2941f6c827d A64A6: 설정하지 않으면 임시 컨테이너는 파드 명세에 구성된 네임스페이스를 사용한다.
 io.k8s.api.core.v1.EphemeralContainer/volumeMounts:
 - 1432605d4d9afa88 A43: 컨테이너의 파일시스템에 마운트할 파드 볼륨이다.
   d2d67150bf9445df 15655222e7f97614 A47: 임시 컨테이너에는 하위 경로 마운트가 허용되지 않는다.
   8076a700de14e138 d2ca280e92af802b A14: 업데이트할 수 없다.
+- 57c7767b2919a969 6A55: 컨테이너의 파일시스템에 마운트할 파드 볼륨이다.
+  6bb7681400ac9112 15655222e7f97614 A47: 임시 컨테이너에는 하위 경로 마운트가 허용되지 않는다.
+  940b85958a9d452c d2ca280e92af802b A14: 업데이트할 수 없다.
+io.k8s.api.core.v1.EphemeralContainer/workingDir:
+- f8672268e4d66d56 7A33: 컨테이너의 작업 디렉터리이다.
+  824037c8e0b34b8f f3073f35f0e705e7 A91: 지정하지 않으면 컨테이너 런타임의 기본값이 사용되며, 이 기본값은 컨테이너 이미지에 구성되어 있을 수 있다.
+  6145589ec59670cc d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.EphemeralVolumeSource:
 - 5d3f11cb128b80ce A61: 일반 스토리지 드라이버가 처리하는 임시 볼륨을 나타낸다.
 io.k8s.api.core.v1.EphemeralVolumeSource/volumeClaimTemplate:
@@ -869,6 +1126,7 @@ io.k8s.api.core.v1.EphemeralVolumeSource/volumeClaimTemplate:
   5c5e7a00977a7ac0 98b1682f63abb50f A87: 보통은 이럴 필요가 없지만, 손상된 클러스터를 수동으로 재구성할 때 유용할 수 있다.
 - 20809946ee95e3e2 A42A14AAA21: 이 필드는 읽기 전용이며, PVC가 생성된 후에는 쿠버네티스가 PVC를 변경하지 않는다.
 - 5aa4a8dc38fd106b A19: 필수이며 nil이어서는 안 된다.
+- 759c2da27dfeb213 6A4A36AAA20A16A8A5A34AAA5AAA31A11AAA54A2A3A16A63AAA17: '볼륨 프로비저닝에 필요한 별도의 PVC를 생성하는 데 사용된다. 이 EphemeralVolumeSource를 포함하는 파드가 PVC의 소유자가 된다. 즉, PVC는 파드와 함께 삭제된다. PVC의 이름은 `<pod name>-<volume name>`이 되며, 여기서 `<volume name>`은 `PodSpec.Volumes` 배열 항목의 이름이다. 이어 붙인 이름이 PVC 이름으로 유효하지 않으면(예: 너무 긴 경우) 검증 과정에서 파드가 거부된다.'
 io.k8s.api.core.v1.Event:
 - 7fad34821c256a52 A43: 이벤트(Event)는 클러스터 어딘가에서 일어난 일을 보고한다.
   0d270e8741abada0 a33aa2c963c6ecd2 A69: 이벤트는 보존 기간이 제한되어 있으며, 트리거와 메시지는 시간이 지나면서 달라질 수 있다.
@@ -876,23 +1134,34 @@ io.k8s.api.core.v1.Event:
   1768e4f34bb1b076 faad5dea342e56c6 A59: 이벤트는 가능한 범위에서 제공되는 참고용 보조 데이터로 취급해야 한다.
 io.k8s.api.core.v1.Event/action:
 - 2aa54fa79fe37008 A37A14: Regarding 오브젝트와 관련하여 수행했거나 실패한 액션이다.
+- 85dc7f4842613eae 46A14: Regarding 오브젝트와 관련하여 수행했거나 실패한 액션이다.
 io.k8s.api.core.v1.Event/count:
 - f4b07ae65108eb1f A35: 이 이벤트가 발생한 횟수이다.
+- bfcf60045fd6c12d 43: 이 이벤트가 발생한 횟수이다.
 io.k8s.api.core.v1.Event/eventTime:
 - 8e5ee2026ab43351 A11A20: 이 이벤트가 처음 관측된 시각이다.
 io.k8s.api.core.v1.Event/firstTimestamp:
 - d2c3bf007117fcf5 A37: 이벤트가 처음 기록된 시각이다.
   8d86c9964a933bf5 2997f86bb96046d0 A22A3A3: (서버가 수신한 시각은 TypeMeta에 있다.)
+- 28978b027256e809 5A48: 이벤트가 처음 기록된 시각이다.
+  70a73d1768fa1134 2997f86bb96046d0 A22A3A3: (서버가 수신한 시각은 TypeMeta에 있다.)
 io.k8s.api.core.v1.Event/involvedObject:
 - c5f254c423841209 A28: 이 이벤트의 대상 오브젝트이다.
+- f153c5f57d897162 8A36: 이 이벤트의 대상 오브젝트이다.
 io.k8s.api.core.v1.Event/lastTimestamp:
 - 563a8776a7c750c0 A58: 이 이벤트가 발생했다고 마지막으로 기록한 시각이다.
+- e3fea19618b4ac43 4A69: 이 이벤트가 발생했다고 마지막으로 기록한 시각이다.
+io.k8s.api.core.v1.Event/message:
+- 1ec4221015ac32a1 60: 이 작업의 상태를 사람이 읽을 수 있게 설명한 내용이다.
 io.k8s.api.core.v1.Event/reason:
 - cc69db500840ef87 A105: 오브젝트가 현재 상태로 바뀐 이유이며, 기계가 이해할 수 있는 짧은 문자열이어야 한다.
+- 0033a25b93ad3b6d 102: 오브젝트가 현재 상태로 바뀐 사유이며, 기계가 이해할 수 있는 짧은 문자열이다.
 io.k8s.api.core.v1.Event/related:
 - 20ade2de2081587d A43: '선택 사항: 비교적 복잡한 액션에 사용하는 보조 오브젝트이다.'
+- c296c26a7b8c61c4 55: '선택 사항: 비교적 복잡한 액션에 사용하는 보조 오브젝트이다.'
 io.k8s.api.core.v1.Event/reportingComponent:
 - 381b78658694b6dd A33A25: '이 이벤트를 내보낸 컨트롤러의 이름이다(예: `kubernetes.io/kubelet`).'
+- 6f5eadf27cb4e079 9A47A25: '이 이벤트를 내보낸 컨트롤러의 이름이다(예: `kubernetes.io/kubelet`).'
 io.k8s.api.core.v1.Event/reportingInstance:
 - 169ad93e3c4900a0 AA36: '컨트롤러 인스턴스의 ID이다(예: `kubelet-xyzf`).'
 io.k8s.api.core.v1.Event/series:
@@ -900,6 +1169,8 @@ io.k8s.api.core.v1.Event/series:
 io.k8s.api.core.v1.Event/source:
 - b4ab37e49e27324c A29: 이 이벤트를 보고하는 컴포넌트이다.
   a8a738a7de39223b 93b71ac817669c03 A40: 기계가 이해할 수 있는 짧은 문자열이어야 한다.
+- d27b75bae1ed2383 38: 이 이벤트를 보고하는 컴포넌트이다.
+  b374b2e157197f11 93b71ac817669c03 A40: 기계가 이해할 수 있는 짧은 문자열이어야 한다.
 io.k8s.api.core.v1.Event/type:
 - 900113ffb5d31b8d A14A5A37: 이 이벤트의 타입(Normal, Warning)이며, 앞으로 새 타입이 추가될 수 있다.
 io.k8s.api.core.v1.EventList:
@@ -912,12 +1183,14 @@ io.k8s.api.core.v1.EventSeries/count:
 - d5f67625879e4dfe A54: 마지막 하트비트 시각까지 이 시리즈에서 이벤트가 발생한 횟수이다.
 io.k8s.api.core.v1.EventSeries/lastObservedTime:
 - 98442a4669ddc70e A30: 이벤트 발생을 마지막으로 관측한 시각이다.
+- bd6513467b7de88f 4A7A39: 이벤트 발생을 마지막으로 관측한 시각이다.
 io.k8s.api.core.v1.EventSource:
 - 3525a4779bf63709 A4A34: 이벤트의 정보를 담는다.
 io.k8s.api.core.v1.EventSource/component:
 - ea626bcf2eecd831 A36: 이벤트를 생성한 컴포넌트이다.
 io.k8s.api.core.v1.EventSource/host:
 - 2133b6cb499c5ef3 A33: 이벤트가 생성된 노드의 이름이다.
+- 4b0b3004866809d9 34: 이벤트가 생성된 곳의 호스트네임이다.
 io.k8s.api.core.v1.EvictionResponder:
 - dae6eb08e6c41bcc A7A50A7: 이빅션을 처리할 응답자를 지정한다.
   6f2189d3234fe610 241b46b290f9fdcc A46A7A7AAA57: '응답자는 이빅션 리소스 API로 상황을 관찰하고 정보를 주고받으며 대상의 그레이스풀 축출(예: 파드 종료)을 도와야 한다.'
@@ -938,6 +1211,36 @@ io.k8s.api.core.v1.ExecAction/command:
   2fa93dd2cc056ba0 55c91c973bbaf3a4 A85: 명령은 셸을 거치지 않고 exec으로 바로 실행되므로, 일반적인 셸 구문('|' 등)은 동작하지 않는다.
   2f99b40c3205f0e0 94cc51d273a80ae4 A47: 셸을 사용하려면 해당 셸을 명시적으로 호출해야 한다.
   c376dde27d97ccd0 99ea651cb2055d66 A54: 종료 상태 0은 활성/정상으로, 0이 아닌 값은 비정상으로 취급된다.
+io.k8s.api.core.v1.ExtraNodeAllocatableResource:
+- 0afc1f8ec84cc6ec A4A3A10A94: 파드의 리소스나 그 파드에 속한 컨테이너 하나의 리소스에 더해지는 노드 할당 가능 리소스를 나타낸다.
+- 23088ce43dc9bc51 A29: 비어 있지 않은 목록은 다음을 충족해야 한다.
+- ea1895ee66fe17a4 A36A3: 파드 항목(containerName이 비어 있는 항목)이 정확히 하나 있다.
+- d309de1ed1190b54 A46: 각 컨테이너 항목은 초기화 컨테이너나 일반 컨테이너의 이름을 지정한다.
+- df8eb766a967763d A31A3: containerName이 서로 같은 항목이 없다.
+- dc8d1c749a44c6e6 A64: 각 항목에서 요청량과 한도가 모두 있는 리소스는 요청량이 한도를 초과해서는 안 된다.
+- ee7adf181f3c9bd2 A89: 일반 컨테이너 항목과 사이드카 컨테이너 항목의 요청량 합계는 파드 항목의 요청량을 초과해서는 안 된다.
+- 62661c89ecb515ea A112: 파드 항목에 한도가 있는 리소스의 경우, 일반 컨테이너 항목과 사이드카 컨테이너 항목 각각의 한도는 파드 항목의 한도를 초과해서는 안 된다.
+- 79cde38f9c4d5e60 A128: 재시작할 수 없는 초기화 컨테이너의 항목은 파드 항목과 비교하여 검사하지 않는다. 그 뒤에 실행되는 컨테이너의 명세로 이미 그 양이 충당될 수 있기 때문이다.
+- 2ef9717efab048f8 A2AAA38A10A44: DRA의 경우 스케줄러는 파드의 클레임에 할당된 디바이스의 `nodeAllocatableResources`를 바탕으로 항목을 다음과 같이 채운다.
+- 868ce4843bd8979e A68A39A13A16: '각 컨테이너 항목(컨테이너가 사용하는 디바이스 전체의 합계): 요청량은 `overhead.perContainer`이고, 한도는 `mapping` + `overhead.perPod` + `overhead.perContainer`이다.'
+- 349f22ae1502c393 A28A95: '파드 항목: 모든 디바이스의 `mapping` + `overhead.perPod`를 합산하고, 컨테이너 항목의 요청량 때문에 명세의 요청량 및 한도의 최대치가 늘어나는 양을 더한 값이다.'
+- 561e88fa12e8bc50 A107: 컨테이너는 자신이 쓰는 디바이스의 리소스를 모두 사용할 수 있고, 파드 항목은 여러 컨테이너가 사용하는 추가 리소스의 총량을 제한한다.
+io.k8s.api.core.v1.ExtraNodeAllocatableResource/containerName:
+- 41ece2b986db717e 9A67: 이 리소스를 더할 초기화 컨테이너 또는 일반 컨테이너의 이름이다.
+  2ff663d7b9fa1c2d 2b13d1de0675d6c1 A67: 이름이 비어 있으면 파드 항목을 뜻하며, 그 항목의 요청량과 한도는 파드 전체에 적용된다.
+io.k8s.api.core.v1.ExtraNodeAllocatableResource/limits:
+- 12f53fcbe9598305 66A3: containerName에서 설명한 대로 파드 또는 컨테이너의 한도에 더해지는 한도이다.
+  103d0eac5afc0cc5 d97aeacad4fedeed A29: Kubelet은 이 한도를 다음과 같이 적용한다.
+- fc9dee9e688e3000 A144A60: '파드 cgroup: 컨테이너 명세에 한도가 설정되어 있으면 그 합계에 파드 항목의 한도를 더한다. 단, 파드 수준 리소스(`spec.resources`)에 해당 리소스가 설정되어 있으면 더하지 않는다. 이때는 파드 수준 리소스의 값을 그대로 사용하며, 그 값에 추가 리소스가 이미 포함되어 있어야 한다.'
+- 478aed156d2e01f8 A75A134: '컨테이너 cgroup: 컨테이너 명세의 한도에 컨테이너 항목의 한도를 더한다. cpu와 memory는 컨테이너 명세에 한도가 설정된 경우에만 더한다. hugepages는 컨테이너 명세에 한도가 없어도 더하지만, 이때 파드 수준 리소스(`spec.resources`)에 hugepages 한도가 설정되어 있으면 더하지 않는다.'
+- 1ed5b9255129e8ae A42: 임시 스토리지(ephemeral-storage)는 cgroup으로 강제되지 않는다.
+  ab855f5e7b531913 514411860da5c6ca A88: 명세에 한도가 설정되어 있으면, Kubelet이 축출에 사용하는 컨테이너 한도와 파드 한도에 이 한도를 더한다.
+io.k8s.api.core.v1.ExtraNodeAllocatableResource/requests:
+- d875283799fa48c9 70A3: containerName에서 설명한 대로 파드 또는 컨테이너의 요청량에 더해지는 요청량이다.
+  1d34dd0319c52da2 d0f5f731c4936b07 A71: requests에 없는 리소스는 0으로 계산하며, limits의 값을 기본값으로 사용하지 않는다.
+  0afad93fdced51c8 d97aeacad4fedeed A29: Kubelet은 이 요청량을 다음과 같이 적용한다.
+- 3f6520702cc13b02 A134A60: '파드 cgroup: 컨테이너 명세의 요청량 합계에 파드 항목의 요청량을 더한다. 단, 파드 수준 리소스(`spec.resources`)에 해당 리소스가 설정되어 있으면 더하지 않는다. 이때는 파드 수준 리소스의 값을 그대로 사용하며, 그 값에 추가 리소스가 이미 포함되어 있어야 한다.'
+- e5f5084e27f8ef29 A79: '컨테이너 cgroup: 컨테이너 명세의 요청량에 컨테이너 항목의 요청량을 더한다.'
 io.k8s.api.core.v1.FCVolumeSource:
 - bf75ea9dc90ca5e6 A10A4A12: 파이버 채널 볼륨을 나타낸다.
   b9def0dd08671974 690e53c933f0d619 A4A44: 파이버 채널 볼륨은 읽기/쓰기 모드로는 한 곳에만 마운트할 수 있다.
@@ -960,16 +1263,26 @@ io.k8s.api.core.v1.FileKeySelector/key:
   eec8f957c4688bc9 dd9af1a7cec9da60 A40: 키가 유효하지 않으면 파드가 시작되지 않는다.
   d7facbe2659cc9ef 4a0850a06c507322 A50AAAAA16: 소스에 정의하는 키에는 '='를 제외한 출력 가능한 ASCII 문자를 모두 사용할 수 있다.
   2a237dbdedc42236 8d7614afdcc76b2a A5A14A2A46: EnvFiles 기능 게이트의 알파 단계에서는 키 길이가 128자로 제한된다.
+- 50da9acd0e4bc661 27: env 파일 안의 키이다.
+  8a7b672c68d1c20b dd9af1a7cec9da60 A40: 키가 유효하지 않으면 파드가 시작되지 않는다.
+  440fa70008a3f21f 4a0850a06c507322 A50AAAAA16: 소스에 정의하는 키에는 '='를 제외한 출력 가능한 ASCII 문자를 모두 사용할 수 있다.
+  d4118f3c0c7ac6e1 8d7614afdcc76b2a A5A14A2A46: EnvFiles 기능 게이트의 알파 단계에서는 키 길이가 128자로 제한된다.
 io.k8s.api.core.v1.FileKeySelector/optional:
 - bbc0a343288007a7 A41: 파일 또는 그 키가 정의되어 있어야 하는지를 지정한다.
   3140b5b0be1dd9aa 239f8f1d81df7999 A52: 파일이나 키가 존재하지 않으면 환경 변수는 설정되지 않는다.
   a2862a19a060bddc fd017a73cd75c6cd A89A13: optional을 true로 설정했고 지정한 키가 존재하지 않으면 파드의 컨테이너에 환경 변수가 설정되지 않는다.
 - 407ff2c53d8ead43 A78A10: optional을 false로 설정했고 지정한 키가 존재하지 않으면 파드 생성 중에 오류가 반환된다.
+- 8ba0b193f2684e20 52: 파일 또는 그 키가 정의되어 있어야 하는지를 지정한다.
+  7b7f974da243b14d 239f8f1d81df7999 A52: 파일이나 키가 존재하지 않으면 환경 변수는 설정되지 않는다.
+  2aa1cd400d96edc5 fd017a73cd75c6cd A89A13: optional을 true로 설정했고 지정한 키가 존재하지 않으면 파드의 컨테이너에 환경 변수가 설정되지 않는다.
 io.k8s.api.core.v1.FileKeySelector/path:
 - 56202054250a06d4 A45: 볼륨 안에서 선택할 파일의 경로이다.
   0acacca531ad3d03 162c18ee6668908b A47: 상대 경로여야 하며 '..' 경로를 포함하거나 '..'으로 시작할 수 없다.
+- bad6c542d811bace 52: 볼륨 안에서 선택할 파일의 경로이다.
+  fc6354e1bf77140e 162c18ee6668908b A47: 상대 경로여야 하며 '..' 경로를 포함하거나 '..'으로 시작할 수 없다.
 io.k8s.api.core.v1.FileKeySelector/volumeName:
 - 06a29618b0039ec0 A42: env 파일이 들어 있는 볼륨 마운트의 이름이다.
+- 75d06caa5a1a0bd6 6A48: env 파일이 들어 있는 볼륨 마운트의 이름이다.
 io.k8s.api.core.v1.FlexPersistentVolumeSource:
 - 1699a0386b0fd656 A3A9A5A94: exec 기반 플러그인으로 프로비저닝하고 연결하는 범용 퍼시스턴트볼륨 리소스를 나타낸다.
 io.k8s.api.core.v1.FlexPersistentVolumeSource/driver:
@@ -1026,9 +1339,13 @@ io.k8s.api.core.v1.GRPCAction/mode:
   68395ae4c21de251 f82dffad6acf016d A4AAA5AAA30: 인증서 검증 없이 TLS를 사용하려면 "TLS"로 설정한다.
   e64d09e4f3a5de36 1d5e5ff884a64ca3 A4A51: 평문(비보안) 연결을 명시적으로 사용하려면 "Plaintext"로 설정한다.
   8fc2404c71070f76 41dc606cda10533e A53: 지정하지 않으면 프로브는 평문(비보안) 연결을 사용한다.
+- 3240143a0ac80743 49AAA10: 프로브가 평문(비보안) gRPC 연결을 사용한다.
+- ea4a82106072f607 39AAA30: 프로브가 인증서 검증 없이 TLS로 접속한다.
 io.k8s.api.core.v1.GRPCAction/port:
 - 9932faf72ca2851a A15AAA7: gRPC 서비스의 포트 번호이다.
   1de53dffd067fc1c 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
+- c5eabde21491fe34 21AAA7: gRPC 서비스의 포트 번호이다.
+  76c6ab8c81d96520 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
 io.k8s.api.core.v1.GRPCAction/service:
 - 2647120f89ba59de A40AAAA5A4A60: gRPC HealthCheckRequest에 넣을 서비스의 이름이다(https://github.com/grpc/grpc/blob/master/doc/health-checking.md 참고).
 - 87612fb1fea9595c A49AAA: 지정하지 않으면 gRPC가 정의한 기본 동작을 따른다.
@@ -1071,30 +1388,46 @@ io.k8s.api.core.v1.HTTPGetAction:
 io.k8s.api.core.v1.HTTPGetAction/host:
 - b748e6c3ecb51f81 A34AA: 접속할 호스트네임이며 기본값은 파드 IP이다.
   b0519081b2266825 2881158be942b9a4 A19A9A13: 대개는 이 필드 대신 httpHeaders에 "Host"를 설정하는 것이 좋다.
+- 8e6eb069eebb01f1 44AA: 접속할 호스트네임이며 기본값은 파드 IP이다.
+  95ccf3615b8a7986 2881158be942b9a4 A19A9A13: 대개는 이 필드 대신 httpHeaders에 "Host"를 설정하는 것이 좋다.
 io.k8s.api.core.v1.HTTPGetAction/httpHeaders:
 - 8e1db40ba9657d9e A29: 요청에 설정할 사용자 정의 헤더이다.
   8758adde460ec852 05bb6a6cb00ecaae AAAA21: HTTP에서는 같은 헤더를 여러 번 지정할 수 있다.
+- 84af6e9d3544bfe8 4A42: 요청에 설정할 사용자 정의 헤더이다.
+  7bf9ac4af265bf94 05bb6a6cb00ecaae AAAA21: HTTP에서는 같은 헤더를 여러 번 지정할 수 있다.
 io.k8s.api.core.v1.HTTPGetAction/path:
 - bc99637c0552338a A16AAAA6: 접근할 HTTP 서버의 경로이다.
+- 230511c81c583efc 26AAAA6: 접근할 HTTP 서버의 경로이다.
 io.k8s.api.core.v1.HTTPGetAction/port:
 - f8dced64ba9a3347 A42: 접근할 컨테이너 포트의 이름 또는 번호이다.
   db53333c12cd1c5f 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
   147f3ef4c74af625 beac2120432c89ee A11AAAAAAAAAAA: 이름은 IANA_SVC_NAME이어야 한다.
+- 8946e7c97d30254e 52: 접근할 컨테이너 포트의 이름 또는 번호이다.
+  5fedb0729b519025 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
+  4f0408aade5a3716 beac2120432c89ee A11AAAAAAAAAAA: 이름은 IANA_SVC_NAME이어야 한다.
 io.k8s.api.core.v1.HTTPGetAction/protocol:
 - 54fea6019888d482 A50: 프로브 연결에 사용할 통신 프로토콜을 선택한다.
   78290dd17773dcfc 58a63665d36dac3b A12AAAA: nil이면 기본값은 HTTP/1.1이다.
+- 8ccf2d4e58085bd0 4AAAA18: HTTP/1.1을 사용한다(기존 기본값).
+- b2c5acd51ce91060 4AAAA: HTTP/2를 사용한다.
+  b5ad735295a9f453 1f86ae55f7df1d06 A75AAAA: 현재는 사전 지식(prior knowledge) 방식의 평문(h2c)만 지원되며, HTTP 스킴과 함께 사용해야 한다.
 io.k8s.api.core.v1.HTTPGetAction/scheme:
 - 179f5f2221d58586 A32: 호스트에 접속하는 데 사용할 스킴이다.
   0b95cb850d35c479 44da79d28b384b6c A9AAAA: 기본값은 HTTP이다.
 - c6916b45bd5e70cf 32: http:// 스킴을 사용한다.
 - 18142a04a6857b4e 33: https:// 스킴을 사용한다.
+- e04b7d1933a07ca6 44: 호스트에 접속하는 데 사용할 스킴이다.
+  3f86810508d899c8 44da79d28b384b6c A9AAAA: 기본값은 HTTP이다.
 io.k8s.api.core.v1.HTTPHeader:
 - b7b46f26f8dc64ee AAAAA37AAAA6: HTTP 프로브에 사용할 사용자 정의 헤더를 나타낸다.
 io.k8s.api.core.v1.HTTPHeader/name:
 - 46fa563211e4a03d A17: 헤더 필드 이름이다.
   ce130d4bf4784e20 23af7e028c8ea4da A81: 출력할 때 표준 형식으로 변환되므로, 대소문자만 다른 이름은 같은 헤더로 인식된다.
+- c0b08e3e8cd44577 24: 헤더 필드 이름이다.
+  30fcbdde2a6600f7 23af7e028c8ea4da A81: 출력할 때 표준 형식으로 변환되므로, 대소문자만 다른 이름은 같은 헤더로 인식된다.
 io.k8s.api.core.v1.HTTPHeader/value:
 - 2d472b0faafb10c0 A18: 헤더 필드 값이다.
+- aaf7ccf9ebcb8a22 26: 헤더 필드 값이다.
 io.k8s.api.core.v1.HostAlias:
 - 98e9c3f350ec399a A3A26AA57: 파드의 hosts 파일에 항목으로 주입할 IP와 호스트네임의 매핑을 담는다.
 io.k8s.api.core.v1.HostAlias/hostnames:
@@ -1172,11 +1505,16 @@ io.k8s.api.core.v1.ImageVolumeSource/pullPolicy:
 - 6999a2dbfbb95901 A15AAA7: OCI 오브젝트의 풀(Pull) 정책이다.
   00c58f2d51d621d2 0f48bb7964b96017 A16: 허용 값은 다음과 같다.
 - f22988417261ea89 A9A29A1A2A15: 기본값은 :latest 태그를 지정하면 Always이고, 그렇지 않으면 IfNotPresent이다.
+- d6bc2f125d71bbbb 4A26AAA7A16A47A24A13A68A49A1A2A59A64A9A29A1A2A15: 'OCI 오브젝트의 풀(Pull) 정책이다. 허용 값은 다음과 같다. Always: Kubelet이 항상 참조 대상을 가져오려고 시도한다. 가져오지 못하면 컨테이너 생성이 실패한다. Never: Kubelet이 참조 대상을 가져오지 않고 로컬 이미지나 아티팩트만 사용한다. 참조 대상이 없으면 컨테이너 생성이 실패한다. IfNotPresent: 참조 대상이 아직 디스크에 없으면 Kubelet이 가져온다. 참조 대상이 없는데 가져오지도 못하면 컨테이너 생성이 실패한다. 기본값은 :latest 태그를 지정하면 Always이고, 그렇지 않으면 IfNotPresent이다.'
 io.k8s.api.core.v1.ImageVolumeSource/reference:
 - 5e82f6590a860657 A7A31: '필수: 사용할 이미지 또는 아티팩트 참조이다.'
   c73fcd6474d2c29b 462f3df1b52b5f5a A42: pod.spec.containers[*].image와 같은 방식으로 동작한다.
   3e586cdc9b7a2627 b2e29944c0b9dc1e A85AA42: 풀(Pull) 시크릿은 컨테이너 이미지를 가져올 때와 마찬가지로 노드 자격증명, SA의 이미지 풀 시크릿, 파드 명세의 이미지 풀 시크릿을 조회하여 구성한다.
   59a02cebcda9b99a 20ebef53ce2f2202 A52A111A13A7A3: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images 이 필드가 선택 사항인 것은 디플로이먼트, 스테이트풀셋 같은 워크로드 컨트롤러의 컨테이너 이미지를 상위 수준의 구성 관리 도구가 기본값으로 채우거나 오버라이드할 수 있게 하기 위해서이다.'
+- acc252f32a3c2e9a 19A31: '필수: 사용할 이미지 또는 아티팩트 참조이다.'
+  df1fe00f6dbb2286 462f3df1b52b5f5a A42: pod.spec.containers[*].image와 같은 방식으로 동작한다.
+  cceae82a5dc14668 b2e29944c0b9dc1e A85AA42: 풀(Pull) 시크릿은 컨테이너 이미지를 가져올 때와 마찬가지로 노드 자격증명, SA의 이미지 풀 시크릿, 파드 명세의 이미지 풀 시크릿을 조회하여 구성한다.
+  cd2816f59e7c6791 20ebef53ce2f2202 A52A111A13A7A3: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images 이 필드가 선택 사항인 것은 디플로이먼트, 스테이트풀셋 같은 워크로드 컨트롤러의 컨테이너 이미지를 상위 수준의 구성 관리 도구가 기본값으로 채우거나 오버라이드할 수 있게 하기 위해서이다.'
 io.k8s.api.core.v1.ImageVolumeStatus:
 - 500883e02a591882 A4A5A40: 이미지 기반 볼륨의 상태이다.
 io.k8s.api.core.v1.ImageVolumeStatus/imageRef:
@@ -1202,6 +1540,9 @@ io.k8s.api.core.v1.KeyToPath/user:
 - a8ba6e6295942b58 6A7A7AAA16: '선택 사항: 생성되는 파일의 소유자 UID이다.'
   70667e070a6078d6 c4e57afd63cd13a5 A57A3: 지정하면 항목 수준의 user 필드가 defaultUser보다 우선한다.
   08d357129b4c0c0a f0ff3185a86708f8 A4A19A5A4A5A3A27: (알파) 이 필드를 사용하려면 AtomicWriteVolumeUserFields 기능 게이트를 활성화해야 한다.
+- a8ba6e6295942b58 6A7A7AAA16: '선택 사항: 생성되는 파일의 소유자 UID이다.'
+  70667e070a6078d6 c4e57afd63cd13a5 A57A3: 지정하면 항목 수준의 user 필드가 defaultUser보다 우선한다.
+  66e71e6323cfa80b d2dc765a61274ee7 A3A19A5A4A5A3A27: (베타) 이 필드를 사용하려면 AtomicWriteVolumeUserFields 기능 게이트를 활성화해야 한다.
 io.k8s.api.core.v1.Lifecycle:
 - 0e067c521aa7cfe7 A93: 컨테이너 라이프사이클 이벤트에 대응하여 관리 시스템이 수행해야 하는 액션을 나타낸다.
   6e32003f7ab4b1bf 6470551b3ab4938c A5A3A7A2A134: PostStart 및 PreStop 라이프사이클 핸들러의 경우 액션이 완료될 때까지 컨테이너 관리 작업이 대기하지만, 컨테이너 프로세스가 실패하면 대기하지 않고 핸들러가 도중에 중지된다.
@@ -1230,6 +1571,9 @@ io.k8s.api.core.v1.LifecycleHandler/tcpSocket:
 - f5e65825147c4ee3 A9: 사용 중단되었다.
   99c6ddfe1337b8ed 8a9956f5f5cb4df7 AAAA7AAA12A8A37: TCPSocket은 LifecycleHandler로 지원되지 않으며 하위 호환성을 위해 유지된다.
   a59cd23791ef003e c881ce68a2d97f4c A80: 이 필드는 검증되지 않으며, 지정하면 라이프사이클 훅이 실행 시점에 실패한다.
+- 8a9956f5f5cb4df7 3A7AAA12A8A37: tcpSocket은 LifecycleHandler로 지원되지 않으며 하위 호환성을 위해 유지된다.
+  8adb91de833c4619 c881ce68a2d97f4c A80: 이 필드는 검증되지 않으며, 지정하면 라이프사이클 훅이 실행 시점에 실패한다.
+  3163c87ff9843e48 f5e65825147c4ee3 A9: 사용 중단되었다.
 io.k8s.api.core.v1.LimitRange:
 - ad10971473e811cc A4A51A8: 리밋레인지(LimitRange)는 네임스페이스에서 리소스 종류별로 리소스 사용 한도를 설정한다.
 io.k8s.api.core.v1.LimitRange/spec:
@@ -1239,8 +1583,12 @@ io.k8s.api.core.v1.LimitRangeItem:
 - af9be9db638f1a92 A4A4A58: 종류가 일치하는 모든 리소스의 최소/최대 사용 한도를 정의한다.
 io.k8s.api.core.v1.LimitRangeItem/default:
 - 0b7ff84cfe03bd1e A73: 리소스 한도를 생략했을 때 적용할 리소스 이름별 기본 한도이다.
+- 78aee4d0df8c38de 49: 리소스 이름별로 리소스 한도 값을 지정한다.
+  55c37f7604a045cd 13e96c6429d06ac2 A74: 이 값은 해당 리소스의 한도를 직접 지정하지 않은 컨테이너에 적용된다.
 io.k8s.api.core.v1.LimitRangeItem/defaultRequest:
 - fd4e21e6358f8351 A6A89: 리소스 요청량을 생략했을 때 적용할 리소스 이름별 기본 요청량이다.
+- cd37c22cda25dbc2 7A50: 리소스 이름별로 리소스 요청량 값을 지정한다.
+  db34240972fc5378 96315fdaa99f908c A76: 이 값은 해당 리소스의 요청량을 직접 지정하지 않은 컨테이너에 적용된다.
 io.k8s.api.core.v1.LimitRangeItem/max:
 - e6d4fd0219e8208f A42: 이 리소스 종류에 적용할 리소스 이름별 최대 사용량 제약 조건이다.
 io.k8s.api.core.v1.LimitRangeItem/maxLimitRequestRatio:
@@ -1331,6 +1679,8 @@ io.k8s.api.core.v1.Namespace/status:
   db8dd6dc4c59cb7d 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.NamespaceCondition:
 - a49dd26d71fc89d3 A8A44: 네임스페이스의 세부 상태 정보를 담는다.
+io.k8s.api.core.v1.NamespaceCondition/reason:
+- 93552c44ec2510ff 24A4A39: 컨디션의 상태가 마지막으로 바뀐 사유로, CamelCase로 쓴 고유한 한 단어이다.
 io.k8s.api.core.v1.NamespaceCondition/type:
 - e19eb499f07e9b6c A33: 네임스페이스 컨트롤러 컨디션의 타입이다.
 io.k8s.api.core.v1.NamespaceList/items:
@@ -1361,19 +1711,28 @@ io.k8s.api.core.v1.Node/status:
   10482668d1de0d5f f0fa8bd598cf121e A19: 시스템이 채운다.
   8ec0cd21e7f787ae 4fed3970dcc0d31d A7: 읽기 전용이다.
   387ced3979121b0b 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- a2925236b7bdd5bd 46: 가장 최근에 관측한 노드의 상태이다.
+  2de85e26e864bf07 f0fa8bd598cf121e A19: 시스템이 채운다.
+  44f90dbd85689c83 4fed3970dcc0d31d A7: 읽기 전용이다.
+  fd4954c4caf3fa3e 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.NodeAddress:
 - a134377b74ad0dce A3A43: 노드의 주소 정보를 담는다.
 io.k8s.api.core.v1.NodeAddress/address:
 - b5f93260cfaf2994 A13: 노드 주소이다.
+- 5a2bd122ebff1276 23: 노드 주소이다.
 io.k8s.api.core.v1.NodeAddress/type:
 - 31d9a6abe8410e97 A19A7A7AA2A7AA: 노드 주소 타입이며 Hostname, ExternalIP, InternalIP 중 하나이다.
+- 024453693c077598 29A7A7AA2A7AA: 노드 주소 타입이며 Hostname, ExternalIP, InternalIP 중 하나이다.
 io.k8s.api.core.v1.NodeAffinity:
 - 5ef233f9bd19478b A48: 노드 어피니티 스케줄링 규칙의 모음이다.
 io.k8s.api.core.v1.NodeAffinity/preferredDuringSchedulingIgnoredDuringExecution:
 - 24c74bd6e59192d9 A151A135A5A142A54: 스케줄러는 이 필드에 지정된 어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드가 해당 matchExpressions와 일치하면 합계에 "weight"를 더하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
+- fc739ac4c65c1061 9A5A9A6A5A173A135A5A142A54: 스케줄러는 이 필드에 지정된 어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드가 해당 matchExpressions와 일치하면 합계에 "weight"를 더하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
 io.k8s.api.core.v1.NodeAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - a65d35106c0bfb24 A104: 스케줄링 시점에 이 필드에 지정된 어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다.
   b2e2d2ce39df96b8 717fde8b71440ae2 A157: '파드 실행 중에 이 필드에 지정된 어피니티 요구 사항이 더 이상 충족되지 않으면(예: 업데이트가 일어난 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다.'
+- 8bf0bff0cbd44d1a 8A5A9A6A5A126: 스케줄링 시점에 이 필드에 지정된 어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다.
+  1d9a5ac22697cc3a 717fde8b71440ae2 A157: '파드 실행 중에 이 필드에 지정된 어피니티 요구 사항이 더 이상 충족되지 않으면(예: 업데이트가 일어난 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다.'
 io.k8s.api.core.v1.NodeAllocatableMappedResources:
 - 9101d8e9f15e9fa7 A3A10A5A57: 노드 할당 가능 리소스 중 매핑된 리소스의 할당 내역이다.
 io.k8s.api.core.v1.NodeAllocatableMappedResources/name:
@@ -1412,8 +1771,14 @@ io.k8s.api.core.v1.NodeCondition:
 - 61893d84ed01b998 A3A44: 노드의 컨디션 정보를 담는다.
 io.k8s.api.core.v1.NodeCondition/lastHeartbeatTime:
 - 1a98d21f63984e66 A37: 해당 컨디션의 업데이트를 마지막으로 받은 시각이다.
+- cb111967bbfdd553 4A8A46: 해당 컨디션의 업데이트를 마지막으로 받은 시각이다.
+io.k8s.api.core.v1.NodeCondition/message:
+- f3a7c3bbb297777d 66: 마지막 상태 전환의 세부 정보를 사람이 읽을 수 있게 설명한 메시지이다.
+io.k8s.api.core.v1.NodeCondition/reason:
+- b49cfc1261f63806 52: 컨디션의 상태가 마지막으로 바뀐 사유를 간략히 나타낸다.
 io.k8s.api.core.v1.NodeCondition/type:
 - ae358695379e6d06 A18: 노드 컨디션의 타입이다.
+- c912190281715dd1 28: 노드 컨디션의 타입이다.
 io.k8s.api.core.v1.NodeConfigSource:
 - 81b28110cdba6e33 A3A5A40: 노드 구성의 소스를 지정한다.
   3a990fb39b7d0f6a f7aa2ea9eb93a65f A46: 메타데이터를 제외한 하위 필드 중 정확히 하나가 nil이 아니어야 한다.
@@ -1466,15 +1831,23 @@ io.k8s.api.core.v1.NodePodPreemptionPolicy/disableResizePreemption:
 - 2cf3019410a3f401 A6A5A97A45: '이 노드에서 파드 크기를 인플레이스로 조정할 때 스케줄러와 Kubelet이 선점을 수행하지 않도록 요청한 소유자(예: 오토스케일러, 오퍼레이터, 관리자) 목록이다.'
   c7a70670c3a59753 9d1ed2d18a7992bf A62: 이 목록이 비어 있지 않으면 이 노드에서는 크기 조정에 따른 선점이 비활성화된다.
   d24a6fa25a89febc 19ccc4e1c82d61d7 A39A1A4A2A7A6A8A20: 알파 필드이며 InPlacePodVerticalScalingSchedulerPreemption 기능 게이트를 활성화해야 한다.
+- 2cf3019410a3f401 7A5A97A45: '이 노드에서 파드 크기를 인플레이스로 조정할 때 스케줄러와 Kubelet이 선점을 수행하지 않도록 요청한 소유자(예: 오토스케일러, 오퍼레이터, 관리자) 목록이다.'
+  c7a70670c3a59753 9d1ed2d18a7992bf A62: 이 목록이 비어 있지 않으면 이 노드에서는 크기 조정에 따른 선점이 비활성화된다.
+  bf0ec322f4252c05 bff85555f64068ab A29A1A4A2A7A6A8A47: 베타 필드이며 InPlacePodVerticalScalingSchedulerPreemption 기능 게이트를 활성화해야 한다(기본적으로 활성화됨).
 io.k8s.api.core.v1.NodeRuntimeHandler:
 - f9cc100ce07805cb A3A6A39: 런타임 핸들러 정보의 집합이다.
 io.k8s.api.core.v1.NodeRuntimeHandler/features:
 - 90d0456c3977991f A16: 지원되는 기능이다.
+- 12a374b6cd204234 35: 지원되는 기능의 집합이다.
 io.k8s.api.core.v1.NodeRuntimeHandler/name:
 - cb46b24761d34768 A17: 런타임 핸들러 이름이다.
   695a553e56036364 1da6799119460bec A31: 기본 런타임 핸들러이면 비어 있다.
+- 505e37cb88755d01 27: 런타임 핸들러 이름이다.
+  66d18bfda5149f2a 1da6799119460bec A31: 기본 런타임 핸들러이면 비어 있다.
 io.k8s.api.core.v1.NodeRuntimeHandlerFeatures:
 - 5a7ac277c0f8be49 A3A6A6A53: 런타임 핸들러가 구현한 기능의 집합이다.
+io.k8s.api.core.v1.NodeRuntimeHandlerFeatures/cgroupNamespaces:
+- ea984f4163560f9c 6A130: 런타임 핸들러가 특권 컨테이너와 비특권 컨테이너에 호스트 cgroup 네임스페이스를 사용할지 지정하는 기능을 지원하면 true로 설정된다.
 io.k8s.api.core.v1.NodeRuntimeHandlerFeatures/recursiveReadOnlyMounts:
 - d1330fad8af4271a A8A3A3A43A8A3A3A5: 런타임 핸들러가 RecursiveReadOnlyMounts를 지원하면 true로 설정된다.
 io.k8s.api.core.v1.NodeRuntimeHandlerFeatures/userNamespaces:
@@ -1485,34 +1858,50 @@ io.k8s.api.core.v1.NodeSelector/nodeSelectorTerms:
 - d0a3630555bbec7f A7: 필수이다.
   5c7d35310a406ae0 ea0120b36a028d24 A23: 노드 셀렉터 조건의 목록이다.
   1d9755401a88e138 4149ad26bb71ca0a A10AA2: 조건은 OR로 결합된다.
+- 9873c868cb01020d 4A7A30A10AA2A7A23A10AA2: 노드 셀렉터 조건의 목록이다. 조건은 OR로 결합된다. 필수이다.
 io.k8s.api.core.v1.NodeSelectorRequirement:
 - 3a867baf9e75b112 A95: 키와 값, 둘의 관계를 정하는 연산자로 이루어진 노드 셀렉터 요구 사항이다.
 io.k8s.api.core.v1.NodeSelectorRequirement/operator:
 - 855a3491e85039d9 A40A16A1A2A1A5A3A2A4A4A1: 키와 값 집합의 관계를 나타낸다. 유효한 연산자는 In, NotIn, Exists, DoesNotExist, Gt, Lt이다.
+- 9cbdcce305e68bb7 49A16A1A2A1A5A3A2A4A4A1: 키와 값 집합의 관계를 나타낸다. 유효한 연산자는 In, NotIn, Exists, DoesNotExist, Gt, Lt이다.
 io.k8s.api.core.v1.NodeSelectorRequirement/values:
 - 4d9a587b42213e41 A20: 문자열 값의 배열이다.
   63088c90409527da bd8ddcfc17d8e0ca A14A3A2A29: 연산자가 In 또는 NotIn이면 values 배열은 비어 있어서는 안 된다.
   b10fba88862cd75a 4ba0705e74eb99cb A14A7A3A2A29: 연산자가 Exists 또는 DoesNotExist이면 values 배열은 비어 있어야 한다.
   295e5d2718193038 b4a8bb20c16a5cd8 A14A3A70: 연산자가 Gt 또는 Lt이면 values 배열에는 요소가 하나만 있어야 하며, 이 요소는 정수로 해석된다.
   19a0faf48ad7e5f1 358b2386333545fc A44: 이 배열은 전략적 병합 패치를 적용할 때 교체된다.
+- 5175ee352e5c1895 29: 문자열 값의 배열이다.
+  768b85acd648288b bd8ddcfc17d8e0ca A14A3A2A29: 연산자가 In 또는 NotIn이면 values 배열은 비어 있어서는 안 된다.
+  50c9a3d47e215044 4ba0705e74eb99cb A14A7A3A2A29: 연산자가 Exists 또는 DoesNotExist이면 values 배열은 비어 있어야 한다.
+  e237f1502977d284 b4a8bb20c16a5cd8 A14A3A70: 연산자가 Gt 또는 Lt이면 values 배열에는 요소가 하나만 있어야 하며, 이 요소는 정수로 해석된다.
+  f02ff59649adbd4a 358b2386333545fc A44: 이 배열은 전략적 병합 패치를 적용할 때 교체된다.
 io.k8s.api.core.v1.NodeSelectorTerm:
 - 965e600883065175 A43: null이거나 비어 있는 노드 셀렉터 조건은 어떤 오브젝트와도 일치하지 않는다.
   9ddd6f4b6a3a891e cc146bf1a7be1951 A23AAA2: 조건의 요구 사항은 AND로 결합된다.
   c580be16484fb13e 7f0860ba8faa6e41 A2A7A7A29A3A7A3: TopologySelectorTerm 타입은 NodeSelectorTerm의 일부를 구현한다.
 io.k8s.api.core.v1.NodeSelectorTerm/matchExpressions:
 - 91821ebe5a36ab5c A43: 노드의 레이블을 기준으로 하는 노드 셀렉터 요구 사항의 목록이다.
+- db3b5d66c0135257 5A56: 노드의 레이블을 기준으로 하는 노드 셀렉터 요구 사항의 목록이다.
 io.k8s.api.core.v1.NodeSelectorTerm/matchFields:
 - ef961705c838ba36 A43: 노드의 필드를 기준으로 하는 노드 셀렉터 요구 사항의 목록이다.
+- ccdd07a3349e205c 5A51: 노드의 필드를 기준으로 하는 노드 셀렉터 요구 사항의 목록이다.
 io.k8s.api.core.v1.NodeSpec:
 - 1ffae8e3c5acccf9 A3A47: 노드를 생성할 때 부여하는 속성을 나타낸다.
 io.k8s.api.core.v1.NodeSpec/configSource:
 - d172da579f58231f A9A60A6A6A12: '사용 중단: 이전에는 DynamicKubeletConfig 기능에서 노드 구성의 소스를 지정하는 데 사용되었다.'
   2f9dd4996665311a 4402d51ec001115b A19: 이 기능은 제거되었다.
+- d30495d345cad84e 6A66A6A6A12: 이전에는 DynamicKubeletConfig 기능에서 노드 구성의 소스를 지정하는 데 사용되었다.
+  959fce8294e6e666 f5e65825147c4ee3 A9: 사용 중단되었다.
+  dd9900344affc677 4402d51ec001115b A19: 이 기능은 제거되었다.
 io.k8s.api.core.v1.NodeSpec/externalID:
 - f5e65825147c4ee3 A9: 사용 중단되었다.
   15d3405b0b94cd7e a22ea12a13d939da A29: 모든 Kubelet이 이 필드를 설정하는 것은 아니다.
   2c0faaede3dc0552 4c22ad5dd7cd2fc4 A15: 이 필드는 1.13 이후에 제거할 예정이다.
   0ce76e3d108b9c67 728b2b6dd31e0286 18: '참고: https://issues.k8s.io/61966'
+- 6ac3b5dbde8ab284 8AA12: 사용 중단되었다.
+  6edea39251938f0e a22ea12a13d939da A29: 모든 Kubelet이 이 필드를 설정하는 것은 아니다.
+  2a83637c29612788 4c22ad5dd7cd2fc4 A15: 이 필드는 1.13 이후에 제거할 예정이다.
+  45017ee05c19b8db 728b2b6dd31e0286 18: '참고: https://issues.k8s.io/61966'
 io.k8s.api.core.v1.NodeSpec/podCIDR:
 - 8392869734a4668e A2AAAA16AA22: 노드에 할당된 파드 IP 범위이다.
 io.k8s.api.core.v1.NodeSpec/podCIDRs:
@@ -1522,10 +1911,14 @@ io.k8s.api.core.v1.NodeSpec/podCIDRs:
 io.k8s.api.core.v1.NodeSpec/podPreemptionPolicy:
 - 5c47440c2d7a5e13 A2A9A61: 이 노드의 파드에 적용되는 노드 수준의 선점 동작을 제어한다.
   8fcad65dff73ede6 19ccc4e1c82d61d7 A39A1A4A2A7A6A8A20: 알파 필드이며 InPlacePodVerticalScalingSchedulerPreemption 기능 게이트를 활성화해야 한다.
+- 5c47440c2d7a5e13 3A9A61: 이 노드의 파드에 적용되는 노드 수준의 선점 동작을 제어한다.
+  aed20dd3f3f3b852 bff85555f64068ab A29A1A4A2A7A6A8A47: 베타 필드이며 InPlacePodVerticalScalingSchedulerPreemption 기능 게이트를 활성화해야 한다(기본적으로 활성화됨).
 io.k8s.api.core.v1.NodeSpec/providerID:
 - 78bee9b12f46aff1 AA46A7A3A7A7A3AA: 클라우드 공급자가 지정한 노드 ID이며 형식은 <ProviderName>://<ProviderSpecificNodeID>이다.
+- ccbd5e1bf416b08e 8AA5AA46A7A3A7A7A3AA: 클라우드 공급자가 지정한 노드 ID이며 형식은 <ProviderName>://<ProviderSpecificNodeID>이다.
 io.k8s.api.core.v1.NodeSpec/taints:
 - f2996cd6311303d7 A24: 지정하면 노드의 테인트로 적용된다.
+- ea8ceab16f78f69c 33: 지정하면 노드의 테인트로 적용된다.
 io.k8s.api.core.v1.NodeSpec/unschedulable:
 - 897411f9db030dd8 A47: 노드에 새 파드를 스케줄링할 수 있는지를 제어한다.
   e682dd3ce6677efc 7f6282589ce8550b A25: 기본적으로 노드에는 파드를 스케줄링할 수 있다.
@@ -1578,44 +1971,60 @@ io.k8s.api.core.v1.NodeSwapStatus:
 - d7d70ce23a1a2a94 A3A3A36: 스왑 메모리 정보를 나타낸다.
 io.k8s.api.core.v1.NodeSwapStatus/capacity:
 - aba1f07016b12145 A29: 스왑 메모리의 총량(바이트)이다.
+- e4f032c5eede4bfb 43: 스왑 메모리의 총량(바이트)이다.
 io.k8s.api.core.v1.NodeSystemInfo:
 - 2404ae417c95552f A3A5A44: 노드를 고유하게 식별하는 ID/UUID의 집합이다.
 io.k8s.api.core.v1.NodeSystemInfo/architecture:
 - a38524778075eafd A2A28: 노드가 보고한 아키텍처이다.
+- b077056d1cf979e7 29: 노드가 보고한 아키텍처이다.
 io.k8s.api.core.v1.NodeSystemInfo/bootID:
 - 45fa1aa292a6ec8d A3AA17: 노드가 보고한 부트 ID이다.
+- ec47c5cb908c2489 4AA17: 노드가 보고한 부트 ID이다.
 io.k8s.api.core.v1.NodeSystemInfo/containerRuntimeVersion:
 - 3eb7eca70b5141c3 A8A6A43AAA12: '노드가 런타임 원격 API를 통해 보고한 컨테이너 런타임 버전이다(예: containerd://1.4.2).'
+- fc20b64e4c62076c 9A6A43AAA12: '노드가 런타임 원격 API를 통해 보고한 컨테이너 런타임 버전이다(예: containerd://1.4.2).'
 io.k8s.api.core.v1.NodeSystemInfo/kernelVersion:
 - 8fb1e0dfde8f5cb7 A5A41: '노드가 ''uname -r''에서 얻어 보고한 커널 버전이다(예: 3.16.0-0.bpo.4-amd64).'
+- ed52d0868176b8ac 6A14A41: '노드가 ''uname -r''에서 얻어 보고한 커널 버전이다(예: 3.16.0-0.bpo.4-amd64).'
 io.k8s.api.core.v1.NodeSystemInfo/kubeProxyVersion:
 - 324de79a28ed01db A9A3A4A23: '사용 중단: 노드가 보고한 KubeProxy 버전이다.'
+- 0e14b5f619bdcba5 4A4A33: 노드가 보고한 KubeProxy 버전이며 사용 중단되었다.
 io.k8s.api.core.v1.NodeSystemInfo/kubeletVersion:
 - 447a77eb8dc90b5d A6A23: 노드가 보고한 Kubelet 버전이다.
+- ae1bd3e01678f5fd 7A23: 노드가 보고한 Kubelet 버전이다.
 io.k8s.api.core.v1.NodeSystemInfo/machineID:
 - 7862721184673b9b A6AA17A61A63: 노드가 보고한 MachineID이다. 클러스터에서 머신을 고유하게 식별하려면 이 필드를 사용하는 것이 좋다. 자세한 내용은 man(5) machine-id를 참고한다. http://man7.org/linux/man-pages/man5/machine-id.5.html
 io.k8s.api.core.v1.NodeSystemInfo/operatingSystem:
 - 1db2f099a25d73ad A2A8A22: 노드가 보고한 운영 체제이다.
+- 42bb4a92016df22d 9A22: 노드가 보고한 운영 체제이다.
 io.k8s.api.core.v1.NodeSystemInfo/osImage:
 - 5ea1d21425fd8a38 AAA39A5AAAA10: '노드가 /etc/os-release에서 얻어 보고한 OS 이미지이다(예: Debian GNU/Linux 7 (wheezy)).'
+- 3e5253728f021ae2 2A39A5AAAA10: '노드가 /etc/os-release에서 얻어 보고한 OS 이미지이다(예: Debian GNU/Linux 7 (wheezy)).'
 io.k8s.api.core.v1.NodeSystemInfo/runningInUserNamespace:
 - 5492b8eff4b0377e A38: 노드가 사용자 네임스페이스에서 실행 중인지 여부이다.
+- 642b0c369790295d 7A1A3A56: 노드가 사용자 네임스페이스에서 실행 중인지 여부이다.
 io.k8s.api.core.v1.NodeSystemInfo/swap:
 - bb53ada7b25bb940 A3A20: 노드가 보고한 스왑 정보이다.
+- 1228443023cb7290 21: 노드가 보고한 스왑 정보이다.
 io.k8s.api.core.v1.NodeSystemInfo/systemUUID:
 - 6eb2721999015ce3 A5AAAA17A29A6AA11A20A2A84: 노드가 보고한 SystemUUID이다. 머신을 고유하게 식별하려면 MachineID를 사용하는 것이 좋다. 이 필드는 Red Hat 호스트 전용이다. https://access.redhat.com/documentation/en-us/red_hat_subscription_management/1/html/rhsm/uuid
 io.k8s.api.core.v1.ObjectFieldSelector:
 - 5306a790d8745ce1 A5A4A16AAAA23: 특정 API 버전을 기준으로 오브젝트의 필드를 선택한다.
 io.k8s.api.core.v1.ObjectFieldSelector/apiVersion:
 - c6459141d3ef9952 A20A4A32: FieldPath를 작성할 때 기준으로 삼은 스키마의 버전이며 기본값은 "v1"이다.
+- 32d4dc711fa0f6c4 3A32A4A32: FieldPath를 작성할 때 기준으로 삼은 스키마의 버전이며 기본값은 "v1"이다.
 io.k8s.api.core.v1.ObjectFieldSelector/fieldPath:
 - 72863a8cccfdb773 A35AAA7: 지정한 API 버전에서 선택할 필드의 경로이다.
+- f2f6f08c13c2e981 5A44AAA7: 지정한 API 버전에서 선택할 필드의 경로이다.
 io.k8s.api.core.v1.ObjectReference:
 - af0a0d157acd1e3e A5A73: 참조 대상 오브젝트를 살펴보거나 수정하는 데 필요한 정보를 담는다.
 io.k8s.api.core.v1.ObjectReference/fieldPath:
 - 148af4be84f71bf0 A80AAAAA34A22: 오브젝트 전체가 아닌 일부를 참조하는 경우, 이 문자열은 desiredState.manifest.containers[2] 같은 유효한 JSON/Go 필드 접근 구문을 담아야 한다.
   5749d1e7dfdcfe48 3e166e86844ff9de A226: 예를 들어 오브젝트 참조가 파드 안의 컨테이너를 가리키면 "spec.containers{name}"("name"은 이벤트를 일으킨 컨테이너의 이름) 같은 값이 되고, 컨테이너 이름을 지정하지 않았으면 "spec.containers[2]"(이 파드에서 인덱스가 2인 컨테이너) 같은 값이 된다.
   cb445075c7ba8505 7fb3fdbeee31e94d A73: 이 구문은 단지 오브젝트의 일부를 참조하는 방법을 명확히 정해 두려고 선택한 것이다.
+- 0607b9675f6af17e 5A84AAAAA34A22: 오브젝트 전체가 아닌 일부를 참조하는 경우, 이 문자열은 desiredState.manifest.containers[2] 같은 유효한 JSON/Go 필드 접근 구문을 담아야 한다.
+  cbdf238f19cd6b7c 3e166e86844ff9de A226: 예를 들어 오브젝트 참조가 파드 안의 컨테이너를 가리키면 "spec.containers{name}"("name"은 이벤트를 일으킨 컨테이너의 이름) 같은 값이 되고, 컨테이너 이름을 지정하지 않았으면 "spec.containers[2]"(이 파드에서 인덱스가 2인 컨테이너) 같은 값이 된다.
+  d814091849a66b10 7fb3fdbeee31e94d A73: 이 구문은 단지 오브젝트의 일부를 참조하는 방법을 명확히 정해 두려고 선택한 것이다.
 io.k8s.api.core.v1.ObjectReference/name:
 - a22bd279cbfa3500 A16: 참조 대상의 이름이다.
   aad3213665505503 3450d4a4f04a8abd A72: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names'
@@ -1625,6 +2034,8 @@ io.k8s.api.core.v1.ObjectReference/namespace:
 io.k8s.api.core.v1.ObjectReference/resourceVersion:
 - 47805e62bd564324 A15A37: 특정 버전을 참조하는 경우 그 resourceVersion이다.
   47582cc10fa9ae86 0f908080681e18c3 A108: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
+- 1fac2d458556a0f0 8A27A37: 특정 버전을 참조하는 경우 그 resourceVersion이다.
+  0a9782697168025d 0f908080681e18c3 A108: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
 io.k8s.api.core.v1.ObjectReference/uid:
 - 190e73541192c7e4 AAA13: 참조 대상의 UID이다.
   53fd607018d1a804 c09b205d67d45bc4 A71: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#uids'
@@ -1783,6 +2194,8 @@ io.k8s.api.core.v1.PersistentVolumeClaimStatus/currentVolumeAttributesClassName:
 - d10a73e27423315d 7A5A9A4A24A5A9A7AAA7A17A5A8A17A9A5A4A34A5A9A23: PVC가 현재 사용 중인 VolumeAttributesClass의 이름이다. 설정되어 있지 않으면 이 퍼시스턴트볼륨클레임에 적용된 VolumeAttributeClass가 없다는 뜻이다. 베타 필드이며 VolumeAttributesClass 기능을 활성화해야 한다(기본적으로 비활성화됨).
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/healthStatus:
 - afeb8979cb39fe26 6A85: 이 클레임에 바인딩된 볼륨의 최신 헬스 정보이며, 컨트롤러가 보고한다.
+- afeb8979cb39fe26 6A85: 이 클레임에 바인딩된 볼륨의 최신 헬스 정보이며, 컨트롤러가 보고한다.
+  adee787bd146c79d 74c29b0cca9b0367 A39AAAA5A16: 알파 필드이며 CSIVolumeHealth 기능 게이트를 활성화해야 한다.
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/modifyVolumeStatus:
 - 72ded84263be914d A5A5A32A9A5A14: ControllerModifyVolume 작업의 상태 오브젝트이다.
   edf2108cb07f7200 cc7c95ee606bfa69 A23A5A28: 설정되어 있지 않으면 시도 중인 ModifyVolume 작업이 없다는 뜻이다.
@@ -1800,10 +2213,15 @@ io.k8s.api.core.v1.PersistentVolumeClaimTemplate:
 io.k8s.api.core.v1.PersistentVolumeClaimTemplate/metadata:
 - 8cb2a0f1837b913e A52AAA14: PVC를 생성할 때 복사할 레이블과 어노테이션을 포함할 수 있다.
   978a02fb3f9d4c29 8041fe4efe093384 A55: 그 밖의 필드는 허용되지 않으며 검증 중에 거부된다.
+- 6f7fcf7f6e9ca233 61AAA14: PVC를 생성할 때 그 PVC에 복사할 레이블과 어노테이션을 포함할 수 있다.
+  0bc09171663c9186 8041fe4efe093384 A55: 그 밖의 필드는 허용되지 않으며 검증 중에 거부된다.
 io.k8s.api.core.v1.PersistentVolumeClaimTemplate/spec:
 - 4242dcfe9de5d08e A21A9A5A4: 퍼시스턴트볼륨클레임의 명세이다.
   c8c7cc66545ee29e 8201b2bc432274d5 A39AAA31: 이 템플릿으로 생성되는 PVC에 전체 내용이 그대로 복사된다.
   5740aa8200680df8 4c1252e72a21879f A17A9A5A20: 퍼시스턴트볼륨클레임의 필드를 여기에서도 사용할 수 있다.
+- 3b33f9e5f6a9d0c3 28A9A5A4: 퍼시스턴트볼륨클레임의 명세이다.
+  0f67e35ac6bbf4e0 8201b2bc432274d5 A39AAA31: 이 템플릿으로 생성되는 PVC에 전체 내용이 그대로 복사된다.
+  87ae486743cdcb15 4c1252e72a21879f A17A9A5A20: 퍼시스턴트볼륨클레임의 필드를 여기에서도 사용할 수 있다.
 io.k8s.api.core.v1.PersistentVolumeClaimVolumeSource:
 - a4c9f4729580dbf7 A9A5A4A5A23AAA18: 같은 네임스페이스에 있는 사용자의 PVC를 참조한다.
   1e5ab78a0cfe446a 463294e4e4a7bae6 A22AA28: 이 볼륨은 바인딩된 PV를 찾아 파드에 마운트한다.
@@ -1827,25 +2245,36 @@ io.k8s.api.core.v1.PersistentVolumeSpec/awsElasticBlockStore:
   129331dbbad64fdb 9ea336820ed58805 A9AAAA6A4A16: '사용 중단: AWSElasticBlockStore는 사용 중단되었다.'
   fddbb918d031dce9 833336e68437d281 A27A6A4A38AAA6: 인트리 awsElasticBlockStore 타입의 모든 작업은 ebs.csi.aws.com CSI 드라이버로 리다이렉트된다.
   4a24c88a0ad03e84 5144efc71a5c633b A70: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore'
+- 9ea336820ed58805 A9AAAA6A4A16: '사용 중단: AWSElasticBlockStore는 사용 중단되었다.'
+  a5bacb38d41bfccf 833336e68437d281 A27A6A4A38AAA6: 인트리 awsElasticBlockStore 타입의 모든 작업은 ebs.csi.aws.com CSI 드라이버로 리다이렉트된다.
+  9288678dae995dda 5144efc71a5c633b A70: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore'
 io.k8s.api.core.v1.PersistentVolumeSpec/azureDisk:
 - ce80b44bce4c397a 5A15A4A3A37: 호스트에 마운트된 후 파드에 바인드 마운트되는 Azure Data Disk이다.
   66517055773bba45 9e3489e8922a34f3 A9A4A15: '사용 중단: AzureDisk는 사용 중단되었다.'
   b0224be3c26a366d 83bbb5dbc74f1107 A29A40AAA6: 인트리 azureDisk 타입의 모든 작업은 disk.csi.azure.com CSI 드라이버로 리다이렉트된다.
+- 9e3489e8922a34f3 A9A4A15: '사용 중단: AzureDisk는 사용 중단되었다.'
+  8dbf9f3c34d9a502 83bbb5dbc74f1107 A29A40AAA6: 인트리 azureDisk 타입의 모든 작업은 disk.csi.azure.com CSI 드라이버로 리다이렉트된다.
 io.k8s.api.core.v1.PersistentVolumeSpec/azureFile:
 - 84d3a164d05d1232 5A15A4A3A40: 호스트에 마운트된 후 파드에 바인드 마운트되는 Azure File Service이다.
   3682c5e53273ff7f 95b89597c1073fd9 A9A4A15: '사용 중단: AzureFile은 사용 중단되었다.'
   c6d4b77954d3144f 99c3281419b21b03 A29A40AAA6: 인트리 azureFile 타입의 모든 작업은 file.csi.azure.com CSI 드라이버로 리다이렉트된다.
+- 95b89597c1073fd9 A9A4A15: '사용 중단: AzureFile은 사용 중단되었다.'
+  6da4a716a5aebad5 99c3281419b21b03 A29A40AAA6: 인트리 azureFile 타입의 모든 작업은 file.csi.azure.com CSI 드라이버로 리다이렉트된다.
 io.k8s.api.core.v1.PersistentVolumeSpec/capacity:
 - cdd075e326ea5346 66: 퍼시스턴트볼륨의 리소스와 용량이다.
   891df08a545d9933 513d6024b61be47b A68: '자세한 정보: https://kubernetes.io/docs/concepts/storage/persistent-volumes#capacity'
 io.k8s.api.core.v1.PersistentVolumeSpec/cephfs:
 - bc9af3495c06fd81 4AA11A3AA37: 파드와 수명을 같이하는 호스트 측 Ceph FS 마운트이다.
   7b63e7903d0f59b3 d3f675403639343c A9A3AA53: '사용 중단: CephFS는 사용 중단되었으며 인트리 cephfs 타입은 더 이상 지원되지 않는다.'
+- d3f675403639343c A9A3AA53: '사용 중단: CephFS는 사용 중단되었으며 인트리 cephfs 타입은 더 이상 지원되지 않는다.'
 io.k8s.api.core.v1.PersistentVolumeSpec/cinder:
 - 477a59f14947a9f8 68: Kubelet의 호스트 머신에 연결되어 마운트된 cinder 볼륨이다.
   85edf1fa7fca9488 1de7f70a5c7c673f A9A17: '사용 중단: Cinder는 사용 중단되었다.'
   f68d10782bec3d83 1a1dffb154c2c4ab A73AAA6: 인트리 cinder 타입의 모든 작업은 cinder.csi.openstack.org CSI 드라이버로 리다이렉트된다.
   bbcb3287b062bb0c a4e1edb433da0425 A37AAAAAA2: '자세한 정보: https://examples.k8s.io/mysql-cinder-pd/README.md'
+- 1de7f70a5c7c673f A9A17: '사용 중단: Cinder는 사용 중단되었다.'
+  7bfb46844c830f27 1a1dffb154c2c4ab A73AAA6: 인트리 cinder 타입의 모든 작업은 cinder.csi.openstack.org CSI 드라이버로 리다이렉트된다.
+  6390098a911f3abd a4e1edb433da0425 A37AAAAAA2: '자세한 정보: https://examples.k8s.io/mysql-cinder-pd/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/claimRef:
 - e68879f8d086e937 5A38A9A8A9A5A4: 퍼시스턴트볼륨과 퍼시스턴트볼륨클레임을 잇는 양방향 바인딩의 한쪽이다.
   7efeef9d457a4704 c55aa5a91fd1887a A26: 바인딩된 상태에서는 nil이 아니어야 한다.
@@ -1859,21 +2288,29 @@ io.k8s.api.core.v1.PersistentVolumeSpec/flexVolume:
 - 11e2023c2e7f2cc1 4A84: exec 기반 플러그인으로 프로비저닝하고 연결하는 범용 볼륨 리소스이다.
   6bc4e449eaa23e83 bf727a954007bfdc A9A3A17: '사용 중단: FlexVolume은 사용 중단되었다.'
   81aade89c64d136d 02a475fb0957419e A13AAAA12: 대신 CSI드라이버 사용을 고려하는 것이 좋다.
+- bf727a954007bfdc A9A3A17: '사용 중단: FlexVolume은 사용 중단되었다.'
+  7e2bfb6b45b8774d 02a475fb0957419e A13AAAA12: 대신 CSI드라이버 사용을 고려하는 것이 좋다.
 io.k8s.api.core.v1.PersistentVolumeSpec/flocker:
 - 86851a49647d4483 18A71: Kubelet의 호스트 머신에 연결된 후 파드에서 사용할 수 있게 노출되는 Flocker 볼륨이다.
   3b77707bbd84d350 a9866b3f23ff9aaa A15A32: Flocker 제어 서비스가 실행 중이어야 한다.
   adaa5a2e4731044b c182949010cf05fb A9A60: '사용 중단: Flocker는 사용 중단되었으며 인트리 flocker 타입은 더 이상 지원되지 않는다.'
+- c182949010cf05fb A9A60: '사용 중단: Flocker는 사용 중단되었으며 인트리 flocker 타입은 더 이상 지원되지 않는다.'
 io.k8s.api.core.v1.PersistentVolumeSpec/gcePersistentDisk:
 - 2091665afb7b9481 3A9A14AAAA69: Kubelet의 호스트 머신에 연결된 후 파드에 노출되는 GCE 디스크 리소스이다.
   f5d22fc57940a4e3 8fac1b7f0f49e27a A19: 관리자가 프로비저닝한다.
   8bf241394d049e3b 99bd0e43df77b2e0 A9AAAA9A15: '사용 중단: GCEPersistentDisk는 사용 중단되었다.'
   1573314d5220ab08 2eeebcdfe7abd652 A27A9A42AAA6: 인트리 gcePersistentDisk 타입의 모든 작업은 pd.csi.storage.gke.io CSI 드라이버로 리다이렉트된다.
   12240aa0c1918ebe 3d59d7d9b306107a A67: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
+- 99bd0e43df77b2e0 A9AAAA9A15: '사용 중단: GCEPersistentDisk는 사용 중단되었다.'
+  806bffa30c29d03b 2eeebcdfe7abd652 A27A9A42AAA6: 인트리 gcePersistentDisk 타입의 모든 작업은 pd.csi.storage.gke.io CSI 드라이버로 리다이렉트된다.
+  d8e4ac7fe2a2d7b0 3d59d7d9b306107a A67: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
 io.k8s.api.core.v1.PersistentVolumeSpec/glusterfs:
 - a6c0570c1c4b9404 20A53: 호스트에 연결된 후 파드에 노출되는 Glusterfs 볼륨이다.
   5cec0f7ff90ede31 8fac1b7f0f49e27a A19: 관리자가 프로비저닝한다.
   231ab46e3000cf88 519120f86ac5f5a3 A9A64: '사용 중단: Glusterfs는 사용 중단되었으며 인트리 glusterfs 타입은 더 이상 지원되지 않는다.'
   0cb7eaf6c48f4e6e 9e923b9eab3bc5b8 A40AAAAAA2: '자세한 정보: https://examples.k8s.io/volumes/glusterfs/README.md'
+- 519120f86ac5f5a3 A9A64: '사용 중단: Glusterfs는 사용 중단되었으며 인트리 glusterfs 타입은 더 이상 지원되지 않는다.'
+  4429b14344ad90d8 9e923b9eab3bc5b8 A40AAAAAA2: '자세한 정보: https://examples.k8s.io/volumes/glusterfs/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/hostPath:
 - 19b64fb698f50908 4A32: 호스트의 디렉터리이다.
   bcfb9b6a080b3735 919303f208bc8b69 A30: 개발자나 테스터가 프로비저닝한다.
@@ -1907,6 +2344,7 @@ io.k8s.api.core.v1.PersistentVolumeSpec/persistentVolumeReclaimPolicy:
 io.k8s.api.core.v1.PersistentVolumeSpec/photonPersistentDisk:
 - 732bda86cd00db8e 6A9A14A5A62: Kubelet의 호스트 머신에 연결되어 마운트된 PhotonController 퍼시스턴트 디스크이다.
   2137da68f2252c32 2f0e46d586974038 A9A5A9A33A9A26: '사용 중단: PhotonPersistentDisk는 사용 중단되었으며 인트리 photonPersistentDisk 타입은 더 이상 지원되지 않는다.'
+- 2f0e46d586974038 A9A5A9A33A9A26: '사용 중단: PhotonPersistentDisk는 사용 중단되었으며 인트리 photonPersistentDisk 타입은 더 이상 지원되지 않는다.'
 io.k8s.api.core.v1.PersistentVolumeSpec/portworxVolume:
 - 03e248dee989fda7 8A69: Kubelet의 호스트 머신에 연결되어 마운트된 portworx 볼륨이다.
   46aea65a0aa8bfcd db50a97dd8ef0eb7 A9A7A17: '사용 중단: PortworxVolume은 사용 중단되었다.'
@@ -1914,16 +2352,22 @@ io.k8s.api.core.v1.PersistentVolumeSpec/portworxVolume:
 - 03e248dee989fda7 8A69: Kubelet의 호스트 머신에 연결되어 마운트된 portworx 볼륨이다.
   46aea65a0aa8bfcd db50a97dd8ef0eb7 A9A7A17: '사용 중단: PortworxVolume은 사용 중단되었다.'
   d0d2be7c01dfdedb 3ef1e6457f810a36 A32A41AAA13AAAA8A22: CSIMigrationPortworx 기능 게이트가 켜져 있으면 인트리 portworxVolume 타입의 모든 작업은 pxd.portworx.com CSI 드라이버로 리다이렉트된다.
+- db50a97dd8ef0eb7 A9A7A17: '사용 중단: PortworxVolume은 사용 중단되었다.'
+  8f867ba194c3d237 00c23b94fe511417 A32A41AAA6: 인트리 portworxVolume 타입의 모든 작업은 pxd.portworx.com CSI 드라이버로 리다이렉트된다.
 io.k8s.api.core.v1.PersistentVolumeSpec/quobyte:
 - f6accc7e070f78e5 18A43: 파드와 수명을 같이하는 호스트 측 Quobyte 마운트이다.
   39eb7da9be6b5311 07b1335df6d1b867 A9A60: '사용 중단: Quobyte는 사용 중단되었으며 인트리 quobyte 타입은 더 이상 지원되지 않는다.'
+- 07b1335df6d1b867 A9A60: '사용 중단: Quobyte는 사용 중단되었으며 인트리 quobyte 타입은 더 이상 지원되지 않는다.'
 io.k8s.api.core.v1.PersistentVolumeSpec/rbd:
 - 86dbec30ef1df298 14A4A4A42: 파드와 수명을 같이하는 호스트 측 Rados 블록 디바이스 마운트이다.
   aa5cefb0297ad265 79f79e0c3b0a7b50 A9AAA50: '사용 중단: RBD는 사용 중단되었으며 인트리 rbd 타입은 더 이상 지원되지 않는다.'
   8a75513304eb570d b3c4a5f7d8e2ed05 A34AAAAAA2: '자세한 정보: https://examples.k8s.io/volumes/rbd/README.md'
+- 79f79e0c3b0a7b50 A9AAA50: '사용 중단: RBD는 사용 중단되었으며 인트리 rbd 타입은 더 이상 지원되지 않는다.'
+  4d6e8f97979be486 b3c4a5f7d8e2ed05 A34AAAAAA2: '자세한 정보: https://examples.k8s.io/volumes/rbd/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/scaleIO:
 - 305138e3787917d6 5AA11A4AA36A14: 쿠버네티스 노드에 연결되어 마운트된 ScaleIO 퍼시스턴트볼륨이다.
   6050dcb87a43eb09 24a248d810c3be8c A9A4AA29AA23: '사용 중단: ScaleIO는 사용 중단되었으며 인트리 scaleIO 타입은 더 이상 지원되지 않는다.'
+- 24a248d810c3be8c A9A4AA29AA23: '사용 중단: ScaleIO는 사용 중단되었으며 인트리 scaleIO 타입은 더 이상 지원되지 않는다.'
 io.k8s.api.core.v1.PersistentVolumeSpec/storageClassName:
 - 50b7b10a368603be 7A4A14A6A38: 이 퍼시스턴트볼륨이 속한 스토리지클래스의 이름이다.
   c7262514a0d6cd16 848b1390c4e81737 A46A6A4: 비어 있으면 이 볼륨은 어떤 스토리지클래스에도 속하지 않는다.
@@ -1931,6 +2375,8 @@ io.k8s.api.core.v1.PersistentVolumeSpec/storageos:
 - d0ddd38990284aa6 7AA11A6AA64: Kubelet의 호스트 머신에 연결된 후 파드에 마운트되는 StorageOS 볼륨이다.
   dd55acc3a18aaefe abd56a2ffadf5654 A9A6AA56: '사용 중단: StorageOS는 사용 중단되었으며 인트리 storageos 타입은 더 이상 지원되지 않는다.'
   99da569a19340220 f042ff0ce7e1a169 A40AAAAAA2: '자세한 정보: https://examples.k8s.io/volumes/storageos/README.md'
+- abd56a2ffadf5654 A9A6AA56: '사용 중단: StorageOS는 사용 중단되었으며 인트리 storageos 타입은 더 이상 지원되지 않는다.'
+  f2682096f672875d f042ff0ce7e1a169 A40AAAAAA2: '자세한 정보: https://examples.k8s.io/volumes/storageos/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/volumeAttributesClassName:
 - 0f7f318b26d00e20 A5A5A9A38: 이 퍼시스턴트볼륨이 속한 VolumeAttributesClass의 이름이다.
   2c87356617913cd5 05a421e824b669cd A21: 빈 값은 허용되지 않는다.
@@ -1943,6 +2389,11 @@ io.k8s.api.core.v1.PersistentVolumeSpec/volumeAttributesClassName:
   905eac0143a949c3 f67974a72630759e A37AAA55: 이 필드는 변경할 수 있으며, 볼륨을 새 클래스로 업데이트하는 데 성공하면 CSI 드라이버가 값을 바꿀 수 있다.
   b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: 아직 바인딩되지 않은 퍼시스턴트볼륨을 바인딩할 때는, 바인딩되지 않은 퍼시스턴트볼륨클레임 중 volumeAttributesClassName이 일치하는 것을 찾는다.
   188d445e85dc6e88 1b8af6773a3bf93a A34A5A9A23: 베타 필드이며 VolumeAttributesClass 기능을 활성화해야 한다(기본적으로 비활성화됨).
+- 9b57317627803904 6A9A4A14A5A9A38: 이 퍼시스턴트볼륨이 속한 VolumeAttributesClass의 이름이다.
+  354fbdad4fc351c0 05a421e824b669cd A21: 빈 값은 허용되지 않는다.
+  64123886fdc8a7b5 dd40b09625961866 A63A5A9A4: 이 필드를 설정하지 않으면 이 볼륨은 어떤 VolumeAttributesClass에도 속하지 않는다.
+  59b268440c97cee8 f67974a72630759e A37AAA55: 이 필드는 변경할 수 있으며, 볼륨을 새 클래스로 업데이트하는 데 성공하면 CSI 드라이버가 값을 바꿀 수 있다.
+  e4b9f11b18a530ea dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: 아직 바인딩되지 않은 퍼시스턴트볼륨을 바인딩할 때는, 바인딩되지 않은 퍼시스턴트볼륨클레임 중 volumeAttributesClassName이 일치하는 것을 찾는다.
 io.k8s.api.core.v1.PersistentVolumeSpec/volumeMode:
 - 74f2b479b6e71adf 6A86: 볼륨을 파일시스템으로 포맷하여 사용할지, 원시 블록 상태로 둘지를 정의한다.
   11b8b5797f037622 5d5b1fe718a10fbe A6A39: 명세에 포함하지 않으면 Filesystem으로 간주한다.
@@ -1952,6 +2403,8 @@ io.k8s.api.core.v1.PersistentVolumeSpec/vsphereVolume:
 - f9d36fb4c04cfeeb 7A17A50: Kubelet의 호스트 머신에 연결되어 마운트된 vSphere 볼륨이다.
   bd9a14f5ebdd85df e6e48eb7d3bae075 A9A6A17: '사용 중단: VsphereVolume은 사용 중단되었다.'
   2a1afe4253f37f2d d0e939e636afae4b A31A46AAA6: 인트리 vsphereVolume 타입의 모든 작업은 csi.vsphere.vmware.com CSI 드라이버로 리다이렉트된다.
+- e6e48eb7d3bae075 A9A6A17: '사용 중단: VsphereVolume은 사용 중단되었다.'
+  8b2b76b1bb139e61 d0e939e636afae4b A31A46AAA6: 인트리 vsphereVolume 타입의 모든 작업은 csi.vsphere.vmware.com CSI 드라이버로 리다이렉트된다.
 io.k8s.api.core.v1.PersistentVolumeStatus:
 - 1d228ad832af37f1 A9A5A42: 퍼시스턴트볼륨의 현재 상태이다.
 io.k8s.api.core.v1.PersistentVolumeStatus/lastPhaseTransitionTime:
@@ -1978,23 +2431,34 @@ io.k8s.api.core.v1.Pod:
 io.k8s.api.core.v1.Pod/spec:
 - d80a9cf4650503b2 A40: 파드의 의도한 동작을 정의한 명세이다.
   ba554bb5e7aa1a2b 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 12aa1885dbe48ea2 50: 파드의 의도한 동작을 정의한 명세이다.
+  92dfe5187f3342a8 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.Pod/status:
 - 9b3a84457c1e1915 A33: 가장 최근에 관측한 파드의 상태이다.
   1a09aaa1f7932542 0685be9c3352b2f9 A23: 이 데이터는 최신이 아닐 수 있다.
   d2d34dfa32c51e42 f0fa8bd598cf121e A19: 시스템이 채운다.
   ff99f83d060cf0db 4fed3970dcc0d31d A7: 읽기 전용이다.
   fca7ba39e7e2ca2b 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- fc465975c2024a77 45: 가장 최근에 관측한 파드의 상태이다.
+  9e938c718da535c3 0685be9c3352b2f9 A23: 이 데이터는 최신이 아닐 수 있다.
+  5d936a3178fb19cd f0fa8bd598cf121e A19: 시스템이 채운다.
+  6be34ceefe0ae2a9 4fed3970dcc0d31d A7: 읽기 전용이다.
+  238e46e45a1ecce3 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.PodAffinity:
 - 7a9f9657b5e9d012 A51: 파드 간 어피니티 스케줄링 규칙의 모음이다.
 io.k8s.api.core.v1.PodAffinity/preferredDuringSchedulingIgnoredDuringExecution:
 - ab47e955cb6bcd8f A151A135A5A152A7A47: 스케줄러는 이 필드에 지정된 어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 합계에 "weight"를 더하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
+- 7631eb79b4e586bd 9A5A9A6A5A173A135A5A152A7A47: 스케줄러는 이 필드에 지정된 어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 합계에 "weight"를 더하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
 io.k8s.api.core.v1.PodAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - 9883b4cc66d73786 A104A164A64A7A42: '스케줄링 시점에 이 필드에 지정된 어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다. 파드 실행 중에 이 필드에 지정된 어피니티 요구 사항이 더 이상 충족되지 않으면(예: 파드 레이블이 업데이트된 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다. 요소가 여러 개이면 각 podAffinityTerm에 해당하는 노드 목록의 교집합을 구한다. 즉, 모든 조건을 충족해야 한다.'
+- b1c5ce002e478a82 8A5A9A6A5A126A164A64A7A42: '스케줄링 시점에 이 필드에 지정된 어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다. 파드 실행 중에 이 필드에 지정된 어피니티 요구 사항이 더 이상 충족되지 않으면(예: 파드 레이블이 업데이트된 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다. 요소가 여러 개이면 각 podAffinityTerm에 해당하는 노드 목록의 교집합을 구한다. 즉, 모든 조건을 충족해야 한다.'
 io.k8s.api.core.v1.PodAffinityTerm:
 - 989a0c5a0a1817bb A43A175A56: 이 파드와 함께 배치해야 하거나(어피니티) 함께 배치하지 않아야 하는(안티-어피니티) 파드 집합, 즉 지정한 네임스페이스에서 labelSelector와 일치하는 파드를 정의한다. 함께 배치한다는 것은 이 파드의 노드와 그 집합에 속한 파드 중 하나가 실행되는 노드에서 <topologyKey> 키의 레이블 값이 서로 같다는 뜻이다.
 io.k8s.api.core.v1.PodAffinityTerm/labelSelector:
 - 57e660a0f324c68f A43: 리소스 집합(여기서는 파드)을 선택하는 레이블 쿼리이다.
   8fc08d61b94a3432 2e03b46012673be6 A12A2A7A16A3: null이면 이 PodAffinityTerm은 어떤 파드와도 일치하지 않는다.
+- 07d69dd7bb9fd2eb 5A53: 리소스 집합(여기서는 파드)을 선택하는 레이블 쿼리이다.
+  3cf47f78a0d61c72 2e03b46012673be6 A12A2A7A16A3: null이면 이 PodAffinityTerm은 어떤 파드와도 일치하지 않는다.
 io.k8s.api.core.v1.PodAffinityTerm/matchLabelKeys:
 - 902a78cc88ae6024 A4A4A68: 어느 파드를 고려할지 정하는 파드 레이블 키의 집합이다.
   ddfe1b67dd31a1aa d0447aafe72cdbc6 A88A119: 새 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key in (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
@@ -2028,6 +2492,10 @@ io.k8s.api.core.v1.PodAffinityTerm/namespaceSelector:
   c65019ac0e87c791 16ff141745425b4e A95: 조건은 이 필드로 선택한 네임스페이스와 namespaces 필드에 나열한 네임스페이스의 합집합에 적용된다.
   10c21c5c0bc46535 20d8c4e09cc0aa19 62: 셀렉터가 null이고 namespaces 목록이 null이거나 비어 있으면 "이 파드의 네임스페이스"를 의미한다.
   331e2d0a09f461af 87991f4f3c480614 A34: 빈 셀렉터({})는 모든 네임스페이스와 일치한다.
+- cb550a7a9dfddf78 9A62: 이 조건이 적용되는 네임스페이스 집합을 선택하는 레이블 쿼리이다.
+  0fb300d1a0e6d919 16ff141745425b4e A95: 조건은 이 필드로 선택한 네임스페이스와 namespaces 필드에 나열한 네임스페이스의 합집합에 적용된다.
+  4954d7ef2259e535 20d8c4e09cc0aa19 62: 셀렉터가 null이고 namespaces 목록이 null이거나 비어 있으면 "이 파드의 네임스페이스"를 의미한다.
+  16a97e5a37f77dc1 87991f4f3c480614 A34: 빈 셀렉터({})는 모든 네임스페이스와 일치한다.
 io.k8s.api.core.v1.PodAffinityTerm/namespaces:
 - 20a26af6a53ba21f 66: 이 조건이 적용되는 네임스페이스의 이름을 직접 나열한 목록이다.
   924dbd33c969747e ef5e3cb407302799 A86A7: 조건은 이 필드에 나열한 네임스페이스와 namespaceSelector로 선택한 네임스페이스의 합집합에 적용된다.
@@ -2035,19 +2503,25 @@ io.k8s.api.core.v1.PodAffinityTerm/namespaces:
 io.k8s.api.core.v1.PodAffinityTerm/topologyKey:
 - 89cfee65d47eb81c A84A105A58: 이 파드는 지정한 네임스페이스에서 labelSelector와 일치하는 파드와 함께 배치하거나(어피니티) 따로 배치해야 하며(안티-어피니티), 함께 배치한다는 것은 이 파드의 노드와 선택된 파드 중 하나가 실행되는 노드에서 topologyKey 키의 레이블 값이 서로 같다는 뜻이다.
   1501e8f8eab83598 7d0cd273a7a6138f A12A14: topologyKey는 비워 둘 수 없다.
+- 11b61735d56a329a 8A68: 시스템이 토폴로지 도메인을 나타내는 데 사용하는 노드 레이블의 키이다.
+  56f9793478c26fbe 89cfee65d47eb81c A84A105A58: 이 파드는 지정한 네임스페이스에서 labelSelector와 일치하는 파드와 함께 배치하거나(어피니티) 따로 배치해야 하며(안티-어피니티), 함께 배치한다는 것은 이 파드의 노드와 선택된 파드 중 하나가 실행되는 노드에서 topologyKey 키의 레이블 값이 서로 같다는 뜻이다.
+  fb2b1c16b9ad1d5e 7d0cd273a7a6138f A12A14: topologyKey는 비워 둘 수 없다.
 io.k8s.api.core.v1.PodAntiAffinity:
 - 488e2aa00d571456 A59: 파드 간 안티-어피니티 스케줄링 규칙의 모음이다.
 io.k8s.api.core.v1.PodAntiAffinity/preferredDuringSchedulingIgnoredDuringExecution:
 - ce04223a66b08a7c A155A135A5A163A7A47: 스케줄러는 이 필드에 지정된 안티-어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 안티-어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 합계에서 "weight"를 차감하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
 - 442a0e4ec8023869 A155A135A5A156A7A47: 스케줄러는 이 필드에 지정된 안티-어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 안티-어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 합계에 "weight"를 더하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
+- a6240ec89379505b 9A5A9A6A5A177A135A5A163A7A47: 스케줄러는 이 필드에 지정된 안티-어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 안티-어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 합계에서 "weight"를 차감하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
 io.k8s.api.core.v1.PodAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - 27d47ab0a8e6f2da A108A168A64A7A42: '스케줄링 시점에 이 필드에 지정된 안티-어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다. 파드 실행 중에 이 필드에 지정된 안티-어피니티 요구 사항이 더 이상 충족되지 않으면(예: 파드 레이블이 업데이트된 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다. 요소가 여러 개이면 각 podAffinityTerm에 해당하는 노드 목록의 교집합을 구한다. 즉, 모든 조건을 충족해야 한다.'
+- 0ccabcebf6efca2e 8A5A9A6A5A130A168A64A7A42: '스케줄링 시점에 이 필드에 지정된 안티-어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다. 파드 실행 중에 이 필드에 지정된 안티-어피니티 요구 사항이 더 이상 충족되지 않으면(예: 파드 레이블이 업데이트된 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다. 요소가 여러 개이면 각 podAffinityTerm에 해당하는 노드 목록의 교집합을 구한다. 즉, 모든 조건을 충족해야 한다.'
 io.k8s.api.core.v1.PodCertificateProjection:
 - cadbe782150231a7 A2A10A31A29: 파드 파일시스템에 개인 키와 X.509 인증서를 제공한다.
 io.k8s.api.core.v1.PodCertificateProjection/certificateChainPath:
 - e94897f4b317bd29 A53: 프로젝티드 볼륨의 이 경로에 인증서 체인을 기록한다.
 - 35f47bd8eb4d219c A34A5A3: 대부분의 애플리케이션은 credentialBundlePath를 사용하는 것이 좋다.
   b754d564afbd4dc1 217829536d579e58 A11A17A4A115: keyPath와 certificateChainPath를 사용하면 교체 도중에 파일을 읽게 될 수 있으므로, 애플리케이션은 키와 리프 인증서가 서로 맞는지 확인해야 한다.
+- b9b67cf088ec1365 11A4A68: 프로젝티드 볼륨에서 인증서 체인을 기록할 경로이다.
 io.k8s.api.core.v1.PodCertificateProjection/credentialBundlePath:
 - 47427daf82c43225 A53: 프로젝티드 볼륨의 이 경로에 자격증명 번들을 기록한다.
 - 99a08a7ad9ef074f A51AAA6: 자격증명 번들은 여러 PEM 블록이 담긴 단일 파일이다.
@@ -2055,15 +2529,22 @@ io.k8s.api.core.v1.PodCertificateProjection/credentialBundlePath:
 - 2aaf2d9a118cb7cf A20AAAAAAAAAAA77: 나머지 블록은 서명자가 발급한 인증서 체인(리프 인증서와 모든 중간 인증서)이 담긴 CERTIFICATE 블록이다.
 - 241a76677a5bba22 A14A5A11A85: credentialBundlePath를 사용하면 파드의 애플리케이션 코드가 서로 맞는 키와 인증서 체인을 한 번에 원자적으로 읽을 수 있다.
   9cd77b092a810ccf 8121297a64c88f53 A115: 별도의 파일로 프로젝션하면 애플리케이션 코드는 리프 인증서가 그 키의 인증서인지 추가로 확인해야 한다.
+- 5fea20e8475bd5a1 10A5A60: 프로젝티드 볼륨에서 자격증명 번들을 기록할 경로이다.
 io.k8s.api.core.v1.PodCertificateProjection/keyPath:
 - 03a80392e7470dee A40: 프로젝티드 볼륨의 이 경로에 키를 기록한다.
+- 01f44f86fac9d480 3A47: 프로젝티드 볼륨에서 키를 기록할 경로이다.
 io.k8s.api.core.v1.PodCertificateProjection/keyType:
 - 54c7fd56a31035fb A15A27: Kubelet이 파드용으로 생성할 키 쌍의 타입이다.
 - f81a0a1b21a51a6d A13AAAAAAAAAAAAAAAAAAAAAAAA3AA: 허용 값은 "RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519"이다.
+- 84cdb24a183efedc 3A21A27: Kubelet이 파드용으로 생성할 키 쌍의 타입이다.
+- bbefbbccd28f7265 A13AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA3AAAAA: 허용 값은 "RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519", "MLDSA44", "MLDSA65", "MLDSA87"이다.
+- 0f548142a08117c8 AAAAA29A2A10AAAAA20: MLDSA 키 타입은 PodCertificateMLDSA 기능 게이트가 활성화된 경우에만 허용된다.
 io.k8s.api.core.v1.PodCertificateProjection/maxExpirationSeconds:
 - 4b81d6514631dd11 A36A2A10A35: Kubelet은 이 프로젝션을 위해 생성하는 PodCertificateRequest에 이 값을 그대로 복사한다.
 io.k8s.api.core.v1.PodCertificateProjection/signerName:
 - 1994328cc32c4952 A16AAA28: Kubelet이 생성한 CSR을 받을 서명자이다.
+- 9a142eac76838abd 6A23: 서명자의 이름이다.
+  95ee6e470435a37f 1994328cc32c4952 A16AAA28: Kubelet이 생성한 CSR은 이 서명자 앞으로 보내진다.
 io.k8s.api.core.v1.PodCertificateProjection/userAnnotations:
 - d1a226ad35f3d1c0 4A77: 파드 작성자가 서명자 구현체에 추가 정보를 전달하는 데 사용한다.
   f4aff0d66444ab16 2ada6e2af291a707 A54: 쿠버네티스는 이 메타데이터를 어떤 방식으로도 제한하거나 검증하지 않는다.
@@ -2072,6 +2553,7 @@ io.k8s.api.core.v1.PodCondition:
 - 55a872fa1c413a2f A2A54: 이 파드의 현재 컨디션에 관한 세부 정보이다.
 io.k8s.api.core.v1.PodCondition/lastProbeTime:
 - 3eefe96efc28681e A27: 컨디션을 마지막으로 프로브한 시각이다.
+- 68f8dcac25f1566b 4A4A36: 컨디션을 마지막으로 프로브한 시각이다.
 io.k8s.api.core.v1.PodCondition/observedGeneration:
 - 7e35c7b421248759 A73: 설정되어 있으면 파드 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
 - 7e35c7b421248759 A73: 설정되어 있으면 파드 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
@@ -2079,6 +2561,7 @@ io.k8s.api.core.v1.PodCondition/observedGeneration:
 - 7e35c7b421248759 A73: 설정되어 있으면 파드 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
   a0b460c05510a1a5 0abc4ae801489d3d A17: 알파 필드이다.
   758b484f137ca6f9 a9a110c05f334199 A5A2A7A9A29: 이 필드를 사용하려면 PodObservedGenerationTracking을 활성화해야 한다.
+- 890432d4152c1963 8A83: 설정되어 있으면 파드 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
 io.k8s.api.core.v1.PodCondition/status:
 - ab91e7c4ec505e4f A30: 컨디션의 상태이다.
   e9191d130e3304ce 7d4832ee497b6327 A4A3A4A6: True, False, Unknown 중 하나이다.
@@ -2092,15 +2575,25 @@ io.k8s.api.core.v1.PodDNSConfig/nameservers:
 - 72de9062aa7914af A6AAA10AA9: DNS 네임서버 IP 주소 목록이다.
   e66220ba68a26d11 bb24a765ba5e91b1 A50AAAA5: DNSPolicy에 따라 생성된 기본 네임서버 뒤에 추가된다.
   6d90dd4b2bbeef36 6a1ee38094dca16d A33: 중복된 네임서버는 제거된다.
+- 9b6ba7ee163e7976 20AAA10AA9: DNS 네임서버 IP 주소 목록이다.
+  a674a6ed40c02b5e bb24a765ba5e91b1 A50AAAA5: DNSPolicy에 따라 생성된 기본 네임서버 뒤에 추가된다.
+  80b5ab0becf88b6c 6a1ee38094dca16d A33: 중복된 네임서버는 제거된다.
 io.k8s.api.core.v1.PodDNSConfig/options:
 - 787972f6a445353c A6AAA15: DNS 리졸버 옵션 목록이다.
   ff8bde8cde796bb9 2fc6277844edbab1 A46AAAA5: DNSPolicy에 따라 생성된 기본 옵션과 병합된다.
   19e2dbd48d16b9f8 9da1bb71c09065fb A29: 중복된 항목은 제거된다.
   1dcad22f7fef1179 8d34567ebe6f2846 A23A42AAAA5: Options에 지정한 이름 확인 옵션은 기본 DNSPolicy에 있는 옵션보다 우선한다.
+- 7ef0e6c297b12efc 16AAA15: DNS 리졸버 옵션 목록이다.
+  8e2ac04572b00071 2fc6277844edbab1 A46AAAA5: DNSPolicy에 따라 생성된 기본 옵션과 병합된다.
+  d1bee4d5acb17458 9da1bb71c09065fb A29: 중복된 항목은 제거된다.
+  ca048aab60f8bb5b 8d34567ebe6f2846 A23A42AAAA5: Options에 지정한 이름 확인 옵션은 기본 DNSPolicy에 있는 옵션보다 우선한다.
 io.k8s.api.core.v1.PodDNSConfig/searches:
 - b631004a6b5f177d A6AAA30: 호스트네임 조회에 사용할 DNS 검색 도메인 목록이다.
   b33fda9a78591387 c95de0dfbd2e0bcf A50AAAA5: DNSPolicy에 따라 생성된 기본 검색 경로 뒤에 추가된다.
   16532016114ef5b6 7ab1b532714a1b9f A33: 중복된 검색 경로는 제거된다.
+- 6d58c8418dcb129e 17AAA30: 호스트네임 조회에 사용할 DNS 검색 도메인 목록이다.
+  b4c01cd84ea63eeb c95de0dfbd2e0bcf A50AAAA5: DNSPolicy에 따라 생성된 기본 검색 경로 뒤에 추가된다.
+  f263c5aec22e6658 7ab1b532714a1b9f A33: 중복된 검색 경로는 제거된다.
 io.k8s.api.core.v1.PodDNSConfigOption:
 - 3446670ccd60aa69 A2AAAA5A12AAA21: 파드의 DNS 리졸버 옵션을 정의한다.
 io.k8s.api.core.v1.PodDNSConfigOption/name:
@@ -2189,6 +2682,8 @@ io.k8s.api.core.v1.PodSecurityContext/fsGroup:
 - 6935137e14d8aee1 A19AA9: 권한 비트는 rw-rw---- 값과 OR 연산한 결과로 바뀐다.
 - f10967f5a8cf4bbc A9A56: 설정하지 않으면 Kubelet은 어떤 볼륨의 소유권과 권한도 수정하지 않는다.
   4938ca9f97807140 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- ed653a17ba83d434 2A63: 파드의 모든 컨테이너에 적용되는 특수한 보조 그룹이다.
+  329d4bba28307f1d f55866920781c5b7 A22A55: 일부 볼륨 타입에서는 파드가 볼륨을 소유하도록 Kubelet이 소유권을 다음과 같이 변경할 수 있다.
 io.k8s.api.core.v1.PodSecurityContext/fsGroupChangePolicy:
 - cf904a7c1260d17c 2A4A5A87A2: 볼륨을 파드 안에 노출하기 전에 그 소유권과 권한을 어떻게 변경할지 정의한다.
   756874d41bafd331 807e40f2213fc206 A48A32: 이 필드는 fsGroup 기반 소유권(및 권한)을 지원하는 볼륨 타입에만 적용된다.
@@ -2206,18 +2701,33 @@ io.k8s.api.core.v1.PodSecurityContext/runAsGroup:
   2bb95a79c0fb03a1 eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
   92ec12327e56e968 ee466e4ae562bd78 A10A7A9A2A7A25A7A37: SecurityContext와 PodSecurityContext에 모두 설정하면 해당 컨테이너에는 SecurityContext에 지정한 값이 우선한다.
   13b29f4c5bd980c8 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- 3da6299609e2b741 3A1A9AAA39: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 GID이다.
+  3b8e3c889cbe24f6 582f9a7a8d39265c A24: 설정하지 않으면 런타임 기본값을 사용한다.
+  25b3a5da87de6943 eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
+  3b9ad50e2827659e ee466e4ae562bd78 A10A7A9A2A7A25A7A37: SecurityContext와 PodSecurityContext에 모두 설정하면 해당 컨테이너에는 SecurityContext에 지정한 값이 우선한다.
+  efcdfa17348bf441 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/runAsNonRoot:
 - 92d1f40aceda4928 A45: 컨테이너를 root가 아닌 사용자로 실행해야 하는지를 나타낸다.
   592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: true이면 Kubelet은 실행 시점에 이미지를 검증하여, UID 0(root)으로 실행되는 이미지이면 컨테이너를 시작하지 않고 실패로 처리한다.
   2f5bca854babe9b4 b2b0d6043c77fcb0 A44: 설정하지 않거나 false이면 이러한 검증을 수행하지 않는다.
   0795c14ec01dbf4f eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
   f2850e9f1803cdf8 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
+- 9d1d4e79ef75018e 3A1A2A49: 컨테이너를 root가 아닌 사용자로 실행해야 하는지를 나타낸다.
+  f721977b2ab10707 681b42b9e8b16f34 A8A61AAA38: true이면 Kubelet은 실행 시점에 이미지를 검증하여, UID 0(root)으로 실행되는 이미지이면 컨테이너를 시작하지 않고 실패로 처리한다.
+  b0ddf92226f99cb8 b2b0d6043c77fcb0 A44: 설정하지 않거나 false이면 이러한 검증을 수행하지 않는다.
+  01881c802fada685 eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
+  5c9f93718f7f42d4 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
 io.k8s.api.core.v1.PodSecurityContext/runAsUser:
 - 26ed8c84165f978b A2AAA39: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 UID이다.
   ba40a1e79409b230 82dce5a843f1d89c A50: 지정하지 않으면 기본값은 이미지 메타데이터에 지정된 사용자이다.
   e51b51000a47cc81 eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
   9977fb629b0d75fd ee466e4ae562bd78 A10A7A9A2A7A25A7A37: SecurityContext와 PodSecurityContext에 모두 설정하면 해당 컨테이너에는 SecurityContext에 지정한 값이 우선한다.
   7f12dbb087279944 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- 5aa9ffb1fd4631f2 3A1A8AAA39: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 UID이다.
+  c2314652338859f0 82dce5a843f1d89c A50: 지정하지 않으면 기본값은 이미지 메타데이터에 지정된 사용자이다.
+  f2d70a6a995791dc eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
+  124504853f44ae02 ee466e4ae562bd78 A10A7A9A2A7A25A7A37: SecurityContext와 PodSecurityContext에 모두 설정하면 해당 컨테이너에는 SecurityContext에 지정한 값이 우선한다.
+  1c56ffca1bee80a5 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/seLinuxChangePolicy:
 - 04e2fe834ff17fde 2A4A5A28AAA39A2: 파드가 사용하는 모든 볼륨에 컨테이너의 SELinux 레이블을 적용하는 방법을 정의한다.
   36605f4db6632a9a 2ac8308f0cb42ed5 A35AAA29AAA4: SELinux를 지원하지 않는 노드나 SELinux를 지원하지 않는 볼륨에는 아무 효과가 없다.
@@ -2247,14 +2757,25 @@ io.k8s.api.core.v1.PodSecurityContext/seLinuxOptions:
   a9b0890a8b2c9dcf eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
   fd937b14a857f530 ee466e4ae562bd78 A10A7A9A2A7A25A7A37: SecurityContext와 PodSecurityContext에 모두 설정하면 해당 컨테이너에는 SecurityContext에 지정한 값이 우선한다.
   3336be237f88913a 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- 04f502ac0d16a429 2A4A11AAA37: 모든 컨테이너에 적용할 SELinux 컨텍스트이다.
+  a78cf5cde9d91cfe 90497c8ee4c0053e A50AAA27: 지정하지 않으면 컨테이너 런타임이 각 컨테이너에 임의의 SELinux 컨텍스트를 할당한다.
+  3b38494cbc92f5da eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
+  4e1c90313a16dbdc ee466e4ae562bd78 A10A7A9A2A7A25A7A37: SecurityContext와 PodSecurityContext에 모두 설정하면 해당 컨테이너에는 SecurityContext에 지정한 값이 우선한다.
+  6561cf0235952638 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/seccompProfile:
 - 6d1501634dcb9363 A45: 이 파드의 컨테이너가 사용할 seccomp 옵션이다.
   b3a798694eed7bd5 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- b63bd54ab4e69eec 7A54: 이 파드의 컨테이너가 사용할 seccomp 옵션이다.
+  657cb928f138ce6e 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/supplementalGroups:
 - 5aed4813b97a9896 A86AAA5A15: 각 컨테이너의 첫 번째 프로세스에 컨테이너의 기본 GID와 fsGroup(지정한 경우) 외에 추가로 적용할 그룹 목록이다.
   ac057154ae0ddac8 67bfdc4032c7e862 A4A11A5A36A5A103: SupplementalGroupsPolicy 기능이 활성화되어 있으면, 이 그룹을 컨테이너 이미지에 정의된 소속 그룹과 함께 사용할지 그 대신 사용할지가 supplementalGroupsPolicy 필드에 따라 정해진다.
   8e63340d37b81b7d b6758c687e323f16 A126A5A10: 지정하지 않으면 그룹이 추가되지 않지만, 컨테이너 이미지에 정의된 소속 그룹은 supplementalGroupsPolicy 필드에 따라 그대로 사용될 수 있다.
   61f862dfb1735c0a 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- 9232a3ec3ccf6930 12A94AAA5A15: 각 컨테이너의 첫 번째 프로세스에 컨테이너의 기본 GID와 fsGroup(지정한 경우) 외에 추가로 적용할 그룹 목록이다.
+  737a8bf41321db95 67bfdc4032c7e862 A4A11A5A36A5A103: SupplementalGroupsPolicy 기능이 활성화되어 있으면, 이 그룹을 컨테이너 이미지에 정의된 소속 그룹과 함께 사용할지 그 대신 사용할지가 supplementalGroupsPolicy 필드에 따라 정해진다.
+  d7a523738aba688e b6758c687e323f16 A126A5A10: 지정하지 않으면 그룹이 추가되지 않지만, 컨테이너 이미지에 정의된 소속 그룹은 supplementalGroupsPolicy 필드에 따라 그대로 사용될 수 있다.
+  f630b3b8191180b3 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/supplementalGroupsPolicy:
 - 380b27b040e63f6d A68: 컨테이너의 첫 번째 프로세스에 적용할 보조 그룹을 계산하는 방법을 정의한다.
   6655a7c621aae3db dd12ccb491481ea0 A13A7A5: 허용 값은 "Merge"와 "Strict"이다.
@@ -2263,6 +2784,11 @@ io.k8s.api.core.v1.PodSecurityContext/supplementalGroupsPolicy:
   6fe702d1286375f0 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 - ef0a67e63f52fb98 30A11A8A1A15A7A81: SecurityContext로 컨테이너에 지정한 SupplementalGroups와 FsGroup을 컨테이너 이미지(/etc/group)에 정의된 기본 사용자의 그룹과 병합한다.
 - d3ca429dcc5f0993 30A11A8A1A15A7A60: 컨테이너 이미지에 정의된 그룹 대신 SecurityContext로 컨테이너에 지정한 SupplementalGroups와 FsGroup을 사용한다.
+- 4e931344766db333 12A5A74: 컨테이너의 첫 번째 프로세스에 적용할 보조 그룹을 계산하는 방법을 정의한다.
+  da8ab265dd54db8f dd12ccb491481ea0 A13A7A5: 허용 값은 "Merge"와 "Strict"이다.
+  cfabce88bcbf5c38 f61c6c1901e85f28 A13A10: 지정하지 않으면 "Merge"가 사용된다.
+  df1eadb6d35377d1 a858e3c19536e30d A52: 컨테이너 런타임이 이 기능을 지원하도록 구현되어 있어야 한다.
+  34f5732a97e96309 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/sysctls:
 - f1eb839c89ad0446 A47: 파드에 사용할 네임스페이스 범위의 sysctl 목록이다.
   4ca971a6b6d5c8f6 1518055c2fd5025e A63: 컨테이너 런타임이 지원하지 않는 sysctl을 지정하면 파드가 시작되지 못할 수 있다.
@@ -2272,13 +2798,20 @@ io.k8s.api.core.v1.PodSecurityContext/windowsOptions:
   382a0f6ff38c0e1a 2fff237770baa70f A39A7A16: 지정하지 않으면 컨테이너의 SecurityContext에 있는 옵션이 사용된다.
   03d3c5ba2c475c8d 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
   17c655d4e62b9413 326be444ef9ea8c8 A48: spec.os.name이 linux이면 이 필드를 설정할 수 없다.
+- 5741750d64075106 7A11A44: 모든 컨테이너에 적용되는 윈도우 전용 설정이다.
+  7ddf2db7ddedd6f1 2fff237770baa70f A39A7A16: 지정하지 않으면 컨테이너의 SecurityContext에 있는 옵션이 사용된다.
+  e8d7d884e9543241 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
+  3622cc93e2c5be12 326be444ef9ea8c8 A48: spec.os.name이 linux이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSpec:
 - 0199af52284361e9 A2A23: 파드의 명세이다.
 io.k8s.api.core.v1.PodSpec/activeDeadlineSeconds:
 - 64289ce0eb861405 A60A4A74: '선택 사항: StartTime부터 파드가 노드에서 액티브 상태로 있을 수 있는 기간(초)이며, 이 기간이 지나면 시스템이 파드를 실패로 표시하고 파드의 컨테이너를 강제 종료하려고 시도한다.'
   fbd2a14ac6bacf2e a882ea892a043c85 A26: 값은 양의 정수여야 한다.
+- 337044cccf0adc13 6A7A72A4A74: '선택 사항: StartTime부터 파드가 노드에서 액티브 상태로 있을 수 있는 기간(초)이며, 이 기간이 지나면 시스템이 파드를 실패로 표시하고 파드의 컨테이너를 강제 종료하려고 시도한다.'
+  0194324366f956c5 a882ea892a043c85 A26: 값은 양의 정수여야 한다.
 io.k8s.api.core.v1.PodSpec/affinity:
 - c318169ef32fc42e A38: 지정하면 파드의 스케줄링 제약 조건으로 적용된다.
+- 6db39a498647e308 45: 파드의 스케줄링 제약 조건을 지정한다.
 io.k8s.api.core.v1.PodSpec/automountServiceAccountToken:
 - 76a61582b2253975 A8A6A6A68: 서비스어카운트 토큰을 자동으로 마운트할지 여부이다.
 io.k8s.api.core.v1.PodSpec/containers:
@@ -2286,9 +2819,15 @@ io.k8s.api.core.v1.PodSpec/containers:
   9612847d2a8f5a40 ffcc89431cf6de76 A40: 현재는 컨테이너를 추가하거나 제거할 수 없다.
   57f782f9cc83337a bc5ba9b300388cb0 A32A2: 파드에는 컨테이너가 하나 이상 있어야 한다.
   2f6d12e25276c377 d2ca280e92af802b A14: 업데이트할 수 없다.
+- 81e96ae875889b6c 48: 파드에 속한 컨테이너 목록이다.
+  9808af46d1381587 ffcc89431cf6de76 A40: 현재는 컨테이너를 추가하거나 제거할 수 없다.
+  383c60e4a5e586c8 bc5ba9b300388cb0 A32A2: 파드에는 컨테이너가 하나 이상 있어야 한다.
+  01411de17dd2bb92 d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.PodSpec/dnsConfig:
 - d72b888d62e2b441 A11AAA16: 파드의 DNS 파라미터를 지정한다.
   76269fc8be62bc3f 01eb30938ba16125 A48AAA20AAAA5: 여기에 지정한 파라미터는 DNSPolicy에 따라 생성된 DNS 구성에 병합된다.
+- 2cd0ca6e4d852ec5 3A17AAA16: 파드의 DNS 파라미터를 지정한다.
+  bf29f1aa857c9dd2 01eb30938ba16125 A48AAA20AAAA5: 여기에 지정한 파라미터는 DNSPolicy에 따라 생성된 DNS 구성에 병합된다.
 io.k8s.api.core.v1.PodSpec/dnsPolicy:
 - 5bf29e1539f38402 A2AAA15: 파드의 DNS 정책을 설정한다.
   93626d4d89d4b5e2 37da37be8af6bf19 A9A6A4: 기본값은 "ClusterFirst"이다.
@@ -2300,6 +2839,11 @@ io.k8s.api.core.v1.PodSpec/dnsPolicy:
 - 6eafd92771048b98 59AAA8: 파드는 Kubelet이 정한 기본 DNS 설정을 사용한다.
 - 225ed23fd6c76c3c 33AAA8: 파드는 빈 DNS 설정을 사용한다.
   1aec4fa98b8b558d 9aa6fbb5fc31b355 AAA59AAAA5: 네임서버와 검색 경로 같은 DNS 파라미터는 DNSConfig로 정의해야 한다.
+- f142384bc756ac97 3A12AAA15: 파드의 DNS 정책을 설정한다.
+  9ddda34890b0b54d 37da37be8af6bf19 A9A6A4: 기본값은 "ClusterFirst"이다.
+  defb1f8a319891a5 080c3625cb96666b A13A6A4A3A3A2A6A4A8A3: 허용 값은 'ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'이다.
+  096b1e2eda9afb13 7a605040390ff2c4 AAA17AAAA42AAAA5: DNSConfig에 지정한 DNS 파라미터는 DNSPolicy로 선택한 정책과 병합된다.
+  ff8ff4688e2386ab f86e8fe63f58ffd5 A5AAA23A22AAA18A6A4A3A3A2: hostNetwork를 사용하면서 DNS 옵션도 설정하려면 DNS 정책을 'ClusterFirstWithHostNet'으로 명시해야 한다.
 io.k8s.api.core.v1.PodSpec/enableServiceLinks:
 - 90e4c70668346a17 A5A6A107A10: 서비스 정보를 Docker 링크 구문에 맞춰 파드의 환경 변수에 주입할지 여부이다.
   5f5d73f26260380a b5cc62f82b1f409b A7A13: '선택 사항: 기본값은 true이다.'
@@ -2308,6 +2852,10 @@ io.k8s.api.core.v1.PodSpec/ephemeralContainers:
   559cbe856c60c86e 43137bc4bb1273cb A85: 사용자가 디버깅 같은 작업을 직접 하려 할 때 기존 파드에서 임시 컨테이너를 실행할 수 있다.
   ba9df8fcbc8e4b20 e6aa56f34cfa7232 A81: 이 목록은 파드를 생성할 때 지정할 수 없으며, 파드 명세를 업데이트하여 수정할 수도 없다.
   46604340f7e08c7e 951ddb879cbe9789 A86: 기존 파드에 임시 컨테이너를 추가하려면 파드의 ephemeralcontainers 하위 리소스를 사용한다.
+- 004e546573e77e7b 9A51: 이 파드에서 실행되는 임시 컨테이너 목록이다.
+  da4a45d1afd127b7 43137bc4bb1273cb A85: 사용자가 디버깅 같은 작업을 직접 하려 할 때 기존 파드에서 임시 컨테이너를 실행할 수 있다.
+  8367172438954057 e6aa56f34cfa7232 A81: 이 목록은 파드를 생성할 때 지정할 수 없으며, 파드 명세를 업데이트하여 수정할 수도 없다.
+  7bab3845e251e8d3 951ddb879cbe9789 A86: 기존 파드에 임시 컨테이너를 추가하려면 파드의 ephemeralcontainers 하위 리소스를 사용한다.
 io.k8s.api.core.v1.PodSpec/evictionResponders:
 - 49799fa8ad154559 8A39A15A7A7: 이빅션리퀘스트로 생성된 이빅션을 처리할 응답자를 참조한다.
   f7e331b1c5df374e 93b3eeb98881f7be A46A7A7AAA38: 응답자는 이빅션 리소스 API로 상황을 관찰하고 정보를 주고받으며 파드의 그레이스풀 종료를 도와야 한다.
@@ -2323,6 +2871,8 @@ io.k8s.api.core.v1.PodSpec/hostAliases:
 io.k8s.api.core.v1.PodSpec/hostIPC:
 - 2e7ad85700712264 A22: 호스트의 ipc 네임스페이스를 사용할지 지정한다.
   7bd9eaeaebbf10ab 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
+- 2d860c919a8fa53a 4AAA24: 호스트의 ipc 네임스페이스를 사용할지 지정한다.
+  6cfabe1d26ccf929 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
 io.k8s.api.core.v1.PodSpec/hostNetwork:
 - ea6368bd9b3bce30 A32: 이 파드에 호스트 네트워킹을 사용할지 지정한다.
   f9a2c99b362177c9 ef131f75450a9808 A26: true이면 호스트의 네트워크 네임스페이스를 사용한다.
@@ -2333,9 +2883,16 @@ io.k8s.api.core.v1.PodSpec/hostNetwork:
   f9a2c99b362177c9 ef131f75450a9808 A26: true이면 호스트의 네트워크 네임스페이스를 사용한다.
   41c3a5207602f4ed 3c99ebcbcd06ef77 A53: 이 옵션을 설정하면 사용할 포트를 지정해야 한다.
   8e20a3762d4880d3 b0da8922bf08d227 A13: 기본값은 false이다.
+- 52dfe37432a50288 4A58: 파드가 호스트의 네트워크 네임스페이스를 사용하도록 지정한다.
+  6470e4ef5bbc59d1 3503526086440102 A12A48: hostNetwork를 사용할 때는 포트를 지정하여 스케줄러에 알리는 것이 좋다.
+  250b72f9ca9db6c8 4fd7cb4ca7119297 A7A25A44A21A54A3: '`hostNetwork`가 true이면 포트 정의에 지정한 `hostPort` 필드는 `containerPort`와 일치해야 하며, 포트 정의에 지정하지 않은 `hostPort` 필드는 기본적으로 `containerPort`와 같은 값이 된다.'
+  c4bbf371052dd9e6 b0da8922bf08d227 A13: 기본값은 false이다.
+  25c945407c43b875 0f6475a942fc9767 A10A52: true이면 파드에 자체 네트워크 네임스페이스가 없으므로 podNetwork를 설정할 수 없다.
 io.k8s.api.core.v1.PodSpec/hostPID:
 - b985874c473fd72b A22: 호스트의 pid 네임스페이스를 사용할지 지정한다.
   8d896b27f253215b 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
+- 3ff6329aac0bf18a 4AAA24: 호스트의 pid 네임스페이스를 사용할지 지정한다.
+  056553867869ac06 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
 io.k8s.api.core.v1.PodSpec/hostUsers:
 - 0fe9e25fd0a488dd A23: 호스트의 사용자 네임스페이스를 사용할지 지정한다.
   cb92ce102e794f0e e3f685390c2d4529 A7A12: '선택 사항: 기본값은 true이다.'
@@ -2348,8 +2905,14 @@ io.k8s.api.core.v1.PodSpec/hostUsers:
   7c2eb2e6e434048f a5ad6e1d94b42ff1 A41: false로 설정하면 파드용 사용자 네임스페이스가 새로 생성된다.
   d60d15d6dd88d4fc 75c4c9d22db58509 A151: 이렇게 하면 호스트의 root 권한을 실제로 주지 않고도 사용자가 컨테이너를 root로 실행할 수 있어 컨테이너 탈출 취약점을 완화하는 데 유용하다.
   683b716656d04c65 3041769ed668bad1 A58A3A9A13: 알파 필드이며 UserNamespacesSupport 기능을 활성화한 서버에서만 적용된다.
+- 47df2107f70f49ef 4A46: 호스트의 사용자 네임스페이스를 사용할지 지정한다.
+  2c5bc50568a73434 e3f685390c2d4529 A7A12: '선택 사항: 기본값은 true이다.'
+  25bc4069d7ddc995 41d8642fb2672ac1 A156AAAAAAAAAAAA: 'true로 설정하거나 생략하면 파드는 호스트 사용자 네임스페이스에서 실행되는데, 이 설정은 그 네임스페이스에서만 쓸 수 있는 기능(예: CAP_SYS_MODULE로 커널 모듈 로드)이 파드에 필요할 때 유용하다.'
+  a365e42930443b8f a5ad6e1d94b42ff1 A41: false로 설정하면 파드용 사용자 네임스페이스가 새로 생성된다.
+  372f7511713bffb8 75c4c9d22db58509 A151: 이렇게 하면 호스트의 root 권한을 실제로 주지 않고도 사용자가 컨테이너를 root로 실행할 수 있어 컨테이너 탈출 취약점을 완화하는 데 유용하다.
 io.k8s.api.core.v1.PodSpec/hostname:
 - 49fd6126c4fae1be A24A2A58: 파드의 호스트네임을 지정한다. 지정하지 않으면 파드의 호스트네임은 시스템이 정의한 값으로 설정된다.
+- d93eebd6f4b294ec 33A2A58: 파드의 호스트네임을 지정한다. 지정하지 않으면 파드의 호스트네임은 시스템이 정의한 값으로 설정된다.
 io.k8s.api.core.v1.PodSpec/hostnameOverride:
 - b4d7be2bb296d06f A7A71: 파드 내부에서 보이는 호스트네임을 명시적으로 오버라이드한다.
   96d82da3ea79691a 1dde7ef869abd927 A55AAA7: 이 필드는 파드의 호스트네임만 지정하며 파드의 DNS 레코드에는 영향을 주지 않는다.
@@ -2386,6 +2949,16 @@ io.k8s.api.core.v1.PodSpec/initContainers:
   65242c441bf099b3 a1fb34f9831da86e A44: 현재는 초기화 컨테이너를 추가하거나 제거할 수 없다.
   b4487f8e0f21e796 d2ca280e92af802b A14: 업데이트할 수 없다.
   c3ec7dbd7d8ee3cd 148bd24ded4183cd A63: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/'
+- 588e2b74626d0823 4A61: 파드에 속한 초기화 컨테이너 목록이다.
+  d05852018636a808 7f30013ffd19a3c2 A60: 초기화 컨테이너는 일반 컨테이너가 시작되기 전에 순서대로 실행된다.
+  bdb6c663d2b9ce7a 411e34841fee47e2 A85A5: 초기화 컨테이너가 하나라도 실패하면 파드는 실패한 것으로 간주되며 파드의 restartPolicy에 따라 처리된다.
+  39e51d35aa703482 97b11b6139ac6ee7 A71: 컨테이너 이름은 초기화 컨테이너와 일반 컨테이너를 통틀어 고유해야 한다.
+  cff943f8c1b2050a 2b82a05ca9cba638 A23A15A14A15A12: 초기화 컨테이너에는 라이프사이클 액션, 준비성 프로브, 활성 프로브, 스타트업 프로브를 설정할 수 없다.
+  e5f69c369f256dcc 640cc9cc24ab5d1b A10A171: 스케줄링할 때는 초기화 컨테이너의 resourceRequirements에서 리소스 타입별로 가장 큰 요청량/한도를 찾은 다음, 일반 컨테이너의 값을 모두 더한 것과 비교하여 더 큰 쪽을 사용한다.
+  d2755ed3446928b0 97214e4c8196116d A48: 한도도 비슷한 방식으로 초기화 컨테이너에 적용된다.
+  89d826214410430a a1fb34f9831da86e A44: 현재는 초기화 컨테이너를 추가하거나 제거할 수 없다.
+  071e07d57f596f0b d2ca280e92af802b A14: 업데이트할 수 없다.
+  ec1754b4927f238f 148bd24ded4183cd A63: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/'
 io.k8s.api.core.v1.PodSpec/nodeName:
 - 45d3b263f993473f A3A41: 이 파드가 스케줄링된 노드이다.
   2b5d0bf19ea85a47 ed2b00f7e3a3375a A70A3: 비어 있으면 schedulerName에 지정한 스케줄러가 이 파드를 스케줄링 대상으로 삼는다.
@@ -2426,6 +2999,9 @@ io.k8s.api.core.v1.PodSpec/os:
 - aea52e49e1f1bc2e 22A10A4: spec.containers[*].securityContext.procMount
 - 351281974aa9cf80 22A9A1A3: spec.containers[*].securityContext.runAsUser
 - 87b2601c26f1825e 22A9A1A4: spec.containers[*].securityContext.runAsGroup
+- ade186b94b74f48e 14AA23: 파드에 있는 컨테이너의 OS를 지정한다.
+  736f9923deec1ff2 2313cfb9008aa842 A48: 이 필드를 설정하면 파드와 컨테이너의 일부 필드는 사용이 제한된다.
+- 97991a1fa48e37d8 22A12A6: spec.containers[*].securityContext.cgroupOptions
 io.k8s.api.core.v1.PodSpec/overhead:
 - 7cc499d218126c67 A70A6A4: 해당 런타임클래스로 파드를 실행할 때 발생하는 리소스 오버헤드이다.
   2fc9d4f43d415a05 12669a2c4ab936bb A47A6A23: 이 필드는 어드미션 시점에 런타임클래스 어드미션 컨트롤러가 자동으로 채운다.
@@ -2433,6 +3009,20 @@ io.k8s.api.core.v1.PodSpec/overhead:
   c92c5e7309f1fd19 bc2a657854f978e9 A2A6A33A46: 런타임클래스 어드미션 컨트롤러는 overhead가 이미 설정된 파드 생성 요청을 거부한다.
   5af2db5e37eed124 30da4f300f1621eb A1A6A32A2A3A51A6A46: 런타임클래스를 구성하고 PodSpec에서 선택했으면 Overhead는 해당 런타임클래스에 정의된 값으로 설정되며, 그렇지 않으면 설정되지 않고 0으로 취급된다.
   e74ebd621ea6f619 0e2aa8d75e2ff435 A53AAAAAA2: '자세한 정보: https://git.k8s.io/enhancements/keps/sig-node/688-pod-overhead/README.md'
+io.k8s.api.core.v1.PodSpec/podNetwork:
+- c439f3232f86bb8f 3A28A34: hostNetwork를 사용하지 않는 파드를 파드 네트워크에 연결할지 선택한다.
+  655e83b4ef82a5b2 8d977452a84328b6 A35: '"Default"는 파드를 파드 네트워크에 연결한다.'
+  3c3b20e2a68d4900 be3633453e268daa A108: '"Isolated"는 루프백 인터페이스만 구성되어 있고 파드 네트워크에는 연결되지 않은, 격리된 네트워크 네임스페이스를 파드에 제공한다.'
+  31e99ddfd473200c f62215f2fed6773d A25A12: hostNetwork가 true이면 이 필드를 설정해서는 안 된다.
+  3d714b5ba5854cb7 01b801d20c540c31 A9A35A18: hostNetwork를 사용하지 않는 파드에서 이 필드를 설정하지 않으면 "Default"로 설정한 것처럼 동작한다.
+  0d61fc18126caf60 0481fd3705d1772e A7A11A57: 파드가 "Isolated"이면 hostPort, 네트워크 기반 프로브, 네트워크 기반 라이프사이클 핸들러는 허용되지 않는다.
+  fbd9ea403e057e45 569ba5cebe19fcb6 A21A3: 파드에서는 이 필드를 변경할 수 없다.
+- 7f5a9d8173983dd5 43A46: 파드를 파드 네트워크(파드가 사용하지 않기로 선택하지 않는 한 쿠버네티스가 모든 파드를 접속시키는 네트워크)에 연결한다.
+  7f8f754ac997611f 0cdbb300e57d72c5 A76AA1: 컨테이너 런타임은 구성된 대로 네트워크 설정 작업을 수행하며, 파드에는 파드 IP가 배정된다.
+  b79daa069e6df6ef b9e51315c03fabf6 A36A10: hostNetwork를 사용하지 않는 파드의 기존 동작이다.
+- afd1eb888a55ad9b 34: 파드를 파드 네트워크에 연결하지 않는다.
+  f097d3ebadf8ffdc 6490cfac2303f01f A73: 파드에는 루프백 인터페이스만 구성된, 격리된 네트워크 네임스페이스가 제공된다.
+  254583201d4eb116 775424fc35644107 A9AA41A7: 파드의 podIPs는 설정되지 않은 채로 남으며, 파드는 어떤 경우에도 서비스의 대상으로 선택되지 않는다.
 io.k8s.api.core.v1.PodSpec/preemptionPolicy:
 - e666d22c981fd688 A9A10A39: 우선순위가 더 낮은 파드를 선점하는 정책이다.
   d11076fbadf395cd 63fc517f1016793e A4A4A6A4A7: Never, PreemptLowerPriority 중 하나이다.
@@ -2448,13 +3038,23 @@ io.k8s.api.core.v1.PodSpec/priority:
   807cc594cf1bd41b 36bdced7b70aae71 A3A7A8A53: 우선순위 어드미션 컨트롤러가 활성화되어 있으면 사용자는 이 필드를 설정할 수 없다.
   5241bcd1d3b2ad66 dbbc02d8bf4d1797 A43A7A4A3: 어드미션 컨트롤러는 PriorityClassName을 바탕으로 이 필드를 채운다.
   3227304088b2c259 8a09108236d0e20b A36: 값이 클수록 우선순위가 높다.
+- 6c70021670cd8758 33: 우선순위 값이다.
+  9f8e1df11b6fe635 d5cc501908b813f9 A59: 여러 시스템 컴포넌트가 이 필드로 파드의 우선순위를 확인한다.
+  cb74eeedc27d6a34 36bdced7b70aae71 A3A7A8A53: 우선순위 어드미션 컨트롤러가 활성화되어 있으면 사용자는 이 필드를 설정할 수 없다.
+  e71291a38a7c76a1 dbbc02d8bf4d1797 A43A7A4A3: 어드미션 컨트롤러는 PriorityClassName을 바탕으로 이 필드를 채운다.
+  61e7565fdd59fa0d 8a09108236d0e20b A36: 값이 클수록 우선순위가 높다.
 io.k8s.api.core.v1.PodSpec/priorityClassName:
 - 0d782e96d197ffbb A34: 지정하면 이 값에 따라 파드의 우선순위가 정해진다.
   225ff57f584879b4 312ef81593102c46 132: '"system-node-critical"과 "system-cluster-critical"은 최상위 우선순위를 나타내는 특수 키워드이며, 둘 중 전자의 우선순위가 더 높다.'
   e04c5d87495df57c fe9d93e8c21f85f6 A35A7A22: 그 밖의 이름은 해당 이름의 프라이어리티클래스 오브젝트를 생성하여 정의해야 한다.
   f25a102e1b88cfeb d835e20b77d63254 A64: 지정하지 않으면 파드 우선순위는 기본값이 되며, 기본값이 없으면 0이 된다.
+- 5bf03f1b06b2769f 8A4A38: 지정하면 이 값에 따라 파드의 우선순위가 정해진다.
+  d204cddb52eac5fe 312ef81593102c46 132: '"system-node-critical"과 "system-cluster-critical"은 최상위 우선순위를 나타내는 특수 키워드이며, 둘 중 전자의 우선순위가 더 높다.'
+  a0675a0d06bba856 fe9d93e8c21f85f6 A35A7A22: 그 밖의 이름은 해당 이름의 프라이어리티클래스 오브젝트를 생성하여 정의해야 한다.
+  4ddadd3944489774 d835e20b77d63254 A64: 지정하지 않으면 파드 우선순위는 기본값이 되며, 기본값이 없으면 0이 된다.
 io.k8s.api.core.v1.PodSpec/readinessGates:
 - a4cc320b045a6351 A57A38AAA58A3A62: '지정하면 파드의 준비성을 판단할 때 모든 준비성 게이트를 평가한다. 모든 컨테이너가 준비되고 준비성 게이트에 지정한 모든 컨디션의 상태도 "True"이면 파드가 준비된 것이다. 자세한 정보: https://git.k8s.io/enhancements/keps/sig-network/580-pod-readiness-gates'
+- 711c8cebd2525784 9A62A38AAA58A3A62: '지정하면 파드의 준비성을 판단할 때 모든 준비성 게이트를 평가한다. 모든 컨테이너가 준비되고 준비성 게이트에 지정한 모든 컨디션의 상태도 "True"이면 파드가 준비된 것이다. 자세한 정보: https://git.k8s.io/enhancements/keps/sig-network/580-pod-readiness-gates'
 io.k8s.api.core.v1.PodSpec/resourceClaims:
 - 3b0a974900bf9a0b A7A17A7A40A18: 파드를 시작하기 전에 할당하고 예약해야 하는 리소스클레임을 정의한다.
   49ea5a2aed9ad7d6 4b545bf92ce12c70 A69: 각 리소스는 해당 리소스를 이름으로 참조하는 컨테이너에 제공된다.
@@ -2469,12 +3069,21 @@ io.k8s.api.core.v1.PodSpec/resources:
   7e6605dc5b02e525 6997f90d4142c1d8 A7A20: 리소스클레임은 지원되지 않는다.
 - 61f439f55461f541 A114: 이 필드로 파드 전체의 리소스 할당을 세밀하게 제어하여 파드의 컨테이너끼리 리소스를 공유하게 할 수 있다.
 - 2e1e0f08190c2bfd A39A2A4A19: 알파 필드이며 PodLevelResources 기능 게이트를 활성화해야 한다.
+- ee21d46af3f98c8d A83: 파드 수준에서 한도를 지정하지 않으면 파드는 컨테이너 한도의 합계로 제한된다.
+- 189a303e00ca4346 A123: cpu와 memory는 모든 초기화 컨테이너와 일반 컨테이너가 한도를 지정한 경우에만 합계를 사용한다. 그렇지 않으면 파드는 해당 리소스의 제한을 받지 않는다.
+- 866c4d752da12aa7 A70: hugepages는 컨테이너 한도를 합산하며, 지정하지 않은 값은 0으로 취급한다.
+- 4ffac0ade1d88288 A77: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'
 io.k8s.api.core.v1.PodSpec/restartPolicy:
 - e0c752b683506fe3 A40: 파드 내 모든 컨테이너의 재시작 정책이다.
   be905767e24a53f9 b2c8c8d6a5c02ddf A4A5A1A6A4: Always, OnFailure, Never 중 하나이다.
   eda046b3ba2f6361 b918da77a2adea0f A51: 상황에 따라 이 중 일부만 허용될 수 있다.
   edadbe2731670df7 a8041d4b27ae1402 A8A5: 기본값은 Always이다.
   7e92aac4e0671c19 03199fc6fac946ca A74: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy'
+- bbecb2c6968695a7 7A51: 파드 내 모든 컨테이너의 재시작 정책이다.
+  fb98602e8f0ded15 b2c8c8d6a5c02ddf A4A5A1A6A4: Always, OnFailure, Never 중 하나이다.
+  7e3d45c9f0a3212f b918da77a2adea0f A51: 상황에 따라 이 중 일부만 허용될 수 있다.
+  7ea335fc24aec2a3 a8041d4b27ae1402 A8A5: 기본값은 Always이다.
+  d7bedd403ccc1975 03199fc6fac946ca A74: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy'
 io.k8s.api.core.v1.PodSpec/runtimeClassName:
 - ae3998aee2b94cfb A6A4A12A6A57: 이 파드를 실행할 때 사용할 런타임클래스 오브젝트(node.k8s.io 그룹)를 가리킨다.
   f8159786af49d81b af3686aae2891406 A3A6A50: 이름이 일치하는 런타임클래스 리소스가 없으면 파드는 실행되지 않는다.
@@ -2483,6 +3092,8 @@ io.k8s.api.core.v1.PodSpec/runtimeClassName:
 io.k8s.api.core.v1.PodSpec/schedulerName:
 - 6a6c415b8c8eabb5 A52: 지정하면 해당 스케줄러가 파드를 배치한다.
   aa9c8868bedbcf22 95fbd30e8736b799 A53: 지정하지 않으면 기본 스케줄러가 파드를 배치한다.
+- e9a24a96a0d53c8d 9A40: 파드를 배치할 스케줄러를 지정한다.
+  6a203fcb5d93b34f 95fbd30e8736b799 A53: 지정하지 않으면 기본 스케줄러가 파드를 배치한다.
 io.k8s.api.core.v1.PodSpec/schedulingGates:
 - 5f4c564a66ba6600 A9A66: 내부 구조를 해석하지 않고 그대로 다루는 값의 목록이며, 지정하면 파드의 스케줄링이 차단된다.
   d585c06e26480043 3b9d668bff9e3189 A11A33A9A54: schedulingGates가 비어 있지 않으면 파드는 SchedulingGated 상태에 머물며 스케줄러는 파드의 스케줄링을 시도하지 않는다.
@@ -2495,6 +3106,15 @@ io.k8s.api.core.v1.PodSpec/schedulingGroup:
   f6b4c1533fa0b1b2 c4ea54ed0a568ec8 A57A11: 이 필드가 참조하는 그룹 오브젝트는 파드가 생성되는 시점에 아직 없을 수도 있다.
   59b3b0f52c8d01f7 088916d52c986899 A84: 이 필드는 변경할 수 없지만, 같은 이름의 그룹 오브젝트를 다른 정책으로 다시 생성할 수는 있다.
   19def76f6ec29d13 f8db8750b4875246 A84: 파드 스케줄링 도중에 그렇게 하면 배치 결과가 예상한 정책에 맞지 않을 수 있다.
+- 1e6578231639b867 10A75A11: 이 파드가 직접 속한 그룹을 나타내는 스케줄링용 런타임 오브젝트를 참조한다.
+  0ffac0781b48a675 4521bfac254207e5 A87: 스케줄러는 이 필드로 그룹을 식별하고 그에 맞는 그룹 스케줄링 정책을 적용한다.
+  055ff8188c486f48 08ad7fee7ecabc43 A58A79: 그룹 소속 여부는 파드 라이프사이클의 다른 동작 중 넓은 의미에서 스케줄링과 관련된 동작(선점, 리소스 연결 등)에도 영향을 준다.
+  f8368ec980221ec2 a951daee3ab7b7f9 A16A43: 지정하지 않으면 파드는 이러한 동작 모두에서 독립된 단위로 취급된다.
+  f6b4c1533fa0b1b2 c4ea54ed0a568ec8 A57A11: 이 필드가 참조하는 그룹 오브젝트는 파드가 생성되는 시점에 아직 없을 수도 있다.
+  98122151ea59fa8b b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
+  d3953bb8250a6bc6 0823fe35dd9ad8a2 A28A2A52: 스케줄러는 같은 네임스페이스와 이름을 재사용하는 파드그룹 런타임 인스턴스를 구별할 수 없다.
+  51ce1251f08fcf56 666832d4fd96457c A23A2A30: 컨트롤러는 런타임 인스턴스마다 새 파드그룹 이름을 사용해야 한다.
+  ebb8a34da6c98162 dc771a967aec7a5e A15A2A36A45: 정책이 다른 파드그룹에 이름을 재사용하면 파드 배치 결과가 예상한 정책에 맞지 않을 수 있다.
 io.k8s.api.core.v1.PodSpec/securityContext:
 - ba0096748d3f0348 A7A63: 파드 수준의 보안 속성과 공통 컨테이너 설정이다.
   0a0c73b6f9f64599 b00d5bb0ac4f8cc4 A7A14: '선택 사항: 기본값은 빈 값이다.'
@@ -2502,6 +3122,8 @@ io.k8s.api.core.v1.PodSpec/securityContext:
 io.k8s.api.core.v1.PodSpec/serviceAccount:
 - abc40c0e4f64571f A9A6A27A6A6A3: ServiceAccountName의 별칭이며 사용 중단되었다.
   f9daffbd2e761904 f5f2cea433e9b90e A9A9A6A10: '사용 중단: 대신 serviceAccountName을 사용한다.'
+- 0932016ec5388ef9 7A27A6A6A3: ServiceAccountName의 별칭이며 사용 중단되었다.
+- f5f2cea433e9b90e A9A9A6A10: '사용 중단: 대신 serviceAccountName을 사용한다.'
 io.k8s.api.core.v1.PodSpec/serviceAccountName:
 - 1d39c3aba3e0f5ed A6A6A17A6A23: 이 파드를 실행하는 데 사용할 서비스어카운트의 이름이다.
   b50451bbc71afcf7 13fdba67112387cb A77: '자세한 정보: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/'
@@ -2511,14 +3133,26 @@ io.k8s.api.core.v1.PodSpec/setHostnameAsFQDN:
   88b5deba3501b5b5 caf07e9f1b7c0bba A1A75AAAAAAAAAAAAAAAAAAAAAAA6A6A2A7A4A11AAAA: 윈도우 컨테이너에서는 레지스트리 키 HKEY_LOCAL_MACHINE\\SYSTEM\\CurrentControlSet\\Services\\Tcpip\\Parameters 아래의 hostname 레지스트리 값을 FQDN으로 설정한다는 의미이다.
   a65f373b2ae783ac 4841b42568f3ee42 A16AAAA15: 파드에 FQDN이 없으면 아무 효과가 없다.
   08266c8a95b26625 b0da8922bf08d227 A13: 기본값은 false이다.
+- 899cee2c8e003afc 3A7A1AAAA46AAAA31: true이면 파드의 호스트네임을 도메인 없는 짧은 이름(기본값) 대신 파드의 FQDN으로 설정한다.
+  716252ee04a9e93e 40d5fdac689d7b16 A1A33AAAA60: 리눅스 컨테이너에서는 커널의 hostname 필드(struct utsname의 nodename 필드)에 FQDN을 설정한다는 의미이다.
+  8b7938d68c7408b3 caf07e9f1b7c0bba A1A75AAAAAAAAAAAAAAAAAAAAAAA6A6A2A7A4A11AAAA: 윈도우 컨테이너에서는 레지스트리 키 HKEY_LOCAL_MACHINE\\SYSTEM\\CurrentControlSet\\Services\\Tcpip\\Parameters 아래의 hostname 레지스트리 값을 FQDN으로 설정한다는 의미이다.
+  c8cf355c2e6a856b 4841b42568f3ee42 A16AAAA15: 파드에 FQDN이 없으면 아무 효과가 없다.
+  0573ddef762b9996 b0da8922bf08d227 A13: 기본값은 false이다.
 io.k8s.api.core.v1.PodSpec/shareProcessNamespace:
 - 7a3b924ec08440e4 A58: 파드의 모든 컨테이너가 프로세스 네임스페이스 하나를 공유할지 지정한다.
   322087e303072d8a 87b738378adbfcb9 A137AAA: 이 필드를 설정하면 컨테이너가 같은 파드에 있는 다른 컨테이너의 프로세스를 조회하고 그 프로세스에 시그널을 보낼 수 있으며, 각 컨테이너의 첫 번째 프로세스에 PID 1이 할당되지 않는다.
   f6096081d3d96463 51a8bf829817020a A3AAA3A4A6A23: HostPID와 ShareProcessNamespace를 둘 다 설정할 수는 없다.
   a45d851c715047f3 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
+- f8e38c055de4beaf 5A6A85: 파드의 모든 컨테이너가 프로세스 네임스페이스 하나를 공유할지 지정한다.
+  56015f669ef5e578 87b738378adbfcb9 A137AAA: 이 필드를 설정하면 컨테이너가 같은 파드에 있는 다른 컨테이너의 프로세스를 조회하고 그 프로세스에 시그널을 보낼 수 있으며, 각 컨테이너의 첫 번째 프로세스에 PID 1이 배정되지 않는다.
+  a2720480dab891c2 51a8bf829817020a A3AAA3A4A6A23: HostPID와 ShareProcessNamespace를 둘 다 설정할 수는 없다.
+  bff73ff8733ed859 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
 io.k8s.api.core.v1.PodSpec/subdomain:
 - d2e4d7f5d4fdde72 A27A61: 지정하면 파드의 전체 호스트네임(FQDN)은 "<hostname>.<subdomain>.<pod namespace>.svc.<cluster domain>"이 된다.
   539256b1ccf08cee 0806bd275b684c28 A46: 지정하지 않으면 파드에는 도메인 이름이 없다.
+- 0c7ca9422407a0fb 35A2: 파드의 서브도메인을 지정한다.
+  f32685af694b4ce0 d2e4d7f5d4fdde72 A27A61: 지정하면 파드의 전체 호스트네임(FQDN)은 "<hostname>.<subdomain>.<pod namespace>.svc.<cluster domain>"이 된다.
+  3aaf77c1253c7eac 0806bd275b684c28 A46: 지정하지 않으면 파드에는 도메인 이름이 없다.
 io.k8s.api.core.v1.PodSpec/terminationGracePeriodSeconds:
 - 747251f293cc03b5 A56: '선택 사항: 파드가 그레이스풀하게 종료되는 데 필요한 기간(초)이다.'
   80817f77c026f2d7 6069fb2bbfbcbcd2 A28: 삭제를 요청할 때 이 기간을 줄일 수 있다.
@@ -2528,8 +3162,17 @@ io.k8s.api.core.v1.PodSpec/terminationGracePeriodSeconds:
   1e9f8c82318ae066 4c7d8aeffaafaf04 A150: 유예 기간은 파드에서 실행 중인 프로세스에 종료 시그널을 보낸 뒤부터 kill 시그널로 프로세스를 강제 중지할 때까지의 기간(초)이다.
   977c9816cedf4c3f afe8fd39e9c8959a A57: 이 값은 프로세스의 정리 작업에 걸릴 것으로 예상되는 시간보다 길게 설정한다.
   6c3c36ccfb4aca6b 4e11cdec1c3d7bb3 A16: 기본값은 30초이다.
+- 02acdd5d647dbba3 11A4A5A68: '선택 사항: 파드가 그레이스풀하게 종료되는 데 필요한 기간(초)이다.'
+  4110d64e7264e5d1 6069fb2bbfbcbcd2 A28: 삭제를 요청할 때 이 기간을 줄일 수 있다.
+  b24f23a737b01429 32ece9309e362e6a A28: 값은 음이 아닌 정수여야 한다.
+  6952a19259a7acae bf073d3e2e0128f3 A74: 0이면 kill 시그널로 즉시 중지한다(종료 절차를 수행할 기회가 없다).
+  4ab72eb5f7360889 a8a310e15a0f1fa7 A53: 이 값이 nil이면 기본 유예 기간이 대신 사용된다.
+  2be13adbd07b13b1 4c7d8aeffaafaf04 A150: 유예 기간은 파드에서 실행 중인 프로세스에 종료 시그널을 보낸 뒤부터 kill 시그널로 프로세스를 강제 중지할 때까지의 기간(초)이다.
+  cfd1d25875f6a102 afe8fd39e9c8959a A57: 이 값은 프로세스의 정리 작업에 걸릴 것으로 예상되는 시간보다 길게 설정한다.
+  21b69be26c647e15 4e11cdec1c3d7bb3 A16: 기본값은 30초이다.
 io.k8s.api.core.v1.PodSpec/tolerations:
 - 0ba3ba04d69539ec A28: 지정하면 파드의 톨러레이션으로 적용된다.
+- 593ff3aff5313766 38: 파드의 톨러레이션을 지정한다.
 io.k8s.api.core.v1.PodSpec/topologySpreadConstraints:
 - 0d060faba597351f A7A5A68: 파드 집합을 여러 토폴로지 도메인에 분배하는 방법을 나타낸다.
   bef8bd5642a793d1 ef03a89c0c57143c A57: 스케줄러는 제약 조건을 지키면서 파드를 스케줄링한다.
@@ -2537,6 +3180,8 @@ io.k8s.api.core.v1.PodSpec/topologySpreadConstraints:
 io.k8s.api.core.v1.PodSpec/volumes:
 - b3dadc3870e226bb A57: 파드에 속한 컨테이너가 마운트할 수 있는 볼륨 목록이다.
   90e99f1a7b8b40be 6e582a9ac8278c4a A50: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes'
+- f80b0481b4da4dba 70: 파드에 속한 컨테이너가 마운트할 수 있는 볼륨 목록이다.
+  1d1fb67517a55b6b 6e582a9ac8278c4a A50: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes'
 io.k8s.api.core.v1.PodSpec/workloadRef:
 - a3ae2d6245eaeae1 A7A25A21A11: 이 파드가 속한 워크로드 오브젝트를 참조한다.
   71eab74872cd7bdb 52f65731cefec2ec A41A2A45: 스케줄러는 이 필드로 파드그룹을 식별하고 그에 맞는 그룹 스케줄링 정책을 적용한다.
@@ -2549,6 +3194,8 @@ io.k8s.api.core.v1.PodStatus:
 io.k8s.api.core.v1.PodStatus/allocatedResources:
 - 2436a178e28a8b01 A8A54: 노드가 이 파드에 할당한 총 요청량이다.
   b195361c2d71df78 62470fb244e42dd2 A86: 파드 수준 요청량을 설정하지 않으면 파드에 있는 컨테이너의 요청량을 모두 합한 값이 된다.
+- 53833982d8ef111c A8A78: 노드가 이 파드에 할당한 총 요청량이며 pod.spec.overhead를 포함한다.
+  10b4efc2377bd0b3 d23d12e78d2f29f4 A116: 파드 수준 요청량을 설정하지 않으면 파드에 있는 컨테이너의 요청량을 모두 합한 값이 되며, pod.spec.overhead를 지정했으면 그 값도 더한다.
 io.k8s.api.core.v1.PodStatus/conditions:
 - 3df3ed80fc6c0ea8 A23: 파드의 현재 가동 상태이다.
   6dbcb31d68a49fc2 8d1112db3d7341f9 A74: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-conditions'
@@ -2566,6 +3213,11 @@ io.k8s.api.core.v1.PodStatus/ephemeralContainerStatuses:
   a6e074244de9c798 825ac8215a60887a A82: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-and-container-status'
 io.k8s.api.core.v1.PodStatus/extendedResourceClaimStatus:
 - 0d86cbb2f3369a35 A36AAA: DRA 기반 확장 리소스 클레임의 상태이다.
+io.k8s.api.core.v1.PodStatus/extraNodeAllocatableResources:
+- 70afe29434196928 5A3A10A128AAA6A38A26A190: '파드와 그 컨테이너가 명세에 지정된 것 외에 추가로 사용하는 노드 할당 가능 리소스(예: 파드의 DRA 클레임에 할당된 디바이스에 쓰이는 리소스)의 목록이다. 스케줄러가 파드를 바인딩하기 전에 설정한다. 허용되는 리소스는 v1.Node가 `status.allocatable`에 보고하는 리소스 중 확장 리소스가 아닌 것이다(https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#extended-resources 참고). "cpu", "memory", "ephemeral-storage", "hugepages-<size>"가 그 예이다.'
+- 4ff7071fe1e989ad A40A49: 목록에는 containerName이 비어 있는 파드 항목이 하나 있고, 초기화 컨테이너나 일반 컨테이너마다 항목이 최대 하나씩 있다.
+  b57dff93e3f3a6f7 9b2c293de9234d9e A150: 파드의 총 점유량은 명세에 파드 항목을 더한 값이므로, 파드 항목은 초기화 컨테이너, 사이드카 컨테이너, 일반 컨테이너 전체에 걸친 명세의 최대치가 컨테이너 항목 때문에 늘어나는 양을 포함해야 한다.
+  caeeb4e5086f8d08 c71286aef5043071 A112: 파드 수준 리소스(`spec.resources`)에 설정된 리소스는 그 값이 곧 점유량이며, 그 값에 추가 리소스가 이미 포함되어 있어야 한다.
 io.k8s.api.core.v1.PodStatus/hostIP:
 - bab9a7ea0f5e5c38 4AA8AA39: 파드가 배정된 호스트의 IP 주소이다.
   f55dbd1b25126109 522972b69bf1faa2 A28: 파드가 아직 시작되지 않았으면 비어 있다.
@@ -2643,14 +3295,21 @@ io.k8s.api.core.v1.PodStatus/resize:
 - ebac47365eaf6533 A46: 파드의 컨테이너에 요청된 리소스 크기 조정의 상태이다.
   ed14c799ba33cfa3 70e3ae9ce424b68c A36: 대기 중인 리소스 크기 조정이 없으면 비어 있다.
   407414dc1c664464 add9574e978f0cc5 A55A7: 컨테이너 리소스가 변경되면 이 값은 자동으로 "Proposed"로 설정된다.
+- fcdb45a86e461e06 A9A36A2A5A9A2A5A1A7: '사용 중단: 크기 조정 상태는 두 파드 컨디션 PodResizePending과 PodResizeInProgress로 옮겨졌다.'
+  21c933beafc3665c 0029da6c446f2ed1 A2A5A53A36: PodResizePending은 명세에서는 크기가 조정되었지만 Kubelet이 아직 리소스를 할당하지 않은 상태를 나타낸다.
+  36c213b4bddbb8d1 20599e4065d0c861 A2A5A1A98: PodResizeInProgress는 크기 조정이 진행 중임을 나타내며, 할당된 리소스와 반영이 확인된 리소스가 다른 동안에는 항상 설정되어 있어야 한다.
 io.k8s.api.core.v1.PodStatus/resources:
 - da6377025e610a61 A119A2A3A8: PodSpec.Resources에 파드 수준 요청량이나 한도를 설정한 경우, 파드 수준에서 적용된 컴퓨트 리소스 요청량과 한도이다.
+- 8dd7f74a14faa2c2 A119A2A3A141A2A3A8: PodSpec.Resources에 파드 수준 요청량이나 한도를 설정한 경우 파드 수준에서 적용된 컴퓨트 리소스 요청량과 한도이며, pod.spec.overhead를 지정했으면 그 값을 더한 것이다(한도는 0이 아닌 한도에만 더한다. v1.38 미만의 Kubelet은 memory와 hugepages 요청량이 PodSpec.Resources에 설정되어 있으면 그 요청량에서 오버헤드를 누락할 수 있다).
 io.k8s.api.core.v1.PodStatus/startTime:
 - ebdc2aa62fb94cac AAA47A6: Kubelet이 오브젝트를 인지한 날짜와 시각이며 RFC 3339 형식이다.
   c47165acb3aab15c 3476f1874a148f65 A14A39: Kubelet이 파드의 컨테이너 이미지를 가져오기 전의 시점이다.
 io.k8s.api.core.v1.PodStatus/volumeHealth:
 - a386e3823bcf9ead 6A57: 파드가 사용 중인 각 볼륨의 헬스 상태이며, 노드가 보고한다.
   372ec331ccef3279 4c5c0999842f628f A33: 파드가 있는 노드의 Kubelet이 채운다.
+io.k8s.api.core.v1.PodStatus/volumeStatuses:
+- a26a19a6cd2de63f A5A56: 이 파드가 사용하는 개별 볼륨의 상태를 담는다.
+  9b70a7296550aaec e84566241cb585a0 A39AAAA5A7A6A3A4A8A17: 알파 필드이며 CSIVolumeHealth 또는 DynamicNodeLocalEphemeralVolumes 기능 게이트를 활성화해야 한다.
 io.k8s.api.core.v1.PodTemplate:
 - 61887949e47e7827 A2A58: 파드템플릿(PodTemplate)은 미리 정의한 파드의 복사본을 생성하는 데 사용하는 템플릿이다.
 io.k8s.api.core.v1.PodTemplate/template:
@@ -2663,6 +3322,8 @@ io.k8s.api.core.v1.PodTemplateSpec:
 io.k8s.api.core.v1.PodTemplateSpec/metadata:
 - 58f15de311e2130c A22: 표준 오브젝트 메타데이터이다.
   37496b166afb351d 03d756ab96962417 A84: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
+- c891b233fee76839 36: 표준 오브젝트 메타데이터이다.
+  152dee380df2741a 03d756ab96962417 A84: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
 io.k8s.api.core.v1.PodVolumeHealth:
 - 04f6fb5746d1b9b5 A2A5A63AAA23: 파드가 사용하는 볼륨의 헬스 정보로, CSI 노드 플러그인이 Kubelet을 통해 보고한다.
 io.k8s.api.core.v1.PodVolumeHealth/healthConditions:
@@ -2670,6 +3331,21 @@ io.k8s.api.core.v1.PodVolumeHealth/healthConditions:
   06d7139590ca46be 96af74948b026d28 A28: 컨디션은 최대 16개까지 보고할 수 있다.
 io.k8s.api.core.v1.PodVolumeHealth/name:
 - 0274dff6cfa49420 34: pod.spec.volumes의 항목 중 하나와 일치하는 이름이다.
+io.k8s.api.core.v1.PodVolumeStatus:
+- e363f3e8766d9861 A2A5A54: 파드가 사용하는 개별 볼륨의 상태를 나타낸다.
+io.k8s.api.core.v1.PodVolumeStatus/healthStatus:
+- 80ecb875a6c98ab5 6A32AAA36: 파드가 있는 노드에서 CSI 노드 플러그인이 보고한 이 볼륨의 헬스 상태를 담는다.
+  66e969e050bda42c 27446f185bb47894 A20: Kubelet이 채운다.
+  a48df6dc68c4ebfb 74c29b0cca9b0367 A39AAAA5A16: 알파 필드이며 CSIVolumeHealth 기능 게이트를 활성화해야 한다.
+io.k8s.api.core.v1.PodVolumeStatus/hostPhase:
+- 0276cdb86418bca8 4A53A6A3A6A9: 볼륨의 호스트 수준 준비 단계(Pending, HostMounted, Unmounting)를 나타낸다.
+  d52578b78645867d b7d60b6e77889f58 A85A22A10: 현재는 동적 업데이트가 지원되는 노드 로컬 임시 볼륨 타입(configMap, secret, projected, emptyDir, image)에만 채워진다.
+  fe9baaa2ddeaec72 c6066c044fdaf98e A39A6A3A4A8A17: 알파 필드이며 DynamicNodeLocalEphemeralVolumes 기능 게이트를 활성화해야 한다.
+- 33f7ffa9652edf0f 13A5A74A5A4A1A4: VolumeManager가 노드 호스트에서 볼륨을 성공적으로 준비하고 마운트했음을 나타낸다(ActualStateOfWorld에 준비된 것으로 표시됨).
+- 640a5f4b671b2364 39A3A59A5A6: 볼륨이 pod.Spec.Volumes에 추가되었으며, 노드 할당이나 VolumeManager의 호스트 준비/마운트를 기다리고 있음을 나타낸다.
+- 954f3119bc9099ff 55A9A95: Kubelet이 볼륨 제거를 받아들여 할당에 반영했으며, 볼륨을 참조하는 제거된 컨테이너가 모두 종료되기를 기다리고 호스트 마운트를 해제하는 중임을 나타낸다.
+io.k8s.api.core.v1.PodVolumeStatus/name:
+- bc36d5ffa2b3e1f1 100: pod.spec.volumes의 항목 중 하나와 일치하는 이름이거나, 동적으로 제거되었지만 노드에서 아직 마운트 해제 중인 볼륨의 이름이다.
 io.k8s.api.core.v1.PortStatus:
 - 621fad98fdd32446 A3A46: 서비스 포트의 오류 상태를 나타낸다.
 io.k8s.api.core.v1.PortStatus/error:
@@ -2689,8 +3365,10 @@ io.k8s.api.core.v1.PreferredSchedulingTerm:
   70fe01f77c5706fc aa5157332b5e5e08 A56: null인 선호 스케줄링 조건은 어떤 오브젝트와도 일치하지 않는다(즉, 역시 아무 효과가 없다).
 io.k8s.api.core.v1.PreferredSchedulingTerm/preference:
 - e2f7085998dff719 A52: 해당 가중치가 적용되는 노드 셀렉터 조건이다.
+- ac2daa9c2cd8d016 65: 해당 가중치가 적용되는 노드 셀렉터 조건이다.
 io.k8s.api.core.v1.PreferredSchedulingTerm/weight:
 - b2e4282fed7373ba A47A7A13: 해당 nodeSelectorTerm과 일치할 때 부여되는 가중치이며, 범위는 1에서 100까지이다.
+- 2e1e45a5d2edd502 59A7A13: 해당 nodeSelectorTerm과 일치할 때 부여되는 가중치이며, 범위는 1에서 100까지이다.
 io.k8s.api.core.v1.Probe:
 - 46231eb4a3f6d8fb A105: 컨테이너가 살아 있는지 또는 트래픽을 받을 준비가 되었는지 판단하기 위해 수행하는 헬스 체크를 나타낸다.
 io.k8s.api.core.v1.Probe/exec:
@@ -2699,6 +3377,9 @@ io.k8s.api.core.v1.Probe/failureThreshold:
 - 012c1ea498e1e4ee A76: 성공했던 프로브를 실패로 간주하는 데 필요한 최소 연속 실패 횟수이다.
   f59a7424424dcb26 61f3e9e5a73c5aae A9: 기본값은 3이다.
   12cc937833f2efea 61b0297dd70d2286 A13: 최솟값은 1이다.
+- b44677fb69ea8fd2 7A90: 성공했던 프로브를 실패로 간주하는 데 필요한 최소 연속 실패 횟수이다.
+  7153f735c2fda893 61f3e9e5a73c5aae A9: 기본값은 3이다.
+  30f5f8ca1c75f21d 61b0297dd70d2286 A13: 최솟값은 1이다.
 io.k8s.api.core.v1.Probe/grpc:
 - ae7d168a83983478 AAAA10AAAAA5A4A6: GRPC HealthCheckRequest를 지정한다.
 io.k8s.api.core.v1.Probe/httpGet:
@@ -2706,15 +3387,24 @@ io.k8s.api.core.v1.Probe/httpGet:
 io.k8s.api.core.v1.Probe/initialDelaySeconds:
 - 37526ce7980f9208 A73: 컨테이너가 시작된 후 활성 프로브가 시작되기까지의 시간(초)이다.
   6e68ae876e819c97 33512e53f46ab66f A76: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
+- 62a916689c78171a 7A4A85: 컨테이너가 시작된 후 활성 프로브가 시작되기까지의 시간(초)이다.
+  706fc6b2a2721a82 33512e53f46ab66f A76: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
 io.k8s.api.core.v1.Probe/periodSeconds:
 - 251d7eb7539d8742 A33: 프로브를 수행하는 주기(초)이다.
   d93c52d265524d9a 4a875f55e8c1d148 A15: 기본값은 10초이다.
   ff70e37e0c624c9e 61b0297dd70d2286 A13: 최솟값은 1이다.
+- 669b87cd1c77a035 6A42: 프로브를 수행하는 주기(초)이다.
+  6afb577facb1cabd 4a875f55e8c1d148 A15: 기본값은 10초이다.
+  996ab8f6daef8197 61b0297dd70d2286 A13: 최솟값은 1이다.
 io.k8s.api.core.v1.Probe/successThreshold:
 - 79cc17fba70b0784 A78: 실패했던 프로브를 성공으로 간주하는 데 필요한 최소 연속 성공 횟수이다.
   73610c679d4a30f1 0b370f0837de1e0a A9: 기본값은 1이다.
   b1c5eb31c721aa19 d9ad30b2d09b1208 A26: 활성 프로브와 스타트업 프로브에서는 1이어야 한다.
   e46fb19218281f57 61b0297dd70d2286 A13: 최솟값은 1이다.
+- c1532b947191a2ed 7A92: 실패했던 프로브를 성공으로 간주하는 데 필요한 최소 연속 성공 횟수이다.
+  a57f3a80d3d80bfb 0b370f0837de1e0a A9: 기본값은 1이다.
+  ba339e46f10ac509 d9ad30b2d09b1208 A26: 활성 프로브와 스타트업 프로브에서는 1이어야 한다.
+  75e7c150c687076f 61b0297dd70d2286 A13: 최솟값은 1이다.
 io.k8s.api.core.v1.Probe/tcpSocket:
 - 64ee5f6a9b2f549e AAAA28AAA4: TCP 포트 연결을 지정한다.
 io.k8s.api.core.v1.Probe/terminationGracePeriodSeconds:
@@ -2728,11 +3418,25 @@ io.k8s.api.core.v1.Probe/terminationGracePeriodSeconds:
   24ff93260bacc79a 94cf8375d96ff73c A34A4A10A4A16: 베타 필드이며 ProbeTerminationGracePeriod 기능 게이트를 활성화해야 한다.
   01870b2da3621e0a 61b0297dd70d2286 A13: 최솟값은 1이다.
   bc2a59fc814f55f8 dce5845b64db6f4c 15A4A5A19: 설정하지 않으면 spec.terminationGracePeriodSeconds가 사용된다.
+- 8efb214dbaa9672b 11A4A5A84: 프로브가 실패했을 때 파드가 그레이스풀하게 종료되는 데 필요한 기간(초)이며 선택 사항이다.
+  c28ffd0abc68c519 4c7d8aeffaafaf04 A150: 유예 기간은 파드에서 실행 중인 프로세스에 종료 시그널을 보낸 뒤부터 kill 시그널로 프로세스를 강제 중지할 때까지의 기간(초)이다.
+  582ee7ea3840eeca afe8fd39e9c8959a A57: 이 값은 프로세스의 정리 작업에 걸릴 것으로 예상되는 시간보다 길게 설정한다.
+  d2206ed151cddd30 3972ad94defb3b31 A33A4A5A16: 이 값이 nil이면 파드의 terminationGracePeriodSeconds가 사용된다.
+  8eda47e59f38ec1f 998ff9da2b119353 A54: 그렇지 않으면 이 값이 파드 명세에 지정한 값보다 우선한다.
+  612a8c785efb8137 32ece9309e362e6a A28: 값은 음이 아닌 정수여야 한다.
+  bf2fab7bb835ef84 bf073d3e2e0128f3 A74: 0이면 kill 시그널로 즉시 중지한다(종료 절차를 수행할 기회가 없다).
+  be2f0e4de18f319c 94cf8375d96ff73c A34A4A10A4A16: 베타 필드이며 ProbeTerminationGracePeriod 기능 게이트를 활성화해야 한다.
+  943070e0a2408efd 61b0297dd70d2286 A13: 최솟값은 1이다.
+  6fe7d40851f4ed7e dce5845b64db6f4c 15A4A5A19: 설정하지 않으면 spec.terminationGracePeriodSeconds가 사용된다.
 io.k8s.api.core.v1.Probe/timeoutSeconds:
 - 548c06f818529391 A40: 프로브가 타임아웃되기까지의 시간(초)이다.
   6d211f15225fa255 723330defc2f66d0 A15: 기본값은 1초이다.
   6b4d00513ec1605a 61b0297dd70d2286 A13: 최솟값은 1이다.
   8e7cd80bb91e6a88 33512e53f46ab66f A76: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
+- 80a706183e1d9626 7A52: 프로브가 타임아웃되기까지의 시간(초)이다.
+  03b45057057aacee 723330defc2f66d0 A15: 기본값은 1초이다.
+  da7c0427c5db04be 61b0297dd70d2286 A13: 최솟값은 1이다.
+  f50db24cfd6a9408 33512e53f46ab66f A76: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
 io.k8s.api.core.v1.ProjectedVolumeSource:
 - 286c5cd273f0313f A31: 프로젝티드 볼륨 소스를 나타낸다.
 io.k8s.api.core.v1.ProjectedVolumeSource/defaultMode:
@@ -2813,6 +3517,7 @@ io.k8s.api.core.v1.ReplicationControllerCondition:
 - 5e9bbf68b47ee0d1 A10A9A64: 특정 시점의 레플리케이션컨트롤러 상태를 나타낸다.
 io.k8s.api.core.v1.ReplicationControllerCondition/type:
 - c86240314fe438c6 A35: 레플리케이션컨트롤러 컨디션의 타입이다.
+- 106478b6a6ee861c 45: 레플리케이션컨트롤러 컨디션의 타입이다.
 io.k8s.api.core.v1.ReplicationControllerList:
 - b0d2f9657bf5d609 A10A9A40: 레플리케이션컨트롤러 목록이다.
 io.k8s.api.core.v1.ReplicationControllerList/items:
@@ -2862,10 +3567,14 @@ io.k8s.api.core.v1.ResourceFieldSelector:
 - afbac55248c82991 A7A4A64: 컨테이너 리소스(cpu, memory)와 그 출력 형식을 나타낸다.
 io.k8s.api.core.v1.ResourceFieldSelector/containerName:
 - 851cf884eeca9f06 A48: 컨테이너 이름이며, 볼륨에는 필수이고 환경 변수에는 선택 사항이다.
+- e7724a356494043e 9A62: 컨테이너 이름이며, 볼륨에는 필수이고 환경 변수에는 선택 사항이다.
 io.k8s.api.core.v1.ResourceFieldSelector/divisor:
 - 0160ca1d8308abd5 A54: 노출되는 리소스의 출력 형식을 지정하며 기본값은 "1"이다.
+- 2dd2d763a613a399 70: 컨테이너의 리소스 값을 환산하는 방법을 나타내며 선택 사항이다.
+  b718cf7ff07bce9b 57ad5fa9a4dea1bb A48: 설정하지 않거나 0이면 리소스 값을 환산하지 않는다(divisor를 1로 취급한다).
 io.k8s.api.core.v1.ResourceFieldSelector/resource:
 - 38885460c1657203 A23: '필수: 선택할 리소스이다.'
+- d2e0f6cc0990c878 29: 선택할 리소스이다.
 io.k8s.api.core.v1.ResourceHealth:
 - d5f2e7519a6ad65a A7A35: 리소스의 헬스 상태를 나타낸다.
   c33db53934ae0ff4 87516598d13eb6bd A36: 최신 디바이스 헬스 정보를 담는다.
@@ -2907,6 +3616,8 @@ io.k8s.api.core.v1.ResourceQuotaSpec/scopeSelector:
 io.k8s.api.core.v1.ResourceQuotaSpec/scopes:
 - cf223a74ce764ca9 A57: 쿼터의 추적 대상이 되려면 오브젝트가 충족해야 하는 필터의 모음이다.
   e4d31ad00294d0e8 c971f3aa3f8870dd A38: 지정하지 않으면 쿼터가 모든 오브젝트에 적용된다.
+- 13289f42911efbe4 66: 쿼터의 추적 대상이 되려면 오브젝트가 충족해야 하는 필터의 모음이다.
+  35bfdd2598b9b8af c971f3aa3f8870dd A38: 지정하지 않으면 쿼터가 모든 오브젝트에 적용된다.
 io.k8s.api.core.v1.ResourceQuotaStatus:
 - 435e348732a49e64 A7A4A47: 적용되는 하드 한도와 관측된 사용량을 나타낸다.
 io.k8s.api.core.v1.ResourceQuotaStatus/hard:
@@ -2921,6 +3632,13 @@ io.k8s.api.core.v1.ResourceRequirements/claims:
 - 19b9da9dafc7608c A20A6A7A20: 이 필드를 사용하려면 DynamicResourceAllocation 기능 게이트가 필요하다.
 - b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
   e722df32baf4c0e6 e57a41c991111284 A26: 컨테이너에만 설정할 수 있다.
+io.k8s.api.core.v1.ResourceRequirements/limits:
+- 7826ce06225a1189 56: 허용되는 컴퓨트 리소스의 최대량이다.
+  cce138de8386aa1a b6668732f73c49b9 A26: Kubelet이 cgroup으로 한도를 강제하는 방식은 다음과 같다.
+- 2dbbca250eff44ec 56: 'cpu와 memory: 한도가 0이면 한도를 지정하지 않은 것과 같게 취급한다.'
+  97bc5cd2e408a901 6997d8e668d07511 A67: 컨테이너와 파드 어느 쪽에도 한도를 지정하지 않으면 해당 리소스는 제한되지 않는다.
+- f386ef540c47e494 53: 'hugepages: 한도를 지정하지 않으면 한도가 0인 것과 같게 취급한다.'
+  e195fa7c4ce7996e 4ffac0ade1d88288 A77: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'
 io.k8s.api.core.v1.ResourceStatus:
 - e3c6b1618f13f3ff A7A53A2: 파드에 할당된 리소스 하나의 상태이다.
 io.k8s.api.core.v1.ResourceStatus/name:
@@ -2939,6 +3657,11 @@ io.k8s.api.core.v1.ResourceStatus/resources:
   31cc1dee9dfeed48 50e813c27e0af258 A26A10AA45A7A3: 리소스 ID는 적어도 파드가 존재하는 동안에는 노드에서 파드에 할당된 리소스를 고유하게 식별해야 한다.
   3143a5d9debbb9d1 7f0e36f8eb605925 A6A11A38AA32: 같은 노드의 다른 파드가 같은 리소스 ID로 상태를 보고하면, 그 리소스는 두 파드가 공유하는 동일한 리소스여야 한다.
   8c63dbc239f5145f 6f7452ec817f2232 A2A7AA54: 유스케이스별 구체적인 형식은 ResourceID 타입 정의를 참고한다.
+- 6bd7b9a5b5a700bf 41: 리소스별 헬스 상태를 중복 없이 나열한 목록이다.
+  4c8a89cd45b1efb8 5afe22a50c8019c4 A43AA12: 목록의 각 요소는 고유한 리소스 ID와 그 헬스 상태를 담는다.
+  e9739cf75822600e 50e813c27e0af258 A26A10AA45A7A3: 리소스 ID는 적어도 파드가 존재하는 동안에는 노드에서 파드에 할당된 리소스를 고유하게 식별해야 한다.
+  3066648b11c69a01 7f0e36f8eb605925 A6A11A38AA32: 같은 노드의 다른 파드가 같은 리소스 ID로 상태를 보고하면, 그 리소스는 두 파드가 공유하는 동일한 리소스여야 한다.
+  0ac7b21a6c832d29 6f7452ec817f2232 A2A7AA54: 유스케이스별 구체적인 형식은 ResourceID 타입 정의를 참고한다.
 io.k8s.api.core.v1.SELinuxOptions:
 - 45fc27b5d9ce13a6 AAA4A43: 컨테이너에 적용할 레이블이다.
 io.k8s.api.core.v1.SELinuxOptions/level:
@@ -2979,11 +3702,14 @@ io.k8s.api.core.v1.ScopeSelector:
 - da64cd58becdc9b0 A26AAA64: 적용 범위별 리소스 셀렉터의 요구 사항을 모두 AND로 결합한 셀렉터이다.
 io.k8s.api.core.v1.ScopeSelector/matchExpressions:
 - 09b0a489926dbc15 A52: 리소스의 적용 범위별로 지정한 적용 범위 셀렉터 요구 사항의 목록이다.
+- 0a5a5a153ac1034a 5A65: 리소스의 적용 범위별로 지정한 적용 범위 셀렉터 요구 사항의 목록이다.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement:
 - f886184845af2d0c A117: 적용 범위 이름과 값, 그리고 이 둘의 관계를 정하는 연산자로 이루어진 셀렉터이다.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement/operator:
 - 17439a3bdce542f5 A42: 적용 범위와 값 집합의 관계를 나타낸다.
   bb06395b80ec3ffa 033cddc20727dc9b A16A1A2A1A5A3A2A4: 유효한 연산자는 In, NotIn, Exists, DoesNotExist이다.
+- 8d85f389f6cd9378 51: 적용 범위와 값 집합의 관계를 나타낸다.
+  a0ca56ab20d33fa7 033cddc20727dc9b A16A1A2A1A5A3A2A4: 유효한 연산자는 In, NotIn, Exists, DoesNotExist이다.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement/scopeName:
 - a6dc9899dfaa3680 A40: 셀렉터가 대상으로 하는 적용 범위의 이름이다.
 - 2f0639fb299a39b4 A51: 서비스 품질이 BestEffort인 모든 파드 오브젝트와 일치한다.
@@ -2993,6 +3719,7 @@ io.k8s.api.core.v1.ScopedResourceSelectorRequirement/scopeName:
 - 09bbcee6ec1b0631 A47: 프라이어리티클래스가 명시된 모든 파드 오브젝트와 일치한다.
 - da2f66d2d0e46382 A32A7A6: spec.activeDeadlineSeconds >=0인 모든 파드 오브젝트와 일치한다.
 - 8313059d0abf20f3 A55: VolumeAttributesClass가 명시된 모든 PVC 오브젝트와 일치한다.
+- 5602c4e30057409d 5A46: 셀렉터가 대상으로 하는 적용 범위의 이름이다.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement/values:
 - 4d9a587b42213e41 A20: 문자열 값의 배열이다.
   63088c90409527da bd8ddcfc17d8e0ca A14A3A2A29: 연산자가 In 또는 NotIn이면 values 배열은 비어 있어서는 안 된다.
@@ -3007,6 +3734,12 @@ io.k8s.api.core.v1.SeccompProfile/localhostProfile:
   b94b1d2f55abc5e5 6634eaf0e393d525 A73: Kubelet에 구성된 seccomp 프로파일 위치를 기준으로 그 하위를 가리키는 상대 경로여야 한다.
   c2002787f4766c4c 1499e47a9cbc6cbd A16A8: type이 "Localhost"이면 설정해야 한다.
   a8e701fc8359a0e8 b0ae6107a63894ad A3AAA20: 그 밖의 타입에는 절대 설정해서는 안 된다.
+io.k8s.api.core.v1.SeccompProfile/oci:
+- 616737d346bac3f5 49AAA8: OCI 레지스트리에 아티팩트로 저장된 seccomp 프로파일을 지정한다.
+  ddd5ec619005e460 fb4c1e5098a499e6 A107: 컨테이너 런타임이 이 프로파일을 베이스 프로파일과 병합하므로, 실제로 적용되는 프로파일은 두 프로파일이 모두 허용하는 작업만 허용한다.
+  c3b692fe69730798 89a4cead9a65b71f A16AAA: type이 "OCI"이면 설정해야 한다.
+  cffddc704d26c78e b0ae6107a63894ad A3AAA20: 그 밖의 타입에는 절대 설정해서는 안 된다.
+  e465db316f203cbc aa11557f4f35f450 A39A7A6AAA11: 알파 필드이며 SecurityProfileOCI 기능 게이트를 활성화해야 한다.
 io.k8s.api.core.v1.SeccompProfile/type:
 - aa01fd915b96591c 51: 적용할 seccomp 프로파일의 종류이다.
   850ae624f38b8aac 3e8dd211b401f9ad A14: 허용 값은 다음과 같다.
@@ -3019,6 +3752,13 @@ io.k8s.api.core.v1.SeccompProfile/type:
 - 450cb955a77a7acc 34AAA10: seccomp 프로파일을 적용하지 않는다(unconfined라고도 한다).
 - 941bea1554ae469b A6A51: RuntimeDefault - 컨테이너 런타임의 기본 프로파일을 사용한다.
 - 4c9b83ba0156b8bd A33: Unconfined - 프로파일을 적용하지 않는다.
+- efbccd61aca05b1d A51: Localhost - 노드의 파일에 정의된 프로파일을 사용한다.
+  df08705fdbad3544 941bea1554ae469b A6A51: RuntimeDefault - 컨테이너 런타임의 기본 프로파일을 사용한다.
+  a06c8b59020ab22b 4c9b83ba0156b8bd A33: Unconfined - 프로파일을 적용하지 않는다.
+  53cebb9cd7ce38cd 512c2573d3810c42 AAA20AAA52A6: OCI - OCI 레지스트리에서 가져온 프로파일을 베이스 프로파일과 병합하여 사용한다(oci.baseProfile 참고).
+  1e39315acd9b82f9 96b6b17987b95eb9 A79: 컨테이너에 설정했든 파드에서 상속했든 특권 컨테이너는 이 값을 사용할 수 없다.
+  df8a6a92ca696937 57d04c0237dcf816 A39A7A6AAA11: 알파 값이며 SecurityProfileOCI 기능 게이트를 활성화해야 한다.
+- 6d1d0bfe9816e96e 29AAA20: OCI 레지스트리에서 가져온 프로파일을 사용한다.
 io.k8s.api.core.v1.Secret:
 - 426256f8fba426f5 A34: 시크릿(Secret)은 특정 타입의 시크릿 데이터를 담는다.
   fbe2521bf6954f2f f8427e06e58d233f A28A22A2A5A8: Data 필드에 있는 값의 총크기는 MaxSecretSize 바이트 미만이어야 한다.
@@ -3031,6 +3771,9 @@ io.k8s.api.core.v1.Secret/immutable:
 - 318372d654a90467 A45A51: true로 설정하면 시크릿에 저장된 데이터를 업데이트할 수 없다(오브젝트 메타데이터만 수정할 수 있다).
   d478ac32db0e3d9b 27eea3eca28eda39 A43: true로 설정하지 않으면 언제든지 필드를 수정할 수 있다.
   02eef67448ee15b1 7257d0d6ef7b8577 A13: 기본값은 nil이다.
+- 004a2fc9853481ee 46A51: true로 설정하면 시크릿에 저장된 데이터를 업데이트할 수 없다(오브젝트 메타데이터만 수정할 수 있다).
+  9f2df9bba7e9cac7 27eea3eca28eda39 A43: true로 설정하지 않으면 언제든지 필드를 수정할 수 있다.
+  9f83458f759fa8da 7257d0d6ef7b8577 A13: 기본값은 nil이다.
 io.k8s.api.core.v1.Secret/stringData:
 - e8087104b255dcfa 6A50: 바이너리가 아닌 시크릿 데이터를 문자열 형식으로 지정할 수 있다.
   a0641904afbe2a7e 8dc0b064269c2278 A47: 편의상 제공하는 쓰기 전용 입력 필드이다.
@@ -3039,18 +3782,24 @@ io.k8s.api.core.v1.Secret/stringData:
 io.k8s.api.core.v1.Secret/type:
 - 5be34e1e0db4607f A47: 프로그램에서 시크릿 데이터를 쉽게 처리할 수 있게 해 준다.
   6033e2919060ff03 ebdabfc4d2e4910c A66: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/secret/#secret-types'
+- 161afdc230e04dfc 54: 프로그램에서 시크릿 데이터를 쉽게 처리할 수 있게 해 준다.
+  dc23f0bb11cbaf34 ebdabfc4d2e4910c A66: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/secret/#secret-types'
 io.k8s.api.core.v1.SecretEnvSource:
 - 4d858a8cac07d285 A5A2A13A42: 환경 변수를 채우는 데 사용할 시크릿을 선택한다.
 - 6163bedd3730b9b1 A21A6A59: 대상 시크릿의 Data 필드에 있는 키-값 쌍이 환경 변수가 된다.
 io.k8s.api.core.v1.SecretEnvSource/optional:
 - 894cdfc877bd3425 A16A18: 시크릿이 정의되어 있어야 하는지를 지정한다.
+- 537d836dc2ef5433 27A18: 시크릿이 정의되어 있어야 하는지를 지정한다.
 io.k8s.api.core.v1.SecretKeySelector:
 - b65463bb035d04d5 A5A2A21A5: 시크릿의 키를 선택한다.
 io.k8s.api.core.v1.SecretKeySelector/key:
 - 6c2ccc21be9b181a A28: 시크릿에서 선택할 키이다.
   2219a24ae25117ae 6bc0654c51849864 A20: 유효한 시크릿 키여야 한다.
+- 87047ab679702067 34: 시크릿에서 선택할 키이다.
+  0edede31f14cf937 6bc0654c51849864 A20: 유효한 시크릿 키여야 한다.
 io.k8s.api.core.v1.SecretKeySelector/optional:
 - 03423bb112d1c392 A16A26: 시크릿 또는 그 키가 정의되어 있어야 하는지를 지정한다.
+- bb9a6bb353cb03ba 27A26: 시크릿 또는 그 키가 정의되어 있어야 하는지를 지정한다.
 io.k8s.api.core.v1.SecretList/items:
 - 072d507274af9f32 A26: 시크릿 오브젝트 목록이다.
   d577d80cb695dc5d efaba6f6fb4ee34b A55: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/secret'
@@ -3100,11 +3849,23 @@ io.k8s.api.core.v1.SecurityContext/capabilities:
 - feadc86cab08a928 A44: 컨테이너를 실행할 때 추가하거나 제거할 캐퍼빌리티이다.
   3c809d32995ca8a4 573bd7f67af3684d A64: 기본값은 컨테이너 런타임이 부여하는 기본 캐퍼빌리티 집합이다.
   89221eefff27e083 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- 2e170f18b61f9d27 59: 컨테이너를 실행할 때 추가하거나 제거할 캐퍼빌리티이다.
+  583d02be5ebe3cff 573bd7f67af3684d A64: 기본값은 컨테이너 런타임이 부여하는 기본 캐퍼빌리티 집합이다.
+  6eb604c954deb368 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+io.k8s.api.core.v1.SecurityContext/cgroupOptions:
+- 811084ee74cf398c 6A43: 이 컨테이너의 cgroup 옵션을 담는다.
+  0c142935c93bb074 2d0da324479d859f A6A68A15A5A6: mountMode를 지정하면 스케줄러는 status.declaredFeatures에 CgroupOptions가 포함된 노드에만 파드를 배치한다.
+  97fbe308554c086c 9f7c3c6e4e86b859 A4A19A5A28: (알파) 이 필드를 사용하려면 CgroupOptions 기능 게이트를 활성화해야 한다.
+  16d0d6c0be5ac5c3 c4fbe6d9ff0e86d8 A66: 임시 컨테이너이거나 spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/privileged:
 - 2dafd080c09c28f8 A27: 컨테이너를 특권 모드로 실행할지 지정한다.
   77a63904ca47de33 14b91a77b28dde47 A69: 특권 컨테이너의 프로세스는 사실상 호스트의 root와 동등하다.
   ff8eafae874292b0 091922e67c5d0453 A14: 기본값은 false이다.
   d1fb4a0968d0dc61 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- eeb19093a7eb15e7 56: 컨테이너를 특권 모드로 실행할지 지정한다.
+  331d4eeb87265c81 14b91a77b28dde47 A69: 특권 컨테이너의 프로세스는 사실상 호스트의 root와 동등하다.
+  0f1d452b58755f98 091922e67c5d0453 A14: 기본값은 false이다.
+  e4a1dff98f0570e4 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/procMount:
 - ad77c3b3cf3eb252 4A50: 컨테이너에 사용할 proc 마운트의 타입이다.
   c9eb3e159d6be104 e72e17faea0f61c3 A16A72: 기본값은 Default이며, 이 경우 읽기 전용 경로와 마스킹된 경로에 컨테이너 런타임의 기본값을 사용한다.
@@ -3120,39 +3881,96 @@ io.k8s.api.core.v1.SecurityContext/readOnlyRootFilesystem:
 - 63aaf3a181f5f0ed A45: 이 컨테이너의 루트 파일시스템이 읽기 전용인지 여부이다.
   8e8f8a2f8185b0b5 cf7c9b1aedda547a A13: 기본값은 false이다.
   169eb17e2475851e 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- c8d9fe1258252905 4A3A3A64: 이 컨테이너의 루트 파일시스템이 읽기 전용인지 여부이다.
+  3c88d969beefb33f cf7c9b1aedda547a A13: 기본값은 false이다.
+  525e79ab0a7a3fe9 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/runAsGroup:
 - 6f48e049840e559d A2AAA39: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 GID이다.
   1cfb01d5c4983da9 582f9a7a8d39265c A24: 설정하지 않으면 런타임 기본값을 사용한다.
   cdef2621a3dd7ee8 ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
   bbc24fa333af68f4 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
   b685245660c4a43e 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- 3da6299609e2b741 3A1A9AAA39: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 GID이다.
+  3b8e3c889cbe24f6 582f9a7a8d39265c A24: 설정하지 않으면 런타임 기본값을 사용한다.
+  298df9dda458e80c ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
+  39371eb6fdf180d1 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
+  7ec7a88fc6bd909c 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/runAsNonRoot:
 - 92d1f40aceda4928 A45: 컨테이너를 root가 아닌 사용자로 실행해야 하는지를 나타낸다.
   592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: true이면 Kubelet은 실행 시점에 이미지를 검증하여, UID 0(root)으로 실행되는 이미지이면 컨테이너를 시작하지 않고 실패로 처리한다.
   2f5bca854babe9b4 b2b0d6043c77fcb0 A44: 설정하지 않거나 false이면 이러한 검증을 수행하지 않는다.
   506a9348f5e8ec66 ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
   f93ac75616b553a9 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
+- 9d1d4e79ef75018e 3A1A2A49: 컨테이너를 root가 아닌 사용자로 실행해야 하는지를 나타낸다.
+  f721977b2ab10707 681b42b9e8b16f34 A8A61AAA38: true이면 Kubelet은 실행 시점에 이미지를 검증하여, UID 0(root)으로 실행되는 이미지이면 컨테이너를 시작하지 않고 실패로 처리한다.
+  b0ddf92226f99cb8 b2b0d6043c77fcb0 A44: 설정하지 않거나 false이면 이러한 검증을 수행하지 않는다.
+  8d5b507aede8ce5d ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
+  1d72c9e52b1f487f 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
 io.k8s.api.core.v1.SecurityContext/runAsUser:
 - 26ed8c84165f978b A2AAA39: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 UID이다.
   ba40a1e79409b230 82dce5a843f1d89c A50: 지정하지 않으면 기본값은 이미지 메타데이터에 지정된 사용자이다.
   ed70ecbcf8b21b98 ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
   69853b112af1fedc 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
   26a8724626415ba5 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- 5aa9ffb1fd4631f2 3A1A8AAA39: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 UID이다.
+  c2314652338859f0 82dce5a843f1d89c A50: 지정하지 않으면 기본값은 이미지 메타데이터에 지정된 사용자이다.
+  b0c5c1642659ffd9 ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
+  0e1e2d878da50d00 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
+  f7c0e89329b98db1 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/seLinuxOptions:
 - 4cf772aeb921b8ec A2AAA36: 컨테이너에 적용할 SELinux 컨텍스트이다.
   2f34b27a52164271 90497c8ee4c0053e A50AAA27: 지정하지 않으면 컨테이너 런타임이 각 컨테이너에 임의의 SELinux 컨텍스트를 할당한다.
   bffd88bb54b82a36 ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
   f3abc132c3615a32 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
   e87473db34681d09 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- 956253ce1e148a00 2A4A11AAA36: 컨테이너에 적용할 SELinux 컨텍스트이다.
+  692c81ec7c71c34d 90497c8ee4c0053e A50AAA27: 지정하지 않으면 컨테이너 런타임이 각 컨테이너에 임의의 SELinux 컨텍스트를 할당한다.
+  1be1ab449b8f89ad ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
+  ba128fa21293c019 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
+  27368fdec18184f5 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/seccompProfile:
 - 39f8539daf801e56 A36: 이 컨테이너가 사용할 seccomp 옵션이다.
   6e50df3af982f1ec 24a3b745c43c015a A92: seccomp 옵션을 파드 수준과 컨테이너 수준에 모두 지정하면 컨테이너 옵션이 파드 옵션보다 우선한다.
   bdb4b5fb4ef019ab 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
+- ad510d1c0caee932 7A45: 이 컨테이너가 사용할 seccomp 옵션이다.
+  6c41f3a7923b94de 24a3b745c43c015a A92: seccomp 옵션을 파드 수준과 컨테이너 수준에 모두 지정하면 컨테이너 옵션이 파드 옵션보다 우선한다.
+  6068bd714e513e71 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/windowsOptions:
 - f4ed2b90fde413e3 A2A44: 모든 컨테이너에 적용되는 윈도우 전용 설정이다.
   4e17ad871edd2d47 286d68145972b4b5 A29A2A7A16: 지정하지 않으면 PodSecurityContext의 옵션이 사용된다.
   620edb979c2d3333 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
   7fcf5efa86a37809 326be444ef9ea8c8 A48: spec.os.name이 linux이면 이 필드를 설정할 수 없다.
+- 5741750d64075106 7A11A44: 모든 컨테이너에 적용되는 윈도우 전용 설정이다.
+  a7231eb84bc500ce 286d68145972b4b5 A29A2A7A16: 지정하지 않으면 PodSecurityContext의 옵션이 사용된다.
+  86be516b76a8aa2e 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
+  e6c6f54d552bf72c 326be444ef9ea8c8 A48: spec.os.name이 linux이면 이 필드를 설정할 수 없다.
+io.k8s.api.core.v1.SecurityProfileOCI:
+- cf72cb0d1f894b04 A7A6AAA48AAA33: OCI 레지스트리에 아티팩트로 저장된 보안 프로파일을 참조하며, 선택 사항으로 베이스 프로파일을 함께 지정할 수 있다.
+io.k8s.api.core.v1.SecurityProfileOCI/baseProfile:
+- d507e049a3ca227f 4A75AAA7: 컨테이너 런타임이 OCI 프로파일과 병합할 베이스 프로파일을 지정하며 선택 사항이다.
+  40b60fc97e33401a 18d2a0f96af5067c A54: 실제로 적용되는 프로파일은 두 프로파일이 모두 허용하는 작업만 허용한다.
+  3040ed78f7650c20 f627391065bdc813 A53A32: 생략하면 컨테이너 런타임의 기본 프로파일이 베이스가 되고, Localhost 베이스 프로파일을 지정하면 그 프로파일이 대신 베이스가 된다.
+io.k8s.api.core.v1.SecurityProfileOCI/ref:
+- b4ec298252662e28 8AAA21: 프로파일의 OCI 참조이다.
+  66c1dad0b74fe404 e31f0b83df238db3 A161: '다이제스트로 고정한 표준 형식(registry/repository@<algorithm>:<digest>)의 참조여야 하며, 레지스트리를 생략 없이 명시해야 한다(예: profile이나 docker.io/profile이 아니라 docker.io/library/profile).'
+  98d19e1d1ed94224 ddb3103c0b3eeca5 A14: 태그는 거부된다.
+  28dad4aa943bf97a 4ee2a5dcab630b91 A34: 다이제스트 알고리즘은 sha256, sha384, sha512 중 하나여야 한다.
+  f81098f45e938c5b 1b1f0638ad16e6a4 A27: 최대 길이는 1024자이다.
+  99e5f420ad61e1e9 ac2ec5a7159f157f A138: 풀(Pull) 시크릿은 컨테이너 이미지를 가져올 때와 마찬가지로 노드 자격증명, 서비스어카운트의 이미지 풀 시크릿, 파드 명세의 이미지 풀 시크릿을 조회하여 구성한다.
+io.k8s.api.core.v1.SecurityProfileOCIBase:
+- 8aa833ab2dddbbf1 A7A6AAAA30AAA15: OCI 보안 프로파일의 베이스 프로파일을 지정한다.
+io.k8s.api.core.v1.SecurityProfileOCIBase/localhostProfile:
+- a02dd1399de7aba5 9A62: 노드의 파일에 정의된 베이스 프로파일을 사용하도록 지정한다.
+  a9ac6b625715c59b 40b2c9d5ba3d4f0c A43: 프로파일이 동작하려면 노드에 미리 구성되어 있어야 한다.
+  55ed1636f42df384 b09ab60e482fa34d A99: Kubelet에 구성된 seccomp 프로파일 위치를 기준으로 그 하위를 가리키는 상대 경로여야 하며, 비어 있지 않고 4096자 이하여야 한다.
+  c3d2bad6b0c98c70 1499e47a9cbc6cbd A16A8: type이 "Localhost"이면 설정해야 한다.
+  357c6105f56a4c36 b0ae6107a63894ad A3AAA20: 그 밖의 타입에는 절대 설정해서는 안 된다.
+io.k8s.api.core.v1.SecurityProfileOCIBase/type:
+- fe1207709990ac35 48: 적용할 베이스 프로파일의 종류이다.
+  baf3ec1f57940f25 3e8dd211b401f9ad A14: 허용 값은 다음과 같다.
+- f2edbcfeba924354 52: 노드의 파일에 정의된 프로파일을 사용한다.
+  6beb6d89d2476737 a8520af3ad3e20ea A58: seccomp의 경우 파일의 위치는 <kubelet-root-dir>/seccomp 기준의 상대 경로이다.
+- 4d90dcb3c7287373 43: 컨테이너 런타임의 기본 프로파일을 나타낸다.
 io.k8s.api.core.v1.Service:
 - a56407e0ff497b3c A183: '서비스는 소프트웨어 서비스(예: mysql)에 이름을 붙여 추상화한 것으로, 프록시가 수신 대기하는 로컬 포트(예: 3306), 그리고 프록시를 거친 요청에 응답할 파드를 정하는 셀렉터로 구성된다.'
 io.k8s.api.core.v1.Service/spec:
@@ -3163,6 +3981,10 @@ io.k8s.api.core.v1.Service/status:
   ab7c6eabc0596ecc f0fa8bd598cf121e A19: 시스템이 채운다.
   0ea561633496c523 4fed3970dcc0d31d A7: 읽기 전용이다.
   79f05b7f20033688 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- f5b3c8f048e14d3f 49: 가장 최근에 관측한 서비스의 상태이다.
+  520e0ca8be555880 f0fa8bd598cf121e A19: 시스템이 채운다.
+  c3fb1c11ca3a741e 4fed3970dcc0d31d A7: 읽기 전용이다.
+  63c807f051d90075 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.ServiceAccount:
 - 05da40e5ba86b52a A6A19: 서비스어카운트(ServiceAccount)는 다음을 하나로 묶는다.
 - 3203b1c849cff54e 64: 신원을 나타내는 이름(사용자가 알아볼 수 있고, 경우에 따라 주변 시스템도 인식한다)
@@ -3205,12 +4027,22 @@ io.k8s.api.core.v1.ServiceList/items:
 - 3baf75b818617ccf A13: 서비스 목록이다.
 io.k8s.api.core.v1.ServicePort:
 - 55dc93c91e31128d A6A36: 서비스 포트의 정보이다.
+io.k8s.api.core.v1.ServicePort/appProtocol:
+- 22786bf07ad87e76 3A42: 이 포트의 애플리케이션 프로토콜이다.
+  824b7062ede4a260 905be9877a56c7e2 A85: 구현체는 이 값을 힌트로 삼아, 자신이 지원하는 프로토콜이면 더 다양한 기능을 제공한다.
+  435f1856ea17791a f3bfae5dfa6d8a5a A23A20: 이 필드는 표준 쿠버네티스 레이블 구문을 따른다.
+  568473546343b230 b024a043b4926bca A19: 허용 값은 다음 중 하나이다.
 io.k8s.api.core.v1.ServicePort/name:
 - c4632686ef384fa4 A32: 서비스 안에서 사용하는 이 포트의 이름이다.
   5b0524f047b6e00e 56f4467b1a5a808e A10AAAAAAAA: DNS_LABEL이어야 한다.
   81168da3ed244fbe 50c9a23f7e2fcb7f A14A6A22: ServiceSpec 안의 포트 이름은 모두 고유해야 한다.
   f5760a683bf8d7fd adb7ccaa1516a78b A30A36A7A3: 서비스의 엔드포인트를 결정할 때 이 값은 EndpointPort의 'name' 필드와 일치해야 한다.
   4d3b37b8409f9230 6e25d4d6a5f1361a A16A6A25: 이 서비스에 ServicePort가 하나만 정의되어 있으면 선택 사항이다.
+- b694b92778e61c76 39: 서비스 안에서 사용하는 이 포트의 이름이다.
+  9c2e781b28359708 56f4467b1a5a808e A10AAAAAAAA: DNS_LABEL이어야 한다.
+  cb3baa2a0c48322a 50c9a23f7e2fcb7f A14A6A22: ServiceSpec 안의 포트 이름은 모두 고유해야 한다.
+  9ed988a026ba6aaf adb7ccaa1516a78b A30A36A7A3: 서비스의 엔드포인트를 결정할 때 이 값은 EndpointPort의 'name' 필드와 일치해야 한다.
+  423cb0cc8faf8906 6e25d4d6a5f1361a A16A6A25: 이 서비스에 ServicePort가 하나만 정의되어 있으면 선택 사항이다.
 io.k8s.api.core.v1.ServicePort/nodePort:
 - 3cf302fb932f7226 A53A3A5A3A7: 타입이 NodePort 또는 LoadBalancer일 때 각 노드에서 이 서비스가 노출되는 포트이다.
   f7d4aa21fba37d6a 3b5767bfec7b2650 A25: 보통 시스템이 할당한다.
@@ -3219,12 +4051,23 @@ io.k8s.api.core.v1.ServicePort/nodePort:
   8238053a8a7b42d1 48c5a40549efd044 A34A40: 이 필드가 필요 없는 서비스를 생성하면서 값을 지정하면 생성이 실패한다.
   5c528f19f30ec3be 1b099d7693c0271c A32A40A3A5A6AA: '서비스를 업데이트하여 이 필드가 필요 없어지면(예: 타입을 NodePort에서 ClusterIP로 변경) 값이 지워진다.'
   b769fda9f7ffd70a 6f043429f02677fc A73: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport'
+- a1dbe134d945a559 4A59A3A5A3A7: 타입이 NodePort 또는 LoadBalancer일 때 각 노드에서 이 서비스가 노출되는 포트이다.
+  94c055d969e0774b 3b5767bfec7b2650 A25: 보통 시스템이 할당한다.
+  e1d6d4b4bea2a945 0bb958f5c04ea759 A77: 지정한 값이 범위 안에 있고 사용 중이 아니면 그 값을 사용하며, 그렇지 않으면 작업이 실패한다.
+  997d3a7fa71ccf68 8fed37b3ba8c3df6 A39A17: 지정하지 않으면 이 서비스에 필요한 경우 포트가 할당된다.
+  82037f4e95551563 48c5a40549efd044 A34A40: 이 필드가 필요 없는 서비스를 생성하면서 값을 지정하면 생성이 실패한다.
+  c4e8de31361e9508 1b099d7693c0271c A32A40A3A5A6AA: '서비스를 업데이트하여 이 필드가 필요 없어지면(예: 타입을 NodePort에서 ClusterIP로 변경) 값이 지워진다.'
+  56864dd792400b7f 6f043429f02677fc A73: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport'
 io.k8s.api.core.v1.ServicePort/port:
 - 6dc6f8ec4a8e5bc7 A36: 이 서비스가 노출할 포트이다.
+- 37560782fc005360 43: 이 서비스가 노출할 포트이다.
 io.k8s.api.core.v1.ServicePort/protocol:
 - 1c6ae3a7598228eb A2AA19: 이 포트의 IP 프로토콜이다.
   2a05494f3f0f861b e1999cc2cf52fc64 A7AAAAAA3AAAA: '"TCP", "UDP", "SCTP"를 지원한다.'
   725de316203433ff 9ffe818fc107bf8e A8AAA: 기본값은 TCP이다.
+- 7fbbc08b30194ed6 13AA19: 이 포트의 IP 프로토콜이다.
+  c215206a1638fb98 e1999cc2cf52fc64 A7AAAAAA3AAAA: '"TCP", "UDP", "SCTP"를 지원한다.'
+  d6b74b92a7cee9a4 9ffe818fc107bf8e A8AAA: 기본값은 TCP이다.
 io.k8s.api.core.v1.ServicePort/targetPort:
 - 89f53767a233ea6a A57: 서비스가 대상 파드에 접근할 때 사용할 포트의 번호 또는 이름이다.
   0121552eb816e752 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
@@ -3233,6 +4076,13 @@ io.k8s.api.core.v1.ServicePort/targetPort:
   3f26e3f2e6c28b0f 08d7f1038a94cc00 A60: 지정하지 않으면 'port' 필드의 값이 그대로 사용된다(같은 포트로 매핑).
   db0f620dbd389893 ef9a367b58121c25 A39AAA45: clusterIP=None인 서비스에서는 이 필드가 무시되며, 생략하거나 'port' 필드와 같게 설정해야 한다.
   f1743be9f39943a6 ba820525a965ebff A77: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service'
+- d5f0d00ddc25facb 6A66: 서비스가 대상 파드에 접근할 때 사용할 포트의 번호 또는 이름이다.
+  2596d9b04905911c 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
+  f1a3a2157dca2ecd beac2120432c89ee A11AAAAAAAAAAA: 이름은 IANA_SVC_NAME이어야 한다.
+  50b6e475205ba840 edf09390ec27d8b8 A53A17: 문자열이면 대상 파드의 컨테이너 포트 중에서 그 이름의 포트를 찾는다.
+  dd4e0e6abb836feb 08d7f1038a94cc00 A60: 지정하지 않으면 'port' 필드의 값이 그대로 사용된다(같은 포트로 매핑).
+  39e6ef4190839c78 ef9a367b58121c25 A39AAA45: clusterIP=None인 서비스에서는 이 필드가 무시되며, 생략하거나 'port' 필드와 같게 설정해야 한다.
+  f8cf806f0f3bc1cc ba820525a965ebff A77: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service'
 io.k8s.api.core.v1.ServiceSpec:
 - bcbf4c02da38df70 A6A51: 사용자가 서비스에 지정하는 속성을 정의한다.
 io.k8s.api.core.v1.ServiceSpec/allocateLoadBalancerNodePorts:
@@ -3336,13 +4186,24 @@ io.k8s.api.core.v1.ServiceSpec/loadBalancerIP:
   994bd14eff1967b0 e26911c398209ba5 A9A65: '사용 중단: 이 필드는 명세가 불충분하여 구현체마다 의미가 다르다.'
   14b179fc17519a8c cc66af3ceceaa985 A46: 이식성이 없으며 이중 스택을 지원하지 않을 수 있다.
   e5872934791be142 7fb72da7e2ceebe0 A68: 구현체별 어노테이션이 있으면 그 어노테이션을 사용하는 것이 좋다.
+- 35000cd549388c90 4A7AA13A6A3A3A7: 서비스 타입이 LoadBalancer인 경우에만 적용된다.
+  40804a481cc1359a 250da8fe2a4c3630 A77A7AA26: 로드 밸런서를 생성할 때 loadBalancerIP를 지정할 수 있는 클라우드 공급자에서만 이 기능을 사용할 수 있다.
+  7dae18f843d52da9 0585d2b0ce58d126 A63: 클라우드 공급자가 이 기능을 지원하지 않으면 이 필드는 무시된다.
+- e26911c398209ba5 A9A65: '사용 중단: 이 필드는 명세가 불충분하여 구현체마다 의미가 다르다.'
+  c155a31f9c8588df cc66af3ceceaa985 A46: 이식성이 없으며 이중 스택을 지원하지 않을 수 있다.
+  43e864dac1b85770 7fb72da7e2ceebe0 A68: 구현체별 어노테이션이 있으면 그 어노테이션을 사용하는 것이 좋다.
 io.k8s.api.core.v1.ServiceSpec/loadBalancerSourceRanges:
 - 34d738593314ed1c A129AA1: 이 필드를 지정하고 플랫폼도 이를 지원하면, 지정한 클라이언트 IP의 트래픽만 클라우드 공급자의 로드 밸런서를 통과할 수 있다.
   e418c9924b0a2b89 822300ade9e4f59b A63: 클라우드 공급자가 이 기능을 지원하지 않으면 이 필드는 무시된다.
   aa9401f1191f2b62 5f4fa3f3b48febf1 A83: '자세한 정보: https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/'
+- 751ffb1efdacb109 4A7A5A5A129AA1: 이 필드를 지정하고 플랫폼도 이를 지원하면, 지정한 클라이언트 IP의 트래픽만 클라우드 공급자의 로드 밸런서를 통과할 수 있다.
+  be8d14a7620cc04f 822300ade9e4f59b A63: 클라우드 공급자가 이 기능을 지원하지 않으면 이 필드는 무시된다.
+  b0e5715e08c020cc 5f4fa3f3b48febf1 A83: '자세한 정보: https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/'
 io.k8s.api.core.v1.ServiceSpec/ports:
 - 9ef26c27d90c5306 A40: 이 서비스가 노출하는 포트의 목록이다.
   de743fcd135e61f8 669625faa14ee43c A88: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
+- 17f0cc82f4c35a9f 48: 이 서비스가 노출하는 포트의 목록이다.
+  a60c0f69f9970afe 669625faa14ee43c A88: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 io.k8s.api.core.v1.ServiceSpec/publishNotReadyAddresses:
 - 65fe58060675f6c3 7A2A4A59A50: 이 서비스의 엔드포인트를 다루는 모든 에이전트가 준비 여부 표시를 무시해야 하는지를 나타낸다.
   16bf85af8a6ee13e 998c8ede3f1398d4 A41A7A3A7A17AAAAAA13A31: 주로 스테이트풀셋의 헤드리스 서비스에서 피어 디스커버리용으로 파드의 SRV DNS 레코드를 전파할 때 설정한다.
@@ -3354,6 +4215,11 @@ io.k8s.api.core.v1.ServiceSpec/selector:
   079b3cf045452710 cb7da28433bf7d39 A17A6AAA3A6A3A7: ClusterIP, NodePort, LoadBalancer 타입에만 적용된다.
   07ca60ef92d1f0fa 4cc682e5d839b148 A14A7A3: 타입이 ExternalName이면 무시된다.
   7a867ed2da4b32f3 2680a69be0dc7e59 A61: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/'
+- 51034045d4b7a80c 76: 레이블 키와 값이 이 셀렉터와 일치하는 파드로 서비스 트래픽을 라우팅한다.
+  8aaf0c2ae07ea997 c141c14f41b7d047 A85A22: 비어 있거나 없으면 서비스의 엔드포인트를 관리하는 외부 프로세스가 있다고 가정하며, 쿠버네티스는 그 엔드포인트를 수정하지 않는다.
+  80df436bef119620 cb7da28433bf7d39 A17A6AAA3A6A3A7: ClusterIP, NodePort, LoadBalancer 타입에만 적용된다.
+  6592eb94dc15ca80 4cc682e5d839b148 A14A7A3: 타입이 ExternalName이면 무시된다.
+  29fb92849b294393 2680a69be0dc7e59 A61: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/'
 io.k8s.api.core.v1.ServiceSpec/sessionAffinity:
 - 8e951de88a104b62 A7A5AA3A3: '"ClientIP"와 "None"을 지원한다.'
   055575b2e31ac4dd 0ae02eff663d66c8 A28: 세션 어피니티를 유지하는 데 사용한다.
@@ -3363,6 +4229,12 @@ io.k8s.api.core.v1.ServiceSpec/sessionAffinity:
   80a964ccf043e80f 669625faa14ee43c A88: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 - fe444ba63dabdbd3 5A5AA5: 클라이언트 IP 기반이다.
 - ada211e789019997 17: 세션 어피니티가 없다.
+- 58dd059a1df1fd57 7A15A5AA3A3: '"ClientIP"와 "None"을 지원한다.'
+  c90217adc7d63100 0ae02eff663d66c8 A28: 세션 어피니티를 유지하는 데 사용한다.
+  c1b6e973024de741 b15ab0e6fc7605b2 A11AA20: 클라이언트 IP 기반 세션 어피니티를 활성화한다.
+  535c9d57fcf90cc5 c11957940658a3a6 A5A5AA2A3: ClientIP 또는 None이어야 한다.
+  52c81baf0af1c01d 91b509a8891c7e2b A9A3: 기본값은 None이다.
+  98c1b363e447b958 669625faa14ee43c A88: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 io.k8s.api.core.v1.ServiceSpec/sessionAffinityConfig:
 - 1b74d3735b6bfb62 7A7A47: 세션 어피니티 구성이다.
 io.k8s.api.core.v1.ServiceSpec/trafficDistribution:
@@ -3430,10 +4302,14 @@ io.k8s.api.core.v1.TCPSocketAction:
 - 19f5f8c9e1978293 AAAA5A43: 소켓을 여는 방식의 액션을 나타낸다.
 io.k8s.api.core.v1.TCPSocketAction/host:
 - 724b9f49825b2e1f A7A34AA: '선택 사항: 접속할 호스트네임이며 기본값은 파드 IP이다.'
+- 5e5df727b7cacb0b 52AA: '선택 사항: 접속할 호스트네임이며 기본값은 파드 IP이다.'
 io.k8s.api.core.v1.TCPSocketAction/port:
 - 8bbcb29d696fa23a A42: 접근할 컨테이너 포트의 번호 또는 이름이다.
   0c97671b32391f3e 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
   5543c85997555829 beac2120432c89ee A11AAAAAAAAAAA: 이름은 IANA_SVC_NAME이어야 한다.
+- e015ae6cf3fb52aa 52: 접근할 컨테이너 포트의 번호 또는 이름이다.
+  847bf8391ea07a89 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
+  e9f56f9247d73c29 beac2120432c89ee A11AAAAAAAAAAA: 이름은 IANA_SVC_NAME이어야 한다.
 io.k8s.api.core.v1.Taint:
 - 9a8b09cd81ad7559 A10A58A4: 이 테인트(taint)가 붙은 노드는 테인트를 용인하지 않는 모든 파드에 "effect"로 지정한 효과를 적용한다.
 io.k8s.api.core.v1.Taint/effect:
@@ -3446,15 +4322,20 @@ io.k8s.api.core.v1.Taint/effect:
   1e88c917b3d4470b cf74ad549028ce09 A21: 스케줄러가 적용한다.
 - e55c893cc96205b1 A3A4A5A1A119: TaintEffectNoSchedule과 비슷하지만, 새 파드의 스케줄링을 완전히 금지하지는 않고 스케줄러가 해당 노드를 가급적 피하도록 한다.
   27f43fe648fb282b cf74ad549028ce09 A21: 스케줄러가 적용한다.
+- 0cd1a43b0fff8293 58: 이 테인트를 용인하지 않는 파드에 적용되는 효과이다.
+  2730ea3e32c97d56 d0a3630555bbec7f A7: 필수이다.
+  a4a9fc61a193cb80 e24de4490dc8c0b4 A14A1A7A5A1A10A1A6: 허용 값은 NoSchedule, PreferNoSchedule, NoExecute이다.
 io.k8s.api.core.v1.Taint/key:
 - d0a3630555bbec7f A7: 필수이다.
   7858fe67efe8bfd0 96ebab7c71237adf A28: 노드에 적용할 테인트 키이다.
+- a03e39297f1d900d 34A7A28: 노드에 적용할 테인트 키이다. 필수이다.
 io.k8s.api.core.v1.Taint/timeAdded:
 - 623684600c19d76d A3A44: 테인트가 추가된 시각이다.
 - 623684600c19d76d A3A44: 테인트가 추가된 시각이다.
   069a15282c016493 3309ee8cea11054c A17A1A12: NoExecute 테인트에만 기록된다.
 io.k8s.api.core.v1.Taint/value:
 - 004737acda4c764d A38: 테인트 키에 대응하는 테인트 값이다.
+- cde1d4a401e97356 46: 테인트 키에 대응하는 테인트 값이다.
 io.k8s.api.core.v1.Toleration:
 - d4879ea9cc20e36b A9A104: 이 톨러레이션(toleration)이 지정된 파드는 일치 연산자 <operator>로 비교했을 때 <key,value,effect> 조합과 일치하는 모든 테인트를 용인한다.
 io.k8s.api.core.v1.Toleration/effect:
@@ -3606,6 +4487,7 @@ io.k8s.api.core.v1.Volume/glusterfs:
 - 6e2169c4b2a179f6 20A45: 파드와 수명을 같이하는 호스트 측 Glusterfs 마운트이다.
   ad991ed701b83f59 519120f86ac5f5a3 A9A64: '사용 중단: Glusterfs는 사용 중단되었으며 인트리 glusterfs 타입은 더 이상 지원되지 않는다.'
   76c90806831c72e6 9e923b9eab3bc5b8 A40AAAAAA2: '자세한 정보: https://examples.k8s.io/volumes/glusterfs/README.md'
+- 519120f86ac5f5a3 A9A64: '사용 중단: Glusterfs는 사용 중단되었으며 인트리 glusterfs 타입은 더 이상 지원되지 않는다.'
 io.k8s.api.core.v1.Volume/hostPath:
 - 001f87adee468f0f 4A91: 호스트 머신에 이미 있는 파일이나 디렉터리이며 컨테이너에 직접 노출된다.
   cff585fdf0f5d344 d0848a57a8d869aa A89: 일반적으로 호스트 머신에 접근하도록 허용된 시스템 에이전트나 그 밖의 특권 컴포넌트에 사용된다.
@@ -3658,17 +4540,21 @@ io.k8s.api.core.v1.Volume/nfs:
 io.k8s.api.core.v1.Volume/persistentVolumeClaim:
 - d1e0f13d17e4d07c 10A5A4A5A28A9A5A22: 같은 네임스페이스에 있는 퍼시스턴트볼륨클레임을 참조한다.
   7288a67030744829 503a548837497cff A82: '자세한 정보: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims'
+- 63b3e7a2e10a02b1 10A5A27A9A5A22: 같은 네임스페이스에 있는 퍼시스턴트볼륨클레임을 참조한다.
+  c8792ede4ca429c8 503a548837497cff A82: '자세한 정보: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims'
 io.k8s.api.core.v1.Volume/projected:
 - 3b4ff8843eb739a8 62AAA: 시크릿, 컨피그맵, 다운워드 API 리소스를 하나로 모아 프로젝션한 항목이다.
 io.k8s.api.core.v1.Volume/rbd:
 - 86dbec30ef1df298 14A4A4A42: 파드와 수명을 같이하는 호스트 측 Rados 블록 디바이스 마운트이다.
   aa5cefb0297ad265 79f79e0c3b0a7b50 A9AAA50: '사용 중단: RBD는 사용 중단되었으며 인트리 rbd 타입은 더 이상 지원되지 않는다.'
+- 79f79e0c3b0a7b50 A9AAA50: '사용 중단: RBD는 사용 중단되었으며 인트리 rbd 타입은 더 이상 지원되지 않는다.'
 io.k8s.api.core.v1.Volume/secret:
 - 3431d99482ae7413 51: 이 볼륨을 채울 시크릿이다.
   4f203be79f1ed2b0 ba338c3839a7f576 A56: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#secret'
 io.k8s.api.core.v1.Volume/storageos:
 - 857dfe9791638c60 7AA11A6AA26A14: 쿠버네티스 노드에 연결되어 마운트된 StorageOS 볼륨이다.
   09a80721b4a08cf1 abd56a2ffadf5654 A9A6AA56: '사용 중단: StorageOS는 사용 중단되었으며 인트리 storageos 타입은 더 이상 지원되지 않는다.'
+- abd56a2ffadf5654 A9A6AA56: '사용 중단: StorageOS는 사용 중단되었으며 인트리 storageos 타입은 더 이상 지원되지 않는다.'
 io.k8s.api.core.v1.VolumeDevice:
 - 7d152a1371e41768 6A55: 컨테이너 안의 원시 블록 디바이스 매핑을 나타낸다.
 io.k8s.api.core.v1.VolumeDevice/devicePath:
@@ -3677,6 +4563,8 @@ io.k8s.api.core.v1.VolumeDevice/name:
 - 26307ee3be6c949a 33A5A12: 파드에 있는 퍼시스턴트볼륨클레임의 이름과 일치해야 한다.
 io.k8s.api.core.v1.VolumeHealthCondition:
 - 561c949fcce77af9 A5A5A60: 볼륨의 헬스 이상을 보고하는 컨디션이다.
+- 376f931ab2ef2e31 A5A5A52: 볼륨에 관해 보고된 헬스 컨디션을 나타낸다.
+  a9f0554a1cdd84fd 8087fb759447e543 A9AAA52: 파드와 PVC 모두 status 필드에서 볼륨 헬스를 보고할 때 이 타입을 재사용한다.
 io.k8s.api.core.v1.VolumeHealthCondition/message:
 - 253e9ad03aef1f3f 34: 사람이 읽을 수 있는 설명이다.
   c9fb3caa7fe13510 0b74c37abe0ba989 A38: 메시지의 최대 길이는 1024바이트이다.
@@ -3690,14 +4578,36 @@ io.k8s.api.core.v1.VolumeHealthCondition/status:
 - 58259a62b77d6b72 A36: '"Inaccessible": 볼륨에 접근할 수 없다.'
 - 493e9f8851166597 A50: '"Degraded": 볼륨이 동작하지만 기능이 저하되어 있다.'
 - d2510fcb321f2b42 A3A37: '"DataLoss": 볼륨에서 데이터 손실이 감지되었다.'
+- 2f75776047b5a801 41: 기계가 파싱할 수 있는 헬스 범주이다.
+  928ac0d0fba577d0 0f48bb7964b96017 A16: 가능한 값은 다음과 같다.
+- 78f1c2d5c5a6a018 A53A25: '"Unknown": 드라이버가 알 수 없음을 뜻하는 헬스 상태나 쿠버네티스가 인식하지 못하는 상태를 보고했다.'
+  69ad992ddba0ee6d 915970f7115b176e A34: 볼륨을 정상으로 간주해서는 안 된다.
+- a487e27d30796c92 A24: '"Healthy": 볼륨이 정상이다.'
+- a21bf0ea1d717d24 A45A5A5A5A6AAA10: 이 필드는 CSI 명세 변경을 통해 VolumeHealthStatusType에 열거형 값이 추가되는 것을 허용한다.
+  bd44a35c2974bd55 abb543d0be77a265 A16AAA33A32: 향후 버전의 CSI 드라이버는 쿠버네티스 컴포넌트가 알지 못하는 헬스 컨디션을 내보낼 수 있다.
+- 05d2ae4dbe2e5804 A44A5A5A5A32: 값을 기록하는 쪽은 새로 들어온 VolumeHealthStatusType을 처리하는 방법을 알지 못하면 그 상태를 알 수 없음으로 분류할 수 있다.
+- 5e861df3d1335581 A36A5A5A5A3AAAA35: 값을 읽는 쪽은 새로운 VolumeHealthStatusType을 처리하는 방법을 알지 못하면 그 값을 반드시 헬스 보고 용도로만 사용해야 한다.
+- 283b70d6d8fc50a5 43: 볼륨에서 데이터 손실이 감지되었음을 나타낸다.
+- 5362f098aa87d819 55: 볼륨이 동작하지만 기능이 저하되어 있음을 나타낸다.
+- 12fc4cf3b848041a 52: 볼륨이 정상이며 아무 문제가 없음을 나타낸다.
+- 5c6291036f106e7e 34: 볼륨에 접근할 수 없음을 나타낸다.
+- 97ffd4aa3b4406fa 60A25: 드라이버가 알 수 없음을 뜻하는 헬스 상태나 쿠버네티스가 인식하지 못하는 상태를 보고했음을 나타낸다.
+  127a5dc923add0ff 915970f7115b176e A34: 볼륨을 정상으로 간주해서는 안 된다.
 io.k8s.api.core.v1.VolumeHealthStatus:
 - c5c2157f4398f295 A5A5A53AAA16: CSI 컨트롤러 플러그인이 보고한 볼륨 헬스 정보를 담는다.
+- 931dea2a307453eb A5A5A51AAA22: CSI 컨트롤러 플러그인 또는 노드 플러그인이 보고한 볼륨 헬스 정보를 담는다.
 io.k8s.api.core.v1.VolumeHealthStatus/healthConditions:
 - e58df028e9d79e55 50AAA16: CSI 컨트롤러 플러그인이 보고한 비정상 컨디션의 집합이다.
   8c7eda6d905aafea 6f52c592b23dac71 A33: 목록이 비어 있으면 비정상 컨디션이 없다는 뜻이다.
   041766e75b659e68 96af74948b026d28 A28: 컨디션은 최대 16개까지 보고할 수 있다.
+- 7d5951d1782c9f8e 6A46AAA6: CSI 플러그인이 보고한 헬스 컨디션의 집합이다.
+  0e050acc4945e782 96af74948b026d28 A28: 컨디션은 최대 16개까지 보고할 수 있다.
+  e55fe081338cb2fe 1fc9bcc72bbf5fa7 A18AAA59: 목록이 비어 있으면 CSI 드라이버가 볼륨 헬스를 지원하지 않거나 아직 보고하지 않았다는 뜻이다.
+  130004a33b84c3d4 4a270fbba8086fee A52A25: 드라이버가 볼륨 헬스를 지원하고 볼륨이 정상이면 Healthy 컨디션이 보고된다.
 io.k8s.api.core.v1.VolumeHealthStatus/lastTransitionTime:
 - 958749ba8df796a4 4A9A47: 컨디션 집합이 처음으로 현재와 같아진 시각이다.
+- 97dbe79c53e0401d 4A9A54: 현재의 (status, reason) 쌍 집합이 처음 나타난 시각이다.
+  10d1533cb465bbc7 177054dff64cb119 4A9A54A15: healthConditions의 메시지만 바뀌면 lastTransitionTime은 변경되지 않는다.
 io.k8s.api.core.v1.VolumeMount:
 - bd64f27c982a0e47 A5A25A21: 컨테이너 안의 볼륨 마운트를 나타낸다.
 io.k8s.api.core.v1.VolumeMount/bindMountOptions:
@@ -3710,6 +4620,7 @@ io.k8s.api.core.v1.VolumeMount/mountPath:
 - 1444fbfc3e428580 A52: 볼륨을 마운트할 컨테이너 내부 경로이다.
   c136dd7af4256f05 c3cfce3b9fa0cc46 A13: ''':''을 포함해서는 안 된다.'
 - 1444fbfc3e428580 A52: 볼륨을 마운트할 컨테이너 내부 경로이다.
+- cb01dffbf582e2e6 5A61: 볼륨을 마운트할 컨테이너 내부 경로이다.
 io.k8s.api.core.v1.VolumeMount/mountPropagation:
 - 2ac74774ec858204 5A84: 호스트에서 컨테이너로, 또는 컨테이너에서 호스트로 마운트가 전파되는 방식을 결정한다.
   b3611ed328ff6702 de5c8035ef853ac3 A9A4A10A9: 설정하지 않으면 MountPropagationNone이 사용된다.
@@ -3723,9 +4634,12 @@ io.k8s.api.core.v1.VolumeMount/mountPropagation:
   21254036c358a165 d6831421e06b453d A37A15: 참고로 이 모드는 리눅스 용어의 "private"에 해당한다.
 io.k8s.api.core.v1.VolumeMount/name:
 - 221264ae41296c09 A15A6A5: 볼륨의 Name과 일치해야 한다.
+- 6fd304965acd5362 16A6A5: 볼륨의 Name과 일치해야 한다.
 io.k8s.api.core.v1.VolumeMount/readOnly:
 - ac20eeccbc3aeabd A56: true이면 읽기 전용으로, 그렇지 않으면(false이거나 지정하지 않으면) 읽기/쓰기로 마운트된다.
   96d565256aa5014d 091922e67c5d0453 A14: 기본값은 false이다.
+- 2d7784716dadbdf1 4A60: true이면 읽기 전용으로, 그렇지 않으면(false이거나 지정하지 않으면) 읽기/쓰기로 마운트된다.
+  ab012184e093596b 091922e67c5d0453 A14: 기본값은 false이다.
 io.k8s.api.core.v1.VolumeMount/recursiveReadOnly:
 - 5c24b84065b0a99f A8A3A59: 읽기 전용 마운트를 재귀적으로 처리할지 여부를 지정한다.
 - 37e7a883e2184b05 A1A3A51: ReadOnly가 false이면 이 필드는 의미가 없으며 지정해서는 안 된다.
@@ -3737,11 +4651,17 @@ io.k8s.api.core.v1.VolumeMount/recursiveReadOnly:
 io.k8s.api.core.v1.VolumeMount/subPath:
 - b7e66f11569cde57 A61: 컨테이너에 마운트할 볼륨 내부 경로이다.
   78951a5a6e644c7e edfd70dd83c06fe2 A20: 기본값은 ""(볼륨의 루트)이다.
+- 75e2be7080301042 3A70: 컨테이너에 마운트할 볼륨 내부 경로이다.
+  0c88d2d3a0e41ef2 edfd70dd83c06fe2 A20: 기본값은 ""(볼륨의 루트)이다.
 io.k8s.api.core.v1.VolumeMount/subPathExpr:
 - 98340274679e31a8 A69: 컨테이너에 마운트할 볼륨 내부 경로이며 변수가 치환된다.
   f93a20ce469f1e07 917981583d84f2ba A17A2A35AAAAAAA40: SubPath와 비슷하게 동작하지만 환경 변수 참조 $(VAR_NAME)이 컨테이너의 환경 변수 값으로 치환된다.
   97cbdca758e124fc edfd70dd83c06fe2 A20: 기본값은 ""(볼륨의 루트)이다.
   c066494415f92b2c 96e7f3670379edc0 A2A3A6A2A23: SubPathExpr과 SubPath는 함께 사용할 수 없다.
+- 77c665e0af2af875 3A3A78: 컨테이너에 마운트할 볼륨 내부 경로이며 변수가 치환된다.
+  a0874eba37730e3f 917981583d84f2ba A17A2A35AAAAAAA40: SubPath와 비슷하게 동작하지만 환경 변수 참조 $(VAR_NAME)이 컨테이너의 환경 변수 값으로 치환된다.
+  0a4bbb0d7d59d1a0 edfd70dd83c06fe2 A20: 기본값은 ""(볼륨의 루트)이다.
+  63d0fd7c22f0bb21 96e7f3670379edc0 A2A3A6A2A23: SubPathExpr과 SubPath는 함께 사용할 수 없다.
 io.k8s.api.core.v1.VolumeMountStatus:
 - 38856c372608b579 A5A4A30: 볼륨 마운트의 상태를 나타낸다.
 io.k8s.api.core.v1.VolumeMountStatus/mountPath:
@@ -3788,6 +4708,7 @@ io.k8s.api.core.v1.VolumeProjection/podCertificate:
   5e0f48163ee14173 20fdf403a339b772 A119: 읽는 시점이 인증서 교체와 겹치면 읽어 들인 개인 키와 리프 인증서가 서로 맞지 않을 수 있다.
   b8125c67122396b6 32d62a870ec88a4a A76: 애플리케이션은 이런 상황인지 확인하고, 둘이 서로 맞을 때까지 다시 읽어야 한다.
 - 19d77478512dc56f A143: 발급할 인증서의 형식은 지정된 서명자가 정한다. 발급된 인증서의 사용 방법은 서명자 구현체의 문서를 참고한다.
+- d14e184bae9b6edb 3A102AAA14: 자동으로 교체되는 자격증명 번들(개인 키와 인증서 체인)을 파드에 프로젝션하여, 파드가 TLS 클라이언트나 서버로 동작할 때 사용할 수 있게 한다.
 io.k8s.api.core.v1.VolumeProjection/secret:
 - ec3ebe0ca1065759 44: 프로젝션할 시크릿 데이터의 정보이다.
 io.k8s.api.core.v1.VolumeProjection/serviceAccountToken:
@@ -3819,6 +4740,8 @@ io.k8s.api.core.v1.WeightedPodAffinityTerm:
 - 24485b24bc882e9c A26A7A2A7A51: 일치하는 모든 WeightedPodAffinityTerm 필드의 가중치를 노드별로 더하여 가장 선호하는 노드를 찾는다.
 io.k8s.api.core.v1.WeightedPodAffinityTerm/podAffinityTerm:
 - d5a94ce58723a5cc A7A51: '필수: 해당 가중치가 적용되는 파드 어피니티 조건이다.'
+- 77a0e9c7ab484fbf 3A7A57: 해당 가중치가 적용되는 파드 어피니티 조건이다.
+  c24dc72123eb94dd d0a3630555bbec7f 8: 필수이다.
 io.k8s.api.core.v1.WeightedPodAffinityTerm/weight:
 - ac46b4e1f3c0507e 47A7A13: 해당 podAffinityTerm과 일치할 때 부여되는 가중치이며, 범위는 1에서 100까지이다.
 io.k8s.api.core.v1.WindowsSecurityContextOptions:
@@ -3836,6 +4759,10 @@ io.k8s.api.core.v1.WindowsSecurityContextOptions/runAsUserName:
   656d0bb801628d3c bc5b8f562849c65f A53: 지정하지 않으면 기본값은 이미지 메타데이터에 지정된 사용자이다.
   9ac3d7a8bc82d385 ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
   1232425902bab701 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
+- 127320345dc27f8c 3A1A3A8A3A5A45: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 윈도우의 UserName이다.
+  c54af225f87ddf08 bc5b8f562849c65f A53: 지정하지 않으면 기본값은 이미지 메타데이터에 지정된 사용자이다.
+  69f413d017bf059a ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
+  f5b4e6f47ecaf36f 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
 io.k8s.api.core.v1.WorkloadReference:
 - a4387107603c79a4 A7A21A16A2A19A11: 파드가 속한 워크로드 오브젝트와 파드그룹을 나타낸다.
   e9c01a662a4c34ed 34e13452912d24e4 A69: 스케줄러는 이 정보를 바탕으로 워크로드 인식 스케줄링을 수행한다.

@@ -88,6 +88,10 @@ io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/borrowingLimitPercen
 - 2732c6e9a5a295cb A8AA6A6AA10A4A7: BorrowingCL(i) = round( NominalCL(i) * borrowingLimitPercent(i)/100.0 )
 - 74696abfa1a4eccf A129A6AA: 이 필드의 값은 100보다 클 수 있으며, 그러면 이 우선순위 수준은 자신의 명목 동시성 한도(NominalCL)보다 많은 좌석을 차용할 수 있다.
   e56fc496cc03321c 35d2d104f0f64479 A50: 이 필드를 `nil`로 두면 사실상 한도가 없다.
+- 4cceb0ebca6b89e0 9A4A94: 지정하면 이 우선순위 수준이 다른 우선순위 수준에서 차용할 수 있는 좌석 수를 제한한다.
+  6b5d72809f739dc6 af48f53e169697c1 A26A8A10A4A8AA68: 이 한도는 이 수준이 동시에 차용할 수 있는 총 좌석 수의 상한으로, BorrowingConcurrencyLimit(BorrowingCL)이라고 한다.
+  e42c607293f6b87a 67d5bd19528ff09d A66: 이 필드의 값은 이 수준의 명목 동시성 한도 대비 차용 한도의 비율이다.
+  c9ac63cd45f9c696 cd0b15df1dd1072d A81: nil이 아니면 0 이상의 정수여야 하며, 한도는 다음과 같이 계산한다.
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/lendablePercent:
 - f5ee85b353d0f8aa 8A38A6AA38: 이 수준의 NominalCL 중 다른 우선순위 수준이 차용할 수 있는 비율이다.
   67f90530be03a8e7 889989b9e636b563 A58: 이 필드의 값은 0 이상 100 이하여야 하며 기본값은 0이다.
@@ -161,6 +165,8 @@ io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec/exempt:
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec/limited:
 - 86aa4b87509861e3 41A19: Limited 우선순위 수준에서 요청을 처리하는 방법을 지정한다.
   82c67734f2291966 dc4145d260bd97f7 A39A6: '`type`이 `"Limited"`이면 `limited`에 값이 있어야 하고, 그렇지 않으면 값이 없어야 한다.'
+- 86aa4b87509861e3 41A19: Limited 우선순위 수준에서 요청을 처리하는 방법을 지정한다.
+  68df4622ec919f1b 4608ee69653348c1 A39A6: type이 `"Limited"`이면 이 필드에 값이 있어야 하고, 그렇지 않으면 값이 없어야 한다.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec/type:
 - bb81fab8a021f1a9 76: 이 우선순위 수준에서 요청 실행을 제한하는지 나타낸다.
   9b4e9883decc41af 6b9f7597fbc15278 A7A147: 값이 `"Exempt"`이면 이 우선순위 수준의 요청은 제한을 받지 않으며(따라서 큐에 들어가지 않는다) 다른 우선순위 수준에 제공되는 용량을 줄이지도 않는다.

@@ -67,6 +67,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionRequestSpec/intent:
 - 9d4e9ece5c08529e A73: Withdrawn은 요청자가 더 이상 대상의 축출을 원하지 않는다는 뜻이다.
   25dc0a6723ff461c 882e42c71d9b2aab A74: 같은 대상의 요청자가 모두 의도를 철회하면 축출이 취소된다.
   021d3dc8c2b6a5ae 4beacc9e4faefb20 A23: 취소의 결과는 다음과 같다.
+- 2ce5df061b67f8a9 65A74A23A29A45A10A42: 요청자가 더 이상 대상의 축출을 원하지 않는다는 뜻이다. 같은 대상의 요청자가 모두 의도를 철회하면 축출이 취소된다. 취소의 결과는 다음과 같다. - Inactive 상태의 응답자는 앞으로도 실행되지 않는다. - Active 상태의 응답자는 축출을 취소해야 한다. - Completed 또는 Interrupted 상태의 응답자는 아무 조치도 취해서는 안 된다.
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestSpec/requester:
 - 8e086771809ebc59 A45: '도메인 접두사가 있는 유효한 키(예: "acme.io/foo")여야 한다.'
   4a70b241a51559d2 f5a61e99133d8a5f A40: 도메인 이름 *.k8s.io와 *.kubernetes.io는 예약되어 있다.
@@ -145,6 +146,8 @@ io.k8s.api.lifecycle.v1alpha1.Requester/intent:
 - bfbbd0c4c3d87726 A29: Inactive 상태의 응답자는 앞으로도 실행되지 않는다.
 - 59a472b69141d76a A10A42: Completed 또는 Interrupted 상태의 응답자는 아무 조치도 취해서는 안 된다.
 - a72d6ecc5490650a A45: Active 상태의 응답자는 축출을 취소해야 한다.
+- d3db0f85376451d6 57: 요청자가 대상의 축출을 원한다는 뜻이다.
+- 38a0203d438c1d9c 65A58A23A29A45A10A42: 요청자가 더 이상 대상의 축출을 원하지 않는다는 뜻이다. 모든 요청자가 의도를 철회하면 축출이 취소된다. 취소의 결과는 다음과 같다. - Inactive 상태의 응답자는 앞으로도 실행되지 않는다. - Active 상태의 응답자는 축출을 취소해야 한다. - Completed 또는 Interrupted 상태의 응답자는 아무 조치도 취해서는 안 된다.
 io.k8s.api.lifecycle.v1alpha1.Requester/name:
 - 9056892f6dff90e2 67: 대상의 축출을 요청한 엔티티를 식별하는 데 사용한다.
 - 8e086771809ebc59 A45: '도메인 접두사가 있는 유효한 키(예: "acme.io/foo")여야 한다.'
@@ -205,3 +208,14 @@ io.k8s.api.lifecycle.v1alpha1.TargetResponder/state:
   2f38a6a166a37117 7a67034662b21d3e A26A58A7AAA75: 축출 API에 정의된 하트비트 기한(현재 20분) 안에 .status.responders[].heartbeatTime 필드가 업데이트되지 않으면 축출은 우선순위가 더 낮은 다음 응답자에게 넘어간다.
   16740dd4cf0ac72f 77a984c0cb5eaa5e A33: 응답자는 한 번에 하나만 액티브 상태일 수 있다.
 - cfd781b34e8dbb73 A66: Inactive는 응답자가 아직 이 축출 요청을 처리해서는 안 된다는 뜻이다.
+- c16f4219e8ecda73 57: 응답자가 실행 중이거나 곧 시작할 예정이라는 뜻이다.
+  ad4e923cf728ffd0 91b6a052e9667dd7 A8A18A8A35: 또한 evictionrequest-controller가 ResponderStatus에 startTime을 설정한 상태이다.
+  c61d7f7ae06946ea 093a338719bf3175 A120: 현재 액티브 상태인 응답자는 .status.responders에서 .name이 자신의 이름인 항목을 업데이트하는 방식으로 축출 절차에 참여해야 한다.
+  7df276b8f13f0983 6adb550158a40dd9 A8A91: ResponderStatus의 필드를 주기적으로 업데이트하여 축출 절차의 진행 상황이나 완료 여부를 보고해야 한다.
+  13a7cdfee1ffbab4 7a67034662b21d3e A26A58A7AAA75: 축출 API에 정의된 하트비트 기한(현재 20분) 안에 .status.responders[].heartbeatTime 필드가 업데이트되지 않으면 축출은 우선순위가 더 낮은 다음 응답자에게 넘어간다.
+  7485d39f348b6014 77a984c0cb5eaa5e A33: 응답자는 한 번에 하나만 액티브 상태일 수 있다.
+- 291630dd6ad80916 36: 응답자가 취소되었다는 뜻이다.
+  c4486cefdedab747 d9abca24cf416bd1 A20A7A26A25: 즉, 대상이 같고 .spec.intent의 의도가 Eviction인 이빅션리퀘스트가 없다.
+- aa465d62eba193c5 61A5A8A5: 응답자가 처리를 성공적으로 완료하고 ResponderStatus에 completionTime을 설정했다는 뜻이다.
+- bd029941cb6be41b 59: 응답자가 아직 이 축출 요청을 처리해서는 안 된다는 뜻이다.
+- 3254fcd56d568d04 62A5A8A20: 응답자가 시작하지 못했거나 ResponderStatus의 heartbeatTime을 제때 업데이트하지 못했다는 뜻이다.

@@ -68,6 +68,10 @@ io.k8s.api.resource.v1.CELDeviceSelector/expression:
 io.k8s.api.resource.v1.CapacityRequestPolicy:
 - f589e6b2e35f570a A7A6A44: 요청이 디바이스 용량을 소비하는 방법을 정의한다.
 - 64d0b13bfab1c80d A20A4A6A5: ValidRequestValues를 둘 이상 설정해서는 안 된다.
+- 25f3855ec2030528 A7A6A72: 요청이 디바이스 용량을 소비하는 방법과 디바이스가 카운터를 소비하는 방법을 정의한다.
+- ddf0a940fd052922 A9A5A7A6A8A6A10A5: DeviceCapacity.RequestPolicy와 Counter.ConsumptionPolicy에서 사용된다.
+  743f79362048407e c8627181e333cea3 A104: 카운터 소비에서 용량은 사용 가능한 카운터 값을 뜻하고, 요청은 디바이스에 필요한 카운터의 양을 뜻한다.
+  ae4f37de1f644267 57bd90337c4b4197 A67AAAA9A7A37A7A6A5A4: 두 경우 모두 기본값 선택, 올림, 범위 계산 방식이 같으며, DRAFractionalCapacityRange 기능 게이트와 CapacityRequestPolicyRange에서 설명하는 규칙도 똑같이 적용된다.
 io.k8s.api.resource.v1.CapacityRequestPolicy/default:
 - 6fa0850c127ba8ea A88A5A7A7: DeviceRequest의 Capacity에 이 용량의 항목이 없을 때 요청이 소비하는 양을 지정한다.
 io.k8s.api.resource.v1.CapacityRequestPolicy/validRange:
@@ -118,10 +122,41 @@ io.k8s.api.resource.v1.CapacityRequirements/requests:
 - 57e8664995244f21 A9A69: requestPolicy가 설정되어 있으면 기본 소비 용량은 그 정책에 따라 결정된다.
 - 8c991448cd4a8ac1 A99: 디바이스가 다중 할당을 허용하면 모든 요청을 합산한 양이 용량 값을 초과해서는 안 된다.
   997d35cf99800b69 88f6ab24a3061990 A53A64A12: 소비 용량은 requestPolicy가 정의되어 있으면 그에 따라 조정될 수 있으며, 리소스클레임의 status.devices[*].consumedCapacity 필드에 기록된다.
+- 7746bcd5f44c72f4 69: 서로 다른 리소스별 디바이스 용량 요청을 나타낸다.
+  b7094bcfef76fe6d 2346eede3753cbd2 A100A7: 요청한 각 이름은 디바이스 용량이나 공유 용량(디바이스가 consumesCounters로 참조하는 용량), 또는 둘 모두로 정의되어 있어야 한다.
+- 0380ac4e8d6a9509 A105: 디바이스별 용량의 경우 이 값은 디바이스의 가용 용량을 기준으로 필터링하는 추가 조건으로 사용된다.
+  151def2e116f0b37 7deb409a752baa45 A30AAA43A24: 의미상 `device.capacity[<domain>].<name>.compareTo(quantity(<request quantity>)) >= 0`을 사용한 CEL 셀렉터와 같다.
+  534178b3c34466d9 0dd7269511387832 A55A9: '예: device.capacity[''test-driver.cdi.k8s.io''].counters.compareTo(quantity(''2'')) >= 0.'
+- 70b77d09033ca4cb A3AAAA5A9A89: DRASharedConsumableCapacity가 활성화되어 있으면 요청한 용량이 디바이스별 용량 대신 공유 용량으로 제공될 수 있다.
+  bc2f539dd952aa3a f2fe6ffb1c61e155 A62: 둘 모두로 정의되어 있으면 두 용량이 각각 독립적으로 요청을 충족해야 한다.
+- 86dade462acd2f2c A84: 도메인 접두사는 생략할 수 있으며, 생략하면 기본값은 평가 중인 디바이스의 드라이버이다.
+  15dab5e3e8c62746 35ab28c2ca18ee48 A18A30A117: '예를 들어 "<driver>" 드라이버가 게시한 디바이스에서 "bandwidth: 1Gi"는 "<driver>/bandwidth: 1Gi"와 같으며, 그 디바이스에 도메인이 다른 "bandwidth" 용량이 더 있더라도 마찬가지이다.'
+  4bd2579e52097c26 5968acfb86385638 A77: 도메인이 다른 용량을 요청하려면 "example.com/bandwidth"처럼 도메인을 명시해야 한다.
+  cdb10c04b0dd6c88 b4b70d1ec783b791 A84A19A48: '"bandwidth: 1Gi"와 "<driver>/bandwidth: 2Gi"처럼 같은 드라이버 용량을 드라이버 이름을 도메인으로 붙인 형태와 붙이지 않은 형태로 함께 요청하면, 의미가 모호하므로 스케줄링이 오류와 함께 실패한다.'
+  816f01f618e29766 08782d4333dbdb88 A95: 일관성을 위해 이런 충돌은 값이 같아도 예외로 두지 않으며, 그 경우에도 오류이다.
+- 8c991448cd4a8ac1 A99: 디바이스가 다중 할당을 허용하면 모든 요청을 합산한 양이 용량 값을 초과해서는 안 된다.
+  508c6653bfd85743 98650fc57e2cad91 A53A64A12: 소비 용량은 requestPolicy가 정의되어 있으면 그에 따라 조정될 수 있으며, 리소스클레임의 status.devices[*].consumedCapacity 필드에 기록된다.
+- 7d5acf15e82dc8e5 A27: Requests의 항목은 최대 32개이다.
+  10da04b8c3c52458 679d04e9e18694b4 A25: 값은 음수여서는 안 된다.
 io.k8s.api.resource.v1.Counter:
 - 7cffdecf98c57020 A45: 디바이스와 관련된 수량을 나타낸다.
+- 9bc831ee9120414c A52: 카운터 집합에서 사용 가능한 수량을 나타낸다.
+io.k8s.api.resource.v1.Counter/consumptionPolicy:
+- 9954e6a1dc253a4d 11A40: 디바이스가 이 카운터를 소비하는 방법을 정의한다.
+  2fd19509346f0046 9c15c2f38635286b A70: 소비량은 정책에 따라 올림되며 정책의 한도를 충족해야 한다.
+- 4cf90cc9cde9d44f A60: 설정하지 않으면 디바이스는 사용 가능한 카운터 값 이하의 어떤 양이든 소비할 수 있다.
+  6b9f14980093a090 8d0cae703996aca7 A100: 필요한 양을 지정하지 않은 경우에 한하여, 정책 기본값이 설정되어 있으면 그 값이 사용되고 설정되어 있지 않으면 카운터의 전체 값이 사용된다.
+- b0cc22fb75074bd9 A113: 이미 할당된 디바이스의 고정 소비량은 현재 정책에 따라 확정되며, 정책의 한도를 위반하더라도 집계된다.
 io.k8s.api.resource.v1.Counter/value:
 - 9c6e9e6be6a30422 A52: 디바이스의 해당 카운터에서 사용 가능한 양이다.
+io.k8s.api.resource.v1.CounterRequirement:
+- 4013844df685d074 A6A51: 디바이스가 카운터를 얼마나 소비하는지 나타낸다.
+io.k8s.api.resource.v1.CounterRequirement/value:
+- d2efaef50339d7e7 39: 정적으로 소비되는 양을 정의한다.
+- 1ceeefd13e5758db A23A18: value와 valueFrom 중 정확히 하나를 지정해야 한다.
+io.k8s.api.resource.v1.CounterRequirement/valueFrom:
+- f05ba04db2979244 5A38A7A22: 리소스클레임에서 요청한 용량 값을 용량 이름으로 조회한다.
+  ba5d26b3298d3743 2e03f2361374dc15 A80: 그런 다음 드라이버가 정의한 정적 값 대신 조회한 값만큼 카운터에서 소비한다.
 io.k8s.api.resource.v1.CounterSet:
 - 0686c4c7bb4b36c1 A6A73A7A3: ResourcePool에 정의된 디바이스가 사용할 수 있는 카운터 집합을 이름과 함께 정의한다.
 - 9a0879b4aa52c1d2 A6A73A7A4: 리소스슬라이스에 정의된 디바이스가 사용할 수 있는 카운터 집합을 이름과 함께 정의한다.
@@ -133,6 +168,27 @@ io.k8s.api.resource.v1.CounterSet/counters:
 io.k8s.api.resource.v1.CounterSet/name:
 - 6e84574e17bf415e A32: 카운터 집합의 이름을 정의한다.
   4fc9302d2dca5f9b ab9e0f31eb2efba5 A8AAA5: DNS 레이블이어야 한다.
+io.k8s.api.resource.v1.CounterSetConsumption:
+- 8c103da925791708 A6A2A44A31: 할당 하나가 카운터 집합 하나에서 소비하는 확정된 valueFrom 소비량을 기록한다.
+  a71cca5514a66fda 9c0a2f109ea186c5 A12A5A6A9A43: 할당된 디바이스와 그 풀은 이 항목을 포함하는 DeviceRequestAllocationResult가 식별한다.
+- 8c5fbe11ad154245 A47A4A19: 예를 들어 디바이스 하나를 공유하는 두 할당이 "memory" 카운터에서 각각 2Gi와 3Gi를 소비할 수 있다.
+  cd33964fedde9704 8ade40e1592d895f A51A1: 각 결과는 자신의 양만 기록하며, 합치면 5Gi를 소비한다.
+  71159d569c370e89 67a2065247223e33 A32A8: 첫 번째 할당을 해제하면 3Gi가 소비된 상태로 남는다.
+  659c89b77cf03ed8 1cb13d67c6a72a45 A87A7A5: 디바이스가 고정 "slots" 카운터도 하나 소비한다면, 그 소비량은 현재 리소스슬라이스를 바탕으로 별도로 집계된다.
+  8c191698e1b063ca 055cb9a83fc77ee2 A89: 슬라이스 정의가 바뀌지 않으면 고정 소비량은 관리자용이 아닌 마지막 할당이 해제될 때까지 유지된다.
+io.k8s.api.resource.v1.CounterSetConsumption/counterSet:
+- d85e73d5fbc5f689 7A68: 이 항목을 포함하는 할당 결과에 지정된 풀의 카운터 집합을 식별한다.
+io.k8s.api.resource.v1.CounterSetConsumption/counters:
+- d5296d41cefc8246 68: 집합의 카운터마다 이 할당의 확정된 수량을 기록한다.
+  ba662692cc45b8dc 66da16b84bdc6d04 A56: 맵에는 카운터가 최대 32개 포함되며, 각 수량은 0 이상이어야 한다.
+io.k8s.api.resource.v1.CounterValueFrom:
+- c5c361cdd42dd122 A6A4A38A7A22: 리소스클레임에서 요청한 용량 값을 용량 이름으로 조회한다.
+io.k8s.api.resource.v1.CounterValueFrom/capacityName:
+- c4aec384fb59500d 8A44A7A4: 리소스클레임에서 요청할 수 있는 용량의 이름이다.
+  76f416e952659c82 cfc2e323dcdcb68e A122: 이때 카운터 값은 디바이스의 capacity 맵에 정의되는 디바이스별 용량과 달리, 디바이스 간에 공유되는 용량을 정의한다.
+  286ca7dc44e09af4 d1495aa8869752c1 A94: 용량은 보통 공유 용량과 디바이스별 용량 중 한쪽이지만, 양쪽에 같은 용량 이름을 사용해도 유효하다.
+  a970dbdc22d30e71 e7aa0fe8da58ab26 A34: 그 경우 두 용량이 모두 요청을 충족해야 한다.
+- e3da988a95ad396b A46A7A56: 이 이름에 도메인 접두사가 없으면, 용량 요청과 일치하는지 비교할 때 리소스슬라이스의 드라이버 이름이 도메인으로 사용된다.
 io.k8s.api.resource.v1.Device:
 - b989ea1deeb3839d A81: 속성을 기준으로 선택할 수 있는 개별 하드웨어 인스턴스를 나타낸다.
   7a69347cc656a5f0 f7268ca92a8e00c2 A37: 이름 외에 정확히 하나의 필드를 설정해야 한다.
@@ -188,6 +244,14 @@ io.k8s.api.resource.v1.Device/nodeAllocatableResources:
   2a782322aef47a38 7fe5ad9f3ce65949 A10AAAAAA28AAA55: 예를 들어 CPU DRA 드라이버는 전용 CPU를 할당하거나, 가속기 디바이스에 부수적으로 필요한 노드 메모리를 할당할 수 있다.
   629248794aae6217 2e531af06dd52417 A60: '이 맵의 키는 노드 할당 가능 리소스의 이름(예: "cpu", "memory")이다.'
   39db2b5c36b83e86 eeb917c46fcbe013 A41: 확장 리소스 이름은 키로 사용할 수 없다.
+- c71bf539a0bf706f 4A10A59AAA24: 이 디바이스를 노출하는 DRA 드라이버가 관리하는 노드 리소스의 매핑을 정의한다.
+  9a3a2edb7516de00 1c2436f19096535e A40A134: 여기에는 현재 v1.Node `status.allocatable`에 보고되는 리소스 중 확장 리소스가 아닌 것이 포함된다(https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#extended-resources 참고).
+  500b5a9b23182a90 9f0c49a37ca4c9e5 A51: '"cpu", "memory", "ephemeral-storage", hugepages가 그 예이다.'
+  2e53f76d90c078ea 6c25737be1b227cc A41A68AAA6: 이런 리소스는 파드 `spec`으로 요청하는 표준 방식 외에, 클레임으로 요청하여 DRA 드라이버가 할당하게 할 수도 있다.
+  2a782322aef47a38 7fe5ad9f3ce65949 A10AAAAAA28AAA55: 예를 들어 CPU DRA 드라이버는 전용 CPU를 할당하거나, 가속기 디바이스에 부수적으로 필요한 노드 메모리를 할당할 수 있다.
+  b4374f317c758ea1 348bc7fc355d3bd4 A89A3A10A40: 디바이스가 파드의 클레임에 할당되면 스케줄러는 mapping과 overhead에서 설명한 대로 이 리소스를 파드의 `status.extraNodeAllocatableResources`에 기록한다.
+  82241351be6cf61c 2e531af06dd52417 A60: '이 맵의 키는 노드 할당 가능 리소스의 이름(예: "cpu", "memory")이다.'
+  0ca0b55a4ff156bf eeb917c46fcbe013 A41: 확장 리소스 이름은 키로 사용할 수 없다.
 io.k8s.api.resource.v1.Device/nodeName:
 - 2c8b7618f7e11532 A3A45: 디바이스를 사용할 수 있는 노드를 식별한다.
 io.k8s.api.resource.v1.Device/nodeSelector:
@@ -197,6 +261,7 @@ io.k8s.api.resource.v1.Device/taints:
 - b6303e33afcbd458 A25: 테인트는 최대 16개이다.
   2e8807e49d9263fd 6cd321256ca538f3 A28A7A43A7A15: 리소스슬라이스에 테인트가 설정된 디바이스가 하나라도 있으면, 리소스슬라이스당 디바이스는 128개가 아니라 64개까지만 허용된다.
 - ea3ab479a1dd6e1a A25: 테인트는 최대 4개이다.
+- b2042dadca0c4059 47: 값이 있으면 드라이버가 정의한 테인트를 나타낸다.
 io.k8s.api.resource.v1.DeviceAllocationConfiguration:
 - a6c74a91b9308f47 A5A9A28A9A5: AllocationResult에 포함되는 구성이다.
 io.k8s.api.resource.v1.DeviceAllocationConfiguration/requests:
@@ -211,31 +276,46 @@ io.k8s.api.resource.v1.DeviceAllocationResult/config:
   4c73535f422290a8 0633e036291f7462 A44: 드라이버는 플래그를 기준으로 어느 쪽의 파라미터인지 구별할 수 있다.
 - b47a748cc8e094a4 A146: 어떤 구성 파라미터를 지원할지는 드라이버가 정하므로, 여기에는 할당 결과에 자신의 디바이스가 하나도 없는 드라이버의 구성 파라미터도 포함된다.
   3ff84218d09308c3 38515d645cfb4dca A50: 드라이버는 알 수 없는 구성 파라미터를 경고 없이 무시할 수 있다.
+- c1a368b25021e38f 64: 클레임과 클래스의 모든 구성 파라미터를 합친 것이다.
+  4504c4417ca78c00 0633e036291f7462 A44: 드라이버는 플래그를 기준으로 어느 쪽의 파라미터인지 구별할 수 있다.
 io.k8s.api.resource.v1.DeviceAllocationResult/results:
 - 126ab18e912a1674 A30: 할당된 모든 디바이스를 나열한다.
 io.k8s.api.resource.v1.DeviceAttribute:
 - 6048f42a1e1529f8 A5A34: 필드를 정확히 하나 설정해야 한다.
 io.k8s.api.resource.v1.DeviceAttribute/bool:
 - 5216370279c5f8da A3A21: true/false 값이다.
+- d468eaab877f9f6e 21: true/false 값이다.
 io.k8s.api.resource.v1.DeviceAttribute/bools:
 - b51c85f08c34249f A3A37: true/false 값 목록이며 비워 둘 수 없다.
+- a32521da73815914 37: true/false 값 목록이며 비워 둘 수 없다.
+- fa84ac0a4c015a36 A37AAAA3A3A36: 베타 필드이며 DRAListTypeAttributes 기능 게이트를 활성화해야 한다(기본적으로 활성화됨).
 io.k8s.api.resource.v1.DeviceAttribute/int:
 - 9b0fd9fff9f997b1 A2A13: 숫자이다.
+- 92c00de3489823f2 12: 숫자이다.
 io.k8s.api.resource.v1.DeviceAttribute/ints:
 - 7b145666a3ee92fe A2A29: 숫자 목록이며 비워 둘 수 없다.
 - 4dec0ac2f9e041e0 A39AAAA3A3A20: 알파 필드이며 DRAListTypeAttributes 기능 게이트를 활성화해야 한다.
+- a45b1d3f3d9ecf80 28: 숫자 목록이며 비워 둘 수 없다.
 io.k8s.api.resource.v1.DeviceAttribute/string:
 - 729617d699883f7c A5A13: 문자열이다.
   29efb2e47a29933d 0d5b166dd5f7d696 A28: 64자를 넘어서는 안 된다.
+- 0eb90aaac7dad1b0 15: 문자열이다.
+  3b9f35f113a4f953 0d5b166dd5f7d696 A28: 64자를 넘어서는 안 된다.
 io.k8s.api.resource.v1.DeviceAttribute/strings:
 - 938987998179d52f A5A29: 문자열 목록이며 비워 둘 수 없다.
   d8a6c0077fa9d5d6 7f9d5c42bfa6dcfe A38: 각 문자열은 64자를 넘어서는 안 된다.
+- 084fb27011198378 31: 문자열 목록이며 비워 둘 수 없다.
+  4ccf5e66fddf00e5 7f9d5c42bfa6dcfe A38: 각 문자열은 64자를 넘어서는 안 된다.
 io.k8s.api.resource.v1.DeviceAttribute/version:
 - 7a92a796638a5630 A6A46: semver.org 명세 2.0.0을 따르는 시맨틱 버전이다.
   bc0baa5bd17bf64b 0d5b166dd5f7d696 A28: 64자를 넘어서는 안 된다.
+- 505302d05e6a5b40 49: semver.org 명세 2.0.0을 따르는 시맨틱 버전이다.
+  3d35ea68e88804e5 0d5b166dd5f7d696 A28: 64자를 넘어서는 안 된다.
 io.k8s.api.resource.v1.DeviceAttribute/versions:
 - 7107e30278389296 A6A62: semver.org 명세 2.0.0을 따르는 시맨틱 버전 목록이며 비워 둘 수 없다.
   ce13a21a7b239803 dcc1503f6eca329b A45: 각 버전 문자열은 64자를 넘어서는 안 된다.
+- cf0b89625767a450 65: semver.org 명세 2.0.0을 따르는 시맨틱 버전 목록이며 비워 둘 수 없다.
+  380c51e066d72148 dcc1503f6eca329b A45: 각 버전 문자열은 64자를 넘어서는 안 된다.
 io.k8s.api.resource.v1.DeviceCapacity:
 - 2d333082147e8384 A5A46: 디바이스와 관련된 수량을 나타낸다.
 io.k8s.api.resource.v1.DeviceCapacity/requestPolicy:
@@ -252,8 +332,11 @@ io.k8s.api.resource.v1.DeviceClaim:
 io.k8s.api.resource.v1.DeviceClaim/config:
 - 47660b649cd2b545 A89: 이 클레임의 요청을 충족할 수 있는 여러 후보 드라이버의 구성을 담는다.
   fdd0579fd93cb896 642c93e2e15db032 A33: 클레임을 할당할 때는 무시된다.
+- c40ba99dc264d32c 87: 이 클레임의 요청을 충족할 수 있는 여러 후보 드라이버의 구성을 담는다.
+  aadf3d81dcf61472 642c93e2e15db032 A33: 클레임을 할당할 때는 무시된다.
 io.k8s.api.resource.v1.DeviceClaim/constraints:
 - d301db55911ea64c A74: 클레임에 할당되는 디바이스 집합은 이 제약 조건을 충족해야 한다.
+- 051b284538772c7e 70: 클레임에 할당되는 디바이스 집합은 이 제약 조건을 충족해야 한다.
 io.k8s.api.resource.v1.DeviceClaim/requests:
 - 56b14adcc6ddde36 A75: 서로 다른 디바이스를 요구하는 개별 요청이며 모두 충족되어야 한다.
   dc196e933f9799ce a959a22090c9ead7 A31: 비어 있으면 아무것도 할당할 필요가 없다.
@@ -297,8 +380,13 @@ io.k8s.api.resource.v1.DeviceClassSpec/extendedResourceName:
   0be8a09408bbfafa 6a5dca6a7712f157 A91: 두 클래스가 동시에 생성되었으면 클래스 이름이 사전순으로 앞서는 클래스를 선택한다.
 - 5f3bf4b2e5936584 A15: 베타 필드이다.
 - 0abc4ae801489d3d A17: 알파 필드이다.
+io.k8s.api.resource.v1.DeviceClassSpec/extendedResourceRequest:
+- 44ff4d212f8bc279 8A7A59A7A56: 스케줄러가 이 클래스의 확장 리소스를 충족하기 위해 생성하는 각 리소스클레임에서 디바이스 요청을 채우는 방법을 정의한다.
+- e9f56d785246d0a3 A39AAAA7A7A32AAAA9A7: 알파 필드이며 DRAExtendedResourceCapacity 기능 게이트를 활성화해야 한다. 이 기능 게이트는 DRAConsumableCapacity에 의존한다.
 io.k8s.api.resource.v1.DeviceClassSpec/selectors:
 - 61fedef8ba5d3796 A61: 클레임이 이 클래스로 요청하는 디바이스는 모든 셀렉터를 충족해야 한다.
+- bc44fa340fc65b51 35: 디바이스 셀렉터의 목록이다.
+  890c7664b6890572 61fedef8ba5d3796 A61: 클레임이 이 클래스로 요청하는 디바이스는 모든 셀렉터를 충족해야 한다.
 io.k8s.api.resource.v1.DeviceConstraint:
 - 7815f2133006f778 A5A42A7: Requests 외에 필드를 정확히 하나 설정해야 한다.
 io.k8s.api.resource.v1.DeviceConstraint/distinctAttribute:
@@ -394,6 +482,41 @@ io.k8s.api.resource.v1.DeviceRequestAllocationResult/consumedCapacity:
 - ee725dede251d603 A52A5A8A4: 각 디바이스의 총 소비 용량은 DeviceCapacity의 Value를 초과해서는 안 된다.
 - ff99a5dcb1c8e450 A61: 이 필드는 다중 할당을 허용하는 디바이스에만 채워진다.
   83a9aba0d2eb72a0 0630bcadd44191ce A57: 소비량이 0이더라도 모든 용량 항목이 포함된다.
+- ff99a5dcb1c8e450 A61: 이 필드는 다중 할당을 허용하는 디바이스에만 채워진다.
+  83a9aba0d2eb72a0 0630bcadd44191ce A57: 소비량이 0이더라도 모든 용량 항목이 포함된다.
+  fceaa12bcabfdf12 d15834e1d5e541f8 A71: 용량 이름의 도메인 접두사가 드라이버 이름과 같으면 접두사가 생략될 수 있다.
+- 0427bfc96c75a78f A7A27: ConsumedCapacity의 항목은 최대 32개이다.
+  c95ef702807a2e12 679d04e9e18694b4 A25: 값은 음수여서는 안 된다.
+io.k8s.api.resource.v1.DeviceRequestAllocationResult/consumedCounters:
+- 6a6293e9c820e2ab 8A27A100: 이 할당 결과가 가리키는 디바이스 하나의 확정된 valueFrom 소비량을 그 디바이스가 속한 풀의 카운터 집합별로 기록한다.
+  f7e0e9e5b4e007ee 90e814baed9dd85a A49: 각 결과는 요청에 따라 달라지는 양 중 자신의 몫만 기록한다.
+  e5eb4b3ae1c82ccf b564a56482c2e293 A96: 스케줄러는 관리자용이 아닌 할당 결과 전체에서 이 양을 합산하며, 같은 디바이스를 나누어 쓰는 여러 몫도 포함한다.
+  b8d22a22f972685d 48509eda67625ccd A85: 할당 하나를 해제하면 그 할당에 기록된 양이 해제되며, 다른 할당에 기록된 양은 바뀌지 않는다.
+- 55db4a677331ba73 A92A13: 수량은 할당 시점에 클레임의 해당 용량 요청을 바탕으로 확정되며, consumptionPolicy에 따른 올림도 반영된다.
+  056ee400339600c6 6feb46d41283b7eb A47: 따라서 요청량보다 클 수 있다.
+  e8fd4ae151b40a9f dc7273d5cd041c4f A117: 매핑된 용량 요청을 클레임에서 생략하면 공유 카운터의 정책 기본값을 소비량으로 사용하며, 기본값이 정의되어 있지 않으면 카운터의 전체 값을 사용한다.
+  dee593af8fc8e576 76f574ab0d3c429b A15A49: 수량이 0이더라도 확정된 valueFrom 카운터는 모두 포함된다.
+- f67a1deb0d6e4ea7 A61A7A36: 리소스슬라이스의 매핑, 기본값, 정책이 바뀌어도 기록된 양과 카운터 집합 참조가 계속 기준이 된다.
+  bde0e5833c2571b9 e4c7ae2856368e69 A78: 매핑이 바뀌어도 기존 할당의 소비량은 다른 카운터 집합으로 옮겨지지 않는다.
+  64ce4bcd7c4b079d 3608db0f2ccb72b7 AAA40A7A5: DRA 드라이버는 리소스슬라이스에 접근하지 않고도 이 양을 사용할 수 있다.
+- 2aa6d3fd16337cfc A39: 카운터의 고정 소비량은 여기에 기록되지 않는다.
+  e193c291b06c5689 70b893712cfa7bdc A48A7A25A79: 스케줄러는 현재 리소스슬라이스를 바탕으로 consumptionPolicy에 따른 올림을 반영하여 고정 소비량을 결정하며, 관리자용이 아닌 할당이 하나 이상 있는 (드라이버, 풀, 디바이스)마다 한 번씩 집계한다.
+  7eb368a03dff28ba 96298e387744bc6b A60: 디바이스 정의가 없으면 그 디바이스의 고정 소비량은 집계되지 않는다.
+  2923e15869f6891b 3f020ff28889f971 A94A42: 현재의 고정 소비량은 기록된 소비량(요청에 따라 달라지는 양)에 더해지며, 카운터를 valueFrom에서 value로 바꾸어도 기록된 양은 대체되지 않는다.
+- a2c6ba770d387e34 A44: 사용할 수 있는 총량은 여전히 현재 카운터 값으로 정해진다.
+  7bd88cea63678a8b 1045fca43b2745dd A113: 카운터를 기록된 소비량보다 작게 줄이면 카운터를 더 소비할 수 없게 되며, 기존 할당 결과는 변경되지 않는다.
+  3fd9b71fc5890350 44602a307e6823d4 A75A7A5: 할당된 디바이스가 현재 리소스슬라이스에 더 이상 없어도 기록된 양은 계속 집계된다.
+  998b104507e5e1f2 06594c874ab7cce5 A54: 존재하지 않는 카운터 집합이나 카운터를 참조하는 양은 무시된다.
+- 4c842a79cd2dc92d A7A49: 리소스슬라이스를 업데이트해도 기존 할당은 크기가 조정되거나 취소되지 않는다.
+  7e1754599d66678d 397cf93922562313 A114: 드라이버는 업데이트가 기존 할당과 계속 호환되도록 보장하거나, 영향을 받는 할당이 먼저 해제되도록 해야 한다.
+- 223d23d1baec9726 A49AAAA5A9A16: 이 필드는 DRASharedConsumableCapacity가 활성화되어 있을 때 관리자용이 아닌 할당에만 채워진다.
+  28d4e1f54b891cd2 126376fc10d2e3e5 A114: 필드가 없으면 요청에 따라 달라지는 소비량이 기록되지 않았다는 뜻이며, 기능이 활성화되기 전에 이루어진 할당도 여기에 해당한다.
+  3458b2aa92bad7ee 79bd99513588c136 A91: 이 필드가 없으면 스케줄러는 이 할당에서 요청에 따라 달라지는 카운터 소비량을 0으로 집계한다.
+  1f29982e9a4a17e2 ec2f0f6bef3162a0 A60A11: 디바이스의 현재 valueFrom 매핑으로 그 소비량을 재구성하지 않는다.
+- 93f901125eaaa787 A61A7A25: 목록에는 카운터 집합이 최대 2개(리소스슬라이스에서 디바이스 하나가 소비할 수 있는 최대 개수) 포함되며, 키는 카운터 집합 이름이다.
+  be26055169c08651 68b73db124895093 A60A7A5: 목록의 순서는 리소스슬라이스에 있는 카운터 집합이나 디바이스의 순서와 무관하다.
+io.k8s.api.resource.v1.DeviceRequestAllocationResult/pool:
+- 22c73261cc5b9e95 125: 이 이름과 드라이버 이름, 디바이스 이름 필드를 조합하여 할당된 디바이스를 식별한다(`<driver name>/<pool name>/<device name>`).
 io.k8s.api.resource.v1.DeviceRequestAllocationResult/request:
 - c7d7d3a84b28bda2 A71: 클레임의 요청 중 이 디바이스를 할당받은 요청의 이름이다.
   87c463094d11782b 59d8e2b4dbf0c621 A34A15A5A104: DeviceRequest의 firstAvailable 목록에 있는 하위 요청을 참조하는 경우, 이 필드는 <main request>/<subrequest> 형식으로 주 요청의 이름과 하위 요청의 이름을 모두 포함해야 한다.
@@ -407,6 +530,7 @@ io.k8s.api.resource.v1.DeviceRequestAllocationResult/skipNodeOperations:
   0399e7b2b1a532d7 d3451840e5c01f26 A13A7A12A3A48: 디바이스가 할당된 시점의 ResourceSlice.spec.skipNodeOperations 값을 복사한 것이다.
 io.k8s.api.resource.v1.DeviceRequestAllocationResult/tolerations:
 - 34dbb30a6295e1e5 A75: 디바이스가 할당된 시점에 요청에 지정되어 있던 모든 톨러레이션의 사본이다.
+- 6eeb5da57b5b4962 89: 디바이스가 할당된 시점에 요청에 지정되어 있던 모든 톨러레이션의 사본이다.
 io.k8s.api.resource.v1.DeviceSelector:
 - 1bd350c8d9c2ecca A5A33: 필드를 정확히 하나 설정해야 한다.
 io.k8s.api.resource.v1.DeviceSelector/cel:
@@ -433,6 +557,31 @@ io.k8s.api.resource.v1.DeviceSubRequest/name:
 io.k8s.api.resource.v1.DeviceSubRequest/selectors:
 - 6d0618b2ad018462 A110: 디바이스가 이 하위 요청의 후보가 되려면 충족해야 하는 기준을 정의한다.
   96981e42cbaef7f6 b28e1ef792f8248a A50: 모든 셀렉터를 충족하는 디바이스만 후보가 된다.
+io.k8s.api.resource.v1.DeviceTaint/effect:
+- 8d13804b71086cc2 98: 테인트의 효과로, 이 테인트를 용인하지 않는 클레임에 적용되며 그 클레임을 통해 이를 사용하는 파드에도 미친다.
+io.k8s.api.resource.v1.DeviceTaint/key:
+- b8f040dc56b6019b 36: 디바이스에 적용할 테인트 키이다.
+  9ae469941f8347d1 cebb8e3c18d1d1ad A15: 레이블 이름이어야 한다.
+io.k8s.api.resource.v1.DeviceTaint/value:
+- cde1d4a401e97356 46: 테인트 키에 대응하는 테인트 값이다.
+  980be538b6fa8fe3 788dfaac51f1cfbb A16: 레이블 값이어야 한다.
+io.k8s.api.resource.v1.DeviceTaintRuleSpec/taint:
+- bbaf47ddf81fcaba 47: 일치하는 디바이스에 적용되는 테인트이다.
+io.k8s.api.resource.v1.DeviceTaintSelector/all:
+- 0e9957565b6cab3b 71A72: true로 설정하면 클러스터에 있는 모든 드라이버의 모든 디바이스를 명시적으로 선택한다. driver, pool, device와 함께 사용해서는 안 된다. all이 true이면 이 세 필드 중 어느 것도 설정해서는 안 된다.
+- 411130b6da39c646 A146: 역사적인 이유로 driver, pool, device를 하나도 설정하지 않은 경우에도 모든 디바이스가 선택되지만, all을 설정하지 않고 그렇게 하는 방식은 사용 중단되었으며 향후 릴리스에서 거부될 수 있다.
+  b703d5fbb1f72c55 2b2c1b8ca6ecf70c A22: 대신 all을 명시적으로 설정한다.
+io.k8s.api.resource.v1.DeviceTaintSelector/device:
+- fb7715978609897b 34: 디바이스의 이름을 나타낸다.
+  01c39d4029460a54 e0fd733544830c5d A46: device를 설정하면 그 이름의 디바이스만 선택된다.
+  bdca9ee05b9f14bc 3fac27e8e5d57d53 A41: 이 필드는 slice.spec.devices[].name에 해당한다.
+io.k8s.api.resource.v1.DeviceTaintSelector/driver:
+- f297719c949e1ca1 21: 드라이버 이름이다.
+  826f0265252d5b2f e3b4dda78227bf8a A48: driver를 설정하면 그 드라이버의 디바이스만 선택된다.
+  0d2b6b3f7af880f0 a308872c0f260fbe A37: 이 필드는 slice.spec.driver에 해당한다.
+io.k8s.api.resource.v1.DeviceTaintSelector/pool:
+- 841c3681cc616025 17: 풀 이름이다.
+  ffb8076add15d0de 0ff3b9845a285f4d A42: pool을 설정하면 그 풀의 디바이스만 선택된다.
 io.k8s.api.resource.v1.DeviceToleration:
 - 4de376ad1c941b47 A2A7A8A5A104: 이 DeviceToleration이 붙은 리소스클레임은 일치 연산자 <operator>로 비교했을 때 <key,value,effect> 조합과 일치하는 모든 테인트를 용인한다.
 io.k8s.api.resource.v1.DeviceToleration/effect:
@@ -517,6 +666,14 @@ io.k8s.api.resource.v1.ExactDeviceRequest/tolerations:
 - dbd8d12779e320a2 A30: 톨러레이션은 최대 16개이다.
 - 9745bed0c5060996 A37AAAA5A16: 베타 필드이며 DRADeviceTaints 기능 게이트를 활성화해야 한다.
 - 77e07d22c4a0dc32 A39AAAA5A16: 알파 필드이며 DRADeviceTaints 기능 게이트를 활성화해야 한다.
+- 30f370664d049d5a 44: 값이 있으면 요청의 톨러레이션을 나타낸다.
+io.k8s.api.resource.v1.ExtendedResourceRequest:
+- 52353c40a73cae86 A7A7A96: 스케줄러가 확장 리소스용으로 생성하는 디바이스 요청에 복사할 필드를 정의한다.
+io.k8s.api.resource.v1.ExtendedResourceRequest/capacity:
+- fcf9443093d32e9d 69A7A56: 스케줄러가 이 클래스의 확장 리소스를 충족하기 위해 생성하는 모든 리소스클레임에서 요청할 고정 용량을 정의한다.
+- 90b6e7f487d91047 A107A5A45A98: 이 값은 이 클래스용으로 생성되는 각 디바이스 요청의 capacity에 수정 없이 복사되므로 DeviceRequest.capacity와 의미가 같다. 즉, 디바이스 할당마다 적용된다. 확장 리소스로 디바이스를 둘 이상 요청하는 파드는 그 용량을 파드당 한 번이 아니라 디바이스당 한 번씩 받는다.
+- 6f510352ea45ceb2 A64: 이 클래스가 선택하는 디바이스는 참조된 용량을 게시해야 한다.
+  cd1453e220756dac 3f7637151ca9bfad A97: 그렇지 않으면 셀렉터와 일치하는 디바이스가 없을 때와 마찬가지로 확장 리소스 요청을 충족할 수 없다.
 io.k8s.api.resource.v1.NetworkDeviceData:
 - 515d764a7ff992bd A6A5A53: 할당된 디바이스의 네트워크 관련 세부 정보를 제공한다.
   429e8cdb6310c5ec 4bad1c12f663e659 A102: 이 정보는 네트워크에서 디바이스를 구성하거나 식별하기 위해 드라이버나 다른 컴포넌트가 채울 수 있다.
@@ -539,12 +696,18 @@ io.k8s.api.resource.v1.NodeAllocatableMapping:
   095133504316e5c7 50654859dc9baeca A66A49A13A9: 매핑은 할당된 디바이스 수(deviceMultiplier 사용)나 특정 용량의 소비량(capacityKey와 capacityMultiplier 사용)으로 계산할 수 있다.
   7a848f482f4d4091 d7f9925853560e88 A31: 두 방식은 함께 사용할 수 없다.
   dbe56e392694b2d3 e3151e8de9f76bd4 A158: Kubelet은 클레임에서 매핑된 이 리소스 수량을 파드 수준 cgroup의 요청량과 한도에 모두 더하고, 클레임을 참조하는 컨테이너마다 컨테이너 수준 cgroup의 한도에도 더한다.
+- 1ebf5f0565e74468 A3A10A17AAA64A66A49A13A9A31A55A3A10A199: DRA 할당을 노드 할당 가능 리소스의 수량으로 직접 환산하는 방법을 정의한다. 매핑은 할당된 디바이스 수(deviceMultiplier 사용)나 특정 용량의 소비량(capacityKey와 capacityMultiplier 사용)으로 계산할 수 있다. 두 방식은 함께 사용할 수 없다. 스케줄러는 매핑된 수량을 파드의 `status.extraNodeAllocatableResources`에 기록한다. 파드 수준 항목의 요청량과 한도에 한 번 기록하고, 클레임을 참조하는 컨테이너마다 컨테이너 항목의 한도에도 기록하므로, 각 컨테이너는 그 수량을 모두 사용할 수 있고 파드 수준 항목은 이 컨테이너 전체의 총 사용량을 제한한다.
 io.k8s.api.resource.v1.NodeAllocatableMapping/capacityKey:
 - fb903d751ed8bd20 A7A65: '`spec.devices[*].capacity` 맵에 키로 정의된 용량 이름을 참조한다.'
   6e618eec9a337668 7717cbeef2ee8937 A89A91: 이 필드를 설정하면 (특정 클레임 할당의) `status.allocation.devices.results[*].consumedCapacity` 맵에서 이 키에 해당하는 값이 노드 할당 가능 리소스의 기준 수량이 된다.
   73bc3ef351c80ee0 520dcac03183a1f7 8A56: '`capacityMultiplier`도 설정해야 하며, 기준 수량에 그 값을 곱한다.'
   d53d418bac078e73 d4410bb0cfd5cb4a A59A93A58A1: '예를 들어 `spec.devices[*].capacity`에 "dra.example.com/memory": "128Gi" 항목이 있고 이 필드가 "dra.example.com/memory"로 설정되어 있으면, { "dra.example.com/memory": "4Gi" }를 소비하는 클레임 할당의 경우 노드 할당 가능 리소스 매핑의 기준 수량은 "4Gi"가 된다.'
   0c7f2d0d0036e973 37146c1f5386c356 A46A15A10A9: 노드 할당 가능 리소스의 양은 최종적으로 `consumedCapacity[capacityKey]` * `capacityMultiplier`이다.
+- d4410bb0cfd5cb4a A59A93A58A1: '예를 들어 `spec.devices[*].capacity`에 "dra.example.com/memory": "128Gi" 항목이 있고 이 필드가 "dra.example.com/memory"로 설정되어 있으면, { "dra.example.com/memory": "4Gi" }를 소비하는 클레임 할당의 경우 노드 할당 가능 리소스 매핑의 기준 수량은 "4Gi"가 된다.'
+  8883e6a93a6c99c8 37146c1f5386c356 A46A15A10A9: 노드 할당 가능 리소스의 양은 최종적으로 `consumedCapacity[capacityKey]` * `capacityMultiplier`이다.
+- 0e159ce9231d2592 A67: 이 예에서 "dra.example.com/memory"는 가상의 표준화된 용량 이름이다.
+  c68854dfc93e4ed6 6bff580138cbd4ad A51: 드라이버 고유의 용량에서는 드라이버 이름을 생략할 수 있다.
+  ef85d46f3de786cb 0ec010a8cfad9410 A19A73: consumedCapacity에 정의된 대로, 그 필드에는 용량 소비량이 드라이버 이름과 함께 기록될 수도 있고 드라이버 이름 없이 기록될 수도 있다.
 io.k8s.api.resource.v1.NodeAllocatableMapping/capacityMultiplier:
 - 9a2abb86d1e22f9a A7A59: 할당된 용량의 소비량에 곱하는 배수이다.
   41f8b4f167ded01b 15a964aec704b1f2 A22A7: '`capacityKey`가 설정된 경우에만 유효하다.'
@@ -561,9 +724,17 @@ io.k8s.api.resource.v1.NodeAllocatableOverhead:
 - a9f58792905afb75 A3A10A69: 디바이스를 할당할 때 발생하는 부가 리소스 오버헤드를 정의한다.
   1ad2111ae09df14c ff82446c9d5f951f A99: 오버헤드는 클레임을 참조하는 파드당 고정 비용이나 참조하는 컨테이너 수에 따른 가변 비용으로 지정하며, 둘을 함께 지정할 수도 있다.
   52a11789b9a57dd5 5d30476f84217988 A103: Kubelet은 클레임을 참조하는 컨테이너의 cgroup과 그 컨테이너가 속한 파드의 cgroup에 모두 이 오버헤드를 더한다.
+- a9f58792905afb75 A3A10A69: 디바이스를 할당할 때 발생하는 부가 리소스 오버헤드를 정의한다.
+  1ad2111ae09df14c ff82446c9d5f951f A99: 오버헤드는 클레임을 참조하는 파드당 고정 비용이나 참조하는 컨테이너 수에 따른 가변 비용으로 지정하며, 둘을 함께 지정할 수도 있다.
+  35a2ad8cda25ea49 7d638edf42e9b141 A49A3A10A25A8: 스케줄러는 perContainer에서 설명한 대로 오버헤드를 파드의 `status.extraNodeAllocatableResources`에 기록한다.
 io.k8s.api.resource.v1.NodeAllocatableOverhead/perContainer:
 - 9ff796ad1d26ed7a A2A48A79A7A2A5A2A86A7A2A2A2A8A2A9A38: 클레임을 참조하는 컨테이너마다 적용되는 오버헤드이다. 디바이스를 실제로 사용하는 컨테이너 수에 비례하여 늘어나는 오버헤드를 모델링한다. PerPod와 PerContainer를 모두 지정하면 클레임을 참조하는 각 파드에 할당되는 총 오버헤드는 Quantity = PerPod + (PerContainer * NumReferences) 식으로 계산한다. Kubelet은 이 오버헤드를 cgroup에 다음과 같이 반영한다.
 - cf389992a196d3fd A103A2A13: 이렇게 하면 어느 컨테이너든 파드 수준 오버헤드를 사용할 수 있고, 상위 cgroup은 PerPod가 정확히 한 번만 반영되도록 총 사용량을 제한한다.
+- f01b1e1c6ebbeb18 3A48A79A7A2A5A2A86A7A2A2A2A8A2A9A50A3A10A8: 클레임을 참조하는 컨테이너마다 적용되는 오버헤드이다. 디바이스를 실제로 사용하는 컨테이너 수에 비례하여 늘어나는 오버헤드를 모델링한다. PerPod와 PerContainer를 모두 지정하면 클레임을 참조하는 각 파드에 할당되는 총 오버헤드는 Quantity = PerPod + (PerContainer * NumReferences) 식으로 계산한다. 스케줄러는 이 오버헤드를 파드의 `status.extraNodeAllocatableResources`에 다음과 같이 기록한다.
+- 052812bca7bf6a8e A36A2A2A2A8A2A9: 파드 수준 항목(요청량과 한도)에는 PerPod + (PerContainer * NumReferences)가 기록된다.
+  30d5fd787ab23892 3d98f007fcf24ee5 A2A84A10A36: 재시작할 수 없는 초기화 컨테이너의 PerContainer는 파드의 전체 실행 기간에 걸쳐 반영되는 것이 아니라 파드의 리소스 최대치 계산에 반영된다(파드의 `spec.initContainers` 참고).
+- 7bc5359760dd68d0 A46A2A24A2A2A2A19: 클레임을 참조하는 각 컨테이너의 컨테이너 항목에는 요청량에 PerContainer가, 한도에 PerPod + PerContainer가 기록된다.
+- f7decdb17d7d6401 A101A2A13: 이렇게 하면 어느 컨테이너든 파드 수준 오버헤드를 사용할 수 있고, 파드 수준 항목은 PerPod가 정확히 한 번만 반영되도록 총 사용량을 제한한다.
 io.k8s.api.resource.v1.NodeAllocatableOverhead/perPod:
 - b4f64eb1928f16e5 A2A58: 이 노드에서 클레임을 참조하는 파드마다 한 번 적용되는 오버헤드이다.
   854bb540549292b3 1f4eaf3a3de370e3 A56: 클레임을 참조하는 모든 파드에 발생하는 고정 오버헤드이다.
@@ -668,6 +839,7 @@ io.k8s.api.resource.v1.ResourceClaimTemplate/spec:
 - 1ba30ac2caed0399 A11A7A23: 생성할 리소스클레임을 나타낸다.
 - b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
   bc6e8d10068a96ea 93053ba88cf666f3 AA7A39A39: 컨트롤 플레인은 필요할 때 파드용 리소스클레임을 생성하며, 그 후에는 업데이트하지 않는다.
+- b991a793dd331a28 16A7A23: 생성할 리소스클레임을 나타낸다.
 io.k8s.api.resource.v1.ResourceClaimTemplateList:
 - 16a2cedbce734d80 A7A4A7A32: 클레임 템플릿 목록이다.
 io.k8s.api.resource.v1.ResourceClaimTemplateList/items:
@@ -677,6 +849,8 @@ io.k8s.api.resource.v1.ResourceClaimTemplateSpec:
 io.k8s.api.resource.v1.ResourceClaimTemplateSpec/metadata:
 - 41e696671cf55f39 A5A56A7A18: 리소스클레임을 생성할 때 그 클레임에 복사할 레이블과 어노테이션을 담을 수 있다.
   6a3710477b7ef028 8041fe4efe093384 A55: 그 밖의 필드는 허용되지 않으며 검증 중에 거부된다.
+- ddc119f8d0d5e9d7 61A7A18: 리소스클레임을 생성할 때 그 클레임에 복사할 레이블과 어노테이션을 담을 수 있다.
+  ccf64eba010c08a3 8041fe4efe093384 A55: 그 밖의 필드는 허용되지 않으며 검증 중에 거부된다.
 io.k8s.api.resource.v1.ResourceClaimTemplateSpec/spec:
 - 2931491a835d7467 A9A7A4: 리소스클레임의 명세이다.
   fed35312981fa694 113b83fcd72b95a0 A39A7A35: 전체 내용이 이 템플릿에서 생성되는 리소스클레임에 그대로 복사된다.
@@ -715,6 +889,7 @@ io.k8s.api.resource.v1.ResourceSlice:
   d5309fcba926cd9a d6ae8de77b4cef9c A70: 대신 드라이버는 노드 셀렉터를 사용하여 디바이스를 어디에서 사용할 수 있는지 지정할 수 있다.
 io.k8s.api.resource.v1.ResourceSlice/spec:
 - 02067696f4c62951 A41: 드라이버가 게시한 정보를 담는다.
+- e4988bb0834b194c 46: 드라이버가 게시한 정보를 담는다.
 io.k8s.api.resource.v1.ResourceSliceList/items:
 - f01b8056fe8ac9a7 A23A7A5: 리소스슬라이스 목록이다.
 io.k8s.api.resource.v1.ResourceSliceSpec:
@@ -794,6 +969,10 @@ io.k8s.api.resource.v1alpha3.DeviceTaintRuleSpec/deviceSelector:
   c03b9406742597a5 6ce2117bf236e324 A49: 셀렉터의 기준을 모두 충족하는 디바이스만 일치한다.
   7f49b942321619cb 2a666e553bade960 A32: 빈 셀렉터는 모든 디바이스와 일치한다.
   cab94941cac047ad 640c73f8b1e3c937 A34: 셀렉터가 없으면 어떤 디바이스도 일치하지 않는다.
+io.k8s.api.resource.v1alpha3.DeviceTaintSelector/device:
+- bde63e11e45d47bd 26: 디바이스의 이름이다.
+  278fd2e78500e355 e0fd733544830c5d A46: device를 설정하면 그 이름의 디바이스만 선택된다.
+  4084b9b23f44b85d 3fac27e8e5d57d53 A41: 이 필드는 slice.spec.devices[].name에 해당한다.
 io.k8s.api.resource.v1alpha3.DeviceTaintSelector/deviceClassName:
 - 06df896a485bbd09 A1A5A4A68: DeviceClassName을 설정하면 그 클래스에 정의된 셀렉터를 충족하는 디바이스만 선택된다.
   4ccb7c806c0e2c38 4b3d81029abcc21f A38: 이 필드는 class.metadata.name에 해당한다.
@@ -863,12 +1042,18 @@ io.k8s.api.resource.v1alpha3.ResourcePoolStatusRequest:
 - 93b0a1b37cef768f A7A3A5A78: ResourcePoolStatusRequest는 지정한 필터에 따라 리소스 풀 상태를 한 번 계산하도록 요청한다.
   52f7b9aa7e58cc92 c533722198c61409 A67: 상태가 설정되면 요청은 완료된 것으로 간주되며 다시 처리되지 않는다.
   e251e36d45d2b5e4 697e999cd625d8ec A58: 최신 정보를 얻으려면 요청을 삭제하고 다시 생성해야 한다.
+- 93b0a1b37cef768f A7A3A5A78: ResourcePoolStatusRequest는 지정한 필터에 따라 리소스 풀 상태를 한 번 계산하도록 요청한다.
+  9616483fc04e04b5 21ef800ac46055de A13A9A44: 상태에 Complete 또는 Failed 컨디션이 설정되면 요청은 다시 처리되지 않는다.
+  c165551b72ba26ce 697e999cd625d8ec A58: 최신 정보를 얻으려면 요청을 삭제하고 다시 생성해야 한다.
 io.k8s.api.resource.v1alpha3.ResourcePoolStatusRequest/spec:
 - 312d328574868882 A53: 상태에 포함할 풀을 고르는 필터를 정의한다.
   1b71b973040da53b 298a11a19c4c0a6b A28: 명세는 한번 생성되면 변경할 수 없다.
 io.k8s.api.resource.v1alpha3.ResourcePoolStatusRequest/status:
 - a0a907302ee1361f A58: 컨트롤러가 풀 상태를 계산하여 이 필드에 채운다.
   e3ffd54e5a339256 645805dcbe80ce1e A81: status가 nil이 아니면 요청은 완료된 것으로 간주되며 오브젝트 전체를 변경할 수 없게 된다.
+- a0a907302ee1361f 59: 컨트롤러가 풀 상태를 계산하여 이 필드에 채운다.
+  758aacad960be0c6 8505bfcf9aedba74 A71A6A2A13: 풀이 아직 게시되는 중이면 컨트롤러는 WaitingForPools 컨디션만 있는 상태를 먼저 설정할 수 있다.
+  94d1bf3dd6ae70e7 692f0d2c90708781 A13A9A45: 상태에 Complete 또는 Failed 컨디션이 설정되면 오브젝트 전체를 변경할 수 없게 된다.
 io.k8s.api.resource.v1alpha3.ResourcePoolStatusRequestList/items:
 - 3838433a74330340 A15A7A3A5A7: ResourcePoolStatusRequest 목록이다.
 io.k8s.api.resource.v1alpha3.ResourcePoolStatusRequestSpec:
@@ -897,6 +1082,10 @@ io.k8s.api.resource.v1alpha3.ResourcePoolStatusRequestStatus/conditions:
   05b8e14b18026661 6d88e39937099e36 A17A13A44: 상태가 채워질 때는 type=Complete 또는 type=Failed인 컨디션이 항상 설정된다.
 - 73c18c8ce6042be6 A7A45: '"Complete": 요청이 성공적으로 처리되었으면 True'
 - a409b9c9aa7a55ac A5A36: '"Failed": 요청을 처리하지 못했으면 True'
+- 48cf7b37918c1ccd 53: 요청의 상태 정보를 제공한다.
+  f975c46a57bb6e60 8de9351017152765 A40A13A5: 최종 상태에는 type=Complete 또는 type=Failed인 컨디션이 항상 있다.
+  e5cc7cd5c8bcaca5 7cffe10c6f1bd18f A24A6A2A4A18A21: 그 전에는 WaitingForPools=True만 있는 상태가 설정될 수 있으며, 이 상태의 poolCount는 0이고 pools는 비어 있다.
+- bde4265f238b5d6c A6A2A4A44: '"WaitingForPools": 컨트롤러가 불완전한 풀을 기다리는 동안 True'
 io.k8s.api.resource.v1alpha3.ResourcePoolStatusRequestStatus/poolCount:
 - b535e25f2d52dd84 A3A77: 응답이 잘렸는지와 관계없이 필터 기준과 일치한 풀의 총수이다.
   a181855dcc409667 73e2aa915a41661f A70: 응답이 잘린 경우에도 풀이 몇 개 있는지 이 값으로 알 수 있다.
@@ -921,8 +1110,10 @@ io.k8s.api.resource.v1alpha3.ShareableSummaryStatus/capacity:
 - db700396f28b84b5 A91: 공유 가능한 용량 키별로 풀 전체의 총량, 소비량, 가용량을 합산하여 보고한다.
 io.k8s.api.resource.v1alpha3.ShareableSummaryStatus/fullyAvailableDevices:
 - 17bff9180262d951 A4A8A57: 공유 가능한 디바이스 중 용량이 전혀 소비되지 않은 디바이스 수이다.
+- 6d50fb14e80ff075 5A8A74: 공유 가능한 디바이스 중 관리자 접근용 외에는 할당이 없는 디바이스 수이다.
 io.k8s.api.resource.v1alpha3.ShareableSummaryStatus/partiallyAvailableDevices:
 - abf88adf654c050e A8A8A68: 공유 가능한 디바이스 중 용량이 전부가 아닌 일부만 소비된 디바이스 수이다.
+- 9a2b9860674a3da3 9A8A111: 공유 가능한 디바이스 중 관리자 접근용이 아닌 할당이 하나 이상 있는 디바이스 수이며, 남은 용량과는 관계없다.
 io.k8s.api.resource.v1beta1.BasicDevice:
 - 4b1d45e23121b3fc A4A29: 디바이스 인스턴스 하나를 정의한다.
 io.k8s.api.resource.v1beta1.BasicDevice/bindingFailureConditions:
@@ -980,9 +1171,13 @@ io.k8s.api.resource.v1beta2.DeviceCapacity/value:
 - 1501f374e7cf7c2d A53: 디바이스의 해당 용량 중 사용 가능한 양이다.
 io.k8s.api.resource.v1beta2.DeviceClass:
 - b2076fb1a4804395 A38A6A7A20: 알파 타입이며 DynamicResourceAllocation 기능 게이트를 활성화해야 한다.
+io.k8s.api.resource.v1beta2.DeviceClassSpec/selectors:
+- a3d1c1aaf0136c25 59: 클레임이 이 클래스로 요청하는 디바이스는 이 셀렉터를 모두 충족해야 한다.
 io.k8s.api.resource.v1beta2.DeviceConstraint/matchAttribute:
 - 488c5bc87108fae3 A6AAAA3A3A162: DRAListTypeAttributes 기능 게이트가 활성화되면 값을 집합으로 비교하므로(즉, 요소의 순서와 중복은 무시한다) 값이 목록인 속성은 모든 디바이스에 공통된 값이 하나 이상 있을 때 일치한다.
   084a03fed9000b19 76e05c5b9c81d674 A60: 스칼라 값은 하위 호환성을 위해 요소가 하나인 집합으로 취급된다.
+io.k8s.api.resource.v1beta2.DeviceRequestAllocationResult/pool:
+- 37240626c647643c 109: 풀 이름과 드라이버 이름, 디바이스 이름 필드를 조합하여 할당된 디바이스를 식별한다(`<driver name>/<pool name>/<device name>`).
 io.k8s.api.resource.v1beta2.DeviceTaint:
 - 7445ba07a099c21b A116: 이 테인트가 붙은 디바이스는 테인트를 용인하지 않는 모든 클레임에 "effect"로 지정한 효과를 적용하며, 이 효과는 그 클레임을 사용하는 파드에도 이어진다.
 io.k8s.api.resource.v1beta2.DeviceTaint/effect:
@@ -1044,6 +1239,9 @@ io.k8s.api.resource.v1beta2.DeviceTaintSelector/device:
 - e0fd733544830c5d A46: device를 설정하면 그 이름의 디바이스만 선택된다.
   1f2d4c59848ba421 3fac27e8e5d57d53 A41: 이 필드는 slice.spec.devices[].name에 해당한다.
 - ae7c285378ad52c3 A68: 필수는 아니지만, 대상을 명확히 하려면 driver와 pool도 함께 설정해야 할 수 있다.
+- 5cd06b208b601bcc 21: 디바이스 이름이다.
+  0e99f240f6820d7a e0fd733544830c5d A46: device를 설정하면 그 이름의 디바이스만 선택된다.
+  9c590cd0283b7612 3fac27e8e5d57d53 A41: 이 필드는 slice.spec.devices[].name에 해당한다.
 io.k8s.api.resource.v1beta2.DeviceTaintSelector/driver:
 - e3b4dda78227bf8a A48: driver를 설정하면 그 드라이버의 디바이스만 선택된다.
   2c1c44ba645726b1 a308872c0f260fbe A37: 이 필드는 slice.spec.driver에 해당한다.

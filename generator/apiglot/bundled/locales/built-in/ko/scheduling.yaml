@@ -14,6 +14,14 @@ io.k8s.api.scheduling.v1.PriorityClass/value:
   797e0d6081ae5c19 6f68379eec69d8cc A81: 명세에 이 클래스의 이름을 지정한 파드에 실제로 부여되는 우선순위이다.
 io.k8s.api.scheduling.v1.PriorityClassList:
 - 1467d399cc42d5bc A7A4A33: 프라이어리티클래스 목록이다.
+io.k8s.api.scheduling.v1.WorkloadTopologyConstraint:
+- 8cb35746037d36ec A7A7A78: 워크로드 컨트롤러가 관리하는 파드 집합의 토폴로지 제약 조건을 정의한다.
+io.k8s.api.scheduling.v1.WorkloadTopologyConstraint/key:
+- 6328a5960ce08052 61: 토폴로지 도메인을 나타내는 노드 레이블의 키이다.
+  f6c95633339dde7f 6ade9107c1253ff3 A15A2A6A8A2A46: 파드그룹(또는 컴포지트파드그룹)의 모든 파드는 같은 도메인 인스턴스에 함께 배치되어야 한다.
+  1580bc40fcf41fab 8b50706616fe496c A82: 같은 템플릿으로 만든 그룹이라도 서로 다른 도메인 인스턴스에 배치될 수 있다.
+  9bb3030ec66b9f39 4f525ae0371bb09a A89A2A4A8A2A29: 이 레이블이 없거나 값이 비어 있는 노드는 어느 도메인 인스턴스에도 속하지 않으므로, 파드그룹/컴포지트파드그룹의 파드를 그런 노드에 스케줄링할 수 없다.
+  1e4bac7291dbb8a5 b9566d4018b387f5 A31: '예: "topology.kubernetes.io/rack"'
 io.k8s.api.scheduling.v1alpha1.PodGroup:
 - 9a87173fcb823d7a A2A51: 파드그룹(PodGroup)은 스케줄링 정책을 공유하는 파드 집합을 나타낸다.
 io.k8s.api.scheduling.v1alpha1.PodGroup/name:
@@ -322,8 +330,39 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupStatus/conditions:
 - e1a7d4884bf63162 A17A8A2A4A8A17: 'CompositePodGroupInitiallyScheduled 컨디션의 알려진 사유:'
 io.k8s.api.scheduling.v1alpha3.SingleCompositeDisruptionMode:
 - ea5781b72502ca7c A5A8A9A33A8A2A42: 컴포지트파드그룹의 개별 하위 그룹을 독립적으로 중단하거나 선점할 수 있음을 나타낸다.
+io.k8s.api.scheduling.v1alpha3.TopologyConstraint/key:
+- 6328a5960ce08052 61: 토폴로지 도메인을 나타내는 노드 레이블의 키이다.
+  8b0b482083084462 d2f9378e390368cf A15A2A46: 파드그룹의 모든 파드는 같은 도메인 인스턴스에 함께 배치되어야 한다.
+  6a5824a49316369a cf688def528f2005 A8A2A65A2A4A7: 같은 PodGroupTemplate으로 만든 파드그룹이라도 서로 다른 도메인 인스턴스에 배치될 수 있다.
+  9fbe99762a863841 f56ff34327dcfe85 A89A2A29: 이 레이블이 없거나 값이 비어 있는 노드는 어느 도메인 인스턴스에도 속하지 않으므로, 파드그룹의 파드를 그런 노드에 스케줄링할 수 없다.
+  15b0727d317e9b94 b9566d4018b387f5 A31: '예: "topology.kubernetes.io/rack"'
 io.k8s.api.scheduling.v1beta1.AllDisruptionMode:
 - 1f09f7d6cb9e983b A2A9A50: 하위 항목을 중단할 때는 모두 함께 중단해야 함을 나타낸다.
+io.k8s.api.scheduling.v1beta1.CompositeGangSchedulingPolicy/minGroupCount:
+- 891fddc2408464d2 3A4A116: 스케줄러가 그룹 전체를 받아들이는 데 필요한 최소 하위 그룹 수로, 같은 시점에 스케줄링 가능하거나 이미 스케줄링된 하위 그룹을 센다.
+  ab9fad684a4f058d bb17e2c356bc2ecc A23: 양의 정수여야 한다.
+  9d8342c1371d0bcc 83d208c3f4e390cc A41: 워크로드 스케일링을 지원하기 위해 이 필드는 변경할 수 있다.
+- 5f62f32938bfa6a9 A56: 스케줄러는 최종적 일관성 모델로 동작한다는 점에 유의한다.
+  4f706e2a4955381d ff65f6fdaa2f5079 A11A4A75: 전파 지연 때문에 minGroupCount 업데이트가 스케줄링 결정에 즉시 반영되지 않을 수 있다.
+  dc4fd93349adbf42 3b404c106a3b89aa A4A4A102: 해당 그룹의 스케줄링 사이클이 진행되는 동안 minGroupCount를 업데이트하면 새 값이 다음 사이클 전까지는 적용되지 않을 수 있다.
+  e64b62b0a93a20e3 b82d4b00e90a5a9c A10A4A142: 또한 minGroupCount는 스케줄링 중에만 적용되므로, 이 필드의 변경은 이미 스케줄링된 파드에는 영향을 주지 않고 이후 사이클에서 평가되는 파드에만 반영된다.
+io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy:
+- 4428cfa303e533d3 A8A2A4A9A42A8A2A4: 컴포지트파드그룹의 스케줄링 구성을 정의한다.
+  a8d0fa63e07c744d 5dd9d013ae92b088 A24: 정책을 정확히 하나 설정해야 한다.
+  6cc56df1e8857676 288acce95ce0e6ab A48A6A8: 정책은 생성할 때 Basic 또는 Gang 필드를 설정하여 선택한다.
+  e3f8ec6d75ab4237 2bc81ec7400969d3 A2A8A2A35: 생성 후에는 컴포지트파드그룹의 정책을 바꿀 수 없다.
+  5295ed464e478f3a ed89958e4010ebbe A80: 선택한 정책 안의 필드 중 변경이 허용된 필드는 생성 후에도 업데이트할 수 있다.
+io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy/basic:
+- 72d266ad0999116f 77: 이 컴포지트 그룹에 속한 그룹을 서로 독립적으로 스케줄링하도록 지정한다.
+  71a1f6bd85b38007 6fd2e87bf4b5f0cc A97: 그룹을 생성할 때 이 필드를 설정하면 그룹에 기본 스케줄링이 적용되며, 이후에는 이 필드를 변경할 수 없다.
+io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy/gang:
+- 637617fa7fb8685c 89A99A5A4A15A51: 이 컴포지트 그룹에 속한 그룹을 모두 스케줄링하거나 하나도 하지 않도록 지정한다. 그룹을 생성할 때 이 필드를 설정하면 그룹에 갱 스케줄링이 적용된다. 이후에는 이 필드를 설정하거나 해제할 수 없다. 갱 스케줄링 정책의 minGroupCount 필드는 그룹을 생성한 후에도 변경할 수 있다.
+io.k8s.api.scheduling.v1beta1.CompositePodGroupStatus/conditions:
+- 010290ec88bb333f A8A37A8A2A33: '"Scheduled": 이 컴포지트파드그룹에 속한 필수 하위 그룹과 파드가 모두 성공적으로 스케줄링되었다.'
+- 15bf09dab0acf670 A12A2A8A2A51A4A63: '"Unschedulable": 컴포지트파드그룹의 하위 트리를 배치하지 못했다. 예를 들어 minGroupCount 미충족, 배치 제약 조건, 하위 그룹에 필요한 용량 부족이 원인일 수 있다.'
+- 37f4028fadf926c3 A8A2A4A4A2A8A2A77: '"CompositePodGroupError": 런타임 검증 중에 유효하지 않은 그룹 구조가 감지되어 컴포지트파드그룹을 스케줄링할 수 없다.'
+  ba7cdf89ec755dd7 71e4773c8f47bd50 A122A8: 구체적인 구조 위반 내용(순환 감지, 최대 깊이 5 초과, 서로 다른 여러 워크로드 참조 등)은 `message` 필드에 담긴다.
+- 44f47305a000cbce A9A1A8A2A8A2A57A8A2A5A2A7A3: '"PreemptionByScheduler": 우선순위가 더 높은 컴포지트파드그룹, 파드그룹, 파드의 자리를 마련하기 위해 스케줄러가 컴포지트파드그룹을 선점했다.'
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate:
 - eddb43d24db4c148 A8A2A4A30A8A2A25: 컴포지트파드그룹의 템플릿이며 스케줄링 정책을 포함한다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/compositePodGroupTemplates:
@@ -354,11 +393,17 @@ io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/priority:
   3ece5eb4ce19d0f4 dbbc02d8bf4d1797 A43A7A4A3: 어드미션 컨트롤러는 PriorityClassName을 바탕으로 이 필드를 채운다.
   1f112ee215b779a0 8a09108236d0e20b A36: 값이 클수록 우선순위가 높다.
   941234c2ccda76ab b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
+- 34eda90eae371aa3 71: 이 템플릿으로 생성되는 컴포지트파드그룹의 우선순위 값이다.
+  a7559d2fcca6d936 b74b05a1d0c2a54a A73: 여러 시스템 컴포넌트가 이 필드로 컴포지트파드그룹의 우선순위를 파악한다.
+  c997bceb21bf9857 8a09108236d0e20b A36: 값이 클수록 우선순위가 높다.
+  57b5c58d032d8781 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/priorityClassName:
 - 0285c5a7d70ba90a 8A4A100: 이 템플릿으로 생성되는 컴포지트파드그룹을 스케줄링할 때 고려할 우선순위를 나타낸다.
   46bae437e5bed02a 457ce252b6e28315 A94: 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
   195c8bf6dff1d79c e97f4109db191eba A77: 기본 클래스도 없으면 이 템플릿으로 생성되는 컴포지트파드그룹의 우선순위는 0으로 설정된다.
   db1e841f943dc238 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
+- 0285c5a7d70ba90a 8A4A100: 이 템플릿으로 생성되는 컴포지트파드그룹을 스케줄링할 때 고려할 우선순위를 나타낸다.
+  e6f86d08fae0819a b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/schedulingConstraints:
 - 439f7a9cc9160bb8 10A63A8A2A4A7: '이 CompositePodGroupTemplate의 스케줄링 제약 조건(예: 토폴로지)을 정의하며 선택 사항이다.'
   6c3d3ac9f61ae57f b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
@@ -414,6 +459,11 @@ io.k8s.api.scheduling.v1beta1.PodGroupSpec/priorityClassName:
   96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 그 밖에는 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
   2f963e1f848f3f5c 3bfe55e6fd18bc28 A38: 기본 클래스도 없으면 파드그룹의 우선순위는 0이 된다).
   7fb5bd6d90a2250a b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
+- 58e6d1d41b3f47b3 8A4A69: 이 파드그룹을 스케줄링할 때 고려할 우선순위를 정의한다.
+  ea622c57c58bdb04 deca199fac7ada98 A52A2A4A7: 컨트롤러가 PodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.
+  3b33b7c0cea70d9b 32358671ddcc58b6 A46A7A4A5A100: 그 밖에는 파드의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
+  7824cdd445331b1a 3bfe55e6fd18bc28 A38: 기본 클래스도 없으면 파드그룹의 우선순위는 0이 된다).
+  276da0dc326357ce b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/resourceClaims:
 - 5ca33153a82e23c2 A38AAAA7A7A25: 베타 필드이며 DRAWorkloadResourceClaims 기능 게이트를 활성화해야 한다.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/schedulingPolicy:
@@ -426,6 +476,9 @@ io.k8s.api.scheduling.v1beta1.PodGroupStatus/conditions:
 - d19b1e2ee1ec7b4c A2A4A8A8A55: '"PodGroupInitiallyScheduled": 스케줄링 요구 사항이 충족되었는지 나타낸다.'
   59f627a51e265ecb a67e85972a10fff3 A29A47A69: 이 컨디션은 한번 True가 되면 그것이 최종 상태이며, 이후 파드가 축출되어 그룹 제약 조건을 더 이상 충족하지 못하더라도 False로 돌아가지 않는다.
 - 4d46e55dbf79c45b A17A2A4A8A17: 'PodGroupInitiallyScheduled 컨디션의 알려진 사유:'
+- 7363b141ca234df6 A8A19A2A33: '"Scheduled": 파드그룹의 필수 파드가 모두 성공적으로 스케줄링되었다.'
+- c184a4e37c4d17f9 A2A4A4A2A2A150: '"PodGroupError": 런타임 검증 중에 유효하지 않은 그룹 구성(스케줄러 이름 충돌, 우선순위/선점 정책 충돌 등)이 감지되어 파드그룹을 스케줄링할 수 없다.'
+- 9a5facba64d61907 A9A1A8A2A2A57A8A2A5A2A7A3: '"PreemptionByScheduler": 우선순위가 더 높은 컴포지트파드그룹, 파드그룹, 파드의 자리를 마련하기 위해 스케줄러가 파드그룹을 선점했다.'
 io.k8s.api.scheduling.v1beta1.PodGroupStatus/resourceClaimStatuses:
 - 05c616003989d0ae 8A4A31: 리소스클레임의 상태이다.
 io.k8s.api.scheduling.v1beta1.PodGroupTemplate/disruptionMode:
@@ -462,6 +515,11 @@ io.k8s.api.scheduling.v1beta1.WorkloadSpec/compositePodGroupTemplates:
   9803f3dbb62c609a b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
   7332ef86183bd5c7 4ca1e5ab14c19768 A11A8A2A4A11A2A4A17: CompositePodGroupTemplates와 PodGroupTemplates 중 정확히 하나를 설정해야 한다.
 - a92416d2d355bfc0 A25A8A2A24: 이 필드는 CompositePodGroup 기능 게이트가 활성화된 경우에만 사용된다.
+- 12324b3b9d6402ab 9A2A4A19A8A2A26A7: 워크로드를 구성하는 컴포지트파드그룹 템플릿의 목록이다.
+  e155912b99fc19ba 291e112a64862f72 A28: 템플릿은 최대 8개이다.
+  0362a6a626362fec a17aa5109c4fddb3 A55: 워크로드를 생성한 후에는 템플릿을 추가하거나 제거할 수 없다.
+  b15241d4101bb8a1 fbdde5a726fc65d5 A66: 기존 템플릿에서 변경이 허용된 필드는 계속 업데이트할 수 있다.
+  1ecd9e4f17a3a46b 4ca1e5ab14c19768 A11A8A2A4A11A2A4A17: CompositePodGroupTemplates와 PodGroupTemplates 중 정확히 하나를 설정해야 한다.
 io.k8s.api.scheduling.v1beta1.WorkloadSpec/podGroupTemplates:
 - c16ef48a3c85e9bb 3A4A41A7: 워크로드를 구성하는 템플릿의 목록이다.
   a7a1aafc6001ad92 291e112a64862f72 A28: 템플릿은 최대 8개이다.

@@ -7,6 +7,9 @@ io.k8s.api.core.v1.TopologySelectorLabelRequirement/values:
 - 4d9a587b42213e41 A20: 문자열 값의 배열이다.
   aeb26280e6bb7cda 818ec1be515b8d5d A36: 값 중 하나가 레이블과 일치해야 선택된다.
   b03f9788e40745ff d460338f054708dd A10A7AA2: Values의 각 항목은 OR로 결합된다.
+- 5175ee352e5c1895 29: 문자열 값의 배열이다.
+  81266dcc45e5688b 818ec1be515b8d5d A36: 값 중 하나가 레이블과 일치해야 선택된다.
+  987ead9cbc8b0f10 d460338f054708dd A18AA2: values의 각 항목은 OR로 결합된다.
 io.k8s.api.core.v1.TopologySelectorTerm:
 - ed08f5e5f70ac2ea A53: 레이블 쿼리의 결과를 나타내는 토폴로지 셀렉터 조건이다.
   73bb0ebe37bf9f82 02413b09789663b1 A47: null이거나 비어 있는 토폴로지 셀렉터 조건은 어떤 오브젝트와도 일치하지 않는다.
@@ -15,6 +18,7 @@ io.k8s.api.core.v1.TopologySelectorTerm:
   8c9c2f239978beae cf6a442e44b2b578 A42: 알파 기능이며 앞으로 변경될 수 있다.
 io.k8s.api.core.v1.TopologySelectorTerm/matchLabelExpressions:
 - e6aaca1ef6cbc08a A42: 레이블을 기준으로 하는 토폴로지 셀렉터 요구 사항의 목록이다.
+- 1f7b6eb6242063d2 5A4A55A4A11A7A7A13A9A42: '레이블을 기준으로 하는 토폴로지 셀렉터 요구 사항의 목록이다. 사용법: []TopologySelectorTerm 타입의 필드는 listType=atomic이어야 한다.'
 io.k8s.api.storage.v1.CSIDriver:
 - 2fd730bf63b261a0 AAAA30A8A6A8AAA32: CSI드라이버(CSIDriver)는 클러스터에 배포된 컨테이너 스토리지 인터페이스(CSI) 볼륨 드라이버의 정보를 담는다.
   75635e4c6f87d455 159ad72afcf39cc5 A79: 쿠버네티스 연결/분리 컨트롤러는 이 오브젝트로 연결이 필요한지 판단한다.
@@ -118,6 +122,13 @@ io.k8s.api.storage.v1.CSINode:
   4fc70ba1c3b7d4fd 7f5a4bc354232c50 AAAA24: CSI노드의 이름은 노드의 이름과 같다.
   088ab4fa3d7e519f c558fd6fb36a1a88 A42AAAA29A52: 오브젝트가 없으면 노드에 사용 가능한 CSI 드라이버가 없거나, Kubelet 버전이 낮아 이 오브젝트를 생성하지 않는다는 뜻이다.
   4b0be53fb33bf7f5 e2dcb29e31ea6af1 AAAA8A4A46: CSI노드에는 해당 노드 오브젝트를 가리키는 OwnerReference가 있다.
+- e18a518b09a172d4 AAAA27AAA23: CSI노드(CSINode)는 노드에 설치된 모든 CSI 드라이버의 정보를 담는다.
+  fc0ca9e3bbce4153 e4494b05e902e966 AAA27AAAA17: CSI 드라이버가 CSI노드 오브젝트를 직접 생성할 필요는 없다.
+  dc3db4ff85a12eb5 e4eb67374630179a A90AAAA15AAA39: 드라이버가 node-driver-registrar 사이드카 컨테이너를 사용하기만 하면, Kubelet이 플러그인 등록 과정에서 그 CSI 드라이버의 CSI노드 오브젝트를 자동으로 채운다.
+  0f578f817d2039e6 a66c8563abf667e1 A21A92: spec.driverRegistrations에 있는 드라이버의 경우 Kubelet은 등록 정보만 추가하고, 그 드라이버의 spec.drivers 항목은 external-attacher가 채운다.
+  5bb4ca44a9289925 7f5a4bc354232c50 AAAA24: CSI노드의 이름은 노드의 이름과 같다.
+  615412d3cfc6ea0b c558fd6fb36a1a88 A42AAAA29A52: 오브젝트가 없으면 노드에 사용 가능한 CSI 드라이버가 없거나, Kubelet 버전이 낮아 이 오브젝트를 생성하지 않는다는 뜻이다.
+  beb5b9a57e803867 e2dcb29e31ea6af1 AAAA8A4A46: CSI노드에는 해당 노드 오브젝트를 가리키는 OwnerReference가 있다.
 io.k8s.api.storage.v1.CSINode/metadata:
 - 6f101c847be41e96 21A17: metadata.name은 쿠버네티스 노드의 이름이어야 한다.
 io.k8s.api.storage.v1.CSINode/spec:
@@ -146,15 +157,42 @@ io.k8s.api.storage.v1.CSINodeDriver/topologyKeys:
   e18e96af79780dac d526d78fdd0aa058 A3A131: 쿠버네티스는 토폴로지 인식 프로비저닝을 수행할 때 이 목록을 사용하여, 노드 오브젝트에서 어떤 레이블을 가져와 드라이버에 다시 전달해야 하는지 판단할 수 있다.
   e2ea5ebceb7f48bf 95db56c38978cdd5 A54: 노드마다 서로 다른 토폴로지 키를 사용할 수 있다.
   4305512edb2c8db9 33a5a2b66aa640c5 A43: 드라이버가 토폴로지를 지원하지 않으면 비어 있을 수 있다.
+- 4ab5bc9e55d8d675 8A38: 드라이버가 지원하는 키의 목록이다.
+  2388971de72faef0 3582275da2418c1a A110: '드라이버는 클러스터에서 초기화될 때 자신이 인식하는 토폴로지 키의 집합(예: "company.com/zone", "company.com/region")을 제공한다.'
+  e5cac032efff981b 84dc55c3c757df1a A74: 노드에서 초기화될 때는 같은 토폴로지 키를 값과 함께 제공한다.
+  116435019df1d204 2908b1c544b613ad A59: Kubelet은 이 토폴로지 키를 자신의 노드 오브젝트에 레이블로 노출한다.
+  5a3983edcb3ae806 056497a2bf9e77d8 A21A50: spec.driverRegistrations에 있는 드라이버의 경우에는 external-attacher가 대신 이 레이블을 추가한다.
+  2a37220983a4699d d526d78fdd0aa058 A3A131: 쿠버네티스는 토폴로지 인식 프로비저닝을 수행할 때 이 목록을 사용하여, 노드 오브젝트에서 어떤 레이블을 가져와 드라이버에 다시 전달해야 하는지 판단할 수 있다.
+  d820ab93d4b1d636 95db56c38978cdd5 A54: 노드마다 서로 다른 토폴로지 키를 사용할 수 있다.
+  b77e9c07e6bf4215 33a5a2b66aa640c5 A43: 드라이버가 토폴로지를 지원하지 않으면 비어 있을 수 있다.
+io.k8s.api.storage.v1.CSINodeDriverRegistration:
+- 9ee1f3a8c85409d4 AAAA3A5A23AA3AAA59AAA10: 토폴로지와 볼륨 연결 한도를 CSI 컨트롤러가 보고하는 CSI 드라이버의 노드 ID를 담는다.
+io.k8s.api.storage.v1.CSINodeDriverRegistration/name:
+- bb240336d99ec74e 18AAA6: CSI 드라이버의 이름이다.
+  9563f7230890f6af f7266cb26ea555d7 A3AAAA26AAAA2A5A20: 반드시 해당 드라이버의 CSI GetPluginInfo() 호출이 반환하는 이름과 같아야 한다.
+  ba45ae51ca39d418 7d4dd646b1f8e531 A18: 이 필드는 필수이다.
+io.k8s.api.storage.v1.CSINodeDriverRegistration/nodeID:
+- f3fba5738d031912 4AA5AA56A3A2A7: 드라이버가 인식하는 노드의 ID이며, 드라이버의 NodeGetInfo 호출이 반환한 값이다.
+  80c12d8a84e7b3dd 7d4dd646b1f8e531 A18: 이 필드는 필수이다.
 io.k8s.api.storage.v1.CSINodeSpec:
 - 6b75b8ad06a22378 AAAA3A45AAA23: 노드에 설치된 모든 CSI 드라이버의 명세 정보를 담는다.
+io.k8s.api.storage.v1.CSINodeSpec/driverRegistrations:
+- 4df447cf6224903e 6A17AAA70AAA26: 이 노드의 CSI 드라이버 중 토폴로지와 볼륨 연결 한도를 노드 대신 CSI 컨트롤러가 보고하는 드라이버의 목록이다.
+  eb704dde66ef05f9 21a1e4e7c5441719 29AA20A3A2A57A9A2A3A3: Kubelet이 드라이버의 NodeGetInfo 호출에서 반환된 노드 ID로 항목을 추가하면, external-attacher가 ControllerGetNodeInfo를 사용하여 그 드라이버를 drivers에 추가한다.
+  3f4db8330f5f3748 56ffd478ecc3a520 A11AA16AA43: drivers에 이름이 같은 항목이 있으면 이 목록 항목의 nodeID는 그 항목의 nodeID와 일치해야 한다.
+  349a28c09c26d0d8 7f710c13829781a0 A39AAAA9A2A3A14: 알파 필드이며 CSIControllerGetNodeInfo 기능 게이트를 활성화해야 한다.
 io.k8s.api.storage.v1.CSINodeSpec/drivers:
 - 127506fbe56a2e95 32AAAA21: 노드에 있는 모든 CSI 드라이버의 정보 목록이다.
   984b5e11cce5d504 faaa57247e795db7 A52: 목록의 드라이버가 모두 제거되면 빈 목록이 될 수 있다.
+- 127506fbe56a2e95 32AAAA21: 노드에 있는 모든 CSI 드라이버의 정보 목록이다.
+  984b5e11cce5d504 faaa57247e795db7 A52: 목록의 드라이버가 모두 제거되면 빈 목록이 될 수 있다.
+  e2031c50814850ed f3ed9df08685b023 A14A63: driverRegistrations에 있는 드라이버는 external-attacher가 추가하기 전까지 이 목록에 없을 수 있다.
 io.k8s.api.storage.v1.CSINodeStatus:
 - e47ad5094f154858 AAAA3A56: 노드에 있는 스토리지의 헬스 및 상태 정보를 담는다.
 io.k8s.api.storage.v1.CSINodeStatus/storageHealth:
 - 15f3650eeb6a8b4d 7A36AAA26: 노드에 등록된 CSI 드라이버의 백엔드 헬스 보고 내용을 담는다.
+- 15f3650eeb6a8b4d 7A36AAA26: 노드에 등록된 CSI 드라이버의 백엔드 헬스 보고 내용을 담는다.
+  7da1b5c0b050dd5e 74c29b0cca9b0367 A39AAAA5A16: 알파 필드이며 CSIVolumeHealth 기능 게이트를 활성화해야 한다.
 io.k8s.api.storage.v1.CSIStorageCapacity:
 - bf996c17568601c4 AAAA6A27AAAA2A11: CSI스토리지커패시티(CSIStorageCapacity)는 CSI GetCapacity를 한 번 호출한 결과를 저장한다.
   ad1989dc70579475 89878efcdb1557e8 A8A6A65: 지정된 스토리지클래스가 특정 토폴로지 세그먼트에서 사용할 수 있는 용량을 나타낸다.
@@ -232,24 +270,51 @@ io.k8s.api.storage.v1.StorageHealth:
 io.k8s.api.storage.v1.StorageHealth/healthConditions:
 - 6ea62de32952f5cf 6A59AAA6: CSI 드라이버가 보고한 스토리지 백엔드의 비정상 컨디션이다.
   ed4e1e62106f3c11 96af74948b026d28 A28: 컨디션은 최대 16개까지 보고할 수 있다.
+- 56421aa138517982 6A52AAA6: CSI 드라이버가 보고한 스토리지 백엔드의 컨디션이다.
+  43d9a4cd1cd2676a 96af74948b026d28 A28: 컨디션은 최대 16개까지 보고할 수 있다.
+  c0adec122b38c810 6d0d5165c6902c06 A18AAA60: 목록이 비어 있으면 CSI 드라이버가 스토리지 헬스를 지원하지 않거나 아직 보고하지 않았다는 뜻이다.
+  cf882337384648c4 6012ae64edbdaeff A78A6A15: 드라이버가 스토리지 헬스를 지원하고 그 스토리지 백엔드가 정상이면 Kubelet이 StorageHealthy 컨디션을 보고한다.
 io.k8s.api.storage.v1.StorageHealth/name:
 - 3bf8169709aedece 9AAA18AAAA3A9: CSI 드라이버의 이름이며 CSINodeDriver.name과 일치한다.
 io.k8s.api.storage.v1.StorageHealthCondition:
 - 4ad92b15aeab1a8d A6A5A53AAA33: CSI 드라이버가 노드에서 자신의 스토리지 백엔드에 생긴 헬스 이상을 보고하는 컨디션이다.
+- 19b5acd20652827e A6A5A45AAA33: CSI 드라이버가 노드에서 자신의 스토리지 백엔드에 관해 보고한 헬스 컨디션을 나타낸다.
 io.k8s.api.storage.v1.StorageHealthCondition/accessMode:
 - 1b0f7e71f0bdb06f 6A26: 영향을 받는 접근 모드이다.
   3485c546b8f8a670 885919764d50ecc1 A32: nil이면 모든 접근 모드가 영향을 받는다는 뜻이다.
+- 2dcd1e8324a4105f 37: 여러 호스트에 읽기 전용 모드로 마운트할 수 있다.
+- 98365b3a535adde7 38: 여러 호스트에 읽기/쓰기 모드로 마운트할 수 있다.
+- e90b4de1d5191066 40: 정확히 1개의 호스트에 읽기/쓰기 모드로 마운트할 수 있다.
+- 65e056707fcd98da 84: 정확히 1개의 파드에 읽기/쓰기 모드로 마운트할 수 있다. 다른 접근 모드와 함께 사용할 수 없다.
 io.k8s.api.storage.v1.StorageHealthCondition/lastTransitionTime:
 - 8f38539687932299 4A9A52: 이 컨디션이 처음으로 현재 상태가 된 시각이다.
+- 8f38539687932299 4A9A52: 이 컨디션이 처음으로 현재 상태가 된 시각이다.
+  69b8a4f872ea3839 69bf6387e832587d 4A9A44: 메시지만 바뀌면 lastTransitionTime은 변경되지 않는다.
 io.k8s.api.storage.v1.StorageHealthCondition/message:
 - 253e9ad03aef1f3f 34: 사람이 읽을 수 있는 설명이다.
   c09a680593904335 444ba526b18b9aed A43: 메시지의 최대 길이는 1024자이다.
 io.k8s.api.storage.v1.StorageHealthCondition/reason:
 - 8a496990ce902338 14A4A25: 기계가 파싱할 수 있도록 CamelCase로 간략히 쓴 사유이다.
   706cb9da3f5cf836 e2a831ed18956229 A42: 사유의 최대 길이는 256자이다.
+- 8a496990ce902338 14A4A25: 기계가 파싱할 수 있도록 CamelCase로 간략히 쓴 사유이다.
+  b9d8f67c6803ce6f 0fbe607cd6fb443e A37: 사유에 허용되는 최대 길이는 256바이트이다.
 io.k8s.api.storage.v1.StorageHealthCondition/status:
 - 22b240a3cf7ed148 31: 헬스 상태의 범주이다.
   b14c2892358c1bc8 7a73d6730df76717 A4A6A10A6A7: '"StorageUnreachable", "StorageDegraded" 중 하나이다.'
+- 22b240a3cf7ed148 31: 헬스 상태의 범주이다.
+  5285b92de430a459 0f48bb7964b96017 A16: 가능한 값은 다음과 같다.
+- b4e7dd0b1ea8ea08 A6A5A53A61: '"StorageHealthUnknown": 드라이버가 알 수 없음을 뜻하는 헬스 상태나 쿠버네티스가 인식하지 못하는 상태를 보고했다. 백엔드를 정상으로 간주해서는 안 된다.'
+- 3b26eb301b2676d3 A6A40: '"StorageUnreachable": 스토리지 백엔드에 도달할 수 없다.'
+- aca767019355ab74 A6A58: '"StorageDegraded": 스토리지 백엔드가 기능이 저하된 채로 동작하고 있다.'
+- ce1c356ac05c592a A6A50: '"StorageHealthy": 이 노드에서 볼 때 스토리지 백엔드가 정상이다.'
+- 2156f5fcca9fd7b9 A35AAA20: CSI 명세가 발전함에 따라 값이 추가될 수 있다.
+  3a683ca458dd6e1a 492fd44f72ddaec0 A46A6A5A6: 값을 기록하는 쪽은 인식하지 못하는 상태를 StorageHealthUnknown으로 분류할 수 있다.
+  a620af0a9bb56309 5dfe5c7af8ef8941 A78: 값을 읽는 쪽은 인식하지 못하는 상태를 헬스 보고와 관측 가능성 용도로만 사용해야 한다.
+- 7f35788db419883f 60: 스토리지 백엔드가 기능이 저하된 채로 동작하고 있음을 나타낸다.
+- 97ffd4aa3b4406fa 60A25: 드라이버가 알 수 없음을 뜻하는 헬스 상태나 쿠버네티스가 인식하지 못하는 상태를 보고했음을 나타낸다.
+  42d75b2064edd3ea adf615b905b8fb1f A46: 스토리지 서브시스템을 정상으로 간주해서는 안 된다.
+- a949a93abadd2155 57: 이 노드에서 볼 때 스토리지 백엔드가 정상임을 나타낸다.
+- 1724a5d14c9db47e 39: 스토리지 백엔드에 도달할 수 없음을 나타낸다.
 io.k8s.api.storage.v1.StorageHealthCondition/volumeMode:
 - cf045fdcd89fd905 6A26: 영향을 받는 볼륨 모드이다.
   bb84690188f21f41 ffffea2f0699f438 A22: nil이면 두 모드 모두 영향을 받는다는 뜻이다.

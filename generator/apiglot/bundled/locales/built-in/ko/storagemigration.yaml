@@ -1,5 +1,18 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
+io.k8s.api.storagemigration.v1.StorageVersionMigration/spec:
+- 3510b2bff3a8eb30 36: 마이그레이션의 명세이다.
+io.k8s.api.storagemigration.v1.StorageVersionMigration/status:
+- 60d46d96a3807b40 31: 마이그레이션의 상태이다.
+io.k8s.api.storagemigration.v1.StorageVersionMigrationSpec/resource:
+- cef07fb574f021dc 40: 마이그레이션 대상 리소스이다.
+  01ed65bda6430414 c2fd02509b3c635e A54: 마이그레이터는 그 리소스를 제공하는 엔드포인트로 요청을 보낸다.
+  350a41e78d64ecef 3e58bada6a180c0d A8: 변경할 수 없다.
+io.k8s.api.storagemigration.v1.StorageVersionMigrationStatus/conditions:
+- 6629b82d2e54e61b 69: 마이그레이션의 현재 상태를 가장 최근에 관측한 결과이다.
+io.k8s.api.storagemigration.v1.StorageVersionMigrationStatus/resourceVersion:
+- 548b457042e3cf9f 8A42AA30: 마이그레이션을 수행하기 위해 GC 캐시와 비교할 리소스 버전이다.
+  22dbae98bf7abb92 26fd5efa1fca066b A102A6A6A16: kube-controller-manager가 이 스토리지버전마이그레이션 리소스를 처음 관측했을 때 대상(그룹, 버전, 리소스)의 리소스 버전이다.
 io.k8s.api.storagemigration.v1alpha1.GroupVersionResource:
 - 3f863eb2a2873a4a A41: 그룹, 버전, 리소스의 이름이다.
 io.k8s.api.storagemigration.v1alpha1.GroupVersionResource/group:

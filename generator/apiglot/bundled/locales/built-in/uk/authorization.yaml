@@ -1,5 +1,80 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
+io.k8s.api.authorization.v1.AuthorizationOptions:
+- 69e7f5ea0ba0e277 A12A66: Параметри, які описують можливості клієнта щодо авторизації.
+io.k8s.api.authorization.v1.AuthorizationOptions/handledDecisionTypes:
+- 7bf585eacdbcc77b 7A7A66: Типи рішень, які клієнт може обробити у своєму контексті.
+  8d6039651e83eead 893b3b067ab93732 A22: 'Наразі допустимі значення:'
+- a78d3c28a2d35a42 A4A3A1A35: '[Allow, Deny, NoOpinion] (для клієнтів, які не підтримують умов) або'
+- e49de632a9b067b5 A4A3A1A6A9A2A29A137A8A33A1A6: '[Allow, Deny, NoOpinion, ConditionsMap, Union, ...] (для клієнтів, які підтримують умови). Якщо авторизатор хоче повернути умови, але клієнт не вказав тут, що готовий їх обробляти, авторизатор має натомість повернути безпечне безумовне рішення, яке не надає доступу (fail closed): Deny, якщо була хоча б одна умова Deny, інакше — NoOpinion.'
+- 6e25369e14aaa998 A52: Порядок у цьому списку не має значення; його слід розглядати як множину.
+  a9b9db42f8c84f18 7b49d21332dec8c0 A104: Сервер не відхиляє нерозпізнаних типів рішень, а зважає на те, чи підтримує клієнт режим, який підтримує й сервер.
+  a02d02f1aa71077d 7631e9b015379189 A57: Усі клієнти мають підтримувати «класичну» авторизацію без умов.
+io.k8s.api.authorization.v1.Condition:
+- 14e2e14d358c5bf6 A131: Окрема умова авторизації, яку потрібно обчислити за даними, доступними далі в ланцюжку обробки запиту, наприклад за обʼєктами, доступними на етапі допуску.
+io.k8s.api.authorization.v1.Condition/condition:
+- cdc5eee5b1462713 58: Повертає умову, яку потрібно обчислити, закодовану в рядок.
+  41c4d19a4c6f80c6 ed08a257bdab8708 A33A9A20: Це чиста детермінована функція, яка за ConditionsData повертає булеве значення (або помилку).
+  b92831ae75fbc00d 1f671482b140a233 A29: Може бути як зрозумілою людині, так і ні.
+  07b6dbc959739c07 3acb0a6b40fc9343 A12AA60: Поле необовʼязкове, якщо авторизатору досить самого ідентифікатора, щоб знати, як обчислити умову.
+io.k8s.api.authorization.v1.Condition/description:
+- 021500c8c6060d20 91: Необовʼязковий зрозумілий людині опис, який можна показувати як повідомлення про помилку або для налагодження.
+  9163ed67ef6be714 ec91fdd9256cb75a A7: Необовʼязкове поле.
+io.k8s.api.authorization.v1.Condition/id:
+- 0b2939e02022123c 79A9A12: Однозначно ідентифікує цю умову в межах авторизатора, який її створив, і ConditionsMap, до якої вона входить.
+  aeb31926836a170f 14e0286a3fc1558f A11A17: Перевіряється як ключ мітки Kubernetes.
+  f50efede01dff94f 321e5ce957ea0e5e A45A12: Усі домени вигляду *.k8s.io або *.kubernetes.io зарезервовано для Kubernetes.
+io.k8s.api.authorization.v1.Condition/type:
+- 57df6f46c74798c2 65: Тип умови, якщо можливих варіантів кілька.
+  a4da2710276ba6b0 5a304aa955bd3280 A19A17: Значення слід задавати у форматі ключа мітки Kubernetes.
+  e49b92cda5b2d3e4 321e5ce957ea0e5e A45A12: Усі домени вигляду *.k8s.io або *.kubernetes.io зарезервовано для Kubernetes.
+  5baa8b92161cfdc2 c2ca0471deeaf99b 45AAA22: authorizer.kubernetes.io/cel — це тип умов для CEL, який обробляє kube-apiserver.
+  1b28ae0b47a182dc ec91fdd9256cb75a A7: Необовʼязкове поле.
+  7f0b7755bdf474fd f7842347977e9a7e A63: Його можна пропустити, якщо авторизатор уже знає, як обчислити умову.
+io.k8s.api.authorization.v1.ConditionsAwareDecision:
+- f022fd3df71a4157 A9A4A39: Рішення одного авторизатора.
+  fe430bf0e761be42 33b16d46a041194a A36A9A4A7A22: Це тип-перелік, варіанти якого описано в ConditionsAwareDecisionType, доповнений причиною та помилкою.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/allow:
+- 3f4b6a1764134dac 30A12: Безумовне рішення Allow.
+  95737081a415c85f 95c43d1d8a436228 A20A33: Не повинно дорівнювати null, коли type == "Allow"; інакше це поле не можна задавати.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/conditionsMap:
+- daf13ed43d074f8d 10A58: Умовне рішення у вигляді мапи умов.
+  fefa04941f0a39a5 90e7fdb672fa9ee4 A20A9A31: Не повинно дорівнювати null, коли type == "ConditionsMap"; інакше це поле не можна задавати.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/deny:
+- 6a67f29e8ca3e5dd 29A11: Безумовне рішення Deny.
+  e03e903bc6ac4073 226c19f5039af970 A20A32: Не повинно дорівнювати null, коли type == "Deny"; інакше це поле не можна задавати.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/noOpinion:
+- c4744fd6e9051d94 2A31A1A14: Безумовне рішення NoOpinion.
+  2a7b8ec5a9216510 9cff64ba0a012b14 A20A1A35: Не повинно дорівнювати null, коли type == "NoOpinion"; інакше це поле не можна задавати.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/type:
+- 3a5fa74aa93c327b 61: Тип рішення; слугує дискримінатором переліку.
+- 527d8214470ef171 25A22: означає безумовне рішення авторизатора Allow.
+- 956f2265ac1b9c57 118: означає рішення авторизатора, яке залежить від даних запиту, доступних далі в ланцюжку його обробки, а отже, на цьому етапі є умовним.
+- 357c270e4465dc3d 25A21: означає безумовне рішення авторизатора Deny.
+- d923c9ed9f2cf887 25A1A173: 'означає безумовне рішення авторизатора NoOpinion: авторизатор не має певної думки щодо того, дозволити запит чи заборонити, тож висловитися можуть наступні авторизатори в обʼєднанні.'
+- 236e04da5262b6bd 102: означає тип рішення, за якого остаточне рішення обчислюється за впорядкованим списком підлеглих авторизаторів та їхніми окремими рішеннями.
+  87d295ec62d253eb e20b7df314623280 A39A34A3A4A1A6A9A57: Отже, рішення можна подати як дерево, у якому рішення Union є внутрішніми вузлами, а рішення Deny/Allow/NoOpinion/ConditionsMap — листками, які відвідуються в порядку обходу в глибину.
+io.k8s.api.authorization.v1.ConditionsAwareDecision/union:
+- 7a8b31724a2743c8 120: Утворює впорядковане дерево рішень, у якому рішення-обʼєднання є внутрішнім вузлом, а рішення всіх інших типів — листками.
+  a640aa1ce3802a23 819f46c581f24e73 A67A6A18: Рішення-листки обчислюються в порядку обходу в глибину, доки не буде знайдено рішення Allow або Deny.
+  8877e84f44535d2e 8fddfb7191a59ea9 A111A14: Щоб рішення було легше тлумачити, їхній порядок має збігатися з порядком авторизаторів в обʼєднаному авторизаторі, але ключем мапи є authorizerName.
+  77ce4ae665b0e77b 4476e47a92836e10 A32A9A57A4A3A1A6: Хоча б один листок повинен мати тип ConditionsMap, бо інакше обʼєднання можна було б тривіально звести до одного рішення Allow/Deny/NoOpinion.
+- 4b975115396d69ab A32A33: Має містити хоча б один елемент, коли type == "Union"; інакше це поле не можна задавати.
+io.k8s.api.authorization.v1.ConditionsMap:
+- acb57f5131495e37 A9A35AA35: Мапа умов, у якій ключем для всіх умов з усіма ефектами є ідентифікатор.
+  5c9970b090f54bc5 b6df18af42e13a9a A2A9A20A25A12: ConditionsMap має містити хоча б одну умову Allow або хоча б одну умову Deny.
+  93f50b5dd6179859 5300d4a0cecbcebe A39: Загалом вона не може містити більше ніж 128 умов.
+  6603b3abb08cdd27 8482531a89c9c321 A129: Умови обчислюються за даними, які стають доступними пізніше, щоб визначити, чи авторизатор, який створив ці умови, дозволяє запит, чи забороняє його.
+  66699b11c166606d 8f5ff05302884ff5 A59A1A6: Якщо результат обчислення всіх умов у мапі — false, остаточним рішенням має бути NoOpinion.
+io.k8s.api.authorization.v1.ConditionsMap/allowConditions:
+- f1c41cece4625bd5 5A34A10: Умови з ефектом Allow.
+  066a22646034a591 5757401c1df093e9 A35A9A24A4: Якщо результат обчислення хоча б однієї такої умови — true, результатом усієї ConditionsMap має бути Allow.
+io.k8s.api.authorization.v1.ConditionsMap/denyConditions:
+- ec5b674fce3eafe8 4A34A9: Умови з ефектом Deny.
+  6274775d765b1bf7 27a10b36aa2d9f5b A42A9A24A3: Якщо результат обчислення хоча б однієї такої умови — true або помилка, результатом усієї ConditionsMap має бути Deny.
+io.k8s.api.authorization.v1.ConditionsMap/noOpinionConditions:
+- 65f05ab44f668a1a 2A6A34A1A12: Умови з ефектом NoOpinion.
+  ce8c1b645a897ca3 b2a1de6f81d022dd A42A9A24A1A6: Якщо результат обчислення хоча б однієї такої умови — true або помилка, результатом усієї ConditionsMap має бути NoOpinion.
 io.k8s.api.authorization.v1.FieldSelectorAttributes:
 - ac90f006eeb5243a A4A7A37: Описує доступ, обмежений за полями.
   434cd8dbab5e0545 89476bdd6d8023c5 A28: 'Авторам вебхуків рекомендовано:'
@@ -38,6 +113,14 @@ io.k8s.api.authorization.v1.LocalSubjectAccessReview/spec:
   a399e317610d07e3 37521ef1bb877440 A19: Якщо поле порожнє, воно отримує стандартне значення.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/status:
 - 5aa30e46d7df4b52 70: Сервер вказує в цьому полі, чи дозволено запит
+io.k8s.api.authorization.v1.NamedConditionsAwareDecision:
+- c05ee64f9eebf469 A4A9A4A15A9A4A35: Іменоване рішення ConditionsAwareDecision, яке повернув авторизатор, що входить до обʼєднання.
+io.k8s.api.authorization.v1.NamedConditionsAwareDecision/authorizerName:
+- 36669d4cbad2e800 10A72A77AAA14: Імʼя авторизатора, який створив умову; завдяки йому під час обчислення умов можна зіставити потрібне рішення з потрібним авторизатором, навіть на різних репліках сервера API.
+  421822025106cf02 f9f0056d64cb740a A26: Імʼя має залишатися сталим у часі.
+  b47006b23bf8dfbd 16c73086a64c9888 A68: Воно має бути унікальним у межах певного обʼєднаного авторизатора, але не обовʼязково глобально.
+io.k8s.api.authorization.v1.NamedConditionsAwareDecision/decision:
+- 4acc2dbcbb58be03 56: Внутрішнє рішення, яке повернув авторизатор.
 io.k8s.api.authorization.v1.NonResourceAttributes:
 - 04b8ef2e857a1deb A2A7A79A18: Доступні інтерфейсу Authorizer атрибути авторизації для нересурсних запитів.
 io.k8s.api.authorization.v1.NonResourceAttributes/path:
@@ -117,6 +200,10 @@ io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec:
   f69e5811373874a1 6829566daabfc29f A19A15A7A18: Потрібно задати рівно одне з полів resourceAttributes і nonResourceAttributes
 - 5c460114b2acf391 A3A6A5A5A35: Опис запиту на доступ.
   060a3e507dd4cbf7 2e9a7e8e301db25b A11A7A12A12A2A7A12A18: Потрібно задати рівно одне з полів ResourceAuthorizationAttributes і NonResourceAuthorizationAttributes
+io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/authorizationOptions:
+- 69e7f5ea0ba0e277 13A66: Параметри, які описують можливості клієнта щодо авторизації.
+  4c9235df1752c967 b117751a4317f4f5 A72: Якщо не задано, задля зворотної сумісності підтримується лише безумовна авторизація.
+  0ce1a0bcd0b8501a bdba43ed22942e9c A10A10A30: Потребує ввімкненої функції ConditionalAuthorization.
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/nonResourceAttributes:
 - 9700b35d9ce94456 3A7A57: Відомості про запит на доступ, що не стосується ресурсів
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/resourceAttributes:
@@ -157,11 +244,20 @@ io.k8s.api.authorization.v1.SubjectAccessReviewStatus:
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/allowed:
 - 0c44f8a85e622b23 17: Обовʼязкове поле.
   e33be7cb314fa010 5da18d9e627937a7 A42: True, якщо дію було б дозволено, інакше — false.
+- e5720c7241796481 52: Має значення true, якщо дію було б дозволено, інакше — false.
+  d50bfbb101d7453b 45667625da50e941 58A10: Значення allowed=true несумісне ні з denied=true, ні з conditionalDecision != nil.
+io.k8s.api.authorization.v1.SubjectAccessReviewStatus/conditionalDecision:
+- 2a92a3969009da54 11A60: Умовне рішення, яке повернув авторизатор.
+  bf0fa44f774cac51 f23d03ce855b8249 A14A44A27: Якщо задано conditionalDecision, поля allowed, denied, reason і evaluationError повинні мати нульові значення.
+  20d195504e3dad31 52a2d4ab2b37c4b6 A30A9A4A7A3A9A4A9A4A7A3A6A4A3A1A35A6A5A5A5A9A6A5A5A5A10: Типом рішення верхнього рівня має бути ConditionsAwareDecisionTypeConditionsMap або ConditionsAwareDecisionTypeUnion, оскільки рішення Allow/Deny/NoOpinion можна виразити самими лише полями SubjectAccessReviewStatus.Allowed і SubjectAccessReviewStatus.Denied.
+  d60d7fa407d80f6b 8bee2ea6ce51084b A30A13A7A12A9A5A4: Можна задавати, лише якщо spec.authorizationOptions.handledDecisionTypes містить `ConditionsMap` і `Union`.
+  78d0e2df6b073c96 bdba43ed22942e9c A10A10A30: Потребує ввімкненої функції ConditionalAuthorization.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/denied:
 - 29d9b804e8bcc673 16: Необовʼязкове поле.
   a6e8c3cdecb8fe72 7675411da5c7174f A41: True, якщо дію було б заборонено, інакше — false.
   c30bbdef3ea384a6 3261640c8c08a48b A93: Якщо і allowed, і denied мають значення false, авторизатор не ухвалив рішення, чи дозволяти дію.
   7fc92b7e9f7aebc1 5c64a9f3075a72d7 A19A12: Поле denied не може мати значення true, якщо allowed має значення true.
+- af1a2fb94c48d465 16A41A42A130A10: Необовʼязкове поле. True, якщо дію було б заборонено, інакше — false. Якщо allowed дорівнює false, denied дорівнює false, а conditionalDecision не задано, авторизатор не ухвалив рішення, чи дозволяти дію. Значення denied=true несумісне ні з allowed=true, ні з conditionalDecision != nil.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/evaluationError:
 - 832def818a8e30b7 10A66: Вказує, що під час перевірки авторизації сталася помилка.
   765cb7c7e903097a 86f49a58e6c91723 A89: Цілком можливо, що попри помилку статус авторизації вдасться визначити.
@@ -185,3 +281,5 @@ io.k8s.api.authorization.v1.SubjectRulesReviewStatus/nonResourceRules:
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/resourceRules:
 - 4c8a70f918540ac2 8A61: Список дій, які субʼєкту дозволено виконувати з ресурсами.
   314186815aea78d8 8f64bfba23c9d627 A72: Порядок у списку не має значення; список може містити дублікати й бути неповним.
+io.k8s.api.authorization.v1.UnconditionalDecision:
+- f24a56e6302f0d86 A12A61: Дані, повʼязані з безумовним рішенням.

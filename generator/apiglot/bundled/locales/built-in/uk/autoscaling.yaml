@@ -151,6 +151,7 @@ io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/reason:
 - 831e1b9fbc3881f4 47: Причина останньої зміни статусу умови.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/status:
 - 2a70e2b2ce46fea0 31A3A4A6: Статус умови (True, False, Unknown)
+- e288fb68eb42654d 44A3A4A6: 'Статус умови; має бути одним зі значень: True, False, Unknown'
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/type:
 - 872749f023886a26 32: Описує поточну умову
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerList:

@@ -5,9 +5,13 @@ io.k8s.api.batch.v1.CronJob:
 io.k8s.api.batch.v1.CronJob/spec:
 - 9479965a4cfd962a A62: Специфікація бажаної поведінки CronJob, зокрема розклад.
   b604eb0259971e35 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 4a3619c9a3b58a90 72: Специфікація бажаної поведінки CronJob, зокрема розклад.
+  c1d47ea95b984b59 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.CronJob/status:
 - 6baa8c1dc34da911 A22: Поточний статус CronJob.
   2946fad33da7558c 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 5bca8e78f3027cf1 34: Поточний статус CronJob.
+  9970462c44ea0c70 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.CronJobList:
 - 918354f0fff6647e A3A2A26: Колекція обʼєктів CronJob.
 io.k8s.api.batch.v1.CronJobList/items:
@@ -23,24 +27,38 @@ io.k8s.api.batch.v1.CronJobSpec/concurrencyPolicy:
 - a31a7eae7a60bf23 6A3A20: дозволяє обʼєктам CronJob виконуватися одночасно.
 - a443ee788e9e428a 62: забороняє одночасне виконання — якщо попередній запуск ще не завершився, наступний пропускається.
 - ee34e82f9c0cf143 50: скасовує Job, що виконується зараз, і замінює його новим.
+- d99990600fc52ce1 11A47A2: Визначає, що робити в разі одночасного виконання обʼєктів Job.
+  dd8612a137c066fa 867eade567bb07d2 A13: 'Допустимі значення:'
 io.k8s.api.batch.v1.CronJobSpec/failedJobsHistoryLimit:
 - 052e50d405eb5a51 A36: Кількість невдало завершених обʼєктів Job, які потрібно зберігати.
   8bd980fc8f5355b9 32ece9309e362e6a A28: Значення має бути невідʼємним цілим числом.
   fa5bdf9ab46a73e8 0b370f0837de1e0a A9: Стандартно — 1.
+- 518656a0490039ba 6A3A6A43: Кількість невдало завершених обʼєктів Job, які потрібно зберігати.
+  c98e7fb79fe00200 32ece9309e362e6a A28: Значення має бути невідʼємним цілим числом.
+  005e65357ed274e3 0b370f0837de1e0a A9: Стандартно — 1.
 io.k8s.api.batch.v1.CronJobSpec/jobTemplate:
 - 78c5b7d0266da98e A45A3A2: Задає Job, який буде створено під час виконання CronJob.
+- 8c1106ed943797f0 3A53A3A2: Задає Job, який буде створено під час виконання CronJob.
 io.k8s.api.batch.v1.CronJobSpec/schedule:
 - 628b0cc293457253 A12A35A3: Розклад у форматі Cron, див. https://en.wikipedia.org/wiki/Cron.
+- 57c780d53b7206a0 23A35A3: Розклад у форматі Cron, див. https://en.wikipedia.org/wiki/Cron.
 io.k8s.api.batch.v1.CronJobSpec/startingDeadlineSeconds:
 - ded1f1593f7c760b A76: Необовʼязковий строк у секундах, протягом якого ще можна запустити Job, якщо з будь-якої причини його не запущено за розкладом.
   87cb09aa9bb16a8c 049a571cad208bb6 A44: Пропущені запуски Job вважатимуться невдалими.
+- df56600fab0a3916 8A7A88: Необовʼязковий строк у секундах, протягом якого ще можна запустити Job, якщо з будь-якої причини його не запущено за розкладом.
+  db1441f70379f2a2 049a571cad208bb6 A44: Пропущені запуски Job вважатимуться невдалими.
 io.k8s.api.batch.v1.CronJobSpec/successfulJobsHistoryLimit:
 - 6c75ae3019ef0bb1 A40: Кількість успішно завершених обʼєктів Job, які потрібно зберігати.
   7d883a8fae93f102 32ece9309e362e6a A28: Значення має бути невідʼємним цілим числом.
   6c34d139f4dca591 61f3e9e5a73c5aae A9: Стандартно — 3.
+- b65a489db0b2d134 10A3A6A47: Кількість успішно завершених обʼєктів Job, які потрібно зберігати.
+  3b541c2daaa24b0e 32ece9309e362e6a A28: Значення має бути невідʼємним цілим числом.
+  a89398cb2063bd7a 61f3e9e5a73c5aae A9: Стандартно — 3.
 io.k8s.api.batch.v1.CronJobSpec/suspend:
 - f131c8e0c05964e2 A94: Цей прапорець вказує контролеру призупинити наступні запуски; на вже розпочаті він не впливає.
   feeb5f2165498891 091922e67c5d0453 A14: Стандартно — false.
+- 3fd784c2e4033fe0 105: Цей прапорець вказує контролеру призупинити наступні запуски; на вже розпочаті він не впливає.
+  1488513bb99faee6 091922e67c5d0453 A14: Стандартно — false.
 io.k8s.api.batch.v1.CronJobSpec/timeZone:
 - 1e08f323fbc08c74 A59A24: Назва часового поясу для заданого розкладу, див. https://en.wikipedia.org/wiki/List_of_tz_database_time_zones.
   b3ab44dba03e37ab e9689e6daf69ef1a A74: Якщо не вказано, стандартно використовується часовий пояс процесу kube-controller-manager.
@@ -48,6 +66,12 @@ io.k8s.api.batch.v1.CronJobSpec/timeZone:
   1aada221c20bf23e 77c324b7810c8443 A80: Якщо такої бази даних не знайдено, використовується її вбудована версія.
   1a7056197e3d84e9 4bcc810f06882234 A50A3A70A41A6A3A3: Якщо назва часового поясу стане недопустимою протягом існування CronJob або через зміну конфігурації хоста, контролер припинить створювати нові обʼєкти Job і створить системну подію з причиною UnknownTimeZone.
   39545df268c2bc8f 7682821a2f2fd9e8 A92: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones'
+- a4b467542b904aef 4A65A24: Назва часового поясу для заданого розкладу, див. https://en.wikipedia.org/wiki/List_of_tz_database_time_zones.
+  c2173ddd251bae00 e9689e6daf69ef1a A74: Якщо не вказано, стандартно використовується часовий пояс процесу kube-controller-manager.
+  5260247c8ae8ac4b 7df34585a7337d07 A91AAA12A3A50: 'Допустимі назви поясів і зміщення часу завантажуються із загальносистемної бази даних часових поясів: під час перевірки CronJob це робить сервер API, а під час виконання — менеджер контролерів.'
+  6598e8e003dd789f 77c324b7810c8443 A80: Якщо такої бази даних не знайдено, використовується її вбудована версія.
+  8a63a1dd11335ab2 4bcc810f06882234 A50A3A70A41A6A3A3: Якщо назва часового поясу стане недопустимою протягом існування CronJob або через зміну конфігурації хоста, контролер припинить створювати нові обʼєкти Job і створить системну подію з причиною UnknownTimeZone.
+  d02377cf0d7addbe 7682821a2f2fd9e8 A92: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones'
 io.k8s.api.batch.v1.CronJobStatus:
 - 2bd63766c342498c A3A2A40: Поточний стан CronJob.
 io.k8s.api.batch.v1.CronJobStatus/active:
@@ -61,15 +85,25 @@ io.k8s.api.batch.v1.Job:
 io.k8s.api.batch.v1.Job/spec:
 - 1bd8153db70b1e49 A38: Специфікація бажаної поведінки Job.
   2b4b54ebaf7277b7 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 3a3a39867fcdf04c 48: Специфікація бажаної поведінки Job.
+  3b24de388a70b5bc 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.Job/status:
 - 3770199177a43b01 A18: Поточний статус Job.
   0a6359483b102845 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 910eb5ddab4d3077 30: Поточний статус Job.
+  3666b69678aca795 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.JobCondition:
 - 5ee4d99ec7634e57 A2A35: Поточний стан Job.
 io.k8s.api.batch.v1.JobCondition/lastProbeTime:
 - b74ef1d4415c719c A29: Час останньої перевірки умови.
+- cfc3b7688f73988d 4A4A38: Час останньої перевірки умови.
+io.k8s.api.batch.v1.JobCondition/message:
+- 8eba7eb6a53ad574 65: Зрозуміле людині повідомлення з подробицями про останню зміну статусу.
+io.k8s.api.batch.v1.JobCondition/reason:
+- a6855d4f6396cc9f 52: Стисла причина останньої зміни статусу умови.
 io.k8s.api.batch.v1.JobCondition/type:
 - 0920ea8609d72390 A17A9A5: 'Тип умови Job: Complete або Failed.'
+- 80dea2550d3630d4 27A9A5: 'Тип умови Job: Complete або Failed.'
 io.k8s.api.batch.v1.JobList:
 - 8ee643a154fc9ee7 A2A22: Колекція обʼєктів Job.
 io.k8s.api.batch.v1.JobList/items:
@@ -99,12 +133,17 @@ io.k8s.api.batch.v1.JobSpec:
 io.k8s.api.batch.v1.JobSpec/activeDeadlineSeconds:
 - dcc98245ff4d5bdb A46A95: Час у секундах від startTime, протягом якого Job може бути безперервно активним, перш ніж система спробує завершити його роботу; значення має бути додатним цілим числом.
   4fe2cae5c05609ee a1a536433e48fc55 A2A88A16: Якщо Job призупинено (під час створення або оновлення), цей таймер фактично зупиняється, а коли Job відновлює роботу, відлік починається заново.
+- fb9d8243afca1da7 6A7A53A95: Час у секундах від startTime, протягом якого Job може бути безперервно активним, перш ніж система спробує завершити його роботу; значення має бути додатним цілим числом.
+  94828483746137b1 a1a536433e48fc55 A2A88A16: Якщо Job призупинено (під час створення або оновлення), цей таймер фактично зупиняється, а коли Job відновлює роботу, відлік починається заново.
 io.k8s.api.batch.v1.JobSpec/backoffLimit:
 - f5ed5eee44d893c5 A52: Кількість повторних спроб, після якої цей Job позначається як невдалий.
   d811383fa8010269 6a8ea97b994649c5 A22A4A2A8A6A13: Стандартно — 6, якщо не вказано backoffLimitPerIndex (лише для Job у режимі Indexed).
   fb175aa1a1074c88 7793c30951329a9c A10A4A2A22A14: Якщо backoffLimitPerIndex вказано, стандартне значення backoffLimit — 2147483647.
 - f5ed5eee44d893c5 A52: Кількість повторних спроб, після якої цей Job позначається як невдалий.
   fc92845a9badd86d e79cb4a7f60d2471 A9: Стандартно — 6
+- c44d50c85d6e2b30 7A57: Кількість повторних спроб, після якої цей Job позначається як невдалий.
+  33f6c305d021593a 6a8ea97b994649c5 A22A4A2A8A6A13: Стандартно — 6, якщо не вказано backoffLimitPerIndex (лише для Job у режимі Indexed).
+  d6cd343757d30216 7793c30951329a9c A10A4A2A22A14: Якщо backoffLimitPerIndex вказано, стандартне значення backoffLimit — 2147483647.
 io.k8s.api.batch.v1.JobSpec/backoffLimitPerIndex:
 - 001a600a346a7df5 A80: Ліміт повторних спроб для одного індексу, після якого цей індекс позначається як невдалий.
   fb71a7937a8aaeae c387891c24450324 A99: Якщо ввімкнено, кількість збоїв для кожного індексу зберігається в анотації пода batch.kubernetes.io/job-index-failure-count.
@@ -116,6 +155,10 @@ io.k8s.api.batch.v1.JobSpec/backoffLimitPerIndex:
   5d738a5f3d28e138 6f9af0fbc0293aec A18: Це поле незмінне.
   ddafbd059b63627c 3ed75ea74817910f A19: Це бета-поле.
   f2bbd0e0a7dfe4e7 fe3d45af1d512ca8 A17A2A6A4A2A40: Його можна використовувати, якщо ввімкнено функціональну можливість `JobBackoffLimitPerIndex` (стандартно її ввімкнено).
+- 40515e1c44c77a9b 7A4A2A85: Ліміт повторних спроб для одного індексу, після якого цей індекс позначається як невдалий.
+  d3305f2e5d2b90ff c387891c24450324 A99: Якщо ввімкнено, кількість збоїв для кожного індексу зберігається в анотації пода batch.kubernetes.io/job-index-failure-count.
+  6f36c57b20547c0a 11dc148952516f47 A17A13A3A12A18A4: Можна задати, лише коли Job має completionMode=Indexed, а політика перезапуску пода — Never.
+  fa47ebdbb28ac3e6 6f9af0fbc0293aec A18: Це поле незмінне.
 io.k8s.api.batch.v1.JobSpec/completionMode:
 - aeaa56c1deed01e4 10A15A23: Визначає, як відстежується завершення подів.
   2e7477c26f8a0758 5107a04a3d41f466 A6A2A15A6: Може мати значення `NonIndexed` (стандартно) або `Indexed`.
@@ -138,6 +181,10 @@ io.k8s.api.batch.v1.JobSpec/completions:
   a4c9a8c052541fda b27880a93628666f A107: Якщо задано null, успішне завершення хоча б одного пода зараховується всім подам, а parallelism може мати будь-яке додатне значення.
   b97166a20ff538b9 0a25a3f2673c3e0e A86: Якщо задано 1, parallelism обмежено значенням 1, і Job вважається виконаним, щойно цей под завершиться успішно.
   3b2421c07d7de09a a76beb9eaa400c7f A75: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
+- 8886ffec17bbeb6a 83: Бажана кількість подів Job, які мають завершитися успішно.
+  36b2a61d75010a88 b27880a93628666f A107: Якщо задано null, успішне завершення хоча б одного пода зараховується всім подам, а parallelism може мати будь-яке додатне значення.
+  d7103538b9c7559b 0a25a3f2673c3e0e A86: Якщо задано 1, parallelism обмежено значенням 1, і Job вважається виконаним, щойно цей под завершиться успішно.
+  65d572f0f54ec8b1 a76beb9eaa400c7f A75: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
 io.k8s.api.batch.v1.JobSpec/managedBy:
 - e4786e34bf859f1f A6A40A2: Контролер, який керує обʼєктом Job.
   d482b8a624b4367a 4355d2ab557225d5 A4A131A31: Контролер Job у Kubernetes узгоджує обʼєкти Job, у яких це поле відсутнє або містить зарезервований рядок `kubernetes.io/job-controller`, але пропускає обʼєкти Job з іншим значенням.
@@ -170,15 +217,28 @@ io.k8s.api.batch.v1.JobSpec/maxFailedIndexes:
   cd46522df3dbafc6 31817fb734a83def A65: Якщо completions перевищує 10^5, поле обовʼязкове, а його значення не повинно перевищувати 10^4.
   bac68f934b4c725d 3ed75ea74817910f A19: Це бета-поле.
   77262b5004bda3db fe3d45af1d512ca8 A17A2A6A4A2A40: Його можна використовувати, якщо ввімкнено функціональну можливість `JobBackoffLimitPerIndex` (стандартно її ввімкнено).
+- 53748d5d4d0f4fdb 3A5A62A21A4A2A9: Максимальна кількість невдалих індексів, після якої Job із заданим backoffLimitPerIndex позначається як невдалий.
+  69f0aac1b3c6bf31 d2677398e74ff69b A53A12A32: Щойно кількість невдалих індексів перевищить це число, увесь Job буде позначено як Failed, а його виконання — припинено.
+  3362adbff8067a85 f107f419792b82b2 A72A7A11: Якщо залишити null, Job продовжує виконання для всіх своїх індексів і отримує умову `Complete`.
+  2fe1af4713812a75 6184321cc48fa1ca A30A4A2A9: Можна вказати, лише коли задано backoffLimitPerIndex.
+  443a2ba3ffdc9662 6762ef4d9fd5a2a2 A27: Значенням може бути null або число, не більше за completions.
+  74a352cee4c4bf92 31817fb734a83def A65: Якщо completions перевищує 10^5, поле обовʼязкове, а його значення не повинно перевищувати 10^4.
 io.k8s.api.batch.v1.JobSpec/parallelism:
 - c17b847edca3f436 A66: Максимальна бажана кількість подів Job, що працюють одночасно.
   961c105ee3c053c9 4a999f3bcae4964b A159: Фактична кількість подів, що працюють в усталеному режимі, буде меншою за це число, коли ((.spec.completions - .status.successful) < .spec.parallelism), тобто коли залишилося виконати менше подів, ніж дозволяє максимальний паралелізм.
   f61c6342c81627af a76beb9eaa400c7f A75: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
+- 4c9aa93f4d6efe59 78: Максимальна бажана кількість подів Job, що працюють одночасно.
+  d2e366d27586363d 4a999f3bcae4964b A159: Фактична кількість подів, що працюють в усталеному режимі, буде меншою за це число, коли ((.spec.completions - .status.successful) < .spec.parallelism), тобто коли залишилося виконати менше подів, ніж дозволяє максимальний паралелізм.
+  cdee7b48dd932a48 a76beb9eaa400c7f A75: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
 io.k8s.api.batch.v1.JobSpec/podFailurePolicy:
 - ce64b0101cfb9d68 A37: Політика обробки подів, що зазнали збою.
   de82c23696511625 a57b0fceb9231238 A103: Зокрема, дає змогу вказати набір дій і умови, за яких виконується кожна дія.
   4850f28fe31730b1 225737818647868b A136A4: 'Якщо поле порожнє, діє стандартна поведінка: лічильник подів, що зазнали збою (поле .status.failed обʼєкта Job), збільшується й порівнюється з backoffLimit.'
   a61321b7dfa6da30 313f61769f082dd1 A44A5A1A6: Це поле не можна використовувати разом із restartPolicy=OnFailure.
+- ea188f395d128874 3A6A43: Політика обробки подів, що зазнали збою.
+  fae7bfef129c7616 a57b0fceb9231238 A103: Зокрема, дає змогу вказати набір дій і умови, за яких виконується кожна дія.
+  7064dbc029457f83 225737818647868b A136A4: 'Якщо поле порожнє, діє стандартна поведінка: лічильник подів, що зазнали збою (поле .status.failed обʼєкта Job), збільшується й порівнюється з backoffLimit.'
+  051140f9ffb6644d 313f61769f082dd1 A44A5A1A6: Це поле не можна використовувати разом із restartPolicy=OnFailure.
 io.k8s.api.batch.v1.JobSpec/podReplacementPolicy:
 - 98a9e7b1ff08ecee 3A10A37A3: Визначає, коли створювати поди на заміну.
   7e7849436eec23a6 0f48bb7964b96017 A16: 'Можливі значення:'
@@ -199,10 +259,18 @@ io.k8s.api.batch.v1.JobSpec/scheduling:
   0419b3faeba73fa6 5ebefa8289b0b406 A13A76: Якщо пропущено, Job стандартно використовує політику basic, тобто звичайне планування кожного пода окремо.
   35931f1f538977ef 381687978813c9af A34A7A3A13: Це альфа-поле, яке потребує ввімкненої функціональної можливості WorkloadWithJob.
   809e625bc7e3bfc0 d2c2aae924cd5059 A64A29: Це поле незмінне, зокрема його не можна ні додати, ні вилучити; після створення можна змінювати лише policy.gang.minCount.
+- 04d22c1c16b0a067 20A12A29A2: Конфігурація планування з урахуванням робочого навантаження для цього Job.
+  08031dd4291b2795 73f7a98697efa690 A103: Якщо задано, визначає політику планування (basic або gang), топологічні обмеження, режим розладу та спільні заявки на ресурси.
+  0419b3faeba73fa6 5ebefa8289b0b406 A13A76: Якщо пропущено, Job стандартно використовує політику basic, тобто звичайне планування кожного пода окремо.
+  b7d019bed2389245 646c3937ac62938d A20A7A3A13: Це поле потребує ввімкненої функціональної можливості WorkloadWithJob.
+- d2c2aae924cd5059 A64A29: Це поле незмінне, зокрема його не можна ні додати, ні вилучити; після створення можна змінювати лише policy.gang.minCount.
 io.k8s.api.batch.v1.JobSpec/selector:
 - 44a07a07e638f985 A44: Селектор міток для подів, кількість яких має відповідати заданій.
   f2232b724be65089 ffdef6313e7a66ed A35: Зазвичай це поле задає система.
   65cf0b96d7b7ca7a 29fd5591c690d415 A82: 'Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
+- a824efbd74045dca 55: Селектор міток для подів, кількість яких має відповідати заданій.
+  9b0d7e277be3b032 ffdef6313e7a66ed A35: Зазвичай це поле задає система.
+  be2a749accf6e13e 29fd5591c690d415 A82: 'Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
 io.k8s.api.batch.v1.JobSpec/successPolicy:
 - bee5759dbd818f77 7A30A26: Політика, що визначає, коли Job можна оголосити успішним.
   2959e78ee81a5ad8 1eec426faa388b8f A34A77: 'Якщо поле порожнє, діє стандартна поведінка: Job оголошується успішним лише тоді, коли кількість успішно завершених подів дорівнює completions.'
@@ -221,6 +289,9 @@ io.k8s.api.batch.v1.JobSpec/template:
 - 9a4e1e2e9ee5b09e A48: Описує под, який буде створено під час виконання Job.
   bd1b3f67203fd936 57eb45f80733e9a3 A32A14A6A1A6: Для template.spec.restartPolicy дозволено лише значення "Never" або "OnFailure".
   e6d620ea63c88eaf a76beb9eaa400c7f A75: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
+- 456099bcc6a29b7f 57: Описує под, який буде створено під час виконання Job.
+  e6c0ce7910d2b2cc 57eb45f80733e9a3 A32A14A6A1A6: Для template.spec.restartPolicy дозволено лише значення "Never" або "OnFailure".
+  9011629838916a15 a76beb9eaa400c7f A75: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
 io.k8s.api.batch.v1.JobSpec/ttlSecondsAfterFinished:
 - 507ffedb69a17b61 3A6A4A27A32A9A5: Обмежує час існування обʼєкта Job, який завершив виконання (з результатом Complete або Failed).
   d30e4cd9f412bfc0 fece95b1bc90f7dd A18A6A4A15A46: Якщо це поле задано, Job може бути автоматично видалено через ttlSecondsAfterFinished секунд після його завершення.
@@ -296,9 +367,13 @@ io.k8s.api.batch.v1.JobTemplateSpec:
 io.k8s.api.batch.v1.JobTemplateSpec/metadata:
 - 3dd710f736b19064 A54: Стандартні метадані обʼєктів Job, створених із цього шаблону.
   72b7d9a6aede57a9 03d756ab96962417 A84: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
+- 8ceeb68341c0f04b 68: Стандартні метадані обʼєктів Job, створених із цього шаблону.
+  73cd3f42ef99b87e 03d756ab96962417 A84: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
 io.k8s.api.batch.v1.JobTemplateSpec/spec:
 - eb4387b27b1de677 A40: Специфікація бажаної поведінки Job.
   3bf47a3d13b19c7b 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- fe6eb17cf7589d82 50: Специфікація бажаної поведінки Job.
+  d92d6e9944afe37c 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.batch.v1.PodFailurePolicy:
 - b038328570cedfab A2A6A46A4: Описує, як поди, що зазнали збою, впливають на backoffLimit.
 io.k8s.api.batch.v1.PodFailurePolicy/rules:
@@ -307,6 +382,11 @@ io.k8s.api.batch.v1.PodFailurePolicy/rules:
   cd450fddc119fea7 56d4ad2cb7085761 A16A41: Щойно знайдено правило, якому відповідає збій пода, решта правил ігнорується.
   116c4c74a7791a93 3323986bedca3805 A19A101A4: 'Якщо збій пода не відповідає жодному правилу, застосовується стандартна обробка: лічильник збоїв подів збільшується й порівнюється з backoffLimit.'
   e684a7b11bb26c95 1cb745089eae1183 A23: Дозволено щонайбільше 20 елементів.
+- c1e33ba7138101df 35: Список правил, за якими обробляються збої подів.
+  48ea4c805b8f1f55 0ef0e53718898971 A26: Правила перевіряються по черзі.
+  5ca4eb473722fba6 56d4ad2cb7085761 A16A41: Щойно знайдено правило, якому відповідає збій пода, решта правил ігнорується.
+  30b09e54c0a782bd 3323986bedca3805 A19A101A4: 'Якщо збій пода не відповідає жодному правилу, застосовується стандартна обробка: лічильник збоїв подів збільшується й порівнюється з backoffLimit.'
+  9edc871c7e1f01c3 1cb745089eae1183 A23: Дозволено щонайбільше 20 елементів.
 io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement:
 - ee647a32d0032557 A2A6A5A1A3A4A82: Вимога до кодів завершення контейнерів, від якої залежить обробка збою пода.
   d59c1a71eeb18d8b 8af4d8211b209dbb A42A75A20A8A18A20: Зокрема, перевіряється .state.terminated.exitCode у статусі кожного контейнера застосунку й контейнера ініціалізації, тобто відповідно в полях .status.containerStatuses і .status.initContainerStatuses статусу пода.
@@ -315,6 +395,9 @@ io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/containerName:
 - af923d04dd6810b9 A62: Вказує, що коди завершення перевіряються лише для контейнера з цим імʼям.
   1c18257385e21d89 6c2bc68c5a0fa8aa A36: Якщо значення — null, правило застосовується до всіх контейнерів.
   d6ac9ef1cb291dcd a32816eb3c916919 A46A29: Якщо вказано, значення має збігатися з імʼям звичайного контейнера або контейнера ініціалізації (initContainer) у шаблоні пода.
+- a0aff68cf3a9b805 9A66: Вказує, що коди завершення перевіряються лише для контейнера з цим імʼям.
+  85b8978b3652b325 6c2bc68c5a0fa8aa A36: Якщо значення — null, правило застосовується до всіх контейнерів.
+  5160a4072509785a a32816eb3c916919 A46A29: Якщо вказано, значення має збігатися з імʼям звичайного контейнера або контейнера ініціалізації (initContainer) у шаблоні пода.
 io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/operator:
 - 90d49ca62d118adb A73: Відношення між кодами завершення контейнера та вказаними значеннями.
   1e53bf2ae495012a 2a457d54a3ebabcc A71: Контейнери, що завершилися успішно (код завершення 0), не враховуються під час перевірки вимоги.
@@ -323,6 +406,9 @@ io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/operator:
 - e249f2ef54910901 A2A125A38: 'NotIn: вимогу виконано, якщо принаймні один код завершення контейнера (їх може бути кілька, якщо контейнерів кілька й поле ''containerName'' не обмежує перевірку) не належить до множини вказаних значень.'
 - fdc07f72f34ea8a8 A48: У майбутньому можуть зʼявитися інші значення.
   d512215b51463914 30a0d49ac1fc5dea A74: Якщо оператор невідомий, клієнтам слід вважати, що вимогу не виконано.
+- 4f26840e0a9c28c0 82: Відношення між кодами завершення контейнера та вказаними значеннями.
+  b13cc415ddb10d4b 2a457d54a3ebabcc A71: Контейнери, що завершилися успішно (код завершення 0), не враховуються під час перевірки вимоги.
+  6d96b5d8ae8d8f28 0f48bb7964b96017 A16: 'Можливі значення:'
 io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/values:
 - 05ad8913eb4c0062 A22: Множина значень.
   fb1729bda03ecf88 8ed9c98f4f934d26 A124: Кожен повернутий код завершення контейнера (їх може бути кілька, якщо контейнерів кілька) звіряється з цією множиною значень відповідно до оператора.
@@ -330,15 +416,26 @@ io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/values:
   8947682bf81501a6 2e37a399be308569 A22A9: Значення '0' не можна використовувати з оператором In.
   5dc032e828c3c1af d5ee8d7f7c095bd4 A26: Потрібен принаймні один елемент.
   00bfcb0b2badbc5b 33d3cb1429805e8c A23: Дозволено щонайбільше 255 елементів.
+- 77f610660c70b7c5 29: Множина значень.
+  fbbea6c87a53d12c 8ed9c98f4f934d26 A124: Кожен повернутий код завершення контейнера (їх може бути кілька, якщо контейнерів кілька) звіряється з цією множиною значень відповідно до оператора.
+  17825f1b71b9e412 7107952c2c81146b A54: Список значень має бути впорядкованим і не повинен містити дублікатів.
+  53835dc3d6188c2d 2e37a399be308569 A22A9: Значення '0' не можна використовувати з оператором In.
+  132165d7e4d62ef5 d5ee8d7f7c095bd4 A26: Потрібен принаймні один елемент.
+  a11fe0220d76efab 33d3cb1429805e8c A23: Дозволено щонайбільше 255 елементів.
 io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern:
 - eaf99840d24a0b45 A2A6A5A1A2A9A58: Шаблон для зіставлення з фактичним типом умови пода.
 io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern/status:
 - 5ee839e52d5241bd A19A17: Потрібний статус умови пода.
   a76d601c51260017 61929437d5452299 A80: Умова пода відповідає шаблону, лише якщо її статус збігається з вказаним тут.
   0a959e741c724662 d099c59bbebbc5f7 A9A3: Стандартно — True.
+- 24c775723acf9bb5 26A17: Потрібний статус умови пода.
+  f7047a4827d19872 61929437d5452299 A80: Умова пода відповідає шаблону, лише якщо її статус збігається з вказаним тут.
+  dd8a7ff8d7641326 d099c59bbebbc5f7 A9A3: Стандартно — True.
 io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern/type:
 - 65330c020334662f A19A15: Потрібний тип умови пода.
   6ae055411718dbc9 d660f74dc9466eaa A73: Умова пода відповідає шаблону, лише якщо її тип збігається з вказаним тут.
+- 6292da7ac1bfb66d 24A15: Потрібний тип умови пода.
+  399f53794bf9e652 d660f74dc9466eaa A73: Умова пода відповідає шаблону, лише якщо її тип збігається з вказаним тут.
 io.k8s.api.batch.v1.PodFailurePolicyRule:
 - 015875a2652de488 A2A6A5A60: Описує, як обробляється збій пода, який відповідає вимогам правила.
   d48a8362a24fd5c4 2fddd5876a3de875 A6A3A9A2A38: У кожному правилі можна використати або onExitCodes, або onPodConditions, але не обидва поля разом.
@@ -359,13 +456,27 @@ io.k8s.api.batch.v1.PodFailurePolicyRule/action:
   67ed46e528645a31 f7f65cf4daab58be A33A4A2A9: Цю дію можна використовувати, лише коли задано backoffLimitPerIndex.
 - ee58f3a6c4b377a9 A59A31: 'Можлива дія в разі збою пода: позначити Job, якому належить под, як Failed і завершити роботу всіх запущених подів.'
 - b81ff3804f105833 A67A84: 'Можлива дія в разі збою пода: лічильник (поле .status.failed обʼєкта Job), який порівнюється з .backoffLimit, не збільшується, а на заміну створюється новий под.'
+- da309bf49182395a 73: Дія в разі збою пода, який відповідає вимогам правила.
+  edc7a74f9d2227b5 0f48bb7964b96017 A16: 'Можливі значення:'
+io.k8s.api.batch.v1.PodFailurePolicyRule/name:
+- 5260969ba8b86eb8 29: Імʼя правила політики збоїв подів.
+  21f2a3c071c5eda5 dc00d3daa8f90412 A15A3A16A24A25: Коли правило з дією FailJob призводить до збою Job, імʼя цього правила додається до повідомлення умови збою Job.
+  90ed4c3db4f1b69b 5b7d265fa780eaa4 A24A2A6A5: Причиною умови залишається PodFailurePolicy.
+  b3926951fc7ef649 c09a6003dbae6637 A57: Правила без імені позначаються в повідомленні індексом, який відлічується від нуля.
+  d9411e29b55e342c 4953143d7072dc75 A21AAA145A2: Імʼя має бути непорожньою міткою DNS завдовжки щонайбільше 63 символи, містити лише малі латинські літери, цифри або дефіси, починатися й закінчуватися латинською літерою або цифрою та бути унікальним у межах Job.
+  fc3efd3a436296e1 71184459bfe33f0a A58A2A6A5A14: Це альфа-поле; його враховують лише сервери, на яких увімкнено функціональну можливість PodFailurePolicyName.
 io.k8s.api.batch.v1.PodFailurePolicyRule/onExitCodes:
 - c37391386c8d3068 A46: Вимога до кодів завершення контейнерів.
+- e5330cb460ce24fa 2A3A51: Вимога до кодів завершення контейнерів.
 io.k8s.api.batch.v1.PodFailurePolicyRule/onPodConditions:
 - 2ef7c7d0117fa04b A41: Описує вимогу до умов пода.
   67304d1c7402a35d f674866bb8fd3b41 A55: Цю вимогу задають як список шаблонів умов пода.
   f36e6ac4eddf8752 74d0590aa8b8c62d A70: Вимогу виконано, якщо принаймні один шаблон відповідає фактичній умові пода.
   b6da4dfc7c19a211 1cb745089eae1183 A23: Дозволено щонайбільше 20 елементів.
+- 5988a35e0dd3be6f 2A2A51: Описує вимогу до умов пода.
+  4e76d9e2d272e8ad f674866bb8fd3b41 A55: Цю вимогу задають як список шаблонів умов пода.
+  558e6cbbbc687fef 74d0590aa8b8c62d A70: Вимогу виконано, якщо принаймні один шаблон відповідає фактичній умові пода.
+  66f8e6a6df4577a6 1cb745089eae1183 A23: Дозволено щонайбільше 20 елементів.
 io.k8s.api.batch.v1.SuccessPolicy:
 - f79bb35517cd3b8d A6A19A56: Описує, коли Job можна оголосити успішним на підставі того, що успішно завершилася частина індексів.
 io.k8s.api.batch.v1.SuccessPolicy/rules:

@@ -86,6 +86,9 @@ io.k8s.api.certificates.v1.CertificateSigningRequestSpec/usages:
 - 05f9594b83ce1e38 A10AAA75: 'У запитах на клієнтські сертифікати TLS зазвичай вказують: "digital signature", "key encipherment", "client auth".'
 - 843c4f7879edc439 A10AAA76: 'У запитах на серверні сертифікати TLS зазвичай вказують: "key encipherment", "digital signature", "server auth".'
 - 6df1e48a0fd5316a A269: 'Допустимі значення: "signing", "digital signature", "content commitment", "key encipherment", "key agreement", "data encipherment", "cert sign", "crl sign", "encipher only", "decipher only", "any", "server auth", "client auth", "code signing", "email protection", "s/mime", "ipsec end system", "ipsec tunnel", "ipsec user", "timestamping", "ocsp signing", "microsoft sgc", "netscape sgc"'
+- c573107a7944377f A10AAA60: 'У запитах на клієнтські сертифікати TLS зазвичай вказують: "digital signature", "client auth".'
+- 712079d95ed43753 A10AAA61: 'У запитах на серверні сертифікати TLS зазвичай вказують: "digital signature", "server auth".'
+- fc703c556dccbcee A57AAAAA168: Якщо request містить запит на підписання сертифіката x509, підписаний ключем ML-DSA, поле usages має містити хоча б одне зі значень "digital signature", "content commitment", "cert sign" або "crl sign" і не повинно містити жодного зі значень "key encipherment", "key agreement", "data encipherment", "encipher only" чи "decipher only".
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/username:
 - 3da2e6002ae24b9d 46A10A6A6: Імʼя користувача, який створив CertificateSigningRequest.
   71929bdaacd125e4 ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і надалі воно незмінне.
@@ -111,6 +114,10 @@ io.k8s.api.certificates.v1.ClusterTrustBundle:
 - 3fed9af667ec13f4 A106: За потреби цей обʼєкт можна повʼязати з певним підписувачем — тоді він містить один дійсний набір якорів довіри для цього підписувача.
   6445909e032b2e22 6c37c7d68cc86ac5 A31A6A4A55: Підписувач може мати кілька повʼязаних обʼєктів ClusterTrustBundle; кожен із них є незалежним набором якорів довіри для цього підписувача.
   9d93d5c49478febf b9c32bd1f4f39069 A108: Контроль допуску гарантує, що створювати або змінювати відповідний набір можуть лише користувачі, які мають дозволи для цього підписувача.
+io.k8s.api.certificates.v1.PodCertificateRequestSpec/stubPKCS10Request:
+- d32d5858411120cb 4AAAAA9AAAA25AAA21A31: Запит на підписання сертифіката PKCS#10 (серіалізований у DER), який kubelet згенерував за допомогою приватного ключа субʼєкта.
+- 3562ef101c700c9f A29AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA2AAAAA: Відкритий ключ субʼєкта має бути одного з типів RSA3072, RSA4096, ECDSAP256, ECDSAP384, ECDSAP521, ED25519, MLDSA44, MLDSA65 або MLDSA87.
+  72bf7b2300f60a47 18bfe7fdc791ccce A39: Зауважте, що в майбутньому цей список може розширитися.
 io.k8s.api.certificates.v1beta1.ClusterTrustBundle:
 - 5207059c4ec1dea6 A6A4A33A28: Контейнер рівня кластера для якорів довіри X.509 (кореневих сертифікатів).
 - d36f3d0f5de98cf9 A6A4A115A4A15: Обʼєкти ClusterTrustBundle вважаються доступними для читання всім автентифікованим користувачам кластера, оскільки поди можуть монтувати їх за допомогою проєкції `clusterTrustBundle`.
@@ -175,6 +182,7 @@ io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/proofOfPossession:
 - 5d9a283d6fdfa50d A11AA36AAA64A3: Якщо це ключ ED25519, підпис відповідає опису в [специфікації ED25519](https://ed25519.cr.yp.to/) (як це реалізовано в бібліотеці golang crypto/ed25519.Sign).
 - 8e924a53ab88a46a A9A20A3AAAAA6: 'Застаріло: це поле замінено на StubPKCS10Request.'
   0fa7dbcb2957db05 10fbb90bc97f94da A1A3AAAAA31: Якщо задано StubPKCS10Request, це поле має бути порожнім.
+- aa2c324db530fca4 5A1A78A5A2: Доказ того, що kubelet, який надсилає запит, володіє приватним ключем з тієї самої пари, що й pkixPublicKey.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/serviceAccountName:
 - 323fc8441cf49ad7 7A6A48: Імʼя службового облікового запису, від імені якого працює под.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/serviceAccountUID:

@@ -27,10 +27,13 @@ io.k8s.api.core.v1.Affinity:
 - b4916df593fc25f4 A40: Група правил планування за спорідненістю.
 io.k8s.api.core.v1.Affinity/nodeAffinity:
 - c01f3cb9fc8f9c62 A44: Правила планування пода за спорідненістю з вузлами.
+- 4f86626758a9a691 4A52: Правила планування пода за спорідненістю з вузлами.
 io.k8s.api.core.v1.Affinity/podAffinity:
 - 1a712ff0fc1429cc A86: 'Правила планування за спорідненістю подів (наприклад, розмістити цей под разом із певними іншими подами: на одному вузлі, в одній зоні тощо).'
+- f807b55d69899ee1 3A94: 'Правила планування за спорідненістю подів (наприклад, розмістити цей под разом із певними іншими подами: на одному вузлі, в одній зоні тощо).'
 io.k8s.api.core.v1.Affinity/podAntiAffinity:
 - 3b7348af2696c825 A94: 'Правила планування за антиспорідненістю подів (наприклад, уникати розміщення цього пода разом із певними іншими подами: на одному вузлі, в одній зоні тощо).'
+- a838a60852224bf0 3A3A102: 'Правила планування за антиспорідненістю подів (наприклад, уникати розміщення цього пода разом із певними іншими подами: на одному вузлі, в одній зоні тощо).'
 io.k8s.api.core.v1.AppArmorProfile:
 - a0db022322b54928 A2A4A29A2A12: Налаштування AppArmor пода або контейнера.
 io.k8s.api.core.v1.AppArmorProfile/localhostProfile:
@@ -51,6 +54,9 @@ io.k8s.api.core.v1.AttachedVolume:
 - 552bbef7f32d73d4 A7A36: Том, приєднаний до вузла
 io.k8s.api.core.v1.AttachedVolume/devicePath:
 - d9c77d80034872b8 A5A57: Шлях до пристрою, за яким том має бути доступний
+- 45529559b1e81d83 6A62: Шлях, за яким приєднаний том доступний на вузлі.
+  d67f3aa3fc99cba0 3836a14bb8d58508 A1A45A43: На вузлах Linux це файл блокового пристрою на хості (наприклад, /dev/xvdX), за допомогою якого kubelet монтує та форматує том.
+  437abc3ef9f4d17d 754cae51e2958f6b A1A49AAAA5AA30AAA26: На вузлах Windows немає дерева пристроїв /dev, тож замість шляху до пристрою поле містить CSI VolumeID (ідентифікатор приєднання, який повідомляє драйвер CSI).
 io.k8s.api.core.v1.AttachedVolume/name:
 - 82f5290d34b8175b A22: Імʼя приєднаного тому
 io.k8s.api.core.v1.AzureDiskVolumeSource:
@@ -79,8 +85,10 @@ io.k8s.api.core.v1.AzureFilePersistentVolumeSource/shareName:
 - 66041ebfa09a84a1 5A13A4A3: Імʼя спільного ресурсу Azure
 io.k8s.api.core.v1.Binding:
 - 7f7d0e5238dad0cd A68: 'Повʼязує один обʼєкт з іншим: наприклад, планувальник привʼязує под до вузла.'
+- 23da2c9092e35f07 A24: Призначає под вузлу.
 io.k8s.api.core.v1.Binding/target:
 - 28d90183a304fa1b A50: Цільовий обʼєкт, який потрібно привʼязати до стандартного обʼєкта.
+- c162fcb137141f50 40: Вузол, до якого потрібно привʼязати под.
 io.k8s.api.core.v1.CSIPersistentVolumeSource:
 - 9ac9b7dba36eebf9 A41AAA12: Сховище, яким керує зовнішній драйвер томів CSI
 io.k8s.api.core.v1.CSIPersistentVolumeSource/controllerExpandSecretRef:
@@ -137,10 +145,12 @@ io.k8s.api.core.v1.Capabilities:
 - de40dd4fd0c2f0c4 A13AAAAA33: Додає та вилучає можливості POSIX для запущених контейнерів.
 io.k8s.api.core.v1.Capabilities/add:
 - feda8e73ecd746a3 A16: Додані можливості Linux
+- 505610153a618aff 42: Список можливостей Linux, які потрібно додати контейнеру.
 io.k8s.api.core.v1.Capabilities/add/items:
 - e24a1935eb2f8220 A18AAAAA16: Тип можливостей (capabilities) POSIX
 io.k8s.api.core.v1.Capabilities/drop:
 - ffe2be76f9d8ce51 A18: Вилучені можливості Linux
+- d16ef34ea5ae89ac 48: Список можливостей Linux, які потрібно вилучити з контейнера.
 io.k8s.api.core.v1.CephFSPersistentVolumeSource:
 - 074d4d7f1f2b485a A10A3A40A45AAA14: Файлова система Ceph, змонтована на час існування пода. Томи Cephfs не підтримують ні керування правами власності, ні зміни міток SELinux.
 io.k8s.api.core.v1.CephFSPersistentVolumeSource/monitors:
@@ -158,6 +168,17 @@ io.k8s.api.core.v1.CephFSPersistentVolumeSource/secretRef:
   af21349ee8b672bd 82a1f7f67deea224 A37AAAAAA12: 'Докладніше: https://examples.k8s.io/volumes/cephfs/README.md#how-to-use-it'
 io.k8s.api.core.v1.CephFSPersistentVolumeSource/user:
 - e96ffa329b0653a3 6A7A35A37AAAAAA12: 'Необовʼязкове поле: імʼя користувача rados; стандартно — admin. Докладніше: https://examples.k8s.io/volumes/cephfs/README.md#how-to-use-it'
+io.k8s.api.core.v1.CgroupOptions:
+- e4caad0135eedeb3 A5A45: Параметри доступу до файлової системи cgroup.
+io.k8s.api.core.v1.CgroupOptions/mountMode:
+- 422a3735bafe7c7b 5A56: Керує тим, як файлова система cgroup монтується в контейнері.
+  7f152366a556d26b a845135b72d4595f A13A3A6A3A4: 'Допустимі значення: "ReadOnly" і "ReadWrite".'
+  7439b69620d76c67 ad52012b6847f14f A55: Якщо не вказано, використовується стандартний режим монтування середовища виконання контейнерів.
+  d1f32f596396dc8c 1f6f4cb5511be2d5 A57: kubelet відмовляється створювати контейнер із нерозпізнаним значенням.
+  80ce514fb0ca3c11 d8ff874b53181178 A3A52: '"ReadOnly" не можна задавати, якщо поле privileged контейнера дорівнює true.'
+  a4bc6db540385cd3 869e835c3423a9e1 A3A27A23A11: '"ReadWrite" не можна задавати, якщо spec.hostNetwork дорівнює true, а spec.hostUsers — false.'
+- 55d6020660d7588e 33: монтує файлову систему cgroup лише для читання.
+- c4ed384e74343bb2 34: монтує файлову систему cgroup для читання й запису.
 io.k8s.api.core.v1.CinderPersistentVolumeSource:
 - 796eca6eacc089e6 A32A8: Том cinder в Openstack.
   7f983437a712a7e5 7555ba2491641542 AA46: Том Cinder потрібно створити, перш ніж монтувати його в контейнер.
@@ -202,24 +223,40 @@ io.k8s.api.core.v1.ClusterTrustBundleProjection/labelSelector:
   3c6db8dcb85286b8 e8ca3f8c1746451d A24: Не можна задавати разом із name.
   018e6c0f54a77248 84a9894212610c70 A31: Якщо селектор не задано, він не охоплює нічого.
   2a3b58f3370842dd 49822e6e56d11747 A40: Якщо задано порожній селектор, він охоплює все.
+- cbf8069487285e94 5A17A6A4A32: Вибирає всі обʼєкти ClusterTrustBundle, що відповідають цьому селектору міток.
+  546a7ba2be4755da 7f4e9c112f6cb3e6 A20A8: Діє, лише якщо задано signerName.
+  c7b056f26c1211b6 e8ca3f8c1746451d A24: Не можна задавати разом із name.
+  e2066a1e77b4bf12 84a9894212610c70 A31: Якщо селектор не задано, він не охоплює нічого.
+  558fd8842f71fdbe 49822e6e56d11747 A40: Якщо задано порожній селектор, він охоплює все.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/name:
 - a530b605783cbf92 A12A6A4A17: Вибирає один ClusterTrustBundle за імʼям обʼєкта.
   5319591b5255a61f 6d9d637b3b7f4cc1 A26A11A7: Не можна задавати разом із signerName або labelSelector.
+- b999d5a8fefc998d 18A6A4A17: Вибирає один ClusterTrustBundle за імʼям обʼєкта.
+  562d92a9ce8c0ec9 6d9d637b3b7f4cc1 A26A11A7: Не можна задавати разом із signerName або labelSelector.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/optional:
 - 37d34fed1d5a3b64 A39A6A4A20: Якщо true, запуск пода не блокується, коли вказані обʼєкти ClusterTrustBundle недоступні.
   ef28a29ec90deeb3 c51e86f152ddd0e5 A22A6A4A24: Якщо задано name, допускається, що обʼєкта ClusterTrustBundle з таким імʼям немає.
   a58840497616c958 36acb78edc0f2ebf A12A29A11A27A6A4A6: Якщо задано signerName, допускається, що поєднанню signerName і labelSelector не відповідає жоден ClusterTrustBundle.
+- cb6a042b1e0f752e 61A6A4A20: Якщо true, запуск пода не блокується, коли вказані обʼєкти ClusterTrustBundle недоступні.
+  2240ca4fdab55fa7 c51e86f152ddd0e5 A22A6A4A24: Якщо задано name, допускається, що обʼєкта ClusterTrustBundle з таким імʼям немає.
+  239f31d5f4146e05 36acb78edc0f2ebf A12A29A11A27A6A4A6: Якщо задано signerName, допускається, що поєднанню signerName і labelSelector не відповідає жоден ClusterTrustBundle.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/path:
 - c96dca151f2afc18 A44: Шлях відносно кореня тому, за яким потрібно записати набір сертифікатів.
+- 42bcd069b10c9bd0 54: Шлях відносно кореня тому, за яким потрібно записати набір сертифікатів.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/signerName:
 - 7e7486c5af8b6b2b A8A6A4A29: Вибирає всі обʼєкти ClusterTrustBundle, що відповідають цьому імені підписувача.
   696d7f2161a56887 e8ca3f8c1746451d A24: Не можна задавати разом із name.
   15efb1ba659af42b 7947bf76b54d586b A23A6A4A34: Вміст усіх вибраних обʼєктів ClusterTrustBundle буде обʼєднано, а дублікати — усунено.
+- 316782ee1cb95e7c 6A13A6A4A29: Вибирає всі обʼєкти ClusterTrustBundle, що відповідають цьому імені підписувача.
+  99dcb68b632e7b01 e8ca3f8c1746451d A24: Не можна задавати разом із name.
+  640400796f8b8343 7947bf76b54d586b A23A6A4A34: Вміст усіх вибраних обʼєктів ClusterTrustBundle буде обʼєднано, а дублікати — усунено.
 io.k8s.api.core.v1.ComponentCondition:
 - 2b19a485f107e3d4 A39: Відомості про стан компонента.
 io.k8s.api.core.v1.ComponentCondition/error:
 - 4cdc3afde591a480 A30: Код помилки для умови компонента.
   5c65d4356669c923 0a0d1bde314bff90 A30: Наприклад, код помилки перевірки справності.
+- 3c0e90801d044998 41: Код помилки для умови компонента.
+  a36a66ab6ce42220 0a0d1bde314bff90 A30: Наприклад, код помилки перевірки справності.
 io.k8s.api.core.v1.ComponentCondition/message:
 - 711cb9fddf8ade7a A36: Повідомлення щодо умови компонента.
   63182db37ea90a6f 02781c013a05a20d A37: Наприклад, інформація про перевірку справності.
@@ -262,6 +299,9 @@ io.k8s.api.core.v1.ConfigMap/immutable:
 - ceee1c984e393e46 A45A5A48: Якщо true, дані в ConfigMap не можна оновити (змінювати можна лише метадані обʼєкта).
   31cf7454ee0519e9 27eea3eca28eda39 A43: Якщо значення не дорівнює true, поле можна змінити будь-коли.
   949c297372f4ebda 7257d0d6ef7b8577 A13: Стандартно — nil.
+- 5d53335b82ebb608 46A5A48: Якщо true, дані в ConfigMap не можна оновити (змінювати можна лише метадані обʼєкта).
+  c3b7df03e713bbb4 27eea3eca28eda39 A43: Якщо значення не дорівнює true, поле можна змінити будь-коли.
+  5f4ee86ce7acfa30 7257d0d6ef7b8577 A13: Стандартно — nil.
 io.k8s.api.core.v1.ConfigMapEnvSource:
 - 7fa49581b1f5a255 A5A2A2A13A5A39: Вибирає обʼєкт ConfigMap, з якого беруться змінні середовища.
 - cd64967815ca08b6 A21A5A3A59: Пари «ключ — значення» з поля Data цільового обʼєкта ConfigMap буде подано як змінні середовища.
@@ -269,14 +309,18 @@ io.k8s.api.core.v1.ConfigMapEnvSource:
   5fdd5a66c3f5d2d9 69f4ed39271a5b0b A8A5A51: Ключі з поля BinaryData наразі не передаються у змінні середовища контейнера.
 io.k8s.api.core.v1.ConfigMapEnvSource/optional:
 - 2ff48a0018254884 A16A5A15: Вказує, чи має обовʼязково існувати ConfigMap
+- 8c3ca30455d6bb31 27A5A15: Вказує, чи має обовʼязково існувати ConfigMap
 io.k8s.api.core.v1.ConfigMapKeySelector:
 - 2888d97590de80d0 A15A5A2: Вибирає ключ з обʼєкта ConfigMap.
 io.k8s.api.core.v1.ConfigMapKeySelector/key:
 - 5d3197eb8a5df63f A13: Ключ, який потрібно вибрати.
 - 2b2acae01aee80fd A20A5A3A8: Ключ, який потрібно вибрати з поля Data обʼєкта ConfigMap.
   119eeac74b0909c5 69f4ed39271a5b0b A8A5A51: Ключі з поля BinaryData наразі не передаються у змінні середовища контейнера.
+- 5cb5b4df7c15c546 26A5A3A8: Ключ, який потрібно вибрати з поля Data обʼєкта ConfigMap.
+  8fb8ebb4140f3fda 69f4ed39271a5b0b A8A5A51: Ключі з поля BinaryData наразі не передаються у змінні середовища контейнера.
 io.k8s.api.core.v1.ConfigMapKeySelector/optional:
 - c77356c3525e946a A16A5A23: Вказує, чи має обовʼязково існувати ConfigMap або його ключ
+- 88bd43034b2f965d 27A5A23: Вказує, чи має обовʼязково існувати ConfigMap або його ключ
 io.k8s.api.core.v1.ConfigMapList/items:
 - d2dfcb005c313757 A15A5A3: Список обʼєктів ConfigMap.
 io.k8s.api.core.v1.ConfigMapNodeConfigSource:
@@ -315,6 +359,9 @@ io.k8s.api.core.v1.ConfigMapVolumeSource/defaultUser:
 - 35af4895d8b0b2c6 7A5A7A7AAA26: 'Необовʼязкове поле: стандартний UID власника створених файлів.'
   5e085bcb67650ba5 7e8d50ae0af1a466 A9A61: Поле defaultUser використовується як запасне, лише якщо для елемента не задано поле user.
   de925028495f9986 f0ff3185a86708f8 A4A19A5A4A5A3A27: (Альфа) Це поле потребує ввімкненої функціональної можливості AtomicWriteVolumeUserFields.
+- 35af4895d8b0b2c6 7A5A7A7AAA26: 'Необовʼязкове поле: стандартний UID власника створених файлів.'
+  5e085bcb67650ba5 7e8d50ae0af1a466 A9A61: Поле defaultUser використовується як запасне, лише якщо для елемента не задано поле user.
+  ffbe68670b2c0728 d2dc765a61274ee7 A3A19A5A4A5A3A27: (Бета) Це поле потребує ввімкненої функціональної можливості AtomicWriteVolumeUserFields.
 io.k8s.api.core.v1.ConfigMapVolumeSource/items:
 - 6bc182783ff46271 39A23A5A74: Якщо items не задано, кожну пару «ключ — значення» з поля Data вказаного обʼєкта ConfigMap буде спроєцьовано в том як файл, імʼям якого є ключ, а вмістом — значення.
   e46ec81fdfc1e215 9664de2f8066a08b A90: Якщо задано, перелічені ключі буде спроєцьовано за відповідними шляхами, а решти ключів у томі не буде.
@@ -338,6 +385,14 @@ io.k8s.api.core.v1.Container/args:
   7dfd7d2905b1e418 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
   049485a3a23efa7d d2ca280e92af802b A14: Не можна оновити.
   0b451b1b3d7188ce 93484592f573b2d8 A107: 'Докладніше: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+- d781088dbe15958f 34: Аргументи точки входу.
+  c28956a89e0be3de c80a1c8a7c165654 A17AAA25: Якщо їх не вказано, використовується CMD образу контейнера.
+  8534f3b9514ac2e5 745cfe46bc49d925 A17AAAAAAA40: Посилання на змінні $(VAR_NAME) замінюються значеннями із середовища контейнера.
+  76f0545f6dbae31e 20a433a2d5d47eb8 A69: Якщо значення змінної не вдається визначити, посилання у вхідному рядку залишиться без змін.
+  411db93f16f632b8 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: 'Два символи $$ замінюються одним $, що дає змогу екранувати синтаксис $(VAR_NAME): "$$(VAR_NAME)" дасть рядковий літерал "$(VAR_NAME)".'
+  00b517e5fd8a1aa4 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
+  e1b7372c254c6b46 d2ca280e92af802b A14: Не можна оновити.
+  fcceb7ff854c865b 93484592f573b2d8 A107: 'Докладніше: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
 io.k8s.api.core.v1.Container/command:
 - f0a358a49e22cba0 A14: Точка входу у вигляді масиву.
   9fa4ed78f5175d7c 1096136a63d9b09b A22: Виконується без командної оболонки.
@@ -348,9 +403,20 @@ io.k8s.api.core.v1.Container/command:
   0040d2156f526646 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
   5268c857af34e4da d2ca280e92af802b A14: Не можна оновити.
   9f24a76e1261e778 93484592f573b2d8 A107: 'Докладніше: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+- 4586e61e9a48701f 27: Точка входу у вигляді масиву.
+  4ea3d427c05d9b15 1096136a63d9b09b A22: Виконується без командної оболонки.
+  12efbc00694e8791 d3f4417a6a9d41c7 A17AAAAAAAAAA25: Якщо її не вказано, використовується ENTRYPOINT образу контейнера.
+  90b151d84b5369e8 745cfe46bc49d925 A17AAAAAAA40: Посилання на змінні $(VAR_NAME) замінюються значеннями із середовища контейнера.
+  8c743e03fba56bf4 20a433a2d5d47eb8 A69: Якщо значення змінної не вдається визначити, посилання у вхідному рядку залишиться без змін.
+  0d33bfc999c4e854 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: 'Два символи $$ замінюються одним $, що дає змогу екранувати синтаксис $(VAR_NAME): "$$(VAR_NAME)" дасть рядковий літерал "$(VAR_NAME)".'
+  d764b69a94b7a92b 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
+  c8cebca7dc21e140 d2ca280e92af802b A14: Не можна оновити.
+  aa1ba1378a6bd8ed 93484592f573b2d8 A107: 'Докладніше: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
 io.k8s.api.core.v1.Container/env:
 - e3b1cba790c95c76 A44: Список змінних середовища, які потрібно задати в контейнері.
   80604ce7e0743ccd d2ca280e92af802b A14: Не можна оновити.
+- 450504068d0d6d4a 53: Список змінних середовища, які потрібно задати в контейнері.
+  0b2b265d4784beb7 d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.Container/envFrom:
 - db32320309a5ab0f A56: Список джерел змінних середовища контейнера.
   631fffaddc37916c 4a0850a06c507322 A50AAAAA16: Ключі, визначені в джерелі, можуть складатися з будь-яких друкованих символів ASCII, крім '='.
@@ -363,9 +429,26 @@ io.k8s.api.core.v1.Container/envFrom:
   df176942a3d819b4 f0584c6403d674b2 A83: Якщо ключ є в кількох джерелах, перевагу матиме значення з останнього джерела.
   ffcc49d9e8f7be35 cfe8d13147565079 A16A37: Якщо такий самий ключ є в Env, перевагу матиме значення з Env.
   1dc35379ce7b3dc8 d2ca280e92af802b A14: Не можна оновити.
+- 3e6818d449afc0de 3A65: Список джерел змінних середовища контейнера.
+  bbb2858f47569bc9 4a0850a06c507322 A50AAAAA16: Ключі, визначені в джерелі, можуть складатися з будь-яких друкованих символів ASCII, крім '='.
+  17be5e9deea1d1fe f0584c6403d674b2 A83: Якщо ключ є в кількох джерелах, перевагу матиме значення з останнього джерела.
+  501eb5b42ec670b0 cfe8d13147565079 A16A37: Якщо такий самий ключ є в Env, перевагу матиме значення з Env.
+  b92fe9942d3bc5ea d2ca280e92af802b A14: Не можна оновити.
+io.k8s.api.core.v1.Container/hostCgroupNamespace:
+- d78b1b8ea21c3446 4A5A63: Вказує, чи використовує контейнер простір імен cgroup хоста.
+  da5c09bfe61f72ff 5dfe7e45345e91ca A116: Якщо true, контейнер має спільний із хостом простір імен cgroup, тож бачить не лише власну cgroup, а й інші.
+  0b35d3d8c743bfa3 3f00995498762ace A79: Якщо false, для контейнера створюється новий простір імен cgroup, коренем якого є власна cgroup контейнера.
+  14389bd88f55f40e 013328caeaa2aace A43: Якщо не задано, поведінку вибирає середовище виконання контейнерів.
+  654b78b3e312ef99 bcdce1a58d15e929 A53A11: Не можна задавати true, якщо под використовує простори імен користувачів (spec.hostUsers дорівнює false).
+  9db0613fa0a4094f 042834ec615ffab9 A29A12A11A8A3A18A22: Не можна задавати true, якщо securityContext.cgroupOptions.mountMode має значення ReadWrite, крім випадку, коли securityContext.privileged дорівнює true.
+  4f6a9de7cc9c088e 18c5be83b51609f4 A34: Не можна задавати, якщо spec.os.name має значення windows.
+  b2625b1520971f78 ae19650d47189be2 A79: Обробник середовища виконання має підтримувати простори імен cgroup, інакше контейнер не запуститься.
+  a457c7f10fb8a5db d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.Container/image:
 - 047d09559619eeaf A17: Імʼя образу контейнера.
   7561f55e4eedc552 20ebef53ce2f2202 A52A111A13A7A3: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images Це поле необовʼязкове, щоб високорівневі засоби керування конфігурацією могли задавати стандартні образи контейнерів або перевизначати їх у контролерах робочих навантажень, як-от Deployment і StatefulSet.'
+- d66ecd1035fd26b5 28: Імʼя образу контейнера.
+  13cfe649f805e731 20ebef53ce2f2202 A52A111A13A7A3: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images Це поле необовʼязкове, щоб високорівневі засоби керування конфігурацією могли задавати стандартні образи контейнерів або перевизначати їх у контролерах робочих навантажень, як-от Deployment і StatefulSet.'
 io.k8s.api.core.v1.Container/imagePullPolicy:
 - 7934aedf9c01eab3 A14: Політика завантаження образу.
   126388b9a88df3bf 58f2ec11dbcc1067 A4A5A4A1A2A6: 'Одне зі значень: Always, Never, IfNotPresent.'
@@ -378,14 +461,25 @@ io.k8s.api.core.v1.Container/imagePullPolicy:
   f1867c30a33c5c12 8aaba3805f30955a A52: Контейнер зазнає збою, якщо образу немає й завантажити його не вдасться.
 - 84fd402f6cb59b6b 55: означає, що kubelet ніколи не завантажує образ, а використовує лише локальний.
   e04c8f512d1c82d7 84ce1c7fba258dc6 A37: Контейнер зазнає збою, якщо образу немає
+- eb00682a28336649 5A3A25: Політика завантаження образу.
+  ca7da2a141b161ee 58f2ec11dbcc1067 A4A5A4A1A2A6: 'Одне зі значень: Always, Never, IfNotPresent.'
+  d99e1e0a2035dd74 f22988417261ea89 A9A29A1A2A15: Стандартно — Always, якщо вказано тег :latest, інакше — IfNotPresent.
+  f280e46506aa183f d2ca280e92af802b A14: Не можна оновити.
+  3f5cc71563a674db 9c075bbb332c0d46 A66: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images#updating-images'
 io.k8s.api.core.v1.Container/lifecycle:
 - 9c2e14fca08ece1c A75: Дії, які система керування має виконувати у відповідь на події життєвого циклу контейнера.
   7a285efbe2323057 d2ca280e92af802b A14: Не можна оновити.
+- da55c4dd647a0406 91: Дії, які система керування має виконувати у відповідь на події життєвого циклу контейнера.
+  0e9bf9bb42944ef2 d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.Container/livenessProbe:
 - db4c3359a7e2fa28 A31: Періодична проба життєздатності контейнера.
   1ec503e309b4d5bf cced1efb947d91a7 A38: У разі невдалої проби контейнер буде перезапущено.
   07d64de4986dafa0 d2ca280e92af802b A14: Не можна оновити.
   d532d7423ddeb6a2 33512e53f46ab66f A76: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
+- 02d41dd29a8ce24e 8A41: Періодична проба життєздатності контейнера.
+  437628f972f59d13 cced1efb947d91a7 A38: У разі невдалої проби контейнер буде перезапущено.
+  ec8b8f7fb419a498 d2ca280e92af802b A14: Не можна оновити.
+  aa291e61b0c4e207 33512e53f46ab66f A76: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
 io.k8s.api.core.v1.Container/name:
 - 794ea6e6c73824e8 A29AAAAAAAA: Імʼя контейнера у форматі DNS_LABEL.
   22a8f3f19418759f 1c115dd5a9fb1819 A37AAAAAAAA: Кожен контейнер у поді повинен мати унікальне імʼя (DNS_LABEL).
@@ -397,18 +491,33 @@ io.k8s.api.core.v1.Container/ports:
   4ec8beee79e7d14e 0a31fdfa11f1fcc7 A57: Зміна цього масиву патчем стратегічного злиття може пошкодити дані.
   ce96a1fe309c0af1 ea622add70062ab1 A17A42: 'Докладніше: https://github.com/kubernetes/kubernetes/issues/108255.'
   3f8875a9dfccef93 d2ca280e92af802b A14: Не можна оновити.
+- 051a662dfa0375a3 45: Список портів, які потрібно відкрити в контейнері.
+  c1dcfd02863e0ff4 3d8f9842000953e3 A21AAAAAAA31: Якщо порт тут не вказано, це НЕ закриває доступу до нього.
+  806879b350ac157a deede9fc128fa2aa A87: Будь-який порт, на якому контейнер очікує зʼєднань за стандартною адресою "0.0.0.0", буде доступний із мережі.
+  f37783c2872c53c9 0a31fdfa11f1fcc7 A57: Зміна цього масиву патчем стратегічного злиття може пошкодити дані.
+  2d28e7d8fc5418be ea622add70062ab1 A17A42: 'Докладніше: https://github.com/kubernetes/kubernetes/issues/108255.'
+  8ee2de3d15a762cb d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.Container/readinessProbe:
 - 50101fbc3fc577c1 A39: Періодична проба, що перевіряє, чи готовий контейнер обслуговувати запити.
   92be91604acc7430 11c3741e2f45225c A56: У разі невдалої проби контейнер буде вилучено з точок доступу сервісу.
   d35f71304b518b08 d2ca280e92af802b A14: Не можна оновити.
   f626ca34674f62a9 33512e53f46ab66f A76: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
+- 22fd4bcadc651f4f 9A49: Періодична проба, що перевіряє, чи готовий контейнер обслуговувати запити.
+  42291912d5ba1f72 11c3741e2f45225c A56: У разі невдалої проби контейнер буде вилучено з точок доступу сервісу.
+  c19ee1e54c416352 d2ca280e92af802b A14: Не можна оновити.
+  9664423fa012552e 33512e53f46ab66f A76: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
 io.k8s.api.core.v1.Container/resizePolicy:
 - 63e0769a6561c420 A35: Політика зміни обсягу ресурсів контейнера.
   28576929de4ec492 7823fcaf0a4a193d A40: Це поле не можна задавати для ефемерних контейнерів.
+- fc4e775ec4063444 6A37: Політика зміни розміру контейнера.
+  df9c1a7342529e95 7823fcaf0a4a193d A40: Це поле не можна задавати для ефемерних контейнерів.
 io.k8s.api.core.v1.Container/resources:
 - f41783c5fa644a77 A6A31: Обчислювальні ресурси, потрібні цьому контейнеру.
   48dba5061deb7e9e d2ca280e92af802b A14: Не можна оновити.
   5b784c23bfd7a509 ee4ae2d15ae53470 A74: 'Докладніше: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'
+- 950ae5bc6bbe22c8 21A31: Обчислювальні ресурси, потрібні цьому контейнеру.
+  5c50484f323a14f1 d2ca280e92af802b A14: Не можна оновити.
+  0dacf602551c7501 ee4ae2d15ae53470 A74: 'Докладніше: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'
 io.k8s.api.core.v1.Container/restartPolicy:
 - 63c9b57c557960c1 A6A58: Визначає, як перезапускаються окремі контейнери пода.
   5e14055d59b284f7 a391ef90c329734a A36: Має пріоритет над політикою перезапуску, заданою для всього пода.
@@ -436,6 +545,11 @@ io.k8s.api.core.v1.Container/restartPolicyRules:
 - b0a615c603f9e046 A24: У різних правилах може бути вказано однакову дію.
 - 9fadb6c3a80c241f A41: Однакові правила не вважаються помилкою під час перевірки.
 - 295de3c267cb2410 A29AAAA3A6A33A3A6A5: Якщо правила вказано, для контейнера ПОТРІБНО явно задати RestartPolicy, навіть коли це значення збігається з RestartPolicy пода.
+- c83f7d4672041e15 7A5A85: Список правил, які визначають, чи слід перезапустити контейнер після його завершення.
+  25ab91bb4f3bc066 0ef0e53718898971 A26: Правила перевіряються по черзі.
+  0afe2e31f8178acf 0ed7adece835d79a A65: Щойно одне з них відповідає обставинам завершення контейнера, решта ігнорується.
+  369d302e4b4f5c3a 2470999d5924c5c2 A42A74: Якщо не відповідає жодне, рішення залежить від політики перезапуску, заданої на рівні контейнера.
+  1442cc0ec0d34363 6e04372b3e3d8854 A20: 'Обмеження для правил:'
 io.k8s.api.core.v1.Container/securityContext:
 - 1727ee0b1f779d3b A7A58: Параметри безпеки, з якими слід запускати контейнер.
   c185d9f677ebe505 b78bc40dedfb7478 A15A7A35A2A7A6: Якщо задано, поля SecurityContext перевизначають відповідні поля PodSecurityContext.
@@ -451,12 +565,20 @@ io.k8s.api.core.v1.Container/stdin:
 - 754fd72850af3009 A69: Чи потрібно виділяти для цього контейнера буфер stdin у середовищі виконання контейнерів.
   eceef577d7b425aa 84af7772eede7095 A59AAA: Якщо не задано, читання зі stdin у контейнері завжди повертатиме EOF.
   5f5167ba202ea14b cf7c9b1aedda547a A13: Стандартно — false.
+- e67fbe89811fdb9f 84: Чи потрібно виділяти для цього контейнера буфер stdin у середовищі виконання контейнерів.
+  ccb1dc372f55a628 84af7772eede7095 A59AAA: Якщо не задано, читання зі stdin у контейнері завжди повертатиме EOF.
+  1c895ee6eff00f91 cf7c9b1aedda547a A13: Стандартно — false.
 io.k8s.api.core.v1.Container/stdinOnce:
 - 46294de17971f6d9 A86: Чи має середовище виконання контейнерів закривати канал stdin після одного сеансу приєднання.
   d6b1fedd6ecbbcb6 aae84eca4a02593c A70: Коли stdin дорівнює true, потік stdin залишатиметься відкритим протягом кількох сеансів приєднання.
   a56e939c45d67b1d 5854b21d6d07c0b3 A6A209: Якщо для stdinOnce задано true, stdin відкривається під час запуску контейнера, залишається порожнім, доки перший клієнт не приєднається до stdin, а потім залишається відкритим і приймає дані, доки клієнт не відʼєднається; після цього stdin закривається й залишається закритим до перезапуску контейнера.
   7b80f1400f8a4a34 c3c991ec34246a24 A71AAA: Якщо цей прапорець дорівнює false, процес контейнера, що читає зі stdin, ніколи не отримає EOF.
   bb6384e746222258 cf7c9b1aedda547a A13: Стандартно — false
+- 1ca9da6716cd179a 5A99: Чи має середовище виконання контейнерів закривати канал stdin після одного сеансу приєднання.
+  7793a5c9735cccfe aae84eca4a02593c A70: Коли stdin дорівнює true, потік stdin залишатиметься відкритим протягом кількох сеансів приєднання.
+  80586d7c8edeeef4 5854b21d6d07c0b3 A6A209: Якщо для stdinOnce задано true, stdin відкривається під час запуску контейнера, залишається порожнім, доки перший клієнт не приєднається до stdin, а потім залишається відкритим і приймає дані, доки клієнт не відʼєднається; після цього stdin закривається й залишається закритим до перезапуску контейнера.
+  744e34c31f89a644 c3c991ec34246a24 A71AAA: Якщо цей прапорець дорівнює false, процес контейнера, що читає зі stdin, ніколи не отримає EOF.
+  124778ca2988914d cf7c9b1aedda547a A13: Стандартно — false
 io.k8s.api.core.v1.Container/terminationMessagePath:
 - 4960b5bb1f21c922 A7A104: 'Необовʼязкове поле: шлях у файловій системі контейнера, за яким монтується файл для повідомлення про завершення роботи контейнера.'
   36b01107fc02b7d6 3d987bdfc4aa50a3 A74: Це повідомлення має стисло описувати підсумковий статус, наприклад невдалу перевірку твердження (assertion).
@@ -464,6 +586,12 @@ io.k8s.api.core.v1.Container/terminationMessagePath:
   27e5628b60b5c5a9 dc1e5ba46761b52d A56: Загальна довжина повідомлень усіх контейнерів не перевищуватиме 12 КБ.
   7122bdaa21334ada 79fff2405e103bc0 A26: Стандартно — /dev/termination-log.
   bd6ceb8b4527a87d d2ca280e92af802b A14: Не можна оновити.
+- 0c48d61309af91f3 11A6A121: Необовʼязковий шлях у файловій системі контейнера, за яким монтується файл для повідомлення про завершення роботи контейнера.
+  7e6d11e15384247a 3d987bdfc4aa50a3 A74: Це повідомлення має стисло описувати підсумковий статус, наприклад невдалу перевірку твердження (assertion).
+  60b77288767d19fa f393e813f6073481 A41: Вузол обріже його, якщо воно перевищує 4096 байтів.
+  5788e08460e23b23 dc1e5ba46761b52d A56: Загальна довжина повідомлень усіх контейнерів не перевищуватиме 12 КБ.
+  bb2c5001d0b724b3 79fff2405e103bc0 A26: Стандартно — /dev/termination-log.
+  3f0d63916675733d d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.Container/terminationMessagePolicy:
 - 96cbb816f95e0df2 A48: Вказує, як слід заповнювати повідомлення про завершення роботи.
   d1337ed53dcf9030 e79ea9b04c8999a3 A34A6A61: Якщо вибрано File, повідомленням у статусі контейнера стає вміст terminationMessagePath — і в разі успіху, і в разі збою.
@@ -473,26 +601,42 @@ io.k8s.api.core.v1.Container/terminationMessagePolicy:
   96c9f00338175ebd d2ca280e92af802b A14: Не можна оновити.
 - 76483362c4527d60 124A6A16: означає, що повідомленням у статусі контейнера стануть останні записи його журналу, якщо контейнер завершився з помилкою, а файл terminationMessagePath порожній.
 - 53671e19995a3e00 94A6A24: 'задає стандартну поведінку: коли контейнер завершується, повідомленням у його статусі стає вміст terminationMessagePath цього контейнера.'
+- bb821a9b994c84f4 11A6A55: Вказує, як слід заповнювати повідомлення про завершення роботи.
+  e951e960b204e1eb e79ea9b04c8999a3 A34A6A61: Якщо вибрано File, повідомленням у статусі контейнера стає вміст terminationMessagePath — і в разі успіху, і в разі збою.
+  1cd994420e3776c1 f40960361a29b5af A7A1A3A1A109: Якщо вибрано FallbackToLogsOnError, то в разі, коли файл повідомлення порожній, а контейнер завершився з помилкою, береться останній фрагмент журналу контейнера.
+  9465a50a2998c3a1 b4f2436ddb034167 A52: Цей фрагмент обмежено 2048 байтами або 80 рядками, залежно від того, що менше.
+  fec4702b8bdda245 c531bbb112c4a528 A9A3: Стандартно — File.
+  16e4ffc9ca08578e d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.Container/tty:
 - 2f9f254da1e0f7ba A34AAA34: Чи потрібно виділяти цьому контейнеру TTY; для цього поле 'stdin' також має дорівнювати true.
   c0b2dce0b1e1a97c cf7c9b1aedda547a A13: Стандартно — false.
+- 2afdc99a4da2f1ed 47AAA34: Чи потрібно виділяти цьому контейнеру TTY; для цього поле 'stdin' також має дорівнювати true.
+  017ace8fb6ca1f17 cf7c9b1aedda547a A13: Стандартно — false.
 io.k8s.api.core.v1.Container/volumeDevices:
 - 44a7381c1f20d69b 6A51: Список блокових пристроїв для контейнера.
 io.k8s.api.core.v1.Container/volumeMounts:
 - 1432605d4d9afa88 A43: Томи пода, які потрібно змонтувати у файлову систему контейнера.
   87cc794c1f43740e d2ca280e92af802b A14: Не можна оновити.
+- 57c7767b2919a969 6A55: Томи пода, які потрібно змонтувати у файлову систему контейнера.
+  3f31c5361c421ea4 d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.Container/workingDir:
 - d114f514cb704489 A25: Робоча тека контейнера.
   e04283b450358de2 f3073f35f0e705e7 A91: Якщо не вказано, діє стандартна тека, яку визначає середовище виконання контейнерів; її може бути задано в образі контейнера.
   3109dfdfdbad7098 d2ca280e92af802b A14: Не можна оновити.
+- f8672268e4d66d56 7A7A25: Робоча тека контейнера.
+  824037c8e0b34b8f f3073f35f0e705e7 A91: Якщо не вказано, діє стандартна тека, яку визначає середовище виконання контейнерів; її може бути задано в образі контейнера.
+  6145589ec59670cc d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.ContainerExtendedResourceRequest:
 - 2e200a4c33f3370a A8A7A7A76: Зіставляє імʼя контейнера та імʼя розширеного ресурсу з імʼям запиту на пристрій.
 io.k8s.api.core.v1.ContainerExtendedResourceRequest/containerName:
 - 44985ec836c313bd A39: Імʼя контейнера, який запитує ресурси.
+- 7f3233b8d83672ef 9A45: Імʼя контейнера, який запитує ресурси.
 io.k8s.api.core.v1.ContainerExtendedResourceRequest/requestName:
 - e94089628461aa23 A30A7A41: Імʼя запиту, який у спеціальному обʼєкті ResourceClaim відповідає розширеному ресурсу.
+- 6c49c50f6ab19b82 7A36A7A41: Імʼя запиту, який у спеціальному обʼєкті ResourceClaim відповідає розширеному ресурсу.
 io.k8s.api.core.v1.ContainerExtendedResourceRequest/resourceName:
 - f6c8c07dd393ed56 A59AAA: Імʼя розширеного ресурсу, який надається цьому контейнеру через DRA.
+- 41542bb460a1905b 8A65AAA: Імʼя розширеного ресурсу, який надається цьому контейнеру через DRA.
 io.k8s.api.core.v1.ContainerImage:
 - 28954c060b43bbc1 A22: Образ контейнера
 io.k8s.api.core.v1.ContainerImage/names:
@@ -500,41 +644,63 @@ io.k8s.api.core.v1.ContainerImage/names:
   6559d4acf2f90a30 75189c29a552092a 76: Наприклад, ["kubernetes.example/hyperkube:v1.0.7", "cloud-vendor.registry.example/cloud-vendor/hyperkube:v1.0.7"]
 io.k8s.api.core.v1.ContainerImage/sizeBytes:
 - e1c77f3ae67c37a1 A23: Розмір образу в байтах.
+- 2f8fa05f8da1eacf 4A30: Розмір образу в байтах.
 io.k8s.api.core.v1.ContainerPort:
 - e22880e1dce4068b A8A43: Мережевий порт в окремому контейнері.
 io.k8s.api.core.v1.ContainerPort/containerPort:
 - bf2184464d0e7426 A28AA7: Номер порту, який потрібно відкрити на IP-адресі пода.
   97b3eddb1f7fee91 eb1ff3604f5961e2 A26: Це має бути допустимий номер порту, 0 < x < 65536.
+- 0db034d66709233a 9A37AA7: Номер порту, який потрібно відкрити на IP-адресі пода.
+  17112c7511dc041d eb1ff3604f5961e2 A26: Це має бути допустимий номер порту, 0 < x < 65536.
 io.k8s.api.core.v1.ContainerPort/hostIP:
 - ef1ab58e011d859e A7AA23: IP-адреса хоста, до якої потрібно привʼязати зовнішній порт.
+- c204fce3ad43dcd0 4AA9AA23: IP-адреса хоста, до якої потрібно привʼязати зовнішній порт.
 io.k8s.api.core.v1.ContainerPort/hostPort:
 - 5d5eaf1f43f849e3 A28: Номер порту, який потрібно відкрити на хості.
   c0c36ecdc3168d6b 9f742ee0e69ca9a5 A37: Якщо вказано, це має бути допустимий номер порту, 0 < x < 65536.
   3f6c6099c963e950 3b4c011d9558935f A1A3A30A8A3: Якщо вказано HostNetwork, це значення має збігатися з ContainerPort.
   dd438a78b5816398 afa7d338e6623d26 A26: Більшості контейнерів це не потрібно.
+- 58a2b1faa3369069 4A37: Номер порту, який потрібно відкрити на хості.
+  52314be68415da31 9f742ee0e69ca9a5 A37: Якщо вказано, це має бути допустимий номер порту, 0 < x < 65536.
+  ca2af6abce2531c2 3b4c011d9558935f A1A3A30A8A3: Якщо вказано HostNetwork, це значення має збігатися з ContainerPort.
+  75409ac0cddd3b90 afa7d338e6623d26 A26: Більшості контейнерів це не потрібно.
 io.k8s.api.core.v1.ContainerPort/name:
 - 5dfdd91b6efe41de A22AAAAAAAAAAA21: Якщо вказано, імʼя має відповідати формату IANA_SVC_NAME і бути унікальним у межах пода.
   2b6bd00106602c35 ddac5bfcc6cecb3d A37: Кожен іменований порт у поді повинен мати унікальне імʼя.
   585a47090085b237 93cc1d3edde51d73 A42: За цим імʼям сервіси можуть посилатися на порт.
+- cd1f507508e0c306 22: Імʼя порту.
+  1f8b4c69d16d423a 5dfdd91b6efe41de A22AAAAAAAAAAA21: Якщо вказано, воно має відповідати формату IANA_SVC_NAME і бути унікальним у межах пода.
+  0c733d6bc75b30e0 ddac5bfcc6cecb3d A37: Кожен іменований порт у поді повинен мати унікальне імʼя.
+  d5814bcd6f2e13c2 93cc1d3edde51d73 A42: За цим імʼям сервіси можуть посилатися на порт.
 io.k8s.api.core.v1.ContainerPort/protocol:
 - 0d9461f42d3c67b5 A14: Протокол порту.
   42136c4f92ee96da 7f89963190506dcb A5AAAAAA2AAAA: Має бути UDP, TCP або SCTP.
   8d9c63a1bdc7fb67 e089e658b4aec1fb A9AAA: Стандартно — "TCP".
+- 93557e81ccb2302e 28: Протокол порту.
+  3ebbb13e57cb90ce 7f89963190506dcb A5AAAAAA2AAAA: Має бути UDP, TCP або SCTP.
+  412ba8f817a24815 e089e658b4aec1fb A9AAA: Стандартно — "TCP".
 io.k8s.api.core.v1.ContainerResizePolicy:
 - 7440a6f0773b2810 A8A5A50: Політика зміни обсягу ресурсу контейнера.
 io.k8s.api.core.v1.ContainerResizePolicy/resourceName:
 - 27f18b8d545546bd A54: Імʼя ресурсу, до якого застосовується ця політика зміни обсягу.
   60a0db4c43547110 e38c40e808aafbd7 A23: 'Підтримувані значення: cpu, memory.'
+- e485c64c774dda19 8A63: Імʼя ресурсу, до якого застосовується ця політика зміни обсягу.
+  9fc83c16652a1304 e38c40e808aafbd7 A23: 'Підтримувані значення: cpu, memory.'
 io.k8s.api.core.v1.ContainerResizePolicy/restartPolicy:
 - c40e04413e9e932f A49: Політика перезапуску, що застосовується в разі зміни обсягу вказаного ресурсу.
   21d8444b56a751ad d1e0da80f195441c A25A2A7: Якщо не вказано, стандартно — NotRequired.
+- 4b6f681814d79971 7A60: Політика перезапуску, що застосовується в разі зміни обсягу вказаного ресурсу.
+  877d5f3039c61941 d1e0da80f195441c A25A2A7: Якщо не вказано, стандартно — NotRequired.
 io.k8s.api.core.v1.ContainerRestartRule:
 - 7f87a565313d1f4c A8A6A38: Описує, як обробляється завершення контейнера.
 io.k8s.api.core.v1.ContainerRestartRule/action:
 - 14df3a7550be22a7 A67: Дія після завершення контейнера, якщо вимоги виконано.
   2605614bfb2b2db0 e00c0c92dc624af7 A21A27: Єдине можливе значення — "Restart", тобто перезапустити контейнер.
+- d1138e2288957d61 74: Дія після завершення контейнера, якщо вимоги виконано.
+  a01b75a5f1951a01 e00c0c92dc624af7 A21A27: Єдине можливе значення — "Restart", тобто перезапустити контейнер.
 io.k8s.api.core.v1.ContainerRestartRule/exitCodes:
 - c2654200d8e1291a A44: Коди завершення, які перевіряються, коли контейнер припиняє роботу.
+- f9dc754dc733a80a 4A49: Коди завершення, які перевіряються, коли контейнер припиняє роботу.
 io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes:
 - c44114d4809230b8 A8A6A3A1A3A72: Умова, яка за кодами завершення визначає, як обробляти контейнер, що припинив роботу.
 io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes/operator:
@@ -542,45 +708,59 @@ io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes/operator:
   9ad1fe081ce04dec 0f48bb7964b96017 A16: 'Можливі значення:'
 - e26b1c774af885c5 A75: 'In: вимогу виконано, якщо код завершення контейнера входить до набору вказаних значень.'
 - 8ffbf180fa9936fd A2A78: 'NotIn: вимогу виконано, якщо код завершення контейнера не входить до набору вказаних значень.'
+- 4f26840e0a9c28c0 82: Відношення між кодами завершення контейнера та вказаними значеннями.
+  b2737b63961aefb0 0f48bb7964b96017 A16: 'Можливі значення:'
 io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes/values:
 - 20310b1ed8fa40ea A50: Набір значень, з якими звіряються коди завершення контейнера.
   a5a1494a7c56bad6 33d3cb1429805e8c A23: Дозволено щонайбільше 255 елементів.
+- ba9a57e937fe58df 57: Набір значень, з якими звіряються коди завершення контейнера.
+  8763a7a7b9a53702 33d3cb1429805e8c A23: Дозволено щонайбільше 255 елементів.
 io.k8s.api.core.v1.ContainerState:
 - 5b093e9f97e5288b A8A34: Можливий стан контейнера.
   0198d359120461d7 a46dd47496a6c10f A32: Можна вказати лише одне з полів.
   b310955209643f69 0a355b9dc1964f10 A37A8A4A6: Якщо не вказано жодного, стандартний стан — ContainerStateWaiting.
 io.k8s.api.core.v1.ContainerState/running:
 - 26bbe482ef52799b A28: Відомості про контейнер, що працює
+- aa8f75b2bce5291c 38: Відомості про контейнер, що працює
 io.k8s.api.core.v1.ContainerState/terminated:
 - ef0303613da6b0f2 A31: Відомості про контейнер, що завершив роботу
+- 23a296cb2ad28538 44: Відомості про контейнер, що завершив роботу
 io.k8s.api.core.v1.ContainerState/waiting:
 - 865b0a44db2481cc A28: Відомості про контейнер у стані очікування
+- 50e3fc0971efaaad 38: Відомості про контейнер у стані очікування
 io.k8s.api.core.v1.ContainerStateRunning:
 - 61938837e391a395 A8A4A33: Стан контейнера, що працює.
 io.k8s.api.core.v1.ContainerStateRunning/startedAt:
 - 9fd18268298028ad A38: Час останнього (пере)запуску контейнера
+- 38cc204e7a68042f 7A45: Час останнього (пере)запуску контейнера
 io.k8s.api.core.v1.ContainerStateTerminated:
 - b7aabdff12b2ec31 A8A4A39: Стан контейнера, що завершив роботу.
 io.k8s.api.core.v1.ContainerStateTerminated/containerID:
 - fe1cee23993ea0db A9AA26: Ідентифікатор контейнера у форматі '<type>://<container_id>'
+- b0029cf8db129da2 9AA15AA26: Ідентифікатор контейнера у форматі '<type>://<container_id>'
 io.k8s.api.core.v1.ContainerStateTerminated/exitCode:
 - a39a064082662a3f A45: Код, з яким контейнер востаннє завершив роботу
+- bce94228bff34557 4A54: Код, з яким контейнер востаннє завершив роботу
 io.k8s.api.core.v1.ContainerStateTerminated/finishedAt:
 - 5cc6b181d02203ea A36: Час, коли контейнер востаннє завершив роботу
+- 53f9920910fe9791 8A43: Час, коли контейнер востаннє завершив роботу
 io.k8s.api.core.v1.ContainerStateTerminated/message:
 - dfe24276456e3faf A47: Повідомлення про останнє завершення роботи контейнера
 io.k8s.api.core.v1.ContainerStateTerminated/reason:
 - d0009c8b543f80b2 47: Причина останнього завершення роботи контейнера (стисло)
+- 660406791c455ff3 42: Причина останнього завершення роботи контейнера
 io.k8s.api.core.v1.ContainerStateTerminated/signal:
 - 49710478d7ca95bb A41: Сигнал, з яким контейнер востаннє завершив роботу
 io.k8s.api.core.v1.ContainerStateTerminated/startedAt:
 - a646d3f92293af75 A48: Час попереднього запуску контейнера
+- 4709a0cf8a9d3af4 7A55: Час попереднього запуску контейнера
 io.k8s.api.core.v1.ContainerStateWaiting:
 - b7d84e7e58800de1 A8A4A33: Стан очікування контейнера.
 io.k8s.api.core.v1.ContainerStateWaiting/message:
 - fce591f91d04ff48 A45: Повідомлення про те, чому контейнер ще не працює.
 io.k8s.api.core.v1.ContainerStateWaiting/reason:
 - d762cc3a0bcbfe2a 38: Причина, з якої контейнер ще не працює (стисло).
+- 7927eafec022a620 33: Причина, з якої контейнер ще не працює.
 io.k8s.api.core.v1.ContainerStatus:
 - 59f63bf54803d828 A8A54: Відомості про поточний статус цього контейнера.
 io.k8s.api.core.v1.ContainerStatus/allocatedResources:
@@ -601,6 +781,8 @@ io.k8s.api.core.v1.ContainerStatus/imageID:
 io.k8s.api.core.v1.ContainerStatus/lastState:
 - 5a85db5315a2a95d A3A10A84: Стан контейнера на момент останнього завершення роботи; допомагає діагностувати аварійні зупинки й перезапуски.
   e41f50f874896cf5 213fd16d5a68bbca A53A6A6: Це поле не заповнюється, якщо контейнер усе ще працює, а RestartCount дорівнює 0.
+- ad14d67aedc1876a 4A84: Стан контейнера на момент останнього завершення роботи; допомагає діагностувати аварійні зупинки й перезапуски.
+  5fd591f53b89b7b7 213fd16d5a68bbca A53A6A6: Це поле не заповнюється, якщо контейнер усе ще працює, а RestartCount дорівнює 0.
 io.k8s.api.core.v1.ContainerStatus/name:
 - 60999ea7ba0615f4 A6AAAAAAAA39: Унікальне імʼя контейнера у форматі DNS_LABEL.
   205865c228b9d96e 755fca1cd390c4ce A60: Кожен контейнер у поді повинен мати імʼя, унікальне серед контейнерів усіх типів.
@@ -631,6 +813,7 @@ io.k8s.api.core.v1.ContainerStatus/user:
 - bf3a2be3545c27d5 A84: Ідентифікаційні дані користувача, початково призначені першому процесу контейнера
 io.k8s.api.core.v1.ContainerStatus/volumeMounts:
 - 0e023f9a2765f67f A19: Статус монтування томів.
+- fa0d78c794cdaab1 6A38: Статус монтування томів.
 io.k8s.api.core.v1.ContainerUser:
 - a0e62c6f54f8ca2f A8A36: Ідентифікаційні дані користувача
 io.k8s.api.core.v1.ContainerUser/linux:
@@ -649,23 +832,35 @@ io.k8s.api.core.v1.DownwardAPIVolumeFile:
 - 6fb0790b711683e5 A7AAAA5A60: Дані для створення файлу, що містить поле пода
 io.k8s.api.core.v1.DownwardAPIVolumeFile/fieldRef:
 - 0f2400bc0e6fde2c A7A72: 'Обовʼязкове поле: вибирає поле пода; підтримуються лише annotations, labels, name, namespace і uid.'
+- c8d1adba06f396e6 5A75: Вибирає поле пода; підтримуються лише annotations, labels, name, namespace і uid.
+  082e15bd42d89dff d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/mode:
 - e2931f2ed8d65bde A98: 'Необовʼязкове поле: біти прав доступу для цього файлу; значення має бути вісімковим числом від 0000 до 0777 або десятковим від 0 до 511.'
   dbb2812e3353fb95 5273ea850a4581df AAAA32AAAA32: YAML приймає і вісімкові, і десяткові значення, а в JSON біти прав доступу потрібно задавати десятковим числом.
   44fa142e97bb32da f8714759f6e953c9 A29A13: Якщо не вказано, буде використано defaultMode цього тому.
   8b3c1d9e19366cd1 cf88f3d682df95c3 A63A37: Це налаштування може конфліктувати з іншими параметрами, що впливають на права доступу до файлу, як-от fsGroup, тож у результаті може бути встановлено інші біти.
+- c98412434f06a210 105: 'Необовʼязкове поле: біти прав доступу для цього файлу; значення має бути вісімковим числом від 0000 до 0777 або десятковим від 0 до 511.'
+  f92deca627a6fab7 5273ea850a4581df AAAA32AAAA32: YAML приймає і вісімкові, і десяткові значення, а в JSON біти прав доступу потрібно задавати десятковим числом.
+  1c13f6cc33a34eec f8714759f6e953c9 A29A13: Якщо не вказано, буде використано defaultMode цього тому.
+  5072174b3a022b50 cf88f3d682df95c3 A63A37: Це налаштування може конфліктувати з іншими параметрами, що впливають на права доступу до файлу, як-от fsGroup, тож у результаті може бути встановлено інші біти.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/path:
 - f330fb1af91cc29c A7A44: 'Обовʼязкове поле: відносний шлях до файлу, який буде створено.'
   03331dabceff8658 a400544d8f608be0 A32: Не повинен бути абсолютним або містити елемент '..'.
   b3196d5f2c8176f3 e7d7b75e961601dd A15: Має бути в кодуванні utf-8.
   2c8596a41611c0f3 0ab6de17477410cf A44: Перший елемент відносного шляху не повинен починатися з '..'
+- c1e7bf419b4edb9b 45: Відносний шлях до файлу, який буде створено.
+  7d80156ac0125757 a400544d8f608be0 A32: Не повинен бути абсолютним або містити елемент '..'.
+  dc1b91d9086856f3 e7d7b75e961601dd A15: Має бути в кодуванні utf-8.
+  2016687e0c86dbcf 0ab6de17477410cf A44: Перший елемент відносного шляху не повинен починатися з '..'
 io.k8s.api.core.v1.DownwardAPIVolumeFile/resourceFieldRef:
 - 8e86bf27c06d91b6 A129: 'Вибирає ресурс контейнера: наразі підтримуються лише ліміти й запити ресурсів (limits.cpu, limits.memory, requests.cpu і requests.memory).'
+- b72e07c267061089 8A4A132: 'Вибирає ресурс контейнера: наразі підтримуються лише ліміти й запити ресурсів (limits.cpu, limits.memory, requests.cpu і requests.memory).'
 io.k8s.api.core.v1.DownwardAPIVolumeSource:
 - 48be30a1442ebe1c A7AAAA5A40AAA4: Том, що містить інформацію downward API.
   f34a80a5ac6f26c9 abccd6f531c68291 A7AAA36AAA14: Томи downward API підтримують керування правами власності та зміну міток SELinux.
 io.k8s.api.core.v1.DownwardAPIVolumeSource/defaultMode:
 - c752749ef16bf10e A43A6A58A52AAAA32AAAA32A9A50A63A37: 'Необовʼязкове поле: стандартні біти прав доступу для створених файлів. Значення має бути вісімковим числом від 0000 до 0777 або десятковим від 0 до 511. YAML приймає і вісімкові, і десяткові значення, а в JSON біти прав доступу потрібно задавати десятковим числом. Стандартно — 0644. На теки в шляху це поле не впливає. Це налаштування може конфліктувати з іншими параметрами, що впливають на права доступу до файлу, як-от fsGroup, тож у результаті може бути встановлено інші біти.'
+- 15db87abdab119e6 7A41A6A58A52AAAA32AAAA32A9A50A63A37: 'Необовʼязкове поле: стандартні біти прав доступу для створених файлів. Значення має бути вісімковим числом від 0000 до 0777 або десятковим від 0 до 511. YAML приймає і вісімкові, і десяткові значення, а в JSON біти прав доступу потрібно задавати десятковим числом. Стандартно — 0644. На теки в шляху це поле не впливає. Це налаштування може конфліктувати з іншими параметрами, що впливають на права доступу до файлу, як-от fsGroup, тож у результаті може бути встановлено інші біти.'
 io.k8s.api.core.v1.DownwardAPIVolumeSource/items:
 - 514b0e70f18874fa A21AAA10: Список файлів тому downward API
 io.k8s.api.core.v1.EmptyDirVolumeSource:
@@ -756,6 +951,7 @@ io.k8s.api.core.v1.EnvFromSource:
 - d9644e8e39be7428 A2A3A32A5A3: Джерело набору обʼєктів ConfigMap
 io.k8s.api.core.v1.EnvFromSource/configMapRef:
 - ee5e3c78b21e6e6a A2A5A14: Обʼєкт ConfigMap, з якого беруться значення
+- 33c6cacd186094f2 6A2A7A5A14: Обʼєкт ConfigMap, з якого беруться значення
 io.k8s.api.core.v1.EnvFromSource/prefix:
 - a387d6f84a6c3974 A54: Необовʼязковий текст, що додається на початку імені кожної змінної середовища.
   4830734b01effd40 8493505dcfc69dc2 A23AAAAA16: Може складатися з будь-яких друкованих символів ASCII, крім '='.
@@ -763,8 +959,11 @@ io.k8s.api.core.v1.EnvFromSource/prefix:
   15576ad89e25d9f0 b1ace7479ff9856d A6AAAAAAAAAAA: Має відповідати формату C_IDENTIFIER.
 - 3ce96f642122f213 A42A5A2: Необовʼязковий ідентифікатор, що додається на початку кожного ключа з ConfigMap.
   db9e2203735c3242 b1ace7479ff9856d A6AAAAAAAAAAA: Має відповідати формату C_IDENTIFIER.
+- 2c50652e2217a566 58: Текст, що додається на початку імені кожної змінної середовища.
+  5f40f1a9c5b9c14d 8493505dcfc69dc2 A23AAAAA16: Може складатися з будь-яких друкованих символів ASCII, крім '='.
 io.k8s.api.core.v1.EnvFromSource/secretRef:
 - 056225030d5ba541 A2A17: Обʼєкт Secret, з якого беруться значення
+- 879158e925b98670 6A7A17: Обʼєкт Secret, з якого беруться значення
 io.k8s.api.core.v1.EnvVar:
 - f8b4fa7208638665 A2A43A8: Змінна середовища в контейнері.
 io.k8s.api.core.v1.EnvVar/name:
@@ -772,28 +971,42 @@ io.k8s.api.core.v1.EnvVar/name:
   24202d7a3c5cf668 8493505dcfc69dc2 A23AAAAA16: Може складатися з будь-яких друкованих символів ASCII, крім '='.
 - f4bdcd1ad6125a18 A27: Імʼя змінної середовища.
   768f2fb30d8cab1a b1ace7479ff9856d A6AAAAAAAAAAA: Має відповідати формату C_IDENTIFIER.
+- dcc49a19e5aad0e7 37: Імʼя змінної середовища.
+  1b4f9e926439ae12 8493505dcfc69dc2 A23AAAAA16: Може складатися з будь-яких друкованих символів ASCII, крім '='.
 io.k8s.api.core.v1.EnvVar/value:
 - e393ca331fbfa5fa A17AAAAAAA103: Посилання на змінні $(VAR_NAME) замінюються значеннями раніше визначених змінних середовища контейнера та змінних середовища сервісів.
   f7a402d3b1e8063e 20a433a2d5d47eb8 A69: Якщо значення змінної не вдається визначити, посилання у вхідному рядку залишиться без змін.
   b62d9217313b7a40 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: 'Два символи $$ замінюються одним $, що дає змогу екранувати синтаксис $(VAR_NAME): "$$(VAR_NAME)" дасть рядковий літерал "$(VAR_NAME)".'
   4156eeb8faeaca2e 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
   52d29f20bf2639d0 cc460d215555efdc A9: Стандартно — "".
+- f69145e581718681 39: Значення змінної середовища.
+  f60f5fdad847842b e393ca331fbfa5fa A17AAAAAAA103: Посилання на змінні $(VAR_NAME) замінюються значеннями раніше визначених змінних середовища контейнера та змінних середовища сервісів.
+  052503df6900d16e 20a433a2d5d47eb8 A69: Якщо значення змінної не вдається визначити, посилання у вхідному рядку залишиться без змін.
+  669844e9ef28e411 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: 'Два символи $$ замінюються одним $, що дає змогу екранувати синтаксис $(VAR_NAME): "$$(VAR_NAME)" дасть рядковий літерал "$(VAR_NAME)".'
+  cc3d38f69696fc1c 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
+  fd1e72b4798e4a3e cc460d215555efdc A9: Стандартно — "".
 io.k8s.api.core.v1.EnvVar/valueFrom:
 - b5ff4f604e2bda40 A36: Джерело значення змінної середовища.
   15702df8cf7811ce 00d78d9617d95467 A28: Не можна використовувати, якщо поле value не порожнє.
+- 010e2e630a93ce60 5A45: Джерело значення змінної середовища.
+  a4a90ce6ffc7a138 00d78d9617d95467 A28: Не можна використовувати, якщо поле value не порожнє.
 io.k8s.api.core.v1.EnvVarSource:
 - 98d19997e32dac49 A2A2A37A2A2: Джерело значення для EnvVar.
 io.k8s.api.core.v1.EnvVarSource/configMapKeyRef:
 - 3cf6285425bca3ef A13A5A2: Вибирає ключ обʼєкта ConfigMap.
+- f5edc3bba8c734eb 6A2A2A16A5A2: Вибирає ключ обʼєкта ConfigMap.
 io.k8s.api.core.v1.EnvVarSource/fieldRef:
 - 3da60572a8fa8753 A71AAA19AAA8A14A6A13AA9AA9AA1: 'Вибирає поле пода: підтримуються metadata.name, metadata.namespace, `metadata.labels[''<KEY>'']`, `metadata.annotations[''<KEY>'']`, spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.'
+- fb02a216454b8d40 5A74AAA19AAA8A14A6A13AA9AA9AA1: 'Вибирає поле пода: підтримуються metadata.name, metadata.namespace, `metadata.labels[''<KEY>'']`, `metadata.annotations[''<KEY>'']`, spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.'
 io.k8s.api.core.v1.EnvVarSource/fileKeyRef:
 - f141d2a8c04833d6 A3A2A25: Вибирає ключ із файлу змінних середовища.
   cb1bb2f4ddc5bb23 5f9586d1e2f5e59f A10A2A26: Потребує ввімкненої функціональної можливості EnvFiles.
 io.k8s.api.core.v1.EnvVarSource/resourceFieldRef:
 - be13ea8e13824855 A175: 'Вибирає ресурс контейнера: наразі підтримуються лише ліміти й запити ресурсів (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory і requests.ephemeral-storage).'
+- d5fdb27852513838 8A4A178: 'Вибирає ресурс контейнера: наразі підтримуються лише ліміти й запити ресурсів (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory і requests.ephemeral-storage).'
 io.k8s.api.core.v1.EnvVarSource/secretKeyRef:
 - fe6e277bd43fee92 A37: Вибирає ключ обʼєкта Secret у просторі імен пода
+- fcbcdafe889fc307 6A2A40: Вибирає ключ обʼєкта Secret у просторі імен пода
 io.k8s.api.core.v1.EphemeralContainer:
 - 7fec7e8e884c410d A1A8A54A43: Тимчасовий контейнер, який можна додати до наявного пода, щоб користувач міг виконати певні дії, як-от налагодження.
   a666c18dbdffe411 c88cffd621354d65 A98A22: Ефемерні контейнери не мають гарантій щодо ресурсів чи планування, і їх не буде перезапущено, коли вони завершаться або коли под буде вилучено чи перезапущено.
@@ -809,6 +1022,14 @@ io.k8s.api.core.v1.EphemeralContainer/args:
   70eb2607fb7f2560 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
   fcccbd0323afc4ce d2ca280e92af802b A14: Не можна оновити.
   1341d7c37439d8fe 93484592f573b2d8 A107: 'Докладніше: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+- d781088dbe15958f 34: Аргументи точки входу.
+  b5301b210512a871 00e15c420dd7da32 A8AAA25: Якщо їх не вказано, використовується CMD образу.
+  ec255fffd56e7806 745cfe46bc49d925 A17AAAAAAA40: Посилання на змінні $(VAR_NAME) замінюються значеннями із середовища контейнера.
+  6fb18042e1bfda06 20a433a2d5d47eb8 A69: Якщо значення змінної не вдається визначити, посилання у вхідному рядку залишиться без змін.
+  93a89756906d2b0f 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: 'Два символи $$ замінюються одним $, що дає змогу екранувати синтаксис $(VAR_NAME): "$$(VAR_NAME)" дасть рядковий літерал "$(VAR_NAME)".'
+  95ef7ad7544b4250 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
+  e49c8838cd790907 d2ca280e92af802b A14: Не можна оновити.
+  61c2908864a0528e 93484592f573b2d8 A107: 'Докладніше: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
 io.k8s.api.core.v1.EphemeralContainer/command:
 - f0a358a49e22cba0 A14: Точка входу у вигляді масиву.
   9fa4ed78f5175d7c 1096136a63d9b09b A22: Виконується без командної оболонки.
@@ -819,20 +1040,37 @@ io.k8s.api.core.v1.EphemeralContainer/command:
   e0c13a31201c0c47 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
   a5f9c2d89030ac1c d2ca280e92af802b A14: Не можна оновити.
   2039b5481b46a06f 93484592f573b2d8 A107: 'Докладніше: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+- 4586e61e9a48701f 27: Точка входу у вигляді масиву.
+  4ea3d427c05d9b15 1096136a63d9b09b A22: Виконується без командної оболонки.
+  48a8be5526d64328 66dde5f777fb3b5c A8AAAAAAAAAA25: Якщо її не вказано, використовується ENTRYPOINT образу.
+  b633855f8c81327c 745cfe46bc49d925 A17AAAAAAA40: Посилання на змінні $(VAR_NAME) замінюються значеннями із середовища контейнера.
+  6f337ad1fdd3adb7 20a433a2d5d47eb8 A69: Якщо значення змінної не вдається визначити, посилання у вхідному рядку залишиться без змін.
+  d2bd50a0da2d8c3f 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: 'Два символи $$ замінюються одним $, що дає змогу екранувати синтаксис $(VAR_NAME): "$$(VAR_NAME)" дасть рядковий літерал "$(VAR_NAME)".'
+  f89953cb77ffebf5 6856bfd02a9073fa A76: Екрановані посилання ніколи не замінюються, незалежно від того, існує змінна чи ні.
+  1fcf1b42d8fcc1c5 d2ca280e92af802b A14: Не можна оновити.
+  d47507bf69e13c7d 93484592f573b2d8 A107: 'Докладніше: https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell'
+io.k8s.api.core.v1.EphemeralContainer/hostCgroupNamespace:
+- a817d10e0a5fe89b 4A5A42: Для ефемерних контейнерів не можна задавати hostCgroupNamespace.
 io.k8s.api.core.v1.EphemeralContainer/image:
 - 047d09559619eeaf A17: Імʼя образу контейнера.
   e5f309fb2544143e 3b6cabd5b9bbe66c A52: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images'
+- d66ecd1035fd26b5 28: Імʼя образу контейнера.
+  3ffed7e6c46a9baf 3b6cabd5b9bbe66c A52: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images'
 io.k8s.api.core.v1.EphemeralContainer/lifecycle:
 - 590a5a3bd82b67d1 A42: Для ефемерних контейнерів не можна задавати Lifecycle.
 io.k8s.api.core.v1.EphemeralContainer/livenessProbe:
 - c9dfcc8b3facaffc A40: Для ефемерних контейнерів не можна задавати проби.
+- 1183bb686a6576a2 8A38: Для ефемерних контейнерів не можна задавати livenessProbe.
 io.k8s.api.core.v1.EphemeralContainer/name:
 - ee57058433cfe2c0 A38AAAAAAAA: Імʼя ефемерного контейнера у форматі DNS_LABEL.
   d3852468ed3917f6 acac1c508d16b752 A73: 'Це імʼя має бути унікальним серед усіх контейнерів: звичайних, ефемерних і контейнерів ініціалізації.'
 io.k8s.api.core.v1.EphemeralContainer/ports:
 - 562d73bbb1f63c42 A39: Для ефемерних контейнерів не можна задавати порти.
+io.k8s.api.core.v1.EphemeralContainer/readinessProbe:
+- 8cfff41fad9032ce 9A38: Для ефемерних контейнерів не можна задавати readinessProbe.
 io.k8s.api.core.v1.EphemeralContainer/resizePolicy:
 - 63e0769a6561c420 A35: Політика зміни обсягу ресурсів контейнера.
+- 0016e7ee3249c812 6A46: Політика зміни обсягу ресурсів контейнера.
 io.k8s.api.core.v1.EphemeralContainer/resources:
 - 73deb3f7229a7ae6 A43: Для ефемерних контейнерів не можна задавати ресурси.
   04cefeac366e1938 41aac8b07277203b A59: Такі контейнери використовують вільні ресурси, уже виділені поду.
@@ -842,22 +1080,40 @@ io.k8s.api.core.v1.EphemeralContainer/restartPolicy:
 - e62285b3d7119879 A78: Політика, що керує перезапуском кожного окремого контейнера в поді.
   539f07691cd81180 90fe4c9f8580a5be A32: Таку політику можна задавати лише для контейнерів ініціалізації.
   0ab40c1ddaa79b2f 1db0c092a48cfaa9 A41: Це поле не можна задавати для ефемерних контейнерів.
+- 0086b03672732aff 7A89: Політика, що керує перезапуском кожного окремого контейнера в поді.
+  aae1ab82f06bac52 1db0c092a48cfaa9 A41: Це поле не можна задавати для ефемерних контейнерів.
 io.k8s.api.core.v1.EphemeralContainer/restartPolicyRules:
 - 3dae59d6b3306f30 A80: Список правил, які визначають, чи слід перезапустити контейнер після його завершення.
   7dc97b9b6aed8edb 1db0c092a48cfaa9 A41: Це поле не можна задавати для ефемерних контейнерів.
+- c83f7d4672041e15 7A5A85: Список правил, які визначають, чи слід перезапустити контейнер після його завершення.
+  f5e14e29e0d07cb3 1db0c092a48cfaa9 A41: Це поле не можна задавати для ефемерних контейнерів.
 io.k8s.api.core.v1.EphemeralContainer/securityContext:
 - 6dbf49fa73997e90 A7A7A67: 'Необовʼязкове поле: параметри безпеки, з якими слід запускати ефемерний контейнер.'
   082bb3d1f68dbc5b b78bc40dedfb7478 A15A7A35A2A7A6: Якщо задано, поля SecurityContext перевизначають відповідні поля PodSecurityContext.
+- de7f70f7c5e228e1 8A16A7A67: 'Необовʼязкове поле: параметри безпеки, з якими слід запускати ефемерний контейнер.'
+  5058efbd47ed621d b78bc40dedfb7478 A15A7A35A2A7A6: Якщо задано, поля SecurityContext перевизначають відповідні поля PodSecurityContext.
+io.k8s.api.core.v1.EphemeralContainer/startupProbe:
+- 141f6e9becb476f3 7A38: Для ефемерних контейнерів не можна задавати startupProbe.
 io.k8s.api.core.v1.EphemeralContainer/targetContainerName:
 - a82e5dd76ebc3ba5 A29A2A36: Якщо задано, містить імʼя контейнера з PodSpec, який є цільовим для цього ефемерного контейнера.
   6f21f98ec9f6a8f8 3fb1684c09fcc3c5 A44AAAAAA18: Ефемерний контейнер буде запущено в просторах імен (IPC, PID тощо) цільового контейнера.
   bb09785e511aef24 e813b2941f6c827d A64A6: Якщо не задано, ефемерний контейнер використовує простори імен, налаштовані в специфікації пода.
 - a858e3c19536e30d A52: Середовище виконання контейнерів має підтримувати цю функцію.
   339dc432f8231dc4 6dc0c8b1958cd7f7 A85: Якщо воно не підтримує вибору цільових просторів імен, дію цього поля не визначено.
+- 47fa4e81c6b346e2 6A8A33A2A36: Якщо задано, містить імʼя контейнера з PodSpec, який є цільовим для цього ефемерного контейнера.
+  f1bce5848fa83644 3fb1684c09fcc3c5 A44AAAAAA18: Ефемерний контейнер буде запущено в просторах імен (IPC, PID тощо) цільового контейнера.
+  33a1fdad6005b126 e813b2941f6c827d A64A6: Якщо не задано, ефемерний контейнер використовує простори імен, налаштовані в специфікації пода.
 io.k8s.api.core.v1.EphemeralContainer/volumeMounts:
 - 1432605d4d9afa88 A43: Томи пода, які потрібно змонтувати у файлову систему контейнера.
   d2d67150bf9445df 15655222e7f97614 A47: В ефемерних контейнерах не можна монтувати підшляхи (subpath).
   8076a700de14e138 d2ca280e92af802b A14: Не можна оновити.
+- 57c7767b2919a969 6A55: Томи пода, які потрібно змонтувати у файлову систему контейнера.
+  6bb7681400ac9112 15655222e7f97614 A47: В ефемерних контейнерах не можна монтувати підшляхи (subpath).
+  940b85958a9d452c d2ca280e92af802b A14: Не можна оновити.
+io.k8s.api.core.v1.EphemeralContainer/workingDir:
+- f8672268e4d66d56 7A33: Робоча тека контейнера.
+  824037c8e0b34b8f f3073f35f0e705e7 A91: Якщо не вказано, діє стандартна тека, яку визначає середовище виконання контейнерів; її може бути задано в образі контейнера.
+  6145589ec59670cc d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.EphemeralVolumeSource:
 - 5d3f11cb128b80ce A61: Ефемерний том, яким керує звичайний драйвер сховища.
 io.k8s.api.core.v1.EphemeralVolumeSource/volumeClaimTemplate:
@@ -871,6 +1127,10 @@ io.k8s.api.core.v1.EphemeralVolumeSource/volumeClaimTemplate:
   5c5e7a00977a7ac0 98b1682f63abb50f A87: Зазвичай у цьому немає потреби, але це може стати в пригоді під час ручного відновлення пошкодженого кластера.
 - 20809946ee95e3e2 A42A14AAA21: Це поле доступне лише для читання, і Kubernetes не змінюватиме PVC після його створення.
 - 5aa4a8dc38fd106b A19: Обовʼязкове поле; не може дорівнювати nil.
+- df6e27590a66ed1b 6A4A36AAA20: Шаблон окремого PVC, через який буде створено том.
+  58707dd092e56837 34ed78515c08220a A16A8A5A34AAA5AAA31: Под, у який вбудовано цей EphemeralVolumeSource, буде власником PVC, тобто PVC буде видалено разом із подом.
+  7eb5fe1a8d71d3de 73291a1835590fce A11AAA54A2A3A16: PVC матиме імʼя `<pod name>-<volume name>`, де `<volume name>` — це імʼя із запису масиву `PodSpec.Volumes`.
+  759c2da27dfeb213 c1e97c59a33f087c A63AAA17: Под буде відхилено під час перевірки, якщо утворене імʼя недопустиме для PVC (наприклад, задовге).
 io.k8s.api.core.v1.Event:
 - 7fad34821c256a52 A43: Звіт про подію в кластері.
   0d270e8741abada0 a33aa2c963c6ecd2 A69: Події зберігаються обмежений час, а їхні тригери й повідомлення можуть із часом змінюватися.
@@ -878,23 +1138,34 @@ io.k8s.api.core.v1.Event:
   1768e4f34bb1b076 faad5dea342e56c6 A59: Події слід розглядати як допоміжні дані, що надаються для довідки й без гарантій.
 io.k8s.api.core.v1.Event/action:
 - 2aa54fa79fe37008 A37A14: Дія, яку було виконано або не вдалося виконати щодо обʼєкта Regarding.
+- 85dc7f4842613eae 46A14: Дія, яку було виконано або не вдалося виконати щодо обʼєкта Regarding.
 io.k8s.api.core.v1.Event/count:
 - f4b07ae65108eb1f A35: Скільки разів сталася ця подія.
+- bfcf60045fd6c12d 43: Скільки разів сталася ця подія.
 io.k8s.api.core.v1.Event/eventTime:
 - 8e5ee2026ab43351 A11A20: Час, коли цю подію вперше зафіксовано.
 io.k8s.api.core.v1.Event/firstTimestamp:
 - d2c3bf007117fcf5 A37: Час, коли подію вперше записано.
   8d86c9964a933bf5 2997f86bb96046d0 A22A3A3: (Час отримання сервером міститься в TypeMeta.)
+- 28978b027256e809 5A48: Час, коли подію вперше записано.
+  70a73d1768fa1134 2997f86bb96046d0 A22A3A3: (Час отримання сервером міститься в TypeMeta.)
 io.k8s.api.core.v1.Event/involvedObject:
 - c5f254c423841209 A28: Обʼєкт, якого стосується ця подія.
+- f153c5f57d897162 8A36: Обʼєкт, якого стосується ця подія.
 io.k8s.api.core.v1.Event/lastTimestamp:
 - 563a8776a7c750c0 A58: Час, коли цю подію записано востаннє.
+- e3fea19618b4ac43 4A69: Час, коли цю подію записано востаннє.
+io.k8s.api.core.v1.Event/message:
+- 1ec4221015ac32a1 60: Зрозумілий людині опис статусу цієї операції.
 io.k8s.api.core.v1.Event/reason:
 - cc69db500840ef87 A105: Причина переходу обʼєкта до поточного статусу; має бути коротким машиночитаним рядком.
+- 0033a25b93ad3b6d 102: Короткий машиночитаний рядок із причиною переходу обʼєкта до поточного статусу.
 io.k8s.api.core.v1.Event/related:
 - 20ade2de2081587d A43: Необовʼязковий додатковий обʼєкт для складніших дій.
+- c296c26a7b8c61c4 55: Необовʼязковий додатковий обʼєкт для складніших дій.
 io.k8s.api.core.v1.Event/reportingComponent:
 - 381b78658694b6dd A33A25: Імʼя контролера, який згенерував цю подію, наприклад `kubernetes.io/kubelet`.
+- 6f5eadf27cb4e079 9A47A25: Імʼя контролера, який згенерував цю подію, наприклад `kubernetes.io/kubelet`.
 io.k8s.api.core.v1.Event/reportingInstance:
 - 169ad93e3c4900a0 AA36: Ідентифікатор екземпляра контролера, наприклад `kubelet-xyzf`.
 io.k8s.api.core.v1.Event/series:
@@ -902,6 +1173,8 @@ io.k8s.api.core.v1.Event/series:
 io.k8s.api.core.v1.Event/source:
 - b4ab37e49e27324c A29: Компонент, що повідомляє про цю подію.
   a8a738a7de39223b 93b71ac817669c03 A40: Має бути коротким машиночитаним рядком.
+- d27b75bae1ed2383 38: Компонент, що повідомляє про цю подію.
+  b374b2e157197f11 93b71ac817669c03 A40: Має бути коротким машиночитаним рядком.
 io.k8s.api.core.v1.Event/type:
 - 900113ffb5d31b8d A14A5A37: Тип цієї події (Normal, Warning); у майбутньому можуть зʼявитися нові типи
 io.k8s.api.core.v1.EventList:
@@ -914,12 +1187,14 @@ io.k8s.api.core.v1.EventSeries/count:
 - d5f67625879e4dfe A54: Кількість повторень події в цій серії на момент останнього сигналу активності
 io.k8s.api.core.v1.EventSeries/lastObservedTime:
 - 98442a4669ddc70e A30: Час останнього зафіксованого повторення події
+- bd6513467b7de88f 4A7A39: Час останнього зафіксованого повторення події
 io.k8s.api.core.v1.EventSource:
 - 3525a4779bf63709 A4A34: Відомості про подію.
 io.k8s.api.core.v1.EventSource/component:
 - ea626bcf2eecd831 A36: Компонент, який згенерував подію.
 io.k8s.api.core.v1.EventSource/host:
 - 2133b6cb499c5ef3 A33: Імʼя вузла, на якому згенеровано подію.
+- 4b0b3004866809d9 34: Імʼя хоста, на якому згенеровано подію.
 io.k8s.api.core.v1.EvictionResponder:
 - dae6eb08e6c41bcc A7A50A7: Дає змогу вказати обробник виселення, який реагує на Eviction.
   6f2189d3234fe610 241b46b290f9fdcc A46A7A7AAA57: Обробники мають стежити за виселенням і обмінюватися даними через API ресурсу Eviction, щоб сприяти належному виселенню цільового обʼєкта (наприклад, завершенню роботи пода).
@@ -940,6 +1215,39 @@ io.k8s.api.core.v1.ExecAction/command:
   2fa93dd2cc056ba0 55c91c973bbaf3a4 A85: Команда просто запускається через exec, а не в командній оболонці, тож звичні конструкції оболонки ('|' тощо) не працюватимуть.
   2f99b40c3205f0e0 94cc51d273a80ae4 A47: Щоб скористатися оболонкою, потрібно явно її викликати.
   c376dde27d97ccd0 99ea651cb2055d66 A54: Код завершення 0 означає, що контейнер життєздатний і справний, а ненульовий — що він несправний.
+io.k8s.api.core.v1.ExtraNodeAllocatableResource:
+- 0afc1f8ec84cc6ec A4A3A10A94: Описує доступні для виділення ресурси вузла, які додаються до ресурсів пода або одного з його контейнерів.
+- 23088ce43dc9bc51 A29: 'Непорожній список має відповідати таким вимогам:'
+- ea1895ee66fe17a4 A36A3: Він містить рівно один запис пода (з порожнім containerName).
+- d309de1ed1190b54 A46: У кожному записі контейнера вказано імʼя контейнера ініціалізації або звичайного контейнера.
+- df8eb766a967763d A31A3: Жодні два записи не мають однакового containerName.
+- dc8d1c749a44c6e6 A64: У кожному записі запити не повинні перевищувати ліміти для тих ресурсів, для яких задано і те, і інше.
+- ee7adf181f3c9bd2 A89: Сума запитів у записах звичайних контейнерів і sidecar-контейнерів не повинна перевищувати запити в записі пода.
+- 62661c89ecb515ea A112: Ліміти в кожному записі звичайного контейнера чи sidecar-контейнера не повинні перевищувати ліміти в записі пода для тих ресурсів, які запис пода обмежує.
+- 79cde38f9c4d5e60 A128: Записи контейнерів ініціалізації, які не перезапускаються, не звіряються із записом пода, бо їх уже може покривати специфікація контейнерів, що працюють після них.
+- 2ef9717efab048f8 A2AAA38A10A44: 'Для DRA планувальник заповнює записи на основі `nodeAllocatableResources` пристроїв, виділених за заявками пода:'
+- 868ce4843bd8979e A68A39A13A16: 'Кожен запис контейнера (сума за пристроями, які використовує контейнер): `overhead.perContainer` у запитах і `mapping` + `overhead.perPod` + `overhead.perContainer` у лімітах.'
+- 349f22ae1502c393 A28A95: 'Запис пода: сума `mapping` + `overhead.perPod` за всіма пристроями плюс те, що запити із записів контейнерів додають до пікових значень запитів і лімітів за специфікацією.'
+- 561e88fa12e8bc50 A107: Контейнер може використовувати всі ресурси своїх пристроїв, а запис пода обмежує додаткові ресурси, які контейнери використовують разом.
+io.k8s.api.core.v1.ExtraNodeAllocatableResource/containerName:
+- 41ece2b986db717e 9A67: Імʼя контейнера ініціалізації або звичайного контейнера, якому додаються ці ресурси.
+  2ff663d7b9fa1c2d 2b13d1de0675d6c1 A67: Порожнє імʼя позначає запис пода, запити й ліміти якого стосуються всього пода.
+io.k8s.api.core.v1.ExtraNodeAllocatableResource/limits:
+- 12f53fcbe9598305 66A3: Додаються до лімітів пода або контейнера, як описано для containerName.
+  103d0eac5afc0cc5 d97aeacad4fedeed A29: 'kubelet застосовує їх так:'
+- 985d3e01a71c7b60 A144: 'cgroup пода: ліміти із запису пода додаються до сукупних лімітів зі специфікацій контейнерів, коли їх задано, якщо тільки цей ресурс не задано на рівні пода (`spec.resources`).'
+  fc9dee9e688e3000 5c8ff4e8aedf83e1 A60: Значення рівня пода використовується без змін і вже має включати додаткові ресурси.
+- 9ecbbb339d906ea6 A75: 'cgroup контейнера: ліміти із запису контейнера додаються до лімітів зі специфікації контейнера.'
+  478aed156d2e01f8 175f1cbc4efef612 A134: Для cpu і memory — лише коли у специфікації контейнера задано ліміт; для hugepages — також і тоді, коли його не задано, якщо тільки ліміт hugepages не задано на рівні пода (`spec.resources`).
+- 1ed5b9255129e8ae A42: Для ephemeral-storage ліміти не застосовуються засобами cgroup.
+  ab855f5e7b531913 514411860da5c6ca A88: Вони додаються до лімітів контейнера й пода, за якими kubelet виконує виселення, якщо такий ліміт задано у специфікації.
+io.k8s.api.core.v1.ExtraNodeAllocatableResource/requests:
+- d875283799fa48c9 70A3: Додаються до запитів пода або контейнера, як описано для containerName.
+  1d34dd0319c52da2 d0f5f731c4936b07 A71: Ресурс, якого немає в requests, вважається нульовим; стандартне значення для нього не береться з limits.
+  0afad93fdced51c8 d97aeacad4fedeed A29: 'kubelet застосовує запити так:'
+- 3997bd062c0a173e A134: 'cgroup пода: запити із запису пода додаються до сукупних запитів зі специфікацій контейнерів, якщо тільки цей ресурс не задано на рівні пода (`spec.resources`).'
+  3f6520702cc13b02 5c8ff4e8aedf83e1 A60: Значення рівня пода використовується без змін і вже має включати додаткові ресурси.
+- e5f5084e27f8ef29 A79: 'cgroup контейнера: запити із запису контейнера додаються до запитів зі специфікації контейнера.'
 io.k8s.api.core.v1.FCVolumeSource:
 - bf75ea9dc90ca5e6 A10A4A12: Том Fibre Channel.
   b9def0dd08671974 690e53c933f0d619 A4A44: Для читання й запису такий том можна змонтувати лише в одному місці.
@@ -962,16 +1270,26 @@ io.k8s.api.core.v1.FileKeySelector/key:
   eec8f957c4688bc9 dd9af1a7cec9da60 A40: Якщо ключ недопустимий, под не запуститься.
   d7facbe2659cc9ef 4a0850a06c507322 A50AAAAA16: Ключі, визначені в джерелі, можуть складатися з будь-яких друкованих символів ASCII, крім '='.
   2a237dbdedc42236 8d7614afdcc76b2a A5A14A2A46: Поки функціональна можливість EnvFiles перебуває на етапі альфа-версії, довжину ключа обмежено 128 символами.
+- 50da9acd0e4bc661 27: Ключ у файлі змінних середовища.
+  8a7b672c68d1c20b dd9af1a7cec9da60 A40: Якщо ключ недопустимий, под не запуститься.
+  440fa70008a3f21f 4a0850a06c507322 A50AAAAA16: Ключі, визначені в джерелі, можуть складатися з будь-яких друкованих символів ASCII, крім '='.
+  d4118f3c0c7ac6e1 8d7614afdcc76b2a A5A14A2A46: Поки функціональна можливість EnvFiles перебуває на етапі альфа-версії, довжину ключа обмежено 128 символами.
 io.k8s.api.core.v1.FileKeySelector/optional:
 - bbc0a343288007a7 A41: Вказує, чи має обовʼязково існувати файл або його ключ.
   3140b5b0be1dd9aa 239f8f1d81df7999 A52: Якщо файлу або ключа не існує, змінна середовища не створюється.
   a2862a19a060bddc fd017a73cd75c6cd A89A13: Якщо для optional задано true і вказаного ключа не існує, змінну середовища не буде задано в контейнерах пода.
 - 407ff2c53d8ead43 A78A10: Якщо для optional задано false і вказаного ключа не існує, під час створення пода буде повернено помилку.
+- 8ba0b193f2684e20 52: Вказує, чи має обовʼязково існувати файл або його ключ.
+  7b7f974da243b14d 239f8f1d81df7999 A52: Якщо файлу або ключа не існує, змінна середовища не створюється.
+  2aa1cd400d96edc5 fd017a73cd75c6cd A89A13: Якщо для optional задано true і вказаного ключа не існує, змінну середовища не буде задано в контейнерах пода.
 io.k8s.api.core.v1.FileKeySelector/path:
 - 56202054250a06d4 A45: Шлях у томі, за яким потрібно вибрати файл.
   0acacca531ad3d03 162c18ee6668908b A47: Має бути відносним і не може містити елемент '..' або починатися з '..'.
+- bad6c542d811bace 52: Шлях у томі, за яким потрібно вибрати файл.
+  fc6354e1bf77140e 162c18ee6668908b A47: Має бути відносним і не може містити елемент '..' або починатися з '..'.
 io.k8s.api.core.v1.FileKeySelector/volumeName:
 - 06a29618b0039ec0 A42: Імʼя змонтованого тому, що містить файл змінних середовища.
+- 75d06caa5a1a0bd6 6A48: Імʼя змонтованого тому, що містить файл змінних середовища.
 io.k8s.api.core.v1.FlexPersistentVolumeSource:
 - 1699a0386b0fd656 A3A9A5A94: Універсальний постійний том, який створюється або приєднується за допомогою втулка на основі exec.
 io.k8s.api.core.v1.FlexPersistentVolumeSource/driver:
@@ -1028,9 +1346,13 @@ io.k8s.api.core.v1.GRPCAction/mode:
   68395ae4c21de251 f82dffad6acf016d A4AAA5AAA30: Задайте "TLS", щоб використовувати TLS без перевірки сертифіката.
   e64d09e4f3a5de36 1d5e5ff884a64ca3 A4A51: Задайте "Plaintext", щоб явно вибрати незашифроване (незахищене) зʼєднання.
   8fc2404c71070f76 41dc606cda10533e A53: Якщо не вказано, проба використовує незашифроване (незахищене) зʼєднання.
+- 3240143a0ac80743 49AAA10: вказує, що проба має використовувати незашифроване (незахищене) зʼєднання gRPC.
+- ea4a82106072f607 39AAA30: вказує, що проба має підключатися через TLS без перевірки сертифіката.
 io.k8s.api.core.v1.GRPCAction/port:
 - 9932faf72ca2851a A15AAA7: Номер порту сервісу gRPC.
   1de53dffd067fc1c 2848550d3de5ea06 A23: Номер має бути в діапазоні від 1 до 65535.
+- c5eabde21491fe34 21AAA7: Номер порту сервісу gRPC.
+  76c6ab8c81d96520 2848550d3de5ea06 A23: Номер має бути в діапазоні від 1 до 65535.
 io.k8s.api.core.v1.GRPCAction/service:
 - 2647120f89ba59de A40AAAA5A4A60: Імʼя сервісу, яке потрібно передати в запиті gRPC HealthCheckRequest (див. https://github.com/grpc/grpc/blob/master/doc/health-checking.md).
 - 87612fb1fea9595c A49AAA: Якщо не вказано, стандартну поведінку визначає gRPC.
@@ -1073,30 +1395,46 @@ io.k8s.api.core.v1.HTTPGetAction:
 io.k8s.api.core.v1.HTTPGetAction/host:
 - b748e6c3ecb51f81 A34AA: Імʼя хоста, до якого потрібно підключитися; стандартно — IP-адреса пода.
   b0519081b2266825 2881158be942b9a4 A19A9A13: Імовірно, замість цього поля варто задати "Host" у httpHeaders.
+- 8e6eb069eebb01f1 44AA: Імʼя хоста, до якого потрібно підключитися; стандартно — IP-адреса пода.
+  95ccf3615b8a7986 2881158be942b9a4 A19A9A13: Імовірно, замість цього поля варто задати "Host" у httpHeaders.
 io.k8s.api.core.v1.HTTPGetAction/httpHeaders:
 - 8e1db40ba9657d9e A29: Власні заголовки, які потрібно задати в запиті.
   8758adde460ec852 05bb6a6cb00ecaae AAAA21: HTTP дозволяє повторювати заголовки.
+- 84af6e9d3544bfe8 4A42: Власні заголовки, які потрібно задати в запиті.
+  7bf9ac4af265bf94 05bb6a6cb00ecaae AAAA21: HTTP дозволяє повторювати заголовки.
 io.k8s.api.core.v1.HTTPGetAction/path:
 - bc99637c0552338a A16AAAA6: Шлях, до якого потрібно звернутися на сервері HTTP.
+- 230511c81c583efc 26AAAA6: Шлях, до якого потрібно звернутися на сервері HTTP.
 io.k8s.api.core.v1.HTTPGetAction/port:
 - f8dced64ba9a3347 A42: Імʼя або номер порту контейнера, до якого потрібно звернутися.
   db53333c12cd1c5f 2848550d3de5ea06 A23: Номер має бути в діапазоні від 1 до 65535.
   147f3ef4c74af625 beac2120432c89ee A11AAAAAAAAAAA: Імʼя має бути у форматі IANA_SVC_NAME.
+- 8946e7c97d30254e 52: Імʼя або номер порту контейнера, до якого потрібно звернутися.
+  5fedb0729b519025 2848550d3de5ea06 A23: Номер має бути в діапазоні від 1 до 65535.
+  4f0408aade5a3716 beac2120432c89ee A11AAAAAAAAAAA: Імʼя має бути у форматі IANA_SVC_NAME.
 io.k8s.api.core.v1.HTTPGetAction/protocol:
 - 54fea6019888d482 A50: Мережевий протокол, за яким проба встановлює зʼєднання.
   78290dd17773dcfc 58a63665d36dac3b A12AAAA: Якщо nil, стандартно — HTTP/1.1.
+- 8ccf2d4e58085bd0 4AAAA18: використовує HTTP/1.1 (чинне стандартне значення).
+- b2c5acd51ce91060 4AAAA: використовує HTTP/2.
+  b5ad735295a9f453 1f86ae55f7df1d06 A75AAAA: Наразі підтримується лише варіант без шифрування із заздалегідь відомою підтримкою протоколу (h2c), і його потрібно використовувати зі схемою HTTP.
 io.k8s.api.core.v1.HTTPGetAction/scheme:
 - 179f5f2221d58586 A32: Схема для підключення до хоста.
   0b95cb850d35c479 44da79d28b384b6c A9AAAA: Стандартно — HTTP.
 - c6916b45bd5e70cf 32: означає, що використовуватиметься схема http://
 - 18142a04a6857b4e 33: означає, що використовуватиметься схема https://
+- e04b7d1933a07ca6 44: Схема для підключення до хоста.
+  3f86810508d899c8 44da79d28b384b6c A9AAAA: Стандартно — HTTP.
 io.k8s.api.core.v1.HTTPHeader:
 - b7b46f26f8dc64ee AAAAA37AAAA6: Власний заголовок для проб HTTP
 io.k8s.api.core.v1.HTTPHeader/name:
 - 46fa563211e4a03d A17: Імʼя поля заголовка.
   ce130d4bf4784e20 23af7e028c8ea4da A81: Під час виведення його буде зведено до канонічної форми, тож імена, що відрізняються лише регістром, вважатимуться тим самим заголовком.
+- c0b08e3e8cd44577 24: Імʼя поля заголовка.
+  30fcbdde2a6600f7 23af7e028c8ea4da A81: Під час виведення його буде зведено до канонічної форми, тож імена, що відрізняються лише регістром, вважатимуться тим самим заголовком.
 io.k8s.api.core.v1.HTTPHeader/value:
 - 2d472b0faafb10c0 A18: Значення поля заголовка
+- aaf7ccf9ebcb8a22 26: Значення поля заголовка
 io.k8s.api.core.v1.HostAlias:
 - 98e9c3f350ec399a A3A26AA57: IP-адреса й відповідні їй імена хостів, які буде додано окремим записом до файлу hosts пода.
 io.k8s.api.core.v1.HostAlias/hostnames:
@@ -1179,11 +1517,23 @@ io.k8s.api.core.v1.ImageVolumeSource/pullPolicy:
 - 6999a2dbfbb95901 A15AAA7: Політика завантаження обʼєктів OCI.
   00c58f2d51d621d2 0f48bb7964b96017 A16: 'Можливі значення:'
 - f22988417261ea89 A9A29A1A2A15: Стандартно — Always, якщо вказано тег :latest, інакше — IfNotPresent.
+- 9d32eec69f37278a 4A26AAA7: Політика завантаження обʼєктів OCI.
+  8651b98099055d02 863fbc635a2c62ff A16A47: 'Можливі значення: Always: kubelet завжди намагається завантажити вказаний обʼєкт.'
+  b1f4a9a365ad9d30 2dc89b92b2cae710 A24A13: Якщо завантаження не вдасться, контейнер не буде створено.
+  726156addc0f6bc0 36e98cfd3d85dd2c A68: 'Never: kubelet ніколи не завантажує вказаний обʼєкт і використовує лише локальний образ або артефакт.'
+  2d7669fb1945c52a 8b78d817a291f022 A49: Якщо локально обʼєкта немає, контейнер не буде створено.
+  87880570708e5e37 6eb55d8da16fdbb6 A1A2A59: 'IfNotPresent: kubelet завантажує вказаний обʼєкт, якщо його ще немає на диску.'
+  eec408cc3b09afd0 0c663cdd41b7a671 A64: Якщо обʼєкта немає на диску й завантажити його не вдасться, контейнер не буде створено.
+  d6bc2f125d71bbbb f22988417261ea89 A9A29A1A2A15: Стандартно — Always, якщо вказано тег :latest, інакше — IfNotPresent.
 io.k8s.api.core.v1.ImageVolumeSource/reference:
 - 5e82f6590a860657 A7A31: 'Обовʼязкове поле: посилання на образ або артефакт, який потрібно використовувати.'
   c73fcd6474d2c29b 462f3df1b52b5f5a A42: Діє так само, як pod.spec.containers[*].image.
   3e586cdc9b7a2627 b2e29944c0b9dc1e A85AA42: 'Секрети для завантаження буде зібрано так само, як для образу контейнера: з облікових даних вузла та секретів для завантаження образів, вказаних у службовому обліковому записі (SA) і в специфікації пода.'
   59a02cebcda9b99a 20ebef53ce2f2202 A52A111A13A7A3: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images Це поле необовʼязкове, щоб високорівневі засоби керування конфігурацією могли задавати стандартні образи контейнерів або перевизначати їх у контролерах робочих навантажень, як-от Deployment і StatefulSet.'
+- acc252f32a3c2e9a 19A31: 'Обовʼязкове поле: посилання на образ або артефакт, який потрібно використовувати.'
+  df1fe00f6dbb2286 462f3df1b52b5f5a A42: Діє так само, як pod.spec.containers[*].image.
+  cceae82a5dc14668 b2e29944c0b9dc1e A85AA42: 'Секрети для завантаження буде зібрано так само, як для образу контейнера: з облікових даних вузла та секретів для завантаження образів, вказаних у службовому обліковому записі (SA) і в специфікації пода.'
+  cd2816f59e7c6791 20ebef53ce2f2202 A52A111A13A7A3: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images Це поле необовʼязкове, щоб високорівневі засоби керування конфігурацією могли задавати стандартні образи контейнерів або перевизначати їх у контролерах робочих навантажень, як-от Deployment і StatefulSet.'
 io.k8s.api.core.v1.ImageVolumeStatus:
 - 500883e02a591882 A4A5A40: Статус тому на основі образу.
 io.k8s.api.core.v1.ImageVolumeStatus/imageRef:
@@ -1209,6 +1559,9 @@ io.k8s.api.core.v1.KeyToPath/user:
 - a8ba6e6295942b58 6A7A7AAA16: 'Необовʼязкове поле: UID власника створеного файлу.'
   70667e070a6078d6 c4e57afd63cd13a5 A57A3: Якщо вказано, поле user елемента має перевагу над defaultUser.
   08d357129b4c0c0a f0ff3185a86708f8 A4A19A5A4A5A3A27: (Альфа) Це поле потребує ввімкненої функціональної можливості AtomicWriteVolumeUserFields.
+- a8ba6e6295942b58 6A7A7AAA16: 'Необовʼязкове поле: UID власника створеного файлу.'
+  70667e070a6078d6 c4e57afd63cd13a5 A57A3: Якщо вказано, поле user елемента має перевагу над defaultUser.
+  66e71e6323cfa80b d2dc765a61274ee7 A3A19A5A4A5A3A27: (Бета) Це поле потребує ввімкненої функціональної можливості AtomicWriteVolumeUserFields.
 io.k8s.api.core.v1.Lifecycle:
 - 0e067c521aa7cfe7 A93: Дії, які система керування має виконувати у відповідь на події життєвого циклу контейнера.
   6e32003f7ab4b1bf 6470551b3ab4938c A5A3A7A2A134: 'Обробники PostStart і PreStop блокують керування контейнером, доки дія не завершиться, якщо тільки процес контейнера не зазнає збою: тоді роботу обробника буде перервано.'
@@ -1237,6 +1590,9 @@ io.k8s.api.core.v1.LifecycleHandler/tcpSocket:
 - f5e65825147c4ee3 A9: Застаріло.
   99c6ddfe1337b8ed 8a9956f5f5cb4df7 AAAA7AAA12A8A37: TCPSocket НЕ підтримується як LifecycleHandler; поле збережено задля зворотної сумісності.
   a59cd23791ef003e c881ce68a2d97f4c A80: Це поле не перевіряється, і якщо його вказано, хуки життєвого циклу зазнають збою під час виконання.
+- 8a9956f5f5cb4df7 3A7AAA12A8A37: Поле tcpSocket НЕ підтримується як LifecycleHandler; його збережено задля зворотної сумісності.
+  8adb91de833c4619 c881ce68a2d97f4c A80: Це поле не перевіряється, і якщо його вказано, хуки життєвого циклу зазнають збою під час виконання.
+  3163c87ff9843e48 f5e65825147c4ee3 A9: Застаріло.
 io.k8s.api.core.v1.LimitRange:
 - ad10971473e811cc A4A51A8: Задає ліміти використання для кожного виду ресурсів у просторі імен.
 io.k8s.api.core.v1.LimitRange/spec:
@@ -1246,8 +1602,12 @@ io.k8s.api.core.v1.LimitRangeItem:
 - af9be9db638f1a92 A4A4A58: Визначає мінімальний і максимальний ліміти використання для будь-якого ресурсу відповідного виду.
 io.k8s.api.core.v1.LimitRangeItem/default:
 - 0b7ff84cfe03bd1e A73: Стандартні ліміти (за іменами ресурсів), які діють, якщо у вимогах до ресурсів не вказано ліміту.
+- 78aee4d0df8c38de 49: Значення лімітів за іменами ресурсів.
+  55c37f7604a045cd 13e96c6429d06ac2 A74: Вони застосовуються до контейнерів, у яких не вказано власних лімітів для цих ресурсів.
 io.k8s.api.core.v1.LimitRangeItem/defaultRequest:
 - fd4e21e6358f8351 A6A89: Стандартні запити (за іменами ресурсів), які діють, якщо у вимогах до ресурсів не вказано запиту.
+- cd37c22cda25dbc2 7A50: Значення запитів за іменами ресурсів.
+  db34240972fc5378 96315fdaa99f908c A76: Вони застосовуються до контейнерів, у яких не вказано власних запитів на ці ресурси.
 io.k8s.api.core.v1.LimitRangeItem/max:
 - e6d4fd0219e8208f A42: Верхні межі використання ресурсів (за їхніми іменами) для обʼєктів цього виду.
 io.k8s.api.core.v1.LimitRangeItem/maxLimitRequestRatio:
@@ -1338,6 +1698,8 @@ io.k8s.api.core.v1.Namespace/status:
   db8dd6dc4c59cb7d 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.NamespaceCondition:
 - a49dd26d71fc89d3 A8A44: Докладні відомості про стан простору імен.
+io.k8s.api.core.v1.NamespaceCondition/reason:
+- 93552c44ec2510ff 24A4A39: 'Унікальна причина останньої зміни статусу умови: одне слово у форматі CamelCase.'
 io.k8s.api.core.v1.NamespaceCondition/type:
 - e19eb499f07e9b6c A33: Тип умови контролера простору імен.
 io.k8s.api.core.v1.NamespaceList/items:
@@ -1368,20 +1730,30 @@ io.k8s.api.core.v1.Node/status:
   10482668d1de0d5f f0fa8bd598cf121e A19: Заповнює система.
   8ec0cd21e7f787ae 4fed3970dcc0d31d A7: Лише для читання.
   387ced3979121b0b 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- a2925236b7bdd5bd 46: Останній зафіксований статус вузла.
+  2de85e26e864bf07 f0fa8bd598cf121e A19: Заповнює система.
+  44f90dbd85689c83 4fed3970dcc0d31d A7: Лише для читання.
+  fd4954c4caf3fa3e 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.NodeAddress:
 - a134377b74ad0dce A3A43: Відомості про адресу вузла.
 io.k8s.api.core.v1.NodeAddress/address:
 - b5f93260cfaf2994 A13: Адреса вузла.
+- 5a2bd122ebff1276 23: Адреса вузла.
 io.k8s.api.core.v1.NodeAddress/type:
 - 31d9a6abe8410e97 A19A7A7AA2A7AA: 'Тип адреси вузла: Hostname, ExternalIP або InternalIP.'
+- 024453693c077598 29A7A7AA2A7AA: 'Тип адреси вузла: Hostname, ExternalIP або InternalIP.'
 io.k8s.api.core.v1.NodeAffinity:
 - 5ef233f9bd19478b A48: Група правил планування за спорідненістю з вузлами.
 io.k8s.api.core.v1.NodeAffinity/preferredDuringSchedulingIgnoredDuringExecution:
 - 365de54c13783c65 A151: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази спорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
   24c74bd6e59192d9 267f07b7487aa9c4 A135A5A142A54: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази спорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й додає "weight" до суми, якщо вузол задовольняє відповідні matchExpressions; перевагу отримують вузли з найбільшою сумою.'
+- bfa7ce9179656221 9A5A9A6A5A173: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази спорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
+  fc739ac4c65c1061 267f07b7487aa9c4 A135A5A142A54: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази спорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й додає "weight" до суми, якщо вузол задовольняє відповідні matchExpressions; перевагу отримують вузли з найбільшою сумою.'
 io.k8s.api.core.v1.NodeAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - a65d35106c0bfb24 A104: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
   b2e2d2ce39df96b8 717fde8b71440ae2 A157: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення), система згодом може спробувати виселити под із вузла, але це не гарантовано.
+- 8bf0bff0cbd44d1a 8A5A9A6A5A126: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
+  1d9a5ac22697cc3a 717fde8b71440ae2 A157: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення), система згодом може спробувати виселити под із вузла, але це не гарантовано.
 io.k8s.api.core.v1.NodeAllocatableMappedResources:
 - 9101d8e9f15e9fa7 A3A10A5A57: Обсяги, виділені за зіставленням із доступних для виділення ресурсів вузла.
 io.k8s.api.core.v1.NodeAllocatableMappedResources/name:
@@ -1420,8 +1792,14 @@ io.k8s.api.core.v1.NodeCondition:
 - 61893d84ed01b998 A3A44: Відомості про стан вузла.
 io.k8s.api.core.v1.NodeCondition/lastHeartbeatTime:
 - 1a98d21f63984e66 A37: Час, коли востаннє надійшло оновлення цієї умови.
+- cb111967bbfdd553 4A8A46: Час, коли востаннє надійшло оновлення цієї умови.
+io.k8s.api.core.v1.NodeCondition/message:
+- f3a7c3bbb297777d 66: Зрозуміле людині повідомлення з подробицями про останню зміну статусу.
+io.k8s.api.core.v1.NodeCondition/reason:
+- b49cfc1261f63806 52: Причина останньої зміни статусу умови (стисло).
 io.k8s.api.core.v1.NodeCondition/type:
 - ae358695379e6d06 A18: Тип умови вузла.
+- c912190281715dd1 28: Тип умови вузла.
 io.k8s.api.core.v1.NodeConfigSource:
 - 81b28110cdba6e33 A3A5A40: Визначає джерело конфігурації вузла.
   3a990fb39b7d0f6a f7aa2ea9eb93a65f A46: Рівно одне вкладене поле (не враховуючи metadata) має бути відмінним від nil.
@@ -1474,15 +1852,23 @@ io.k8s.api.core.v1.NodePodPreemptionPolicy/disableResizePreemption:
 - 2cf3019410a3f401 A6A5A97A45: Список власників (наприклад, автомасштабувальників, операторів, адміністраторів), які попросили заборонити планувальнику й kubelet витісняти поди з цього вузла заради зміни розміру пода на місці.
   c7a70670c3a59753 9d1ed2d18a7992bf A62: Якщо список не порожній, на цьому вузлі вимкнено витіснення, спричинене зміною розміру.
   d24a6fa25a89febc 19ccc4e1c82d61d7 A39A1A4A2A7A6A8A20: Це альфа-поле, яке потребує ввімкненої функціональної можливості InPlacePodVerticalScalingSchedulerPreemption.
+- 2cf3019410a3f401 7A5A97A45: Список власників (наприклад, автомасштабувальників, операторів, адміністраторів), які попросили заборонити планувальнику й kubelet витісняти поди з цього вузла заради зміни розміру пода на місці.
+  c7a70670c3a59753 9d1ed2d18a7992bf A62: Якщо список не порожній, на цьому вузлі вимкнено витіснення, спричинене зміною розміру.
+  bf0ec322f4252c05 bff85555f64068ab A29A1A4A2A7A6A8A47: Це бета-поле, яке потребує ввімкненої функціональної можливості InPlacePodVerticalScalingSchedulerPreemption (стандартно її ввімкнено).
 io.k8s.api.core.v1.NodeRuntimeHandler:
 - f9cc100ce07805cb A3A6A39: Набір відомостей про обробник середовища виконання.
 io.k8s.api.core.v1.NodeRuntimeHandler/features:
 - 90d0456c3977991f A16: Підтримувані функції.
+- 12a374b6cd204234 35: Набір підтримуваних функцій.
 io.k8s.api.core.v1.NodeRuntimeHandler/name:
 - cb46b24761d34768 A17: Імʼя обробника середовища виконання.
   695a553e56036364 1da6799119460bec A31: Для стандартного обробника порожнє.
+- 505e37cb88755d01 27: Імʼя обробника середовища виконання.
+  66d18bfda5149f2a 1da6799119460bec A31: Для стандартного обробника порожнє.
 io.k8s.api.core.v1.NodeRuntimeHandlerFeatures:
 - 5a7ac277c0f8be49 A3A6A6A53: Набір функцій, які реалізує обробник середовища виконання.
+io.k8s.api.core.v1.NodeRuntimeHandlerFeatures/cgroupNamespaces:
+- ea984f4163560f9c 6A130: Має значення true, якщо обробник середовища виконання дає змогу вказувати, чи використовувати простір імен cgroup хоста для привілейованих і непривілейованих контейнерів.
 io.k8s.api.core.v1.NodeRuntimeHandlerFeatures/recursiveReadOnlyMounts:
 - d1330fad8af4271a A8A3A3A43A8A3A3A5: Має значення true, якщо обробник середовища виконання підтримує RecursiveReadOnlyMounts.
 io.k8s.api.core.v1.NodeRuntimeHandlerFeatures/userNamespaces:
@@ -1493,34 +1879,50 @@ io.k8s.api.core.v1.NodeSelector/nodeSelectorTerms:
 - d0a3630555bbec7f A7: Обовʼязкове поле.
   5c7d35310a406ae0 ea0120b36a028d24 A23: Список умов селектора вузлів.
   1d9755401a88e138 4149ad26bb71ca0a A10AA2: Вони поєднуються логічним «АБО».
+- 9873c868cb01020d 4A7A30A10AA2A7A23A10AA2: Список умов селектора вузлів. Вони поєднуються логічним «АБО». Обовʼязкове поле.
 io.k8s.api.core.v1.NodeSelectorRequirement:
 - 3a867baf9e75b112 A95: Вимога селектора вузлів — це селектор, що містить значення, ключ і оператор, який повʼязує ключ зі значеннями.
 io.k8s.api.core.v1.NodeSelectorRequirement/operator:
 - 855a3491e85039d9 A40A16A1A2A1A5A3A2A4A4A1: 'Відношення ключа до набору значень. Допустимі оператори: In, NotIn, Exists, DoesNotExist, Gt і Lt.'
+- 9cbdcce305e68bb7 49A16A1A2A1A5A3A2A4A4A1: 'Відношення ключа до набору значень. Допустимі оператори: In, NotIn, Exists, DoesNotExist, Gt і Lt.'
 io.k8s.api.core.v1.NodeSelectorRequirement/values:
 - 4d9a587b42213e41 A20: Масив рядкових значень.
   63088c90409527da bd8ddcfc17d8e0ca A14A3A2A29: Якщо оператор — In або NotIn, масив values має бути непорожнім.
   b10fba88862cd75a 4ba0705e74eb99cb A14A7A3A2A29: Якщо оператор — Exists або DoesNotExist, масив values має бути порожнім.
   295e5d2718193038 b4a8bb20c16a5cd8 A14A3A70: Якщо оператор — Gt або Lt, масив values має містити один елемент, який буде інтерпретовано як ціле число.
   19a0faf48ad7e5f1 358b2386333545fc A44: Патч стратегічного злиття замінює цей масив.
+- 5175ee352e5c1895 29: Масив рядкових значень.
+  768b85acd648288b bd8ddcfc17d8e0ca A14A3A2A29: Якщо оператор — In або NotIn, масив values має бути непорожнім.
+  50c9a3d47e215044 4ba0705e74eb99cb A14A7A3A2A29: Якщо оператор — Exists або DoesNotExist, масив values має бути порожнім.
+  e237f1502977d284 b4a8bb20c16a5cd8 A14A3A70: Якщо оператор — Gt або Lt, масив values має містити один елемент, який буде інтерпретовано як ціле число.
+  f02ff59649adbd4a 358b2386333545fc A44: Патч стратегічного злиття замінює цей масив.
 io.k8s.api.core.v1.NodeSelectorTerm:
 - 965e600883065175 A43: Умова селектора вузлів, яка порожня або має значення null, не охоплює жодного обʼєкта.
   9ddd6f4b6a3a891e cc146bf1a7be1951 A23AAA2: Вимоги умови селектора поєднуються логічним «І».
   c580be16484fb13e 7f0860ba8faa6e41 A2A7A7A29A3A7A3: Тип TopologySelectorTerm реалізує частину можливостей NodeSelectorTerm.
 io.k8s.api.core.v1.NodeSelectorTerm/matchExpressions:
 - 91821ebe5a36ab5c A43: Список вимог селектора до міток вузла.
+- db3b5d66c0135257 5A56: Список вимог селектора до міток вузла.
 io.k8s.api.core.v1.NodeSelectorTerm/matchFields:
 - ef961705c838ba36 A43: Список вимог селектора до полів вузла.
+- ccdd07a3349e205c 5A51: Список вимог селектора до полів вузла.
 io.k8s.api.core.v1.NodeSpec:
 - 1ffae8e3c5acccf9 A3A47: Атрибути, з якими створюється вузол.
 io.k8s.api.core.v1.NodeSpec/configSource:
 - d172da579f58231f A9A60A6A6A12: 'Застаріло: раніше це поле задавало джерело конфігурації вузла для функції DynamicKubeletConfig.'
   2f9dd4996665311a 4402d51ec001115b A19: Цю функцію вилучено.
+- d30495d345cad84e 6A66A6A6A12: Раніше це поле задавало джерело конфігурації вузла для функції DynamicKubeletConfig.
+  959fce8294e6e666 f5e65825147c4ee3 A9: Застаріло.
+  dd9900344affc677 4402d51ec001115b A19: Цю функцію вилучено.
 io.k8s.api.core.v1.NodeSpec/externalID:
 - f5e65825147c4ee3 A9: Застаріло.
   15d3405b0b94cd7e a22ea12a13d939da A29: Не кожен kubelet задає це поле.
   2c0faaede3dc0552 4c22ad5dd7cd2fc4 A15: Поле слід вилучити після версії 1.13.
   0ce76e3d108b9c67 728b2b6dd31e0286 18: 'Див.: https://issues.k8s.io/61966'
+- 6ac3b5dbde8ab284 8AA12: Застаріло.
+  6edea39251938f0e a22ea12a13d939da A29: Не кожен kubelet задає це поле.
+  2a83637c29612788 4c22ad5dd7cd2fc4 A15: Поле слід вилучити після версії 1.13.
+  45017ee05c19b8db 728b2b6dd31e0286 18: 'Див.: https://issues.k8s.io/61966'
 io.k8s.api.core.v1.NodeSpec/podCIDR:
 - 8392869734a4668e A2AAAA16AA22: Діапазон IP-адрес для подів, призначений вузлу.
 io.k8s.api.core.v1.NodeSpec/podCIDRs:
@@ -1530,10 +1932,14 @@ io.k8s.api.core.v1.NodeSpec/podCIDRs:
 io.k8s.api.core.v1.NodeSpec/podPreemptionPolicy:
 - 5c47440c2d7a5e13 A2A9A61: Керує витісненням подів на рівні цього вузла.
   8fcad65dff73ede6 19ccc4e1c82d61d7 A39A1A4A2A7A6A8A20: Це альфа-поле, яке потребує ввімкненої функціональної можливості InPlacePodVerticalScalingSchedulerPreemption.
+- 5c47440c2d7a5e13 3A9A61: Керує витісненням подів на рівні цього вузла.
+  aed20dd3f3f3b852 bff85555f64068ab A29A1A4A2A7A6A8A47: Це бета-поле, яке потребує ввімкненої функціональної можливості InPlacePodVerticalScalingSchedulerPreemption (стандартно її ввімкнено).
 io.k8s.api.core.v1.NodeSpec/providerID:
 - 78bee9b12f46aff1 AA46A7A3A7A7A3AA: Ідентифікатор вузла, наданий хмарним провайдером, у форматі <ProviderName>://<ProviderSpecificNodeID>
+- ccbd5e1bf416b08e 8AA5AA46A7A3A7A7A3AA: Ідентифікатор вузла, наданий хмарним провайдером, у форматі <ProviderName>://<ProviderSpecificNodeID>
 io.k8s.api.core.v1.NodeSpec/taints:
 - f2996cd6311303d7 A24: Позначки taint вузла, якщо їх вказано.
+- ea8ceab16f78f69c 33: Позначки taint вузла, якщо їх вказано.
 io.k8s.api.core.v1.NodeSpec/unschedulable:
 - 897411f9db030dd8 A47: Визначає, чи можна планувати на вузол нові поди.
   e682dd3ce6677efc 7f6282589ce8550b A25: Стандартно вузол доступний для планування.
@@ -1586,32 +1992,43 @@ io.k8s.api.core.v1.NodeSwapStatus:
 - d7d70ce23a1a2a94 A3A3A36: Відомості про памʼять підкачування (swap).
 io.k8s.api.core.v1.NodeSwapStatus/capacity:
 - aba1f07016b12145 A29: Загальний обсяг памʼяті підкачування (swap) у байтах.
+- e4f032c5eede4bfb 43: Загальний обсяг памʼяті підкачування (swap) у байтах.
 io.k8s.api.core.v1.NodeSystemInfo:
 - 2404ae417c95552f A3A5A44: Набір ідентифікаторів та UUID, що однозначно визначають вузол.
 io.k8s.api.core.v1.NodeSystemInfo/architecture:
 - a38524778075eafd A2A28: Архітектура за даними вузла
+- b077056d1cf979e7 29: Архітектура за даними вузла.
 io.k8s.api.core.v1.NodeSystemInfo/bootID:
 - 45fa1aa292a6ec8d A3AA17: Ідентифікатор завантаження, який повідомляє вузол.
+- ec47c5cb908c2489 4AA17: Ідентифікатор завантаження, який повідомляє вузол.
 io.k8s.api.core.v1.NodeSystemInfo/containerRuntimeVersion:
 - 3eb7eca70b5141c3 A8A6A43AAA12: Версія середовища виконання контейнерів (ContainerRuntime), яку вузол повідомляє через віддалений API цього середовища (наприклад, containerd://1.4.2).
+- fc20b64e4c62076c 9A6A43AAA12: Версія середовища виконання контейнерів, яку вузол повідомляє через віддалений API цього середовища (наприклад, containerd://1.4.2).
 io.k8s.api.core.v1.NodeSystemInfo/kernelVersion:
 - 8fb1e0dfde8f5cb7 A5A41: Версія ядра, яку вузол повідомляє за даними 'uname -r' (наприклад, 3.16.0-0.bpo.4-amd64).
+- ed52d0868176b8ac 6A14A41: Версія ядра, яку вузол повідомляє за даними 'uname -r' (наприклад, 3.16.0-0.bpo.4-amd64).
 io.k8s.api.core.v1.NodeSystemInfo/kubeProxyVersion:
 - 324de79a28ed01db A9A3A4A23: 'Застаріло: поле містить версію KubeProxy, яку повідомляє вузол.'
+- 0e14b5f619bdcba5 4A4A33: Версія kube-proxy, яку повідомляє вузол; поле застаріло.
 io.k8s.api.core.v1.NodeSystemInfo/kubeletVersion:
 - 447a77eb8dc90b5d A6A23: Версія kubelet, яку повідомляє вузол.
+- ae1bd3e01678f5fd 7A23: Версія kubelet, яку повідомляє вузол.
 io.k8s.api.core.v1.NodeSystemInfo/machineID:
 - c4656326b02e9c0d A6AA17: MachineID, який повідомляє вузол.
   d8b9cd1d02f70bef af27f28f20162213 A61: Для однозначної ідентифікації машини в кластері краще використовувати це поле.
   7862721184673b9b b3dd917c93827fa9 A63: 'Докладніше — у man(5) machine-id: http://man7.org/linux/man-pages/man5/machine-id.5.html'
 io.k8s.api.core.v1.NodeSystemInfo/operatingSystem:
 - 1db2f099a25d73ad A2A8A22: Операційна система за даними вузла
+- 42bb4a92016df22d 9A22: Операційна система за даними вузла.
 io.k8s.api.core.v1.NodeSystemInfo/osImage:
 - 5ea1d21425fd8a38 AAA39A5AAAA10: Образ ОС, відомості про який вузол бере з /etc/os-release (наприклад, Debian GNU/Linux 7 (wheezy)).
+- 3e5253728f021ae2 2A39A5AAAA10: Образ ОС, відомості про який вузол бере з /etc/os-release (наприклад, Debian GNU/Linux 7 (wheezy)).
 io.k8s.api.core.v1.NodeSystemInfo/runningInUserNamespace:
 - 5492b8eff4b0377e A38: Чи працює вузол у просторі імен користувачів.
+- 642b0c369790295d 7A1A3A56: Чи працює вузол у просторі імен користувачів.
 io.k8s.api.core.v1.NodeSystemInfo/swap:
 - bb53ada7b25bb940 A3A20: Відомості про памʼять підкачування (swap), які надає вузол.
+- 1228443023cb7290 21: Відомості про памʼять підкачування (swap), які надає вузол.
 io.k8s.api.core.v1.NodeSystemInfo/systemUUID:
 - 5a6275122433408c A5AAAA17: SystemUUID, який повідомляє вузол.
   6f96cc1a84f90399 b055715c41327f68 A29A6AA11: Для однозначної ідентифікації машини краще використовувати MachineID.
@@ -1620,14 +2037,19 @@ io.k8s.api.core.v1.ObjectFieldSelector:
 - 5306a790d8745ce1 A5A4A16AAAA23: Вибирає поле обʼєкта з урахуванням версії API (APIVersioned).
 io.k8s.api.core.v1.ObjectFieldSelector/apiVersion:
 - c6459141d3ef9952 A20A4A32: Версія схеми, за якою записано FieldPath; стандартно — "v1".
+- 32d4dc711fa0f6c4 3A32A4A32: Версія схеми, за якою записано FieldPath; стандартно — "v1".
 io.k8s.api.core.v1.ObjectFieldSelector/fieldPath:
 - 72863a8cccfdb773 A35AAA7: Шлях до потрібного поля у вказаній версії API.
+- f2f6f08c13c2e981 5A44AAA7: Шлях до потрібного поля у вказаній версії API.
 io.k8s.api.core.v1.ObjectReference:
 - af0a0d157acd1e3e A5A73: Містить достатньо інформації, щоб переглянути або змінити обʼєкт, на який вказує посилання.
 io.k8s.api.core.v1.ObjectReference/fieldPath:
 - 148af4be84f71bf0 A80AAAAA34A22: Якщо посилання вказує на частину обʼєкта, а не на весь обʼєкт, цей рядок має містити допустимий вираз доступу до поля JSON/Go, як-от desiredState.manifest.containers[2].
   5749d1e7dfdcfe48 3e166e86844ff9de A226: 'Наприклад, якщо посилання вказує на контейнер у поді, значення матиме такий вигляд: "spec.containers{name}" (де "name" — імʼя контейнера, що спричинив подію) або, якщо імʼя контейнера не вказано, "spec.containers[2]" (контейнер з індексом 2 у цьому поді).'
   cb445075c7ba8505 7fb3fdbeee31e94d A73: Цей синтаксис вибрано лише для того, щоб мати чітко визначений спосіб посилатися на частину обʼєкта.
+- 0607b9675f6af17e 5A84AAAAA34A22: Якщо посилання вказує на частину обʼєкта, а не на весь обʼєкт, цей рядок має містити допустимий вираз доступу до поля JSON/Go, як-от desiredState.manifest.containers[2].
+  cbdf238f19cd6b7c 3e166e86844ff9de A226: 'Наприклад, якщо посилання вказує на контейнер у поді, значення матиме такий вигляд: "spec.containers{name}" (де "name" — імʼя контейнера, що спричинив подію) або, якщо імʼя контейнера не вказано, "spec.containers[2]" (контейнер з індексом 2 у цьому поді).'
+  d814091849a66b10 7fb3fdbeee31e94d A73: Цей синтаксис вибрано лише для того, щоб мати чітко визначений спосіб посилатися на частину обʼєкта.
 io.k8s.api.core.v1.ObjectReference/name:
 - a22bd279cbfa3500 A16: Імʼя обʼєкта, на який вказує посилання.
   aad3213665505503 3450d4a4f04a8abd A72: 'Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names'
@@ -1637,6 +2059,8 @@ io.k8s.api.core.v1.ObjectReference/namespace:
 io.k8s.api.core.v1.ObjectReference/resourceVersion:
 - 47805e62bd564324 A15A37: Конкретне значення resourceVersion, на яке вказує це посилання, якщо таке є.
   47582cc10fa9ae86 0f908080681e18c3 A108: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
+- 1fac2d458556a0f0 8A27A37: Конкретне значення resourceVersion, на яке вказує це посилання, якщо таке є.
+  0a9782697168025d 0f908080681e18c3 A108: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
 io.k8s.api.core.v1.ObjectReference/uid:
 - 190e73541192c7e4 AAA13: UID обʼєкта, на який вказує посилання.
   53fd607018d1a804 c09b205d67d45bc4 A71: 'Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#uids'
@@ -1795,6 +2219,8 @@ io.k8s.api.core.v1.PersistentVolumeClaimStatus/currentVolumeAttributesClassName:
 - d10a73e27423315d 7A5A9A4A24A5A9A7AAA7A17A5A8A17A9A5A4A34A5A9A23: Імʼя обʼєкта VolumeAttributesClass, який наразі застосовано до PVC. Якщо не задано, до цього PersistentVolumeClaim не застосовано жодного VolumeAttributeClass. Це бета-поле, яке потребує ввімкненої функції VolumeAttributesClass (стандартно її вимкнено).
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/healthStatus:
 - afeb8979cb39fe26 6A85: Останні отримані від контролера відомості про справність тому, привʼязаного до цієї заявки.
+- afeb8979cb39fe26 6A85: Останні отримані від контролера відомості про справність тому, привʼязаного до цієї заявки.
+  adee787bd146c79d 74c29b0cca9b0367 A39AAAA5A16: Це альфа-поле, яке потребує ввімкненої функціональної можливості CSIVolumeHealth.
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/modifyVolumeStatus:
 - 72ded84263be914d A5A5A32A9A5A14: Статус операції ControllerModifyVolume.
   edf2108cb07f7200 cc7c95ee606bfa69 A23A5A28: Якщо не задано, операція ModifyVolume зараз не виконується.
@@ -1812,10 +2238,15 @@ io.k8s.api.core.v1.PersistentVolumeClaimTemplate:
 io.k8s.api.core.v1.PersistentVolumeClaimTemplate/metadata:
 - 8cb2a0f1837b913e A52AAA14: Може містити мітки й анотації, які буде скопійовано в PVC під час його створення.
   978a02fb3f9d4c29 8041fe4efe093384 A55: 'Інші поля не дозволено: їх буде відхилено під час перевірки.'
+- 6f7fcf7f6e9ca233 61AAA14: Може містити мітки й анотації, які буде скопійовано в PVC під час його створення.
+  0bc09171663c9186 8041fe4efe093384 A55: 'Інші поля не дозволено: їх буде відхилено під час перевірки.'
 io.k8s.api.core.v1.PersistentVolumeClaimTemplate/spec:
 - 4242dcfe9de5d08e A21A9A5A4: Специфікація обʼєкта PersistentVolumeClaim.
   c8c7cc66545ee29e 8201b2bc432274d5 A39AAA31: Увесь вміст без змін копіюється в PVC, що створюється з цього шаблону.
   5740aa8200680df8 4c1252e72a21879f A17A9A5A20: Тут допустимі ті самі поля, що й у PersistentVolumeClaim.
+- 3b33f9e5f6a9d0c3 28A9A5A4: Специфікація обʼєкта PersistentVolumeClaim.
+  0f67e35ac6bbf4e0 8201b2bc432274d5 A39AAA31: Увесь вміст без змін копіюється в PVC, що створюється з цього шаблону.
+  87ae486743cdcb15 4c1252e72a21879f A17A9A5A20: Тут допустимі ті самі поля, що й у PersistentVolumeClaim.
 io.k8s.api.core.v1.PersistentVolumeClaimVolumeSource:
 - a4c9f4729580dbf7 A9A5A4A5A23AAA18: Посилання на PVC користувача в тому самому просторі імен.
   1e5ab78a0cfe446a 463294e4e4a7bae6 A22AA28: Цей том знаходить привʼязаний PV і монтує його для пода.
@@ -1839,25 +2270,36 @@ io.k8s.api.core.v1.PersistentVolumeSpec/awsElasticBlockStore:
   129331dbbad64fdb 9ea336820ed58805 A9AAAA6A4A16: 'Застаріло: тип тому AWSElasticBlockStore не рекомендовано використовувати.'
   fddbb918d031dce9 833336e68437d281 A27A6A4A38AAA6: Усі операції для вбудованого (in-tree) типу awsElasticBlockStore переспрямовуються до драйвера CSI ebs.csi.aws.com.
   4a24c88a0ad03e84 5144efc71a5c633b A70: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore'
+- 9ea336820ed58805 A9AAAA6A4A16: 'Застаріло: тип тому AWSElasticBlockStore не рекомендовано використовувати.'
+  a5bacb38d41bfccf 833336e68437d281 A27A6A4A38AAA6: Усі операції для вбудованого (in-tree) типу awsElasticBlockStore переспрямовуються до драйвера CSI ebs.csi.aws.com.
+  9288678dae995dda 5144efc71a5c633b A70: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore'
 io.k8s.api.core.v1.PersistentVolumeSpec/azureDisk:
 - ce80b44bce4c397a 5A15A4A3A37: Диск Azure Data Disk, змонтований на хості й підключений до пода монтуванням із привʼязкою (bind mount).
   66517055773bba45 9e3489e8922a34f3 A9A4A15: 'Застаріло: тип тому AzureDisk не рекомендовано використовувати.'
   b0224be3c26a366d 83bbb5dbc74f1107 A29A40AAA6: Усі операції для вбудованого (in-tree) типу azureDisk переспрямовуються до драйвера CSI disk.csi.azure.com.
+- 9e3489e8922a34f3 A9A4A15: 'Застаріло: тип тому AzureDisk не рекомендовано використовувати.'
+  8dbf9f3c34d9a502 83bbb5dbc74f1107 A29A40AAA6: Усі операції для вбудованого (in-tree) типу azureDisk переспрямовуються до драйвера CSI disk.csi.azure.com.
 io.k8s.api.core.v1.PersistentVolumeSpec/azureFile:
 - 84d3a164d05d1232 5A15A4A3A40: Ресурс Azure File Service, змонтований на хості й підключений до пода монтуванням із привʼязкою (bind mount).
   3682c5e53273ff7f 95b89597c1073fd9 A9A4A15: 'Застаріло: тип тому AzureFile не рекомендовано використовувати.'
   c6d4b77954d3144f 99c3281419b21b03 A29A40AAA6: Усі операції для вбудованого (in-tree) типу azureFile переспрямовуються до драйвера CSI file.csi.azure.com.
+- 95b89597c1073fd9 A9A4A15: 'Застаріло: тип тому AzureFile не рекомендовано використовувати.'
+  6da4a716a5aebad5 99c3281419b21b03 A29A40AAA6: Усі операції для вбудованого (in-tree) типу azureFile переспрямовуються до драйвера CSI file.csi.azure.com.
 io.k8s.api.core.v1.PersistentVolumeSpec/capacity:
 - cdd075e326ea5346 66: Опис ресурсів і ємності постійного тому.
   891df08a545d9933 513d6024b61be47b A68: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes#capacity'
 io.k8s.api.core.v1.PersistentVolumeSpec/cephfs:
 - bc9af3495c06fd81 4AA11A3AA37: Том Ceph FS, змонтований на хості на час існування пода.
   7b63e7903d0f59b3 d3f675403639343c A9A3AA53: 'Застаріло: тип тому CephFS не рекомендовано використовувати, а вбудований (in-tree) тип cephfs більше не підтримується.'
+- d3f675403639343c A9A3AA53: 'Застаріло: тип тому CephFS не рекомендовано використовувати, а вбудований (in-tree) тип cephfs більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/cinder:
 - 477a59f14947a9f8 68: Том cinder, приєднаний до хоста kubelet і змонтований на ньому.
   85edf1fa7fca9488 1de7f70a5c7c673f A9A17: 'Застаріло: тип тому Cinder не рекомендовано використовувати.'
   f68d10782bec3d83 1a1dffb154c2c4ab A73AAA6: Усі операції для вбудованого (in-tree) типу cinder переспрямовуються до драйвера CSI cinder.csi.openstack.org.
   bbcb3287b062bb0c a4e1edb433da0425 A37AAAAAA2: 'Докладніше: https://examples.k8s.io/mysql-cinder-pd/README.md'
+- 1de7f70a5c7c673f A9A17: 'Застаріло: тип тому Cinder не рекомендовано використовувати.'
+  7bfb46844c830f27 1a1dffb154c2c4ab A73AAA6: Усі операції для вбудованого (in-tree) типу cinder переспрямовуються до драйвера CSI cinder.csi.openstack.org.
+  6390098a911f3abd a4e1edb433da0425 A37AAAAAA2: 'Докладніше: https://examples.k8s.io/mysql-cinder-pd/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/claimRef:
 - e68879f8d086e937 5A38A9A8A9A5A4: Частина двосторонньої привʼязки між PersistentVolume і PersistentVolumeClaim.
   7efeef9d457a4704 c55aa5a91fd1887a A26: Якщо том привʼязано, очікується значення, відмінне від nil.
@@ -1871,21 +2313,29 @@ io.k8s.api.core.v1.PersistentVolumeSpec/flexVolume:
 - 11e2023c2e7f2cc1 4A84: Універсальний том, який створюється або приєднується за допомогою втулка на основі exec.
   6bc4e449eaa23e83 bf727a954007bfdc A9A3A17: 'Застаріло: тип тому FlexVolume не рекомендовано використовувати.'
   81aade89c64d136d 02a475fb0957419e A13AAAA12: Натомість варто використовувати CSIDriver.
+- bf727a954007bfdc A9A3A17: 'Застаріло: тип тому FlexVolume не рекомендовано використовувати.'
+  7e2bfb6b45b8774d 02a475fb0957419e A13AAAA12: Натомість варто використовувати CSIDriver.
 io.k8s.api.core.v1.PersistentVolumeSpec/flocker:
 - 86851a49647d4483 18A71: Том Flocker, який приєднується до хоста kubelet і надається поду.
   3b77707bbd84d350 a9866b3f23ff9aaa A15A32: Для цього має працювати сервіс керування Flocker.
   adaa5a2e4731044b c182949010cf05fb A9A60: 'Застаріло: тип тому Flocker не рекомендовано використовувати, а вбудований (in-tree) тип flocker більше не підтримується.'
+- c182949010cf05fb A9A60: 'Застаріло: тип тому Flocker не рекомендовано використовувати, а вбудований (in-tree) тип flocker більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/gcePersistentDisk:
 - 2091665afb7b9481 3A9A14AAAA69: Дисковий ресурс GCE, який приєднується до хоста kubelet, а потім надається поду.
   f5d22fc57940a4e3 8fac1b7f0f49e27a A19: Цей том створює адміністратор.
   8bf241394d049e3b 99bd0e43df77b2e0 A9AAAA9A15: 'Застаріло: тип тому GCEPersistentDisk не рекомендовано використовувати.'
   1573314d5220ab08 2eeebcdfe7abd652 A27A9A42AAA6: Усі операції для вбудованого (in-tree) типу gcePersistentDisk переспрямовуються до драйвера CSI pd.csi.storage.gke.io.
   12240aa0c1918ebe 3d59d7d9b306107a A67: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
+- 99bd0e43df77b2e0 A9AAAA9A15: 'Застаріло: тип тому GCEPersistentDisk не рекомендовано використовувати.'
+  806bffa30c29d03b 2eeebcdfe7abd652 A27A9A42AAA6: Усі операції для вбудованого (in-tree) типу gcePersistentDisk переспрямовуються до драйвера CSI pd.csi.storage.gke.io.
+  d8e4ac7fe2a2d7b0 3d59d7d9b306107a A67: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
 io.k8s.api.core.v1.PersistentVolumeSpec/glusterfs:
 - a6c0570c1c4b9404 20A53: Том Glusterfs, який приєднується до хоста й надається поду.
   5cec0f7ff90ede31 8fac1b7f0f49e27a A19: Цей том створює адміністратор.
   231ab46e3000cf88 519120f86ac5f5a3 A9A64: 'Застаріло: тип тому Glusterfs не рекомендовано використовувати, а вбудований (in-tree) тип glusterfs більше не підтримується.'
   0cb7eaf6c48f4e6e 9e923b9eab3bc5b8 A40AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/glusterfs/README.md'
+- 519120f86ac5f5a3 A9A64: 'Застаріло: тип тому Glusterfs не рекомендовано використовувати, а вбудований (in-tree) тип glusterfs більше не підтримується.'
+  4429b14344ad90d8 9e923b9eab3bc5b8 A40AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/glusterfs/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/hostPath:
 - 19b64fb698f50908 4A32: Тека на хості.
   bcfb9b6a080b3735 919303f208bc8b69 A30: Цю теку створює розробник або тестувальник.
@@ -1919,6 +2369,7 @@ io.k8s.api.core.v1.PersistentVolumeSpec/persistentVolumeReclaimPolicy:
 io.k8s.api.core.v1.PersistentVolumeSpec/photonPersistentDisk:
 - 732bda86cd00db8e 6A9A14A5A62: Постійний диск PhotonController, приєднаний до хоста kubelet і змонтований на ньому.
   2137da68f2252c32 2f0e46d586974038 A9A5A9A33A9A26: 'Застаріло: тип тому PhotonPersistentDisk не рекомендовано використовувати, а вбудований (in-tree) тип photonPersistentDisk більше не підтримується.'
+- 2f0e46d586974038 A9A5A9A33A9A26: 'Застаріло: тип тому PhotonPersistentDisk не рекомендовано використовувати, а вбудований (in-tree) тип photonPersistentDisk більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/portworxVolume:
 - 03e248dee989fda7 8A69: Том portworx, приєднаний до хоста kubelet і змонтований на ньому.
   46aea65a0aa8bfcd db50a97dd8ef0eb7 A9A7A17: 'Застаріло: тип тому PortworxVolume не рекомендовано використовувати.'
@@ -1926,16 +2377,22 @@ io.k8s.api.core.v1.PersistentVolumeSpec/portworxVolume:
 - 03e248dee989fda7 8A69: Том portworx, приєднаний до хоста kubelet і змонтований на ньому.
   46aea65a0aa8bfcd db50a97dd8ef0eb7 A9A7A17: 'Застаріло: тип тому PortworxVolume не рекомендовано використовувати.'
   d0d2be7c01dfdedb 3ef1e6457f810a36 A32A41AAA13AAAA8A22: Усі операції для вбудованого (in-tree) типу portworxVolume переспрямовуються до драйвера CSI pxd.portworx.com, коли ввімкнено функціональну можливість CSIMigrationPortworx.
+- db50a97dd8ef0eb7 A9A7A17: 'Застаріло: тип тому PortworxVolume не рекомендовано використовувати.'
+  8f867ba194c3d237 00c23b94fe511417 A32A41AAA6: Усі операції для вбудованого (in-tree) типу portworxVolume переспрямовуються до драйвера CSI pxd.portworx.com.
 io.k8s.api.core.v1.PersistentVolumeSpec/quobyte:
 - f6accc7e070f78e5 18A43: Том Quobyte, змонтований на хості на час існування пода.
   39eb7da9be6b5311 07b1335df6d1b867 A9A60: 'Застаріло: тип тому Quobyte не рекомендовано використовувати, а вбудований (in-tree) тип quobyte більше не підтримується.'
+- 07b1335df6d1b867 A9A60: 'Застаріло: тип тому Quobyte не рекомендовано використовувати, а вбудований (in-tree) тип quobyte більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/rbd:
 - 86dbec30ef1df298 14A4A4A42: Том Rados Block Device, змонтований на хості на час існування пода.
   aa5cefb0297ad265 79f79e0c3b0a7b50 A9AAA50: 'Застаріло: тип тому RBD не рекомендовано використовувати, а вбудований (in-tree) тип rbd більше не підтримується.'
   8a75513304eb570d b3c4a5f7d8e2ed05 A34AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/rbd/README.md'
+- 79f79e0c3b0a7b50 A9AAA50: 'Застаріло: тип тому RBD не рекомендовано використовувати, а вбудований (in-tree) тип rbd більше не підтримується.'
+  4d6e8f97979be486 b3c4a5f7d8e2ed05 A34AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/rbd/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/scaleIO:
 - 305138e3787917d6 5AA11A4AA36A14: Постійний том ScaleIO, приєднаний до вузлів Kubernetes і змонтований на них.
   6050dcb87a43eb09 24a248d810c3be8c A9A4AA29AA23: 'Застаріло: тип тому ScaleIO не рекомендовано використовувати, а вбудований (in-tree) тип scaleIO більше не підтримується.'
+- 24a248d810c3be8c A9A4AA29AA23: 'Застаріло: тип тому ScaleIO не рекомендовано використовувати, а вбудований (in-tree) тип scaleIO більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/storageClassName:
 - 50b7b10a368603be 7A4A14A6A38: Імʼя обʼєкта StorageClass, до якого належить цей постійний том.
   c7262514a0d6cd16 848b1390c4e81737 A46A6A4: Порожнє значення означає, що цей том не належить до жодного StorageClass.
@@ -1943,6 +2400,8 @@ io.k8s.api.core.v1.PersistentVolumeSpec/storageos:
 - d0ddd38990284aa6 7AA11A6AA64: Том StorageOS, який приєднується до хоста kubelet і монтується в под.
   dd55acc3a18aaefe abd56a2ffadf5654 A9A6AA56: 'Застаріло: тип тому StorageOS не рекомендовано використовувати, а вбудований (in-tree) тип storageos більше не підтримується.'
   99da569a19340220 f042ff0ce7e1a169 A40AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/storageos/README.md'
+- abd56a2ffadf5654 A9A6AA56: 'Застаріло: тип тому StorageOS не рекомендовано використовувати, а вбудований (in-tree) тип storageos більше не підтримується.'
+  f2682096f672875d f042ff0ce7e1a169 A40AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/storageos/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/volumeAttributesClassName:
 - 0f7f318b26d00e20 A5A5A9A38: Імʼя обʼєкта VolumeAttributesClass, до якого належить цей постійний том.
   2c87356617913cd5 05a421e824b669cd A21: Порожнє значення не допускається.
@@ -1955,6 +2414,11 @@ io.k8s.api.core.v1.PersistentVolumeSpec/volumeAttributesClassName:
   905eac0143a949c3 f67974a72630759e A37AAA55: Поле можна змінювати; зокрема, це може зробити драйвер CSI після успішного переведення тому до нового класу.
   b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: Якщо PersistentVolume ще не привʼязано, під час привʼязування його volumeAttributesClassName зіставлятиметься з непривʼязаними обʼєктами PersistentVolumeClaim.
   188d445e85dc6e88 1b8af6773a3bf93a A34A5A9A23: Це бета-поле, яке потребує ввімкненої функції VolumeAttributesClass (стандартно її вимкнено).
+- 9b57317627803904 6A9A4A14A5A9A38: Імʼя обʼєкта VolumeAttributesClass, до якого належить цей постійний том.
+  354fbdad4fc351c0 05a421e824b669cd A21: Порожнє значення не допускається.
+  64123886fdc8a7b5 dd40b09625961866 A63A5A9A4: Якщо поле не задано, том не належить до жодного VolumeAttributesClass.
+  59b268440c97cee8 f67974a72630759e A37AAA55: Поле можна змінювати; зокрема, це може зробити драйвер CSI після успішного переведення тому до нового класу.
+  e4b9f11b18a530ea dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: Якщо PersistentVolume ще не привʼязано, під час привʼязування його volumeAttributesClassName зіставлятиметься з непривʼязаними обʼєктами PersistentVolumeClaim.
 io.k8s.api.core.v1.PersistentVolumeSpec/volumeMode:
 - 74f2b479b6e71adf 6A86: Визначає, чи том використовуватиметься з файловою системою, чи залишиться неформатованим блоковим пристроєм.
   11b8b5797f037622 5d5b1fe718a10fbe A6A39: Якщо поля немає в специфікації, діє значення Filesystem.
@@ -1964,6 +2428,8 @@ io.k8s.api.core.v1.PersistentVolumeSpec/vsphereVolume:
 - f9d36fb4c04cfeeb 7A17A50: Том vSphere, приєднаний до хоста kubelet і змонтований на ньому.
   bd9a14f5ebdd85df e6e48eb7d3bae075 A9A6A17: 'Застаріло: тип тому VsphereVolume не рекомендовано використовувати.'
   2a1afe4253f37f2d d0e939e636afae4b A31A46AAA6: Усі операції для вбудованого (in-tree) типу vsphereVolume переспрямовуються до драйвера CSI csi.vsphere.vmware.com.
+- e6e48eb7d3bae075 A9A6A17: 'Застаріло: тип тому VsphereVolume не рекомендовано використовувати.'
+  8b2b76b1bb139e61 d0e939e636afae4b A31A46AAA6: Усі операції для вбудованого (in-tree) типу vsphereVolume переспрямовуються до драйвера CSI csi.vsphere.vmware.com.
 io.k8s.api.core.v1.PersistentVolumeStatus:
 - 1d228ad832af37f1 A9A5A42: Поточний статус постійного тому.
 io.k8s.api.core.v1.PersistentVolumeStatus/lastPhaseTransitionTime:
@@ -1990,26 +2456,40 @@ io.k8s.api.core.v1.Pod:
 io.k8s.api.core.v1.Pod/spec:
 - d80a9cf4650503b2 A40: Специфікація бажаної поведінки пода.
   ba554bb5e7aa1a2b 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 12aa1885dbe48ea2 50: Специфікація бажаної поведінки пода.
+  92dfe5187f3342a8 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.Pod/status:
 - 9b3a84457c1e1915 A33: Останній зафіксований статус пода.
   1a09aaa1f7932542 0685be9c3352b2f9 A23: Ці дані можуть бути неактуальними.
   d2d34dfa32c51e42 f0fa8bd598cf121e A19: Заповнює система.
   ff99f83d060cf0db 4fed3970dcc0d31d A7: Лише для читання.
   fca7ba39e7e2ca2b 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- fc465975c2024a77 45: Останній зафіксований статус пода.
+  9e938c718da535c3 0685be9c3352b2f9 A23: Ці дані можуть бути неактуальними.
+  5d936a3178fb19cd f0fa8bd598cf121e A19: Заповнює система.
+  6be34ceefe0ae2a9 4fed3970dcc0d31d A7: Лише для читання.
+  238e46e45a1ecce3 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.PodAffinity:
 - 7a9f9657b5e9d012 A51: Група правил планування за спорідненістю між подами.
 io.k8s.api.core.v1.PodAffinity/preferredDuringSchedulingIgnoredDuringExecution:
 - 365de54c13783c65 A151: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази спорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
   ab47e955cb6bcd8f 532d4ac4adc0e090 A135A5A152A7A47: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази спорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й додає "weight" до суми, якщо на вузлі є поди, які задовольняють відповідний podAffinityTerm; перевагу отримують вузли з найбільшою сумою.'
+- bfa7ce9179656221 9A5A9A6A5A173: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази спорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
+  7631eb79b4e586bd 532d4ac4adc0e090 A135A5A152A7A47: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази спорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й додає "weight" до суми, якщо на вузлі є поди, які задовольняють відповідний podAffinityTerm; перевагу отримують вузли з найбільшою сумою.'
 io.k8s.api.core.v1.PodAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - a65d35106c0bfb24 A104: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
   5871bba135844de1 46fd25f53df57531 A164: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення мітки пода), система згодом може спробувати виселити под із вузла, але це не гарантовано.
   9883b4cc66d73786 f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі ці умови (анти)спорідненості.
+- 8bf0bff0cbd44d1a 8A5A9A6A5A126: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
+  46552bcb9951ec16 46fd25f53df57531 A164: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення мітки пода), система згодом може спробувати виселити под із вузла, але це не гарантовано.
+  b1c5ce002e478a82 f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі ці умови спорідненості.
 io.k8s.api.core.v1.PodAffinityTerm:
 - 989a0c5a0a1817bb A43A175A56: Визначає набір подів (тих, що відповідають labelSelector у заданих просторах імен), разом із якими цей под слід розміщувати (спорідненість) або не слід (антиспорідненість). Поди вважаються розміщеними разом, якщо мітка з ключем <topologyKey> має однакове значення на вузлі цього пода й на вузлі хоча б одного пода з набору
 io.k8s.api.core.v1.PodAffinityTerm/labelSelector:
 - 57e660a0f324c68f A43: Запит, що відбирає ресурси (у цьому випадку поди) за мітками.
   8fc08d61b94a3432 2e03b46012673be6 A12A2A7A16A3: Якщо він дорівнює null, цей PodAffinityTerm не охоплює жодного пода.
+- 07d69dd7bb9fd2eb 5A53: Запит, що відбирає ресурси (у цьому випадку поди) за мітками.
+  3cf47f78a0d61c72 2e03b46012673be6 A12A2A7A16A3: Якщо він дорівнює null, цей PodAffinityTerm не охоплює жодного пода.
 io.k8s.api.core.v1.PodAffinityTerm/matchLabelKeys:
 - 902a78cc88ae6024 A4A4A68: Набір ключів міток, що визначає, які поди враховувати.
   ddfe1b67dd31a1aa d0447aafe72cdbc6 A88A119: Значення цих ключів беруться з міток нового пода; отримані пари «ключ — значення» обʼєднуються з `labelSelector` як `key in (value)` і визначають групу наявних подів, щодо яких перевіряється (анти)спорідненість нового пода.
@@ -2043,6 +2523,10 @@ io.k8s.api.core.v1.PodAffinityTerm/namespaceSelector:
   c65019ac0e87c791 16ff141745425b4e A95: Умова діє і в просторах імен, вибраних цим селектором, і в тих, що перелічені в полі namespaces.
   10c21c5c0bc46535 20d8c4e09cc0aa19 62: Якщо селектор дорівнює null, а список namespaces порожній або дорівнює null, мається на увазі простір імен цього пода.
   331e2d0a09f461af 87991f4f3c480614 A34: Порожній селектор ({}) охоплює всі простори імен.
+- cb550a7a9dfddf78 9A62: Запит, що відбирає за мітками простори імен, у яких діє умова спорідненості.
+  0fb300d1a0e6d919 16ff141745425b4e A95: Вона діє і в просторах імен, вибраних цим селектором, і в тих, що перелічені в полі namespaces.
+  4954d7ef2259e535 20d8c4e09cc0aa19 62: Якщо селектор дорівнює null, а список namespaces порожній або дорівнює null, мається на увазі простір імен цього пода.
+  16a97e5a37f77dc1 87991f4f3c480614 A34: Порожній селектор ({}) охоплює всі простори імен.
 io.k8s.api.core.v1.PodAffinityTerm/namespaces:
 - 20a26af6a53ba21f 66: Статичний список просторів імен, у яких діє умова.
   924dbd33c969747e ef5e3cb407302799 A86A7: Умова діє і в просторах імен, перелічених у цьому полі, і в тих, які вибирає namespaceSelector.
@@ -2050,6 +2534,9 @@ io.k8s.api.core.v1.PodAffinityTerm/namespaces:
 io.k8s.api.core.v1.PodAffinityTerm/topologyKey:
 - 89cfee65d47eb81c A84A105A58: Цей под слід розміщувати (спорідненість) або не слід розміщувати (антиспорідненість) разом із подами, що відповідають labelSelector у вказаних просторах імен; поди вважаються розміщеними разом, якщо мітка з ключем topologyKey має однакове значення на вузлі цього пода й на вузлі хоча б одного з вибраних подів.
   1501e8f8eab83598 7d0cd273a7a6138f A12A14: Значення topologyKey не може бути порожнім.
+- 11b61735d56a329a 8A68: Ключ мітки вузла, якою система позначає такий домен топології.
+  56f9793478c26fbe 89cfee65d47eb81c A84A105A58: Цей под слід розміщувати (спорідненість) або не слід розміщувати (антиспорідненість) разом із подами, що відповідають labelSelector у вказаних просторах імен; поди вважаються розміщеними разом, якщо мітка з ключем topologyKey має однакове значення на вузлі цього пода й на вузлі хоча б одного з вибраних подів.
+  fb2b1c16b9ad1d5e 7d0cd273a7a6138f A12A14: Значення topologyKey не може бути порожнім.
 io.k8s.api.core.v1.PodAntiAffinity:
 - 488e2aa00d571456 A59: Група правил планування за антиспорідненістю між подами.
 io.k8s.api.core.v1.PodAntiAffinity/preferredDuringSchedulingIgnoredDuringExecution:
@@ -2057,16 +2544,22 @@ io.k8s.api.core.v1.PodAntiAffinity/preferredDuringSchedulingIgnoredDuringExecuti
   ce04223a66b08a7c 40098c7cccf58500 A135A5A163A7A47: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази антиспорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й віднімає "weight" від суми, якщо на вузлі є поди, які задовольняють відповідний podAffinityTerm; перевагу отримують вузли з найбільшою сумою.'
 - b9f1d98ed0c8b456 A155: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази антиспорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
   442a0e4ec8023869 43e84c584681a33f A135A5A156A7A47: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази антиспорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й додає "weight" до суми, якщо на вузлі є поди, які задовольняють відповідний podAffinityTerm; перевагу отримують вузли з найбільшою сумою.'
+- 24129a9f58f82682 9A5A9A6A5A177: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази антиспорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
+  a6240ec89379505b 40098c7cccf58500 A135A5A163A7A47: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази антиспорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й віднімає "weight" від суми, якщо на вузлі є поди, які задовольняють відповідний podAffinityTerm; перевагу отримують вузли з найбільшою сумою.'
 io.k8s.api.core.v1.PodAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - 976bfce5e458e607 A108: Якщо вимоги антиспорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
   fc22d6128c572920 561904f65797fc0f A168: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення мітки пода), система згодом може спробувати виселити под із вузла, але це не гарантовано.
   27d47ab0a8e6f2da f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі ці умови (анти)спорідненості.
+- c0232ac2cde4a386 8A5A9A6A5A130: Якщо вимоги антиспорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
+  c07687c4efeec9c0 561904f65797fc0f A168: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення мітки пода), система згодом може спробувати виселити под із вузла, але це не гарантовано.
+  0ccabcebf6efca2e f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі ці умови антиспорідненості.
 io.k8s.api.core.v1.PodCertificateProjection:
 - cadbe782150231a7 A2A10A31A29: Надає приватний ключ і сертифікат X.509 у файловій системі пода.
 io.k8s.api.core.v1.PodCertificateProjection/certificateChainPath:
 - e94897f4b317bd29 A53: Шлях у проєцьованому томі, за яким буде записано ланцюжок сертифікатів.
 - 35f47bd8eb4d219c A34A5A3: У більшості застосунків слід використовувати credentialBundlePath.
   b754d564afbd4dc1 217829536d579e58 A11A17A4A115: Якщо ви використовуєте keyPath і certificateChainPath, застосунок має перевіряти, чи узгоджені ключ і кінцевий сертифікат, оскільки він може прочитати файли саме під час ротації.
+- b9b67cf088ec1365 11A4A68: Шлях у проєцьованому томі, за яким буде записано ланцюжок сертифікатів.
 io.k8s.api.core.v1.PodCertificateProjection/credentialBundlePath:
 - 47427daf82c43225 A53: Шлях у проєцьованому томі, за яким буде записано набір облікових даних.
 - 99a08a7ad9ef074f A51AAA6: Набір облікових даних — це один файл, що містить кілька блоків PEM.
@@ -2074,15 +2567,22 @@ io.k8s.api.core.v1.PodCertificateProjection/credentialBundlePath:
 - 2aaf2d9a118cb7cf A20AAAAAAAAAAA77: Решта блоків — це блоки CERTIFICATE, що містять виданий підписувачем ланцюжок сертифікатів (кінцевий і всі проміжні, якщо вони є).
 - 241a76677a5bba22 A14A5A11A85: Завдяки credentialBundlePath код застосунку в поді може за одне атомарне читання отримати узгоджені ключ і ланцюжок сертифікатів.
   9cd77b092a810ccf 8121297a64c88f53 A115: Якщо спроєціювати їх в окремі файли, застосунку доведеться додатково перевіряти, що кінцевий сертифікат видано для цього ключа.
+- 5fea20e8475bd5a1 10A5A60: Шлях у проєцьованому томі, за яким буде записано набір облікових даних.
 io.k8s.api.core.v1.PodCertificateProjection/keyPath:
 - 03a80392e7470dee A40: Шлях у проєцьованому томі, за яким буде записано ключ.
+- 01f44f86fac9d480 3A47: Шлях у проєцьованому томі, за яким буде записано ключ.
 io.k8s.api.core.v1.PodCertificateProjection/keyType:
 - 54c7fd56a31035fb A15A27: Тип пари ключів, яку kubelet згенерує для пода.
 - f81a0a1b21a51a6d A13AAAAAAAAAAAAAAAAAAAAAAAA3AA: 'Допустимі значення: "RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521" і "ED25519".'
+- 84cdb24a183efedc 3A21A27: Тип пари ключів, яку kubelet згенерує для пода.
+- bbefbbccd28f7265 A13AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA3AAAAA: 'Допустимі значення: "RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519", "MLDSA44", "MLDSA65" і "MLDSA87".'
+- 0f548142a08117c8 AAAAA29A2A10AAAAA20: Типи ключів MLDSA дозволено, лише коли ввімкнено функціональну можливість PodCertificateMLDSA.
 io.k8s.api.core.v1.PodCertificateProjection/maxExpirationSeconds:
 - 4b81d6514631dd11 A36A2A10A35: kubelet без змін копіює це значення в обʼєкти PodCertificateRequest, які він генерує для цієї проєкції.
 io.k8s.api.core.v1.PodCertificateProjection/signerName:
 - 1994328cc32c4952 A16AAA28: Підписувач, якому kubelet адресуватиме згенеровані запити CSR.
+- 9a142eac76838abd 6A23: Імʼя підписувача.
+  95ee6e470435a37f 1994328cc32c4952 A16AAA28: Цьому підписувачу kubelet адресуватиме згенеровані запити CSR.
 io.k8s.api.core.v1.PodCertificateProjection/userAnnotations:
 - d1a226ad35f3d1c0 4A77: Дає авторам подів змогу передавати підписувачу додаткову інформацію.
   f4aff0d66444ab16 2ada6e2af291a707 A54: Kubernetes ніяк не обмежує й не перевіряє ці метадані.
@@ -2091,6 +2591,7 @@ io.k8s.api.core.v1.PodCondition:
 - 55a872fa1c413a2f A2A54: Відомості про поточний стан цього пода.
 io.k8s.api.core.v1.PodCondition/lastProbeTime:
 - 3eefe96efc28681e A27: Час останньої перевірки умови.
+- 68f8dcac25f1566b 4A4A36: Час останньої перевірки умови.
 io.k8s.api.core.v1.PodCondition/observedGeneration:
 - 7e35c7b421248759 A73: Якщо задано, містить значення .metadata.generation, на основі якого встановлено умову пода.
 - 7e35c7b421248759 A73: Якщо задано, містить значення .metadata.generation, на основі якого встановлено умову пода.
@@ -2098,6 +2599,7 @@ io.k8s.api.core.v1.PodCondition/observedGeneration:
 - 7e35c7b421248759 A73: Якщо задано, містить значення .metadata.generation, на основі якого встановлено умову пода.
   a0b460c05510a1a5 0abc4ae801489d3d A17: Це альфа-поле.
   758b484f137ca6f9 a9a110c05f334199 A5A2A7A9A29: Щоб використовувати його, увімкніть PodObservedGenerationTracking.
+- 890432d4152c1963 8A83: Якщо задано, містить значення .metadata.generation, на основі якого встановлено умову пода.
 io.k8s.api.core.v1.PodCondition/status:
 - ab91e7c4ec505e4f A30: Статус умови.
   e9191d130e3304ce 7d4832ee497b6327 A4A3A4A6: 'Можливі значення: True, False, Unknown.'
@@ -2111,15 +2613,25 @@ io.k8s.api.core.v1.PodDNSConfig/nameservers:
 - 72de9062aa7914af A6AAA10AA9: Список IP-адрес DNS-серверів.
   e66220ba68a26d11 bb24a765ba5e91b1 A50AAAA5: Цей список буде дописано до базового списку серверів імен, сформованого на основі DNSPolicy.
   6d90dd4b2bbeef36 6a1ee38094dca16d A33: Дублікати серверів імен буде вилучено.
+- 9b6ba7ee163e7976 20AAA10AA9: Список IP-адрес DNS-серверів.
+  a674a6ed40c02b5e bb24a765ba5e91b1 A50AAAA5: Цей список буде дописано до базового списку серверів імен, сформованого на основі DNSPolicy.
+  80b5ab0becf88b6c 6a1ee38094dca16d A33: Дублікати серверів імен буде вилучено.
 io.k8s.api.core.v1.PodDNSConfig/options:
 - 787972f6a445353c A6AAA15: Список параметрів резолвера DNS.
   ff8bde8cde796bb9 2fc6277844edbab1 A46AAAA5: Цей список буде обʼєднано з базовими параметрами, згенерованими на основі DNSPolicy.
   19e2dbd48d16b9f8 9da1bb71c09065fb A29: Дублікати записів буде вилучено.
   1dcad22f7fef1179 8d34567ebe6f2846 A23A42AAAA5: Параметри розпізнавання імен, задані в Options, матимуть пріоритет над параметрами з базової DNSPolicy.
+- 7ef0e6c297b12efc 16AAA15: Список параметрів резолвера DNS.
+  8e2ac04572b00071 2fc6277844edbab1 A46AAAA5: Цей список буде обʼєднано з базовими параметрами, згенерованими на основі DNSPolicy.
+  d1bee4d5acb17458 9da1bb71c09065fb A29: Дублікати записів буде вилучено.
+  ca048aab60f8bb5b 8d34567ebe6f2846 A23A42AAAA5: Параметри розпізнавання імен, задані в Options, матимуть пріоритет над параметрами з базової DNSPolicy.
 io.k8s.api.core.v1.PodDNSConfig/searches:
 - b631004a6b5f177d A6AAA30: Список доменів DNS, у яких виконується пошук імен хостів.
   b33fda9a78591387 c95de0dfbd2e0bcf A50AAAA5: Цей список буде дописано до базових шляхів пошуку, згенерованих на основі DNSPolicy.
   16532016114ef5b6 7ab1b532714a1b9f A33: Дублікати шляхів пошуку буде вилучено.
+- 6d58c8418dcb129e 17AAA30: Список доменів DNS, у яких виконується пошук імен хостів.
+  b4c01cd84ea63eeb c95de0dfbd2e0bcf A50AAAA5: Цей список буде дописано до базових шляхів пошуку, згенерованих на основі DNSPolicy.
+  f263c5aec22e6658 7ab1b532714a1b9f A33: Дублікати шляхів пошуку буде вилучено.
 io.k8s.api.core.v1.PodDNSConfigOption:
 - 3446670ccd60aa69 A2AAAA5A12AAA21: Параметри резолвера DNS пода.
 io.k8s.api.core.v1.PodDNSConfigOption/name:
@@ -2210,6 +2722,8 @@ io.k8s.api.core.v1.PodSecurityContext/fsGroup:
 - 6935137e14d8aee1 A19AA9: До бітів прав доступу застосовується побітове «АБО» з rw-rw----
 - f10967f5a8cf4bbc A9A56: Якщо не задано, kubelet не змінюватиме ні власника, ні прав доступу жодного тому.
   4938ca9f97807140 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- ed653a17ba83d434 2A63: Спеціальна додаткова група, що застосовується до всіх контейнерів у поді.
+  329d4bba28307f1d f55866920781c5b7 A22A55: 'Для томів деяких типів kubelet може передати права власності поду:'
 io.k8s.api.core.v1.PodSecurityContext/fsGroupChangePolicy:
 - cf904a7c1260d17c 2A4A5A87A2: Визначає, як змінювати власника тому й права доступу, перш ніж надати том поду.
   756874d41bafd331 807e40f2213fc206 A48A32: Це поле застосовуватиметься лише до типів томів, для яких власника (і права доступу) можна задавати через fsGroup.
@@ -2227,18 +2741,33 @@ io.k8s.api.core.v1.PodSecurityContext/runAsGroup:
   2bb95a79c0fb03a1 eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
   92ec12327e56e968 ee466e4ae562bd78 A10A7A9A2A7A25A7A37: Якщо задано і в SecurityContext, і в PodSecurityContext, для цього контейнера перевагу має значення із SecurityContext.
   13b29f4c5bd980c8 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- 3da6299609e2b741 3A1A9AAA39: GID, з яким запускається точка входу процесу контейнера.
+  3b8e3c889cbe24f6 582f9a7a8d39265c A24: Якщо не задано, використовується стандартне значення середовища виконання.
+  25b3a5da87de6943 eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
+  3b9ad50e2827659e ee466e4ae562bd78 A10A7A9A2A7A25A7A37: Якщо задано і в SecurityContext, і в PodSecurityContext, для цього контейнера перевагу має значення із SecurityContext.
+  efcdfa17348bf441 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.PodSecurityContext/runAsNonRoot:
 - 92d1f40aceda4928 A45: Вказує, що контейнер не повинен працювати від імені користувача root.
   592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: Якщо true, kubelet під час виконання перевірить образ і не запустить контейнер, якщо той мав би працювати з UID 0 (root).
   2f5bca854babe9b4 b2b0d6043c77fcb0 A44: Якщо не задано або false, така перевірка не виконуватиметься.
   0795c14ec01dbf4f eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
   f2850e9f1803cdf8 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
+- 9d1d4e79ef75018e 3A1A2A49: Вказує, що контейнер не повинен працювати від імені користувача root.
+  f721977b2ab10707 681b42b9e8b16f34 A8A61AAA38: Якщо true, kubelet під час виконання перевірить образ і не запустить контейнер, якщо той мав би працювати з UID 0 (root).
+  b0ddf92226f99cb8 b2b0d6043c77fcb0 A44: Якщо не задано або false, така перевірка не виконуватиметься.
+  01881c802fada685 eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
+  5c9f93718f7f42d4 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
 io.k8s.api.core.v1.PodSecurityContext/runAsUser:
 - 26ed8c84165f978b A2AAA39: UID, з яким запускається точка входу процесу контейнера.
   ba40a1e79409b230 82dce5a843f1d89c A50: Якщо не вказано, стандартно — користувач із метаданих образу.
   e51b51000a47cc81 eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
   9977fb629b0d75fd ee466e4ae562bd78 A10A7A9A2A7A25A7A37: Якщо задано і в SecurityContext, і в PodSecurityContext, для цього контейнера перевагу має значення із SecurityContext.
   7f12dbb087279944 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- 5aa9ffb1fd4631f2 3A1A8AAA39: UID, з яким запускається точка входу процесу контейнера.
+  c2314652338859f0 82dce5a843f1d89c A50: Якщо не вказано, стандартно — користувач із метаданих образу.
+  f2d70a6a995791dc eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
+  124504853f44ae02 ee466e4ae562bd78 A10A7A9A2A7A25A7A37: Якщо задано і в SecurityContext, і в PodSecurityContext, для цього контейнера перевагу має значення із SecurityContext.
+  1c56ffca1bee80a5 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.PodSecurityContext/seLinuxChangePolicy:
 - 04e2fe834ff17fde 2A4A5A28AAA39A2: Визначає, як мітка SELinux контейнера застосовується до всіх томів пода.
   36605f4db6632a9a 2ac8308f0cb42ed5 A35AAA29AAA4: Поле не діє на вузлах, які не підтримують SELinux, і для томів, які його не підтримують.
@@ -2268,14 +2797,25 @@ io.k8s.api.core.v1.PodSecurityContext/seLinuxOptions:
   a9b0890a8b2c9dcf eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
   fd937b14a857f530 ee466e4ae562bd78 A10A7A9A2A7A25A7A37: Якщо задано і в SecurityContext, і в PodSecurityContext, для цього контейнера перевагу має значення із SecurityContext.
   3336be237f88913a 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- 04f502ac0d16a429 2A4A11AAA37: Контекст SELinux, що застосовується до всіх контейнерів.
+  a78cf5cde9d91cfe 90497c8ee4c0053e A50AAA27: Якщо не вказано, середовище виконання контейнерів призначить кожному контейнеру випадковий контекст SELinux.
+  3b38494cbc92f5da eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
+  4e1c90313a16dbdc ee466e4ae562bd78 A10A7A9A2A7A25A7A37: Якщо задано і в SecurityContext, і в PodSecurityContext, для цього контейнера перевагу має значення із SecurityContext.
+  6561cf0235952638 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.PodSecurityContext/seccompProfile:
 - 6d1501634dcb9363 A45: Параметри seccomp для контейнерів цього пода.
   b3a798694eed7bd5 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- b63bd54ab4e69eec 7A54: Параметри seccomp для контейнерів цього пода.
+  657cb928f138ce6e 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.PodSecurityContext/supplementalGroups:
 - 5aed4813b97a9896 A86AAA5A15: Список груп, які призначаються першому процесу кожного контейнера на додачу до основного GID контейнера та fsGroup (якщо вказано).
   ac057154ae0ddac8 67bfdc4032c7e862 A4A11A5A36A5A103: Якщо функцію SupplementalGroupsPolicy увімкнено, поле supplementalGroupsPolicy визначає, чи цей список доповнює групи, визначені в образі контейнера, чи замінює їх.
   8e63340d37b81b7d b6758c687e323f16 A126A5A10: Якщо не вказано, додаткові групи не призначаються, хоча групи з образу контейнера все одно можуть використовуватися — залежно від поля supplementalGroupsPolicy.
   61f862dfb1735c0a 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- 9232a3ec3ccf6930 12A94AAA5A15: Список груп, які призначаються першому процесу кожного контейнера на додачу до основного GID контейнера та fsGroup (якщо вказано).
+  737a8bf41321db95 67bfdc4032c7e862 A4A11A5A36A5A103: Якщо функцію SupplementalGroupsPolicy увімкнено, поле supplementalGroupsPolicy визначає, чи цей список доповнює групи, визначені в образі контейнера, чи замінює їх.
+  d7a523738aba688e b6758c687e323f16 A126A5A10: Якщо не вказано, додаткові групи не призначаються, хоча групи з образу контейнера все одно можуть використовуватися — залежно від поля supplementalGroupsPolicy.
+  f630b3b8191180b3 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.PodSecurityContext/supplementalGroupsPolicy:
 - 380b27b040e63f6d A68: Визначає, як формується список додаткових груп для першого процесу кожного контейнера.
   6655a7c621aae3db dd12ccb491481ea0 A13A7A5: 'Допустимі значення: "Merge" і "Strict".'
@@ -2284,6 +2824,11 @@ io.k8s.api.core.v1.PodSecurityContext/supplementalGroupsPolicy:
   6fe702d1286375f0 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 - ef0a67e63f52fb98 30A11A8A1A15A7A81: означає, що SupplementalGroups і FsGroup контейнера (вказані в SecurityContext) буде обʼєднано з групами основного користувача, визначеними в образі контейнера (у /etc/group).
 - d3ca429dcc5f0993 30A11A8A1A15A7A60: означає, що SupplementalGroups і FsGroup контейнера (вказані в SecurityContext) буде використано замість будь-яких груп, визначених в образі контейнера.
+- 4e931344766db333 12A5A74: Визначає, як формується список додаткових груп для першого процесу кожного контейнера.
+  da8ab265dd54db8f dd12ccb491481ea0 A13A7A5: 'Допустимі значення: "Merge" і "Strict".'
+  cfabce88bcbf5c38 f61c6c1901e85f28 A13A10: Якщо не вказано, використовується "Merge".
+  df1eadb6d35377d1 a858e3c19536e30d A52: Середовище виконання контейнерів має підтримувати цю функцію.
+  34f5732a97e96309 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.PodSecurityContext/sysctls:
 - f1eb839c89ad0446 A47: Список заданих для пода параметрів sysctl, що діють у межах простору імен.
   4ca971a6b6d5c8f6 1518055c2fd5025e A63: Поди з параметрами sysctl, яких не підтримує середовище виконання контейнерів, можуть не запуститися.
@@ -2293,13 +2838,20 @@ io.k8s.api.core.v1.PodSecurityContext/windowsOptions:
   382a0f6ff38c0e1a 2fff237770baa70f A39A7A16: Якщо не вказано, буде використано параметри із SecurityContext контейнера.
   03d3c5ba2c475c8d 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
   17c655d4e62b9413 326be444ef9ea8c8 A48: Це поле не можна задавати, якщо spec.os.name має значення linux.
+- 5741750d64075106 7A11A44: Налаштування для Windows, що застосовуються до всіх контейнерів.
+  7ddf2db7ddedd6f1 2fff237770baa70f A39A7A16: Якщо не вказано, буде використано параметри із SecurityContext контейнера.
+  e8d7d884e9543241 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
+  3622cc93e2c5be12 326be444ef9ea8c8 A48: Це поле не можна задавати, якщо spec.os.name має значення linux.
 io.k8s.api.core.v1.PodSpec:
 - 0199af52284361e9 A2A23: Опис пода.
 io.k8s.api.core.v1.PodSpec/activeDeadlineSeconds:
 - 64289ce0eb861405 A60A4A74: 'Необовʼязкове поле: час у секундах від StartTime, протягом якого под може бути активним на вузлі; після цього система намагатиметься позначити под як такий, що зазнав збою, і примусово завершити його контейнери.'
   fbd2a14ac6bacf2e a882ea892a043c85 A26: Значення має бути додатним цілим числом.
+- 337044cccf0adc13 6A7A72A4A74: 'Необовʼязкове поле: час у секундах від StartTime, протягом якого под може бути активним на вузлі; після цього система намагатиметься позначити под як такий, що зазнав збою, і примусово завершити його контейнери.'
+  0194324366f956c5 a882ea892a043c85 A26: Значення має бути додатним цілим числом.
 io.k8s.api.core.v1.PodSpec/affinity:
 - c318169ef32fc42e A38: Обмеження планування пода, якщо їх вказано
+- 6db39a498647e308 45: Обмеження планування пода
 io.k8s.api.core.v1.PodSpec/automountServiceAccountToken:
 - 76a61582b2253975 A8A6A6A68: Вказує, чи слід автоматично монтувати токен службового облікового запису.
 io.k8s.api.core.v1.PodSpec/containers:
@@ -2307,9 +2859,15 @@ io.k8s.api.core.v1.PodSpec/containers:
   9612847d2a8f5a40 ffcc89431cf6de76 A40: Наразі контейнери не можна додавати чи вилучати.
   57f782f9cc83337a bc5ba9b300388cb0 A32A2: У поді має бути принаймні один контейнер.
   2f6d12e25276c377 d2ca280e92af802b A14: Не можна оновити.
+- 81e96ae875889b6c 48: Список контейнерів, що належать поду.
+  9808af46d1381587 ffcc89431cf6de76 A40: Наразі контейнери не можна додавати чи вилучати.
+  383c60e4a5e586c8 bc5ba9b300388cb0 A32A2: У поді має бути принаймні один контейнер.
+  01411de17dd2bb92 d2ca280e92af802b A14: Не можна оновити.
 io.k8s.api.core.v1.PodSpec/dnsConfig:
 - d72b888d62e2b441 A11AAA16: Параметри DNS пода.
   76269fc8be62bc3f 01eb30938ba16125 A48AAA20AAAA5: Вказані тут параметри буде обʼєднано з конфігурацією DNS, згенерованою на основі DNSPolicy.
+- 2cd0ca6e4d852ec5 3A17AAA16: Параметри DNS пода.
+  bf29f1aa857c9dd2 01eb30938ba16125 A48AAA20AAAA5: Вказані тут параметри буде обʼєднано з конфігурацією DNS, згенерованою на основі DNSPolicy.
 io.k8s.api.core.v1.PodSpec/dnsPolicy:
 - 5bf29e1539f38402 A2AAA15: Політика DNS пода.
   93626d4d89d4b5e2 37da37be8af6bf19 A9A6A4: Стандартно — "ClusterFirst".
@@ -2321,6 +2879,11 @@ io.k8s.api.core.v1.PodSpec/dnsPolicy:
 - 6eafd92771048b98 59AAA8: вказує, що под має використовувати стандартні налаштування DNS, які визначає kubelet.
 - 225ed23fd6c76c3c 33AAA8: вказує, що под має використовувати порожні налаштування DNS.
   1aec4fa98b8b558d 9aa6fbb5fc31b355 AAA59AAAA5: Параметри DNS, як-от сервери імен і шляхи пошуку, слід визначати через DNSConfig.
+- f142384bc756ac97 3A12AAA15: Політика DNS пода.
+  9ddda34890b0b54d 37da37be8af6bf19 A9A6A4: Стандартно — "ClusterFirst".
+  defb1f8a319891a5 080c3625cb96666b A13A6A4A3A3A2A6A4A8A3: 'Допустимі значення: ''ClusterFirstWithHostNet'', ''ClusterFirst'', ''Default'' або ''None''.'
+  096b1e2eda9afb13 7a605040390ff2c4 AAA17AAAA42AAAA5: Параметри DNS, задані в DNSConfig, буде обʼєднано з політикою, вибраною в DNSPolicy.
+  ff8ff4688e2386ab f86e8fe63f58ffd5 A5AAA23A22AAA18A6A4A3A3A2: Щоб параметри DNS діяли й тоді, коли ввімкнено hostNetwork, потрібно явно вказати політику DNS 'ClusterFirstWithHostNet'.
 io.k8s.api.core.v1.PodSpec/enableServiceLinks:
 - 90e4c70668346a17 A5A6A107A10: Вказує, чи слід додавати інформацію про сервіси до змінних середовища пода у форматі, прийнятому для Docker links.
   5f5d73f26260380a b5cc62f82b1f409b A7A13: 'Необовʼязкове поле: стандартно — true.'
@@ -2329,6 +2892,10 @@ io.k8s.api.core.v1.PodSpec/ephemeralContainers:
   559cbe856c60c86e 43137bc4bb1273cb A85: Ефемерні контейнери можна запускати в наявному поді, щоб користувач міг виконати певні дії, як-от налагодження.
   ba9df8fcbc8e4b20 e6aa56f34cfa7232 A81: Цей список не можна вказати під час створення пода й не можна змінити оновленням специфікації пода.
   46604340f7e08c7e 951ddb879cbe9789 A86: Щоб додати ефемерний контейнер до наявного пода, використовуйте його підресурс ephemeralcontainers.
+- 004e546573e77e7b 9A51: Список ефемерних контейнерів, запущених у цьому поді.
+  da4a45d1afd127b7 43137bc4bb1273cb A85: Ефемерні контейнери можна запускати в наявному поді, щоб користувач міг виконати певні дії, як-от налагодження.
+  8367172438954057 e6aa56f34cfa7232 A81: Цей список не можна вказати під час створення пода й не можна змінити оновленням специфікації пода.
+  7bab3845e251e8d3 951ddb879cbe9789 A86: Щоб додати ефемерний контейнер до наявного пода, використовуйте його підресурс ephemeralcontainers.
 io.k8s.api.core.v1.PodSpec/evictionResponders:
 - 49799fa8ad154559 8A39A15A7A7: Посилання на обробники виселення, які реагують на обʼєкти Eviction, створені на основі EvictionRequest.
   f7e331b1c5df374e 93b3eeb98881f7be A46A7A7AAA38: Обробники мають стежити за виселенням і обмінюватися даними через API ресурсу Eviction, щоб допомогти поду належно завершити роботу.
@@ -2344,6 +2911,8 @@ io.k8s.api.core.v1.PodSpec/hostAliases:
 io.k8s.api.core.v1.PodSpec/hostIPC:
 - 2e7ad85700712264 A22: Використовувати простір імен IPC хоста.
   7bd9eaeaebbf10ab 8f5d2e916026ee8c A7A13: 'Необовʼязкове поле: стандартно — false.'
+- 2d860c919a8fa53a 4AAA24: Використовувати простір імен IPC хоста.
+  6cfabe1d26ccf929 8f5d2e916026ee8c A7A13: 'Необовʼязкове поле: стандартно — false.'
 io.k8s.api.core.v1.PodSpec/hostNetwork:
 - ea6368bd9b3bce30 A32: Вмикає для цього пода мережу хоста.
   f9a2c99b362177c9 ef131f75450a9808 A26: Под використовуватиме мережевий простір імен хоста.
@@ -2354,9 +2923,16 @@ io.k8s.api.core.v1.PodSpec/hostNetwork:
   f9a2c99b362177c9 ef131f75450a9808 A26: Под використовуватиме мережевий простір імен хоста.
   41c3a5207602f4ed 3c99ebcbcd06ef77 A53: Якщо цей параметр задано, потрібно вказати порти, які використовуватимуться.
   8e20a3762d4880d3 b0da8922bf08d227 A13: Стандартно — false.
+- 52dfe37432a50288 4A58: Вказує, що под має використовувати мережевий простір імен хоста.
+  6470e4ef5bbc59d1 3503526086440102 A12A48: Якщо hostNetwork увімкнено, слід вказати порти, щоб про них знав планувальник.
+  250b72f9ca9db6c8 4fd7cb4ca7119297 A7A25A44A21A54A3: Коли `hostNetwork` дорівнює true, вказані поля `hostPort` у визначеннях портів мають збігатися з `containerPort`, а невказані поля `hostPort` стандартно отримують значення `containerPort`.
+  c4bbf371052dd9e6 b0da8922bf08d227 A13: Стандартно — false.
+  25c945407c43b875 0f6475a942fc9767 A10A52: 'Якщо true, не можна задавати podNetwork: под не має власного мережевого простору імен.'
 io.k8s.api.core.v1.PodSpec/hostPID:
 - b985874c473fd72b A22: Використовувати простір імен PID хоста.
   8d896b27f253215b 8f5d2e916026ee8c A7A13: 'Необовʼязкове поле: стандартно — false.'
+- 3ff6329aac0bf18a 4AAA24: Використовувати простір імен PID хоста.
+  056553867869ac06 8f5d2e916026ee8c A7A13: 'Необовʼязкове поле: стандартно — false.'
 io.k8s.api.core.v1.PodSpec/hostUsers:
 - 0fe9e25fd0a488dd A23: Використовувати простір імен користувачів хоста.
   cb92ce102e794f0e e3f685390c2d4529 A7A12: 'Необовʼязкове поле: стандартно — true.'
@@ -2369,8 +2945,14 @@ io.k8s.api.core.v1.PodSpec/hostUsers:
   7c2eb2e6e434048f a5ad6e1d94b42ff1 A41: Якщо false, для пода створюється новий простір імен користувачів (userns).
   d60d15d6dd88d4fc 75c4c9d22db58509 A151: Значення false послаблює наслідки вразливостей, через які можна вийти за межі контейнера, і водночас дає змогу запускати контейнери від імені root без справжніх привілеїв root на хості.
   683b716656d04c65 3041769ed668bad1 A58A3A9A13: Це альфа-поле, і його враховують лише сервери, на яких увімкнено функцію UserNamespacesSupport.
+- 47df2107f70f49ef 4A46: Вказує, чи використовувати простір імен користувачів хоста.
+  2c5bc50568a73434 e3f685390c2d4529 A7A12: 'Необовʼязкове поле: стандартно — true.'
+  25bc4069d7ddc995 41d8642fb2672ac1 A156AAAAAAAAAAAA: Якщо значення дорівнює true або його не задано, под буде запущено в просторі імен користувачів хоста; це корисно, коли под потребує функції, доступної лише там, як-от завантаження модуля ядра з CAP_SYS_MODULE.
+  a365e42930443b8f a5ad6e1d94b42ff1 A41: Якщо false, для пода створюється новий простір імен користувачів (userns).
+  372f7511713bffb8 75c4c9d22db58509 A151: Значення false послаблює наслідки вразливостей, через які можна вийти за межі контейнера, і водночас дає змогу запускати контейнери від імені root без справжніх привілеїв root на хості.
 io.k8s.api.core.v1.PodSpec/hostname:
 - 49fd6126c4fae1be A24A2A58: Імʼя хоста пода. Якщо не вказано, под отримає імʼя хоста, визначене системою.
+- d93eebd6f4b294ec 33A2A58: Імʼя хоста пода. Якщо не вказано, под отримає імʼя хоста, визначене системою.
 io.k8s.api.core.v1.PodSpec/hostnameOverride:
 - b4d7be2bb296d06f A7A71: Явно перевизначає імʼя хоста, яке бачить сам под.
   96d82da3ea79691a 1dde7ef869abd927 A55AAA7: Це поле визначає лише імʼя хоста пода й не впливає на його записи DNS.
@@ -2407,6 +2989,16 @@ io.k8s.api.core.v1.PodSpec/initContainers:
   65242c441bf099b3 a1fb34f9831da86e A44: Наразі контейнери ініціалізації не можна додавати чи вилучати.
   b4487f8e0f21e796 d2ca280e92af802b A14: Не можна оновити.
   c3ec7dbd7d8ee3cd 148bd24ded4183cd A63: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/'
+- 588e2b74626d0823 4A61: Список контейнерів ініціалізації, що належать поду.
+  d05852018636a808 7f30013ffd19a3c2 A60: Контейнери ініціалізації виконуються по черзі перед запуском звичайних контейнерів.
+  bdb6c663d2b9ce7a 411e34841fee47e2 A85A5: Якщо хоча б один контейнер ініціалізації зазнає збою, це вважається збоєм пода, і подальші дії визначає його restartPolicy.
+  39e51d35aa703482 97b11b6139ac6ee7 A71: Імʼя контейнера ініціалізації або звичайного контейнера має бути унікальним серед усіх контейнерів.
+  cff943f8c1b2050a 2b82a05ca9cba638 A23A15A14A15A12: Для контейнерів ініціалізації не можна задавати дії життєвого циклу, а також проби готовності, життєздатності чи запуску.
+  e5f69c369f256dcc 640cc9cc24ab5d1b A10A171: 'Значення resourceRequirements контейнера ініціалізації враховуються під час планування так: для кожного типу ресурсу знаходять найбільший запит або ліміт, порівнюють його із сумою для звичайних контейнерів і беруть більше значення.'
+  d2755ed3446928b0 97214e4c8196116d A48: Ліміти застосовуються до контейнерів ініціалізації аналогічно.
+  89d826214410430a a1fb34f9831da86e A44: Наразі контейнери ініціалізації не можна додавати чи вилучати.
+  071e07d57f596f0b d2ca280e92af802b A14: Не можна оновити.
+  ec1754b4927f238f 148bd24ded4183cd A63: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/'
 io.k8s.api.core.v1.PodSpec/nodeName:
 - 45d3b263f993473f A3A41: Вузол, на який заплановано цей под.
   2b5d0bf19ea85a47 ed2b00f7e3a3375a A70A3: Якщо поле порожнє, под може бути розміщено за допомогою планувальника, вказаного в schedulerName.
@@ -2447,6 +3039,9 @@ io.k8s.api.core.v1.PodSpec/os:
 - aea52e49e1f1bc2e 22A10A4: spec.containers[*].securityContext.procMount
 - 351281974aa9cf80 22A9A1A3: spec.containers[*].securityContext.runAsUser
 - 87b2601c26f1825e 22A9A1A4: spec.containers[*].securityContext.runAsGroup
+- ade186b94b74f48e 14AA23: ОС контейнерів у поді.
+  736f9923deec1ff2 2313cfb9008aa842 A48: Якщо це поле задано, використання деяких полів пода й контейнерів обмежено.
+- 97991a1fa48e37d8 22A12A6: spec.containers[*].securityContext.cgroupOptions
 io.k8s.api.core.v1.PodSpec/overhead:
 - 7cc499d218126c67 A70A6A4: Накладні витрати ресурсів на роботу пода з певним RuntimeClass.
   2fc9d4f43d415a05 12669a2c4ab936bb A47A6A23: Контролер допуску RuntimeClass автоматично заповнює це поле на етапі допуску.
@@ -2454,6 +3049,20 @@ io.k8s.api.core.v1.PodSpec/overhead:
   c92c5e7309f1fd19 bc2a657854f978e9 A2A6A33A46: Запити, у яких overhead уже задано, цей контролер відхилятиме.
   5af2db5e37eed124 30da4f300f1621eb A1A6A32A2A3A51A6A46: Якщо RuntimeClass налаштовано й вибрано в PodSpec, Overhead отримає значення, визначене у відповідному RuntimeClass, інакше поле залишиться незаданим і вважатиметься нульовим.
   e74ebd621ea6f619 0e2aa8d75e2ff435 A53AAAAAA2: 'Докладніше: https://git.k8s.io/enhancements/keps/sig-node/688-pod-overhead/README.md'
+io.k8s.api.core.v1.PodSpec/podNetwork:
+- c439f3232f86bb8f 3A28A34: Визначає, чи приєднується под без hostNetwork до мережі подів.
+  655e83b4ef82a5b2 8d977452a84328b6 A35: Значення "Default" приєднує под до мережі подів.
+  3c3b20e2a68d4900 be3633453e268daa A108: Значення "Isolated" надає поду ізольований мережевий простір імен, у якому налаштовано лише інтерфейс loopback і який не приєднано до мережі подів.
+  31e99ddfd473200c f62215f2fed6773d A25A12: Це поле не можна задавати, якщо hostNetwork дорівнює true.
+  3d714b5ba5854cb7 01b801d20c540c31 A9A35A18: Якщо поле не задано, для подів без hostNetwork воно діє так, ніби має значення "Default".
+  0d61fc18126caf60 0481fd3705d1772e A7A11A57: Для пода зі значенням "Isolated" не дозволено hostPort, а також проби й обробники життєвого циклу, які використовують мережу.
+  fbd9ea403e057e45 569ba5cebe19fcb6 A21A3: В обʼєктах Pod це поле незмінне.
+- 7f5a9d8173983dd5 43A46: приєднує под до мережі подів (мережі, до якої Kubernetes підключає кожен под, якщо той від цього не відмовився).
+  7f8f754ac997611f 0cdbb300e57d72c5 A76AA1: Середовище виконання контейнерів налаштовує мережу згідно зі своєю конфігурацією, а под отримує IP-адреси.
+  b79daa069e6df6ef b9e51315c03fabf6 A36A10: Це поведінка, що склалася історично (для подів без hostNetwork).
+- afd1eb888a55ad9b 34: не приєднує под до мережі подів.
+  f097d3ebadf8ffdc 6490cfac2303f01f A73: Под отримує ізольований мережевий простір імен, у якому налаштовано лише інтерфейс loopback.
+  254583201d4eb116 775424fc35644107 A9AA41A7: Поле podIPs пода залишається незаданим, і обʼєкти Service ніколи не вибирають цей под.
 io.k8s.api.core.v1.PodSpec/preemptionPolicy:
 - e666d22c981fd688 A9A10A39: Політика витіснення подів із нижчим пріоритетом.
   d11076fbadf395cd 63fc517f1016793e A4A4A6A4A7: 'Одне зі значень: Never, PreemptLowerPriority.'
@@ -2469,13 +3078,23 @@ io.k8s.api.core.v1.PodSpec/priority:
   807cc594cf1bd41b 36bdced7b70aae71 A3A7A8A53: Якщо контролер допуску Priority увімкнено, він не дає користувачам задавати це поле.
   5241bcd1d3b2ad66 dbbc02d8bf4d1797 A43A7A4A3: Контролер допуску заповнює це поле на основі PriorityClassName.
   3227304088b2c259 8a09108236d0e20b A36: Що більше значення, то вищий пріоритет.
+- 6c70021670cd8758 33: Значення пріоритету.
+  9f8e1df11b6fe635 d5cc501908b813f9 A59: Різні компоненти системи використовують це поле, щоб визначити пріоритет пода.
+  cb74eeedc27d6a34 36bdced7b70aae71 A3A7A8A53: Якщо контролер допуску Priority увімкнено, він не дає користувачам задавати це поле.
+  e71291a38a7c76a1 dbbc02d8bf4d1797 A43A7A4A3: Контролер допуску заповнює це поле на основі PriorityClassName.
+  61e7565fdd59fa0d 8a09108236d0e20b A36: Що більше значення, то вищий пріоритет.
 io.k8s.api.core.v1.PodSpec/priorityClassName:
 - 0d782e96d197ffbb A34: Якщо вказано, визначає пріоритет пода.
   225ff57f584879b4 312ef81593102c46 132: '"system-node-critical" і "system-cluster-critical" — це два спеціальні ключові слова, що позначають найвищі пріоритети, причому перший із них вищий.'
   e04c5d87495df57c fe9d93e8c21f85f6 A35A7A22: Будь-яке інше імʼя потрібно визначити, створивши обʼєкт PriorityClass із цим імʼям.
   f25a102e1b88cfeb d835e20b77d63254 A64: Якщо не вказано, под отримає стандартний пріоритет, а за його відсутності — нульовий.
+- 5bf03f1b06b2769f 8A4A38: Якщо вказано, визначає пріоритет пода.
+  d204cddb52eac5fe 312ef81593102c46 132: '"system-node-critical" і "system-cluster-critical" — це два спеціальні ключові слова, що позначають найвищі пріоритети, причому перший із них вищий.'
+  a0675a0d06bba856 fe9d93e8c21f85f6 A35A7A22: Будь-яке інше імʼя потрібно визначити, створивши обʼєкт PriorityClass із цим імʼям.
+  4ddadd3944489774 d835e20b77d63254 A64: Якщо не вказано, под отримає стандартний пріоритет, а за його відсутності — нульовий.
 io.k8s.api.core.v1.PodSpec/readinessGates:
 - a4cc320b045a6351 A57A38AAA58A3A62: 'Якщо вказано, для визначення готовності пода буде перевірено всі шлюзи готовності. Под готовий, коли всі його контейнери готові ТА всі умови, вказані в шлюзах готовності, мають статус "True". Докладніше: https://git.k8s.io/enhancements/keps/sig-network/580-pod-readiness-gates'
+- 711c8cebd2525784 9A62A38AAA58A3A62: 'Якщо вказано, для визначення готовності пода буде перевірено всі шлюзи готовності. Под готовий, коли всі його контейнери готові ТА всі умови, вказані в шлюзах готовності, мають статус "True". Докладніше: https://git.k8s.io/enhancements/keps/sig-network/580-pod-readiness-gates'
 io.k8s.api.core.v1.PodSpec/resourceClaims:
 - 3b0a974900bf9a0b A7A17A7A40A18: Обʼєкти ResourceClaim, за якими потрібно виділити й зарезервувати ресурси, перш ніж под зможе запуститися.
   49ea5a2aed9ad7d6 4b545bf92ce12c70 A69: Доступ до ресурсів отримають контейнери, які посилаються на них за імʼям.
@@ -2490,12 +3109,21 @@ io.k8s.api.core.v1.PodSpec/resources:
   7e6605dc5b02e525 6997f90d4142c1d8 A7A20: ResourceClaims не підтримуються.
 - 61f439f55461f541 A114: Це поле дає змогу точно керувати виділенням ресурсів для всього пода й спільно використовувати ці ресурси в його контейнерах.
 - 2e1e0f08190c2bfd A39A2A4A19: Це альфа-поле, яке потребує ввімкненої функціональної можливості PodLevelResources.
+- ee21d46af3f98c8d A83: 'Якщо ліміт не вказано на рівні пода, под обмежено сукупним лімітом його контейнерів:'
+- 189a303e00ca4346 A123: Для cpu і memory сукупний ліміт використовується, лише якщо ліміт вказано в кожному контейнері ініціалізації та кожному звичайному контейнері; інакше под не обмежено щодо цього ресурсу.
+- 866c4d752da12aa7 A70: Для hugepages ліміти контейнерів підсумовуються, а невказані значення вважаються рівними 0.
+- 4ffac0ade1d88288 A77: 'Докладніше: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'
 io.k8s.api.core.v1.PodSpec/restartPolicy:
 - e0c752b683506fe3 A40: Політика перезапуску для всіх контейнерів у поді.
   be905767e24a53f9 b2c8c8d6a5c02ddf A4A5A1A6A4: 'Одне зі значень: Always, OnFailure, Never.'
   eda046b3ba2f6361 b918da77a2adea0f A51: У деяких контекстах може бути дозволено лише частину цих значень.
   edadbe2731670df7 a8041d4b27ae1402 A8A5: Стандартно — Always.
   7e92aac4e0671c19 03199fc6fac946ca A74: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy'
+- bbecb2c6968695a7 7A51: Політика перезапуску для всіх контейнерів у поді.
+  fb98602e8f0ded15 b2c8c8d6a5c02ddf A4A5A1A6A4: 'Одне зі значень: Always, OnFailure, Never.'
+  7e3d45c9f0a3212f b918da77a2adea0f A51: У деяких контекстах може бути дозволено лише частину цих значень.
+  7ea335fc24aec2a3 a8041d4b27ae1402 A8A5: Стандартно — Always.
+  d7bedd403ccc1975 03199fc6fac946ca A74: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy'
 io.k8s.api.core.v1.PodSpec/runtimeClassName:
 - ae3998aee2b94cfb A6A4A12A6A57: Посилання на обʼєкт RuntimeClass (група node.k8s.io), з яким слід запускати цей под.
   f8159786af49d81b af3686aae2891406 A3A6A50: Якщо жоден ресурс RuntimeClass не відповідає вказаному класу, под не буде запущено.
@@ -2504,6 +3132,8 @@ io.k8s.api.core.v1.PodSpec/runtimeClassName:
 io.k8s.api.core.v1.PodSpec/schedulerName:
 - 6a6c415b8c8eabb5 A52: Якщо вказано, розміщенням пода керуватиме саме цей планувальник.
   aa9c8868bedbcf22 95fbd30e8736b799 A53: Якщо не вказано, це робитиме стандартний планувальник.
+- e9a24a96a0d53c8d 9A40: Планувальник, який керуватиме розміщенням пода.
+  6a203fcb5d93b34f 95fbd30e8736b799 A53: Якщо не вказано, це робитиме стандартний планувальник.
 io.k8s.api.core.v1.PodSpec/schedulingGates:
 - 5f4c564a66ba6600 A9A66: Непрозорий список значень, наявність яких блокує планування пода.
   d585c06e26480043 3b9d668bff9e3189 A11A33A9A54: Якщо список schedulingGates не порожній, под залишатиметься в стані SchedulingGated, а планувальник не намагатиметься його запланувати.
@@ -2516,6 +3146,15 @@ io.k8s.api.core.v1.PodSpec/schedulingGroup:
   f6b4c1533fa0b1b2 c4ea54ed0a568ec8 A57A11: Коли створюють под, обʼєкта групи, на який посилається це поле, може ще не бути.
   59b3b0f52c8d01f7 088916d52c986899 A84: Це поле незмінне, але обʼєкт групи з тим самим імʼям можна створити заново з іншими політиками.
   19def76f6ec29d13 f8db8750b4875246 A84: Якщо зробити це під час планування пода, розміщення може не відповідати очікуваним політикам.
+- 1e6578231639b867 10A75A11: Посилання на обʼєкт часу виконання, який обʼєднує поди в групу для планування і до якого безпосередньо належить цей под.
+  0ffac0781b48a675 4521bfac254207e5 A87: За цим полем планувальник визначає групу й застосовує відповідні політики планування групи.
+  055ff8188c486f48 08ad7fee7ecabc43 A58A79: Належність до групи впливає також на інші аспекти життєвого циклу пода, важливі в ширшому контексті планування, як-от витіснення, приєднання ресурсів тощо.
+  f8368ec980221ec2 a951daee3ab7b7f9 A16A43: Якщо не вказано, в усіх цих аспектах под розглядається як окрема одиниця.
+  f6b4c1533fa0b1b2 c4ea54ed0a568ec8 A57A11: Коли створюють под, обʼєкта групи, на який посилається це поле, може ще не бути.
+  98122151ea59fa8b b42f8eab4ad6d16b A19: Це поле незмінне.
+  d3953bb8250a6bc6 0823fe35dd9ad8a2 A28A2A52: Планувальник не може розрізнити екземпляри PodGroup часу виконання, які повторно використовують той самий простір імен та імʼя.
+  51ce1251f08fcf56 666832d4fd96457c A23A2A30: Контролерам слід використовувати нове імʼя PodGroup для кожного екземпляра часу виконання.
+  ebb8a34da6c98162 dc771a967aec7a5e A15A2A36A45: Якщо повторно використати імʼя для PodGroup з іншими політиками, розміщення подів може не відповідати очікуваним політикам.
 io.k8s.api.core.v1.PodSpec/securityContext:
 - ba0096748d3f0348 A7A63: Атрибути безпеки на рівні пода та спільні налаштування контейнерів.
   0a0c73b6f9f64599 b00d5bb0ac4f8cc4 A7A14: 'Необовʼязкове поле: стандартно — порожнє значення.'
@@ -2523,6 +3162,8 @@ io.k8s.api.core.v1.PodSpec/securityContext:
 io.k8s.api.core.v1.PodSpec/serviceAccount:
 - abc40c0e4f64571f A9A6A27A6A6A3: Застарілий псевдонім для ServiceAccountName.
   f9daffbd2e761904 f5f2cea433e9b90e A9A9A6A10: 'Застаріло: натомість використовуйте serviceAccountName.'
+- 0932016ec5388ef9 7A27A6A6A3: Застарілий псевдонім для ServiceAccountName.
+- f5f2cea433e9b90e A9A9A6A10: 'Застаріло: натомість використовуйте serviceAccountName.'
 io.k8s.api.core.v1.PodSpec/serviceAccountName:
 - 1d39c3aba3e0f5ed A6A6A17A6A23: Імʼя обʼєкта ServiceAccount, з яким працюватиме цей под.
   b50451bbc71afcf7 13fdba67112387cb A77: 'Докладніше: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/'
@@ -2532,14 +3173,26 @@ io.k8s.api.core.v1.PodSpec/setHostnameAsFQDN:
   88b5deba3501b5b5 caf07e9f1b7c0bba A1A75AAAAAAAAAAAAAAAAAAAAAAA6A6A2A7A4A11AAAA: У контейнерах Windows FQDN записується в параметр hostname ключа реєстру HKEY_LOCAL_MACHINE\\SYSTEM\\CurrentControlSet\\Services\\Tcpip\\Parameters.
   a65f373b2ae783ac 4841b42568f3ee42 A16AAAA15: Якщо под не має FQDN, це поле ні на що не впливає.
   08266c8a95b26625 b0da8922bf08d227 A13: Стандартно — false.
+- 899cee2c8e003afc 3A7A1AAAA46AAAA31: Якщо true, імʼям хоста пода стане його FQDN, а не стандартне коротке імʼя.
+  716252ee04a9e93e 40d5fdac689d7b16 A1A33AAAA60: У контейнерах Linux FQDN записується в поле hostname ядра (поле nodename у struct utsname).
+  8b7938d68c7408b3 caf07e9f1b7c0bba A1A75AAAAAAAAAAAAAAAAAAAAAAA6A6A2A7A4A11AAAA: У контейнерах Windows FQDN записується в параметр hostname ключа реєстру HKEY_LOCAL_MACHINE\\SYSTEM\\CurrentControlSet\\Services\\Tcpip\\Parameters.
+  c8cf355c2e6a856b 4841b42568f3ee42 A16AAAA15: Якщо под не має FQDN, це поле ні на що не впливає.
+  0573ddef762b9996 b0da8922bf08d227 A13: Стандартно — false.
 io.k8s.api.core.v1.PodSpec/shareProcessNamespace:
 - 7a3b924ec08440e4 A58: Використовувати спільний простір імен процесів для всіх контейнерів пода.
   322087e303072d8a 87b738378adbfcb9 A137AAA: Якщо це поле задано, контейнери зможуть бачити процеси інших контейнерів того самого пода й надсилати їм сигнали, а перший процес у кожному контейнері не отримає PID 1.
   f6096081d3d96463 51a8bf829817020a A3AAA3A4A6A23: HostPID і ShareProcessNamespace не можна задавати одночасно.
   a45d851c715047f3 8f5d2e916026ee8c A7A13: 'Необовʼязкове поле: стандартно — false.'
+- f8e38c055de4beaf 5A6A85: Вказує, чи використовувати спільний простір імен процесів для всіх контейнерів пода.
+  56015f669ef5e578 87b738378adbfcb9 A137AAA: Якщо це поле задано, контейнери зможуть бачити процеси інших контейнерів того самого пода й надсилати їм сигнали, а перший процес у кожному контейнері не отримає PID 1.
+  a2720480dab891c2 51a8bf829817020a A3AAA3A4A6A23: HostPID і ShareProcessNamespace не можна задавати одночасно.
+  bff73ff8733ed859 8f5d2e916026ee8c A7A13: 'Необовʼязкове поле: стандартно — false.'
 io.k8s.api.core.v1.PodSpec/subdomain:
 - d2e4d7f5d4fdde72 A27A61: Якщо вказано, повним імʼям хоста пода буде "<hostname>.<subdomain>.<pod namespace>.svc.<cluster domain>".
   539256b1ccf08cee 0806bd275b684c28 A46: Якщо не вказано, под узагалі не матиме доменного імені.
+- 0c7ca9422407a0fb 35A2: Піддомен пода.
+  f32685af694b4ce0 d2e4d7f5d4fdde72 A27A61: Якщо вказано, повним імʼям хоста пода буде "<hostname>.<subdomain>.<pod namespace>.svc.<cluster domain>".
+  3aaf77c1253c7eac 0806bd275b684c28 A46: Якщо не вказано, под узагалі не матиме доменного імені.
 io.k8s.api.core.v1.PodSpec/terminationGracePeriodSeconds:
 - 747251f293cc03b5 A56: 'Необовʼязкове поле: час у секундах, потрібний поду для належного завершення роботи.'
   80817f77c026f2d7 6069fb2bbfbcbcd2 A28: Цей час можна зменшити в запиті на видалення.
@@ -2549,8 +3202,17 @@ io.k8s.api.core.v1.PodSpec/terminationGracePeriodSeconds:
   1e9f8c82318ae066 4c7d8aeffaafaf04 A150: Період належного завершення — це час у секундах від надсилання процесам пода сигналу завершення до їх примусової зупинки сигналом kill.
   977c9816cedf4c3f afe8fd39e9c8959a A57: Задайте значення, більше за очікувану тривалість завершальних дій вашого процесу.
   6c3c36ccfb4aca6b 4e11cdec1c3d7bb3 A16: Стандартно — 30 секунд.
+- 02acdd5d647dbba3 11A4A5A68: 'Необовʼязкове поле: час у секундах, потрібний поду для належного завершення роботи.'
+  4110d64e7264e5d1 6069fb2bbfbcbcd2 A28: Цей час можна зменшити в запиті на видалення.
+  b24f23a737b01429 32ece9309e362e6a A28: Значення має бути невідʼємним цілим числом.
+  6952a19259a7acae bf073d3e2e0128f3 A74: Нульове значення означає негайну зупинку сигналом kill (без можливості коректно завершити роботу).
+  4ab72eb5f7360889 a8a310e15a0f1fa7 A53: Якщо це значення дорівнює nil, діє стандартний період належного завершення.
+  2be13adbd07b13b1 4c7d8aeffaafaf04 A150: Період належного завершення — це час у секундах від надсилання процесам пода сигналу завершення до їх примусової зупинки сигналом kill.
+  cfd1d25875f6a102 afe8fd39e9c8959a A57: Задайте значення, більше за очікувану тривалість завершальних дій вашого процесу.
+  21b69be26c647e15 4e11cdec1c3d7bb3 A16: Стандартно — 30 секунд.
 io.k8s.api.core.v1.PodSpec/tolerations:
 - 0ba3ba04d69539ec A28: Толерантності пода, якщо їх вказано.
+- 593ff3aff5313766 38: Толерантності пода.
 io.k8s.api.core.v1.PodSpec/topologySpreadConstraints:
 - 0d060faba597351f A7A5A68: Описує, як групу подів слід розподіляти між доменами топології.
   bef8bd5642a793d1 ef03a89c0c57143c A57: Планувальник розміщуватиме поди з дотриманням цих обмежень.
@@ -2558,6 +3220,8 @@ io.k8s.api.core.v1.PodSpec/topologySpreadConstraints:
 io.k8s.api.core.v1.PodSpec/volumes:
 - b3dadc3870e226bb A57: Список томів, які можна змонтувати в контейнерах пода.
   90e99f1a7b8b40be 6e582a9ac8278c4a A50: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes'
+- f80b0481b4da4dba 70: Список томів, які можна змонтувати в контейнерах пода.
+  1d1fb67517a55b6b 6e582a9ac8278c4a A50: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes'
 io.k8s.api.core.v1.PodSpec/workloadRef:
 - a3ae2d6245eaeae1 A7A25A21A11: Посилання на обʼєкт Workload, до якого належить цей под.
   71eab74872cd7bdb 52f65731cefec2ec A41A2A45: За цим полем планувальник визначає PodGroup і застосовує відповідні політики планування групи.
@@ -2570,6 +3234,8 @@ io.k8s.api.core.v1.PodStatus:
 io.k8s.api.core.v1.PodStatus/allocatedResources:
 - 2436a178e28a8b01 A8A54: Загальний обсяг ресурсів, які вузол виділив цьому поду за його запитами.
   b195361c2d71df78 62470fb244e42dd2 A86: Якщо запити на рівні пода не задано, це буде сума запитів усіх контейнерів у поді.
+- 53833982d8ef111c A8A78: Загальний обсяг ресурсів, які вузол виділив цьому поду за його запитами, включно з pod.spec.overhead.
+  10b4efc2377bd0b3 d23d12e78d2f29f4 A116: Якщо запити на рівні пода не задано, це будуть сукупні запити всіх контейнерів у поді плюс pod.spec.overhead, якщо це поле вказано.
 io.k8s.api.core.v1.PodStatus/conditions:
 - 3df3ed80fc6c0ea8 A23: Поточний робочий стан пода.
   6dbcb31d68a49fc2 8d1112db3d7341f9 A74: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-conditions'
@@ -2587,6 +3253,13 @@ io.k8s.api.core.v1.PodStatus/ephemeralContainerStatuses:
   a6e074244de9c798 825ac8215a60887a A82: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-and-container-status'
 io.k8s.api.core.v1.PodStatus/extendedResourceClaimStatus:
 - 0d86cbb2f3369a35 A36AAA: Статус заявки на розширений ресурс, який надається через DRA.
+io.k8s.api.core.v1.PodStatus/extraNodeAllocatableResources:
+- 7c377df4acebae9d 5A3A10A128AAA6: Список доступних для виділення ресурсів вузла, які под і його контейнери використовують понад свою специфікацію, наприклад для пристроїв, виділених за заявками DRA цього пода.
+  d74f44f3fe2a86aa 436feb76d8ce2c8c A38: Планувальник задає їх, перш ніж привʼязати под.
+  70afe29434196928 fb5d8c28b2acee41 A26A190: Дозволено ресурси, які вказано в `status.allocatable` обʼєкта v1.Node і які не є розширеними (див. https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#extended-resources), як-от "cpu", "memory", "ephemeral-storage" і "hugepages-<size>".
+- 4ff7071fe1e989ad A40A49: Список містить один запис пода з порожнім containerName і щонайбільше по одному запису для кожного контейнера ініціалізації або звичайного контейнера.
+  b57dff93e3f3a6f7 9b2c293de9234d9e A150: Загальний обсяг ресурсів пода — це його специфікація плюс запис пода, тож запис пода має покривати те, що записи контейнерів додають до пікового значення за специфікацією з урахуванням контейнерів ініціалізації, sidecar-контейнерів і звичайних контейнерів.
+  caeeb4e5086f8d08 c71286aef5043071 A112: Для ресурсів, заданих на рівні пода (`spec.resources`), загальним обсягом є саме задане там значення, і воно вже має включати додаткові ресурси.
 io.k8s.api.core.v1.PodStatus/hostIP:
 - bab9a7ea0f5e5c38 4AA8AA39: IP-адреса хоста, на який призначено под.
   f55dbd1b25126109 522972b69bf1faa2 A28: Поле порожнє, якщо под ще не запустився.
@@ -2663,14 +3336,21 @@ io.k8s.api.core.v1.PodStatus/resize:
 - ebac47365eaf6533 A46: Статус бажаної зміни обсягу ресурсів для контейнерів пода.
   ed14c799ba33cfa3 70e3ae9ce424b68c A36: Порожній, якщо жодна така зміна не очікує на виконання.
   407414dc1c664464 add9574e978f0cc5 A55A7: Після будь-якої зміни ресурсів контейнерів поле автоматично отримує значення "Proposed"
+- fcdb45a86e461e06 A9A36A2A5A9A2A5A1A7: 'Застаріло: статус зміни розміру перенесено до двох умов пода — PodResizePending і PodResizeInProgress.'
+  21c933beafc3665c 0029da6c446f2ed1 A2A5A53A36: Умова PodResizePending вказуватиме, що розмір у специфікації змінено, але kubelet ще не виділив ресурси.
+  36c213b4bddbb8d1 20599e4065d0c861 A2A5A1A98: Умова PodResizeInProgress вказуватиме, що зміна розміру триває; вона має бути в статусі щоразу, коли виділені ресурси відрізняються від підтверджених.
 io.k8s.api.core.v1.PodStatus/resources:
 - da6377025e610a61 A119A2A3A8: Запити й ліміти обчислювальних ресурсів, застосовані на рівні пода, якщо в PodSpec.Resources задано такі запити або ліміти
+- 8dd7f74a14faa2c2 A119A2A3A141A2A3A8: Запити й ліміти обчислювальних ресурсів, застосовані на рівні пода, якщо в PodSpec.Resources задано запити або ліміти рівня пода, плюс pod.spec.overhead, якщо це поле вказано (у разі лімітів додається лише до ненульових; kubelet версій, раніших за v1.38, може не враховувати накладні витрати в запитах на памʼять і hugepages, коли їх задано в PodSpec.Resources).
 io.k8s.api.core.v1.PodStatus/startTime:
 - ebdc2aa62fb94cac AAA47A6: Дата й час (у форматі RFC 3339), коли kubelet підтвердив отримання обʼєкта.
   c47165acb3aab15c 3476f1874a148f65 A14A39: Це відбувається до того, як kubelet завантажить образи контейнерів для пода.
 io.k8s.api.core.v1.PodStatus/volumeHealth:
 - a386e3823bcf9ead 6A57: Отримані від вузла відомості про справність кожного з томів, якими користується под.
   372ec331ccef3279 4c5c0999842f628f A33: Це поле заповнює kubelet на вузлі пода.
+io.k8s.api.core.v1.PodStatus/volumeStatuses:
+- a26a19a6cd2de63f A5A56: Статус окремих томів, які використовує цей под.
+  9b70a7296550aaec e84566241cb585a0 A39AAAA5A7A6A3A4A8A17: Це альфа-поле, яке потребує ввімкненої функціональної можливості CSIVolumeHealth або DynamicNodeLocalEphemeralVolumes.
 io.k8s.api.core.v1.PodTemplate:
 - 61887949e47e7827 A2A58: Шаблон для створення копій заздалегідь визначеного пода.
 io.k8s.api.core.v1.PodTemplate/template:
@@ -2683,6 +3363,8 @@ io.k8s.api.core.v1.PodTemplateSpec:
 io.k8s.api.core.v1.PodTemplateSpec/metadata:
 - 58f15de311e2130c A22: Стандартні метадані обʼєкта.
   37496b166afb351d 03d756ab96962417 A84: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
+- c891b233fee76839 36: Стандартні метадані обʼєкта.
+  152dee380df2741a 03d756ab96962417 A84: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
 io.k8s.api.core.v1.PodVolumeHealth:
 - 04f6fb5746d1b9b5 A2A5A63AAA23: Відомості про справність тому, підключеного до пода; їх передає через kubelet втулок CSI на вузлі.
 io.k8s.api.core.v1.PodVolumeHealth/healthConditions:
@@ -2690,6 +3372,21 @@ io.k8s.api.core.v1.PodVolumeHealth/healthConditions:
   06d7139590ca46be 96af74948b026d28 A28: У списку може бути щонайбільше 16 несправностей.
 io.k8s.api.core.v1.PodVolumeHealth/name:
 - 0274dff6cfa49420 34: Відповідає запису в pod.spec.volumes.
+io.k8s.api.core.v1.PodVolumeStatus:
+- e363f3e8766d9861 A2A5A54: Статус окремого тому, який використовує под.
+io.k8s.api.core.v1.PodVolumeStatus/healthStatus:
+- 80ecb875a6c98ab5 6A32AAA36: Відомості про справність цього тому на вузлі пода, отримані від втулка CSI на вузлі.
+  66e969e050bda42c 27446f185bb47894 A20: Це поле заповнює kubelet.
+  a48df6dc68c4ebfb 74c29b0cca9b0367 A39AAAA5A16: Це альфа-поле, яке потребує ввімкненої функціональної можливості CSIVolumeHealth.
+io.k8s.api.core.v1.PodVolumeStatus/hostPhase:
+- 0276cdb86418bca8 4A53A6A3A6A9: 'Фаза підготовки тому на рівні хоста: Pending, HostMounted, Unmounting.'
+  d52578b78645867d b7d60b6e77889f58 A85A22A10: Наразі заповнюється лише для тих типів локальних ефемерних томів вузла, для яких підтримується динамічне оновлення (configMap, secret, projected, emptyDir та image).
+  fe9baaa2ddeaec72 c6066c044fdaf98e A39A6A3A4A8A17: Це альфа-поле, яке потребує ввімкненої функціональної можливості DynamicNodeLocalEphemeralVolumes.
+- 33f7ffa9652edf0f 13A5A74A5A4A1A4: означає, що VolumeManager успішно підготував і змонтував том на хості вузла (том позначено як готовий в ActualStateOfWorld).
+- 640a5f4b671b2364 39A3A59A5A6: означає, що том додано до pod.Spec.Volumes і він очікує на виділення на вузлі або на те, щоб VolumeManager підготував чи змонтував його на хості.
+- 954f3119bc9099ff 55A9A95: означає, що kubelet допустив вилучення тому й врахував це у виділених ресурсах, а тепер чекає, доки завершать роботу всі вилучені контейнери, які посилаються на том, і розмонтовує його на хості.
+io.k8s.api.core.v1.PodVolumeStatus/name:
+- bc36d5ffa2b3e1f1 100: Відповідає запису в pod.spec.volumes або імені динамічно вилученого тому, який усе ще розмонтовується на вузлі.
 io.k8s.api.core.v1.PortStatus:
 - 621fad98fdd32446 A3A46: Відомості про помилку, повʼязану з портом сервісу
 io.k8s.api.core.v1.PortStatus/error:
@@ -2709,8 +3406,10 @@ io.k8s.api.core.v1.PreferredSchedulingTerm:
   70fe01f77c5706fc aa5157332b5e5e08 A56: Така умова зі значенням null не охоплює жодного обʼєкта (тобто теж ні на що не впливає).
 io.k8s.api.core.v1.PreferredSchedulingTerm/preference:
 - e2f7085998dff719 A52: Умова селектора вузлів, повʼязана з відповідною вагою.
+- ac2daa9c2cd8d016 65: Умова селектора вузлів, повʼязана з відповідною вагою.
 io.k8s.api.core.v1.PreferredSchedulingTerm/weight:
 - b2e4282fed7373ba A47A7A13: Вага (від 1 до 100), що враховується в разі збігу з відповідним nodeSelectorTerm.
+- 2e1e45a5d2edd502 59A7A13: Вага (від 1 до 100), що враховується в разі збігу з відповідним nodeSelectorTerm.
 io.k8s.api.core.v1.Probe:
 - 46231eb4a3f6d8fb A105: Перевірка справності контейнера, яка визначає, чи він життєздатний або чи готовий приймати трафік.
 io.k8s.api.core.v1.Probe/exec:
@@ -2719,6 +3418,9 @@ io.k8s.api.core.v1.Probe/failureThreshold:
 - 012c1ea498e1e4ee A76: Мінімальна кількість невдалих спроб поспіль, після якої проба, що раніше була успішною, вважається невдалою.
   f59a7424424dcb26 61f3e9e5a73c5aae A9: Стандартно — 3.
   12cc937833f2efea 61b0297dd70d2286 A13: Мінімальне значення — 1.
+- b44677fb69ea8fd2 7A90: Мінімальна кількість невдалих спроб поспіль, після якої проба, що раніше була успішною, вважається невдалою.
+  7153f735c2fda893 61f3e9e5a73c5aae A9: Стандартно — 3.
+  30f5f8ca1c75f21d 61b0297dd70d2286 A13: Мінімальне значення — 1.
 io.k8s.api.core.v1.Probe/grpc:
 - ae7d168a83983478 AAAA10AAAAA5A4A6: Задає запит gRPC HealthCheckRequest.
 io.k8s.api.core.v1.Probe/httpGet:
@@ -2726,15 +3428,24 @@ io.k8s.api.core.v1.Probe/httpGet:
 io.k8s.api.core.v1.Probe/initialDelaySeconds:
 - 37526ce7980f9208 A73: Кількість секунд від запуску контейнера до початку виконання проб життєздатності.
   6e68ae876e819c97 33512e53f46ab66f A76: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
+- 62a916689c78171a 7A4A85: Кількість секунд від запуску контейнера до початку виконання проб життєздатності.
+  706fc6b2a2721a82 33512e53f46ab66f A76: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
 io.k8s.api.core.v1.Probe/periodSeconds:
 - 251d7eb7539d8742 A33: Як часто (у секундах) виконувати пробу.
   d93c52d265524d9a 4a875f55e8c1d148 A15: Стандартно — 10 секунд.
   ff70e37e0c624c9e 61b0297dd70d2286 A13: Мінімальне значення — 1.
+- 669b87cd1c77a035 6A42: Як часто (у секундах) виконувати пробу.
+  6afb577facb1cabd 4a875f55e8c1d148 A15: Стандартно — 10 секунд.
+  996ab8f6daef8197 61b0297dd70d2286 A13: Мінімальне значення — 1.
 io.k8s.api.core.v1.Probe/successThreshold:
 - 79cc17fba70b0784 A78: Мінімальна кількість успішних спроб поспіль, після якої проба, що раніше була невдалою, вважається успішною.
   73610c679d4a30f1 0b370f0837de1e0a A9: Стандартно — 1.
   b1c5eb31c721aa19 d9ad30b2d09b1208 A26: Для проб життєздатності й запуску має дорівнювати 1.
   e46fb19218281f57 61b0297dd70d2286 A13: Мінімальне значення — 1.
+- c1532b947191a2ed 7A92: Мінімальна кількість успішних спроб поспіль, після якої проба, що раніше була невдалою, вважається успішною.
+  a57f3a80d3d80bfb 0b370f0837de1e0a A9: Стандартно — 1.
+  ba339e46f10ac509 d9ad30b2d09b1208 A26: Для проб життєздатності й запуску має дорівнювати 1.
+  75e7c150c687076f 61b0297dd70d2286 A13: Мінімальне значення — 1.
 io.k8s.api.core.v1.Probe/tcpSocket:
 - 64ee5f6a9b2f549e AAAA28AAA4: Задає зʼєднання з TCP-портом.
 io.k8s.api.core.v1.Probe/terminationGracePeriodSeconds:
@@ -2748,11 +3459,25 @@ io.k8s.api.core.v1.Probe/terminationGracePeriodSeconds:
   24ff93260bacc79a 94cf8375d96ff73c A34A4A10A4A16: Це бета-поле, яке потребує ввімкненої функціональної можливості ProbeTerminationGracePeriod.
   01870b2da3621e0a 61b0297dd70d2286 A13: Мінімальне значення — 1.
   bc2a59fc814f55f8 dce5845b64db6f4c 15A4A5A19: Якщо не задано, використовується spec.terminationGracePeriodSeconds.
+- 8efb214dbaa9672b 11A4A5A84: 'Необовʼязкове поле: час у секундах, потрібний поду для належного завершення роботи в разі невдачі проби.'
+  c28ffd0abc68c519 4c7d8aeffaafaf04 A150: Період належного завершення — це час у секундах від надсилання процесам пода сигналу завершення до їх примусової зупинки сигналом kill.
+  582ee7ea3840eeca afe8fd39e9c8959a A57: Задайте значення, більше за очікувану тривалість завершальних дій вашого процесу.
+  d2206ed151cddd30 3972ad94defb3b31 A33A4A5A16: Якщо це значення дорівнює nil, буде використано terminationGracePeriodSeconds пода.
+  8eda47e59f38ec1f 998ff9da2b119353 A54: Інакше це значення має перевагу над значенням зі специфікації пода.
+  612a8c785efb8137 32ece9309e362e6a A28: Значення має бути невідʼємним цілим числом.
+  bf2fab7bb835ef84 bf073d3e2e0128f3 A74: Нульове значення означає негайну зупинку сигналом kill (без можливості коректно завершити роботу).
+  be2f0e4de18f319c 94cf8375d96ff73c A34A4A10A4A16: Це бета-поле, яке потребує ввімкненої функціональної можливості ProbeTerminationGracePeriod.
+  943070e0a2408efd 61b0297dd70d2286 A13: Мінімальне значення — 1.
+  6fe7d40851f4ed7e dce5845b64db6f4c 15A4A5A19: Якщо не задано, використовується spec.terminationGracePeriodSeconds.
 io.k8s.api.core.v1.Probe/timeoutSeconds:
 - 548c06f818529391 A40: Час очікування проби в секундах.
   6d211f15225fa255 723330defc2f66d0 A15: Стандартно — 1 секунда.
   6b4d00513ec1605a 61b0297dd70d2286 A13: Мінімальне значення — 1.
   8e7cd80bb91e6a88 33512e53f46ab66f A76: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
+- 80a706183e1d9626 7A52: Час очікування проби в секундах.
+  03b45057057aacee 723330defc2f66d0 A15: Стандартно — 1 секунда.
+  da7c0427c5db04be 61b0297dd70d2286 A13: Мінімальне значення — 1.
+  f50db24cfd6a9408 33512e53f46ab66f A76: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes'
 io.k8s.api.core.v1.ProjectedVolumeSource:
 - 286c5cd273f0313f A31: Джерело проєцьованого тому
 io.k8s.api.core.v1.ProjectedVolumeSource/defaultMode:
@@ -2833,6 +3558,7 @@ io.k8s.api.core.v1.ReplicationControllerCondition:
 - 5e9bbf68b47ee0d1 A10A9A64: Стан контролера реплікації в певний момент.
 io.k8s.api.core.v1.ReplicationControllerCondition/type:
 - c86240314fe438c6 A35: Тип умови контролера реплікації.
+- 106478b6a6ee861c 45: Тип умови контролера реплікації.
 io.k8s.api.core.v1.ReplicationControllerList:
 - b0d2f9657bf5d609 A10A9A40: Колекція контролерів реплікації.
 io.k8s.api.core.v1.ReplicationControllerList/items:
@@ -2882,10 +3608,14 @@ io.k8s.api.core.v1.ResourceFieldSelector:
 - afbac55248c82991 A7A4A64: Ресурси контейнера (cpu, memory) і формат їх виведення
 io.k8s.api.core.v1.ResourceFieldSelector/containerName:
 - 851cf884eeca9f06 A48: 'Імʼя контейнера: обовʼязкове для томів, необовʼязкове для змінних середовища'
+- e7724a356494043e 9A62: 'Імʼя контейнера: обовʼязкове для томів, необовʼязкове для змінних середовища'
 io.k8s.api.core.v1.ResourceFieldSelector/divisor:
 - 0160ca1d8308abd5 A54: Формат, у якому виводяться значення ресурсів; стандартно — "1"
+- 2dd2d763a613a399 70: Необовʼязкове поле, яке вказує, як слід масштабувати значення ресурсу контейнера.
+  b718cf7ff07bce9b 57ad5fa9a4dea1bb A48: Якщо не задано або дорівнює 0, значення ресурсу не масштабується (вважається, що divisor дорівнює 1).
 io.k8s.api.core.v1.ResourceFieldSelector/resource:
 - 38885460c1657203 A23: 'Обовʼязкове поле: ресурс, який потрібно вибрати'
+- d2e0f6cc0990c878 29: Ресурс, який потрібно вибрати
 io.k8s.api.core.v1.ResourceHealth:
 - d5f2e7519a6ad65a A7A35: Справність ресурсу.
   c33db53934ae0ff4 87516598d13eb6bd A36: Містить найновіші відомості про справність пристрою.
@@ -2927,6 +3657,8 @@ io.k8s.api.core.v1.ResourceQuotaSpec/scopeSelector:
 io.k8s.api.core.v1.ResourceQuotaSpec/scopes:
 - cf223a74ce764ca9 A57: Набір фільтрів, яким має відповідати кожен обʼєкт, що враховується у квоті.
   e4d31ad00294d0e8 c971f3aa3f8870dd A38: Якщо не вказано, квота поширюється на всі обʼєкти.
+- 13289f42911efbe4 66: Набір фільтрів, яким має відповідати кожен обʼєкт, що враховується у квоті.
+  35bfdd2598b9b8af c971f3aa3f8870dd A38: Якщо не вказано, квота поширюється на всі обʼєкти.
 io.k8s.api.core.v1.ResourceQuotaStatus:
 - 435e348732a49e64 A7A4A47: Застосовані жорсткі ліміти й зафіксоване використання.
 io.k8s.api.core.v1.ResourceQuotaStatus/hard:
@@ -2941,6 +3673,13 @@ io.k8s.api.core.v1.ResourceRequirements/claims:
 - 19b9da9dafc7608c A20A6A7A20: Це поле залежить від функціональної можливості DynamicResourceAllocation.
 - b42f8eab4ad6d16b A19: Це поле незмінне.
   e722df32baf4c0e6 e57a41c991111284 A26: Його можна задавати лише для контейнерів.
+io.k8s.api.core.v1.ResourceRequirements/limits:
+- 7826ce06225a1189 56: Максимально дозволений обсяг обчислювальних ресурсів.
+  cce138de8386aa1a b6668732f73c49b9 A26: 'Коли kubelet застосовує ліміти через cgroup:'
+- 2dbbca250eff44ec 56: 'cpu і memory: ліміт 0 рівнозначний невказаному ліміту.'
+  97bc5cd2e408a901 6997d8e668d07511 A67: Якщо ліміт не вказано ні для контейнера, ні для пода, ресурс не обмежено.
+- f386ef540c47e494 53: 'hugepages: невказаний ліміт рівнозначний ліміту 0.'
+  e195fa7c4ce7996e 4ffac0ade1d88288 A77: 'Докладніше: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'
 io.k8s.api.core.v1.ResourceStatus:
 - e3c6b1618f13f3ff A7A53A2: Статус одного ресурсу, виділеного поду.
 io.k8s.api.core.v1.ResourceStatus/name:
@@ -2959,6 +3698,11 @@ io.k8s.api.core.v1.ResourceStatus/resources:
   31cc1dee9dfeed48 50e813c27e0af258 A26A10AA45A7A3: Ідентифікатор має однозначно визначати ресурс, виділений поду на вузлі, принаймні доки існує под.
   3143a5d9debbb9d1 7f0e36f8eb605925 A6A11A38AA32: Якщо такий самий ідентифікатор є в статусі іншого пода на цьому вузлі, це має бути той самий ресурс, спільний для обох подів.
   8c63dbc239f5145f 6f7452ec817f2232 A2A7AA54: Формат ідентифікатора для різних випадків описано у визначенні типу ResourceID.
+- 6bd7b9a5b5a700bf 41: Список відомостей про справність унікальних ресурсів.
+  4c8a89cd45b1efb8 5afe22a50c8019c4 A43AA12: Кожен елемент містить унікальний ідентифікатор ресурсу й дані про його справність.
+  e9739cf75822600e 50e813c27e0af258 A26A10AA45A7A3: Ідентифікатор має однозначно визначати ресурс, виділений поду на вузлі, принаймні доки існує под.
+  3066648b11c69a01 7f0e36f8eb605925 A6A11A38AA32: Якщо такий самий ідентифікатор є в статусі іншого пода на цьому вузлі, це має бути той самий ресурс, спільний для обох подів.
+  0ac7b21a6c832d29 6f7452ec817f2232 A2A7AA54: Формат ідентифікатора для різних випадків описано у визначенні типу ResourceID.
 io.k8s.api.core.v1.SELinuxOptions:
 - 45fc27b5d9ce13a6 AAA4A43: Мітки, які потрібно застосувати до контейнера
 io.k8s.api.core.v1.SELinuxOptions/level:
@@ -2999,11 +3743,14 @@ io.k8s.api.core.v1.ScopeSelector:
 - da64cd58becdc9b0 A26AAA64: Селектор області дії поєднує логічним «І» всі свої вимоги, кожна з яких відбирає ресурси за областю дії.
 io.k8s.api.core.v1.ScopeSelector/matchExpressions:
 - 09b0a489926dbc15 A52: Список вимог селектора, що відбирають ресурси за областю дії.
+- 0a5a5a153ac1034a 5A65: Список вимог селектора, що відбирають ресурси за областю дії.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement:
 - f886184845af2d0c A117: Вимога селектора, що відбирає ресурси за областю дії; містить значення, імʼя області дії та оператор, який повʼязує це імʼя зі значеннями.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement/operator:
 - 17439a3bdce542f5 A42: Відношення між областю дії та набором значень.
   bb06395b80ec3ffa 033cddc20727dc9b A16A1A2A1A5A3A2A4: 'Допустимі оператори: In, NotIn, Exists, DoesNotExist.'
+- 8d85f389f6cd9378 51: Відношення між областю дії та набором значень.
+  a0ca56ab20d33fa7 033cddc20727dc9b A16A1A2A1A5A3A2A4: 'Допустимі оператори: In, NotIn, Exists, DoesNotExist.'
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement/scopeName:
 - a6dc9899dfaa3680 A40: Імʼя області дії, до якої застосовується селектор.
 - 2f0639fb299a39b4 A51: Охоплює всі поди з класом якості обслуговування «без гарантій» (best effort)
@@ -3013,6 +3760,7 @@ io.k8s.api.core.v1.ScopedResourceSelectorRequirement/scopeName:
 - 09bbcee6ec1b0631 A47: Охоплює всі поди, у яких зазначено клас пріоритету
 - da2f66d2d0e46382 A32A7A6: Охоплює всі поди, у яких spec.activeDeadlineSeconds >=0
 - 8313059d0abf20f3 A55: Охоплює всі обʼєкти PVC, у яких зазначено клас атрибутів тому.
+- 5602c4e30057409d 5A46: Імʼя області дії, до якої застосовується селектор.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement/values:
 - 4d9a587b42213e41 A20: Масив рядкових значень.
   63088c90409527da bd8ddcfc17d8e0ca A14A3A2A29: Якщо оператор — In або NotIn, масив values має бути непорожнім.
@@ -3027,6 +3775,12 @@ io.k8s.api.core.v1.SeccompProfile/localhostProfile:
   b94b1d2f55abc5e5 6634eaf0e393d525 A73: Шлях задається відносно теки профілів seccomp, налаштованої в kubelet, і не повинен виходити за її межі.
   c2002787f4766c4c 1499e47a9cbc6cbd A16A8: Потрібно задати, якщо type дорівнює "Localhost".
   a8e701fc8359a0e8 b0ae6107a63894ad A3AAA20: НЕ можна задавати для жодного іншого типу.
+io.k8s.api.core.v1.SeccompProfile/oci:
+- 616737d346bac3f5 49AAA8: Профіль seccomp, який зберігається як артефакт у реєстрі OCI.
+  ddd5ec619005e460 fb4c1e5098a499e6 A107: Середовище виконання контейнерів обʼєднує цей профіль із базовим, тож підсумковий профіль дозволяє операцію, лише якщо її дозволяють обидва.
+  c3b692fe69730798 89a4cead9a65b71f A16AAA: Потрібно задати, якщо type дорівнює "OCI".
+  cffddc704d26c78e b0ae6107a63894ad A3AAA20: НЕ можна задавати для жодного іншого типу.
+  e465db316f203cbc aa11557f4f35f450 A39A7A6AAA11: Це альфа-поле, яке потребує ввімкненої функціональної можливості SecurityProfileOCI.
 io.k8s.api.core.v1.SeccompProfile/type:
 - aa01fd915b96591c 51: Тип профілю seccomp, який буде застосовано.
   850ae624f38b8aac 3e8dd211b401f9ad A14: 'Допустимі варіанти:'
@@ -3039,6 +3793,13 @@ io.k8s.api.core.v1.SeccompProfile/type:
 - 450cb955a77a7acc 34AAA10: вказує, що жоден профіль seccomp не застосовується (режим unconfined).
 - 941bea1554ae469b A6A51: RuntimeDefault — слід використовувати стандартний профіль середовища виконання контейнерів.
 - 4c9b83ba0156b8bd A33: Unconfined — не слід застосовувати жодного профілю.
+- efbccd61aca05b1d A51: Localhost — слід використовувати профіль, визначений у файлі на вузлі.
+  df08705fdbad3544 941bea1554ae469b A6A51: RuntimeDefault — слід використовувати стандартний профіль середовища виконання контейнерів.
+  a06c8b59020ab22b 4c9b83ba0156b8bd A33: Unconfined — не слід застосовувати жодного профілю.
+  53cebb9cd7ce38cd 512c2573d3810c42 AAA20AAA52A6: OCI — слід використовувати профіль, завантажений із реєстру OCI та обʼєднаний із базовим профілем (див. oci.baseProfile).
+  1e39315acd9b82f9 96b6b17987b95eb9 A79: Привілейовані контейнери не можуть його використовувати незалежно від того, задано його для контейнера чи успадковано від пода.
+  df8a6a92ca696937 57d04c0237dcf816 A39A7A6AAA11: Це альфа-значення, яке потребує ввімкненої функціональної можливості SecurityProfileOCI.
+- 6d1d0bfe9816e96e 29AAA20: вказує, що слід використовувати профіль, завантажений із реєстру OCI.
 io.k8s.api.core.v1.Secret:
 - 426256f8fba426f5 A34: Містить секретні дані певного типу.
   fbe2521bf6954f2f f8427e06e58d233f A28A22A2A5A8: Загальний розмір значень у полі Data має бути меншим за MaxSecretSize байтів.
@@ -3051,6 +3812,9 @@ io.k8s.api.core.v1.Secret/immutable:
 - 318372d654a90467 A45A51: Якщо true, дані в обʼєкті Secret не можна оновити (змінювати можна лише його метадані).
   d478ac32db0e3d9b 27eea3eca28eda39 A43: Якщо значення не дорівнює true, поле можна змінити будь-коли.
   02eef67448ee15b1 7257d0d6ef7b8577 A13: Стандартно — nil.
+- 004a2fc9853481ee 46A51: Якщо true, дані в обʼєкті Secret не можна оновити (змінювати можна лише його метадані).
+  9f2df9bba7e9cac7 27eea3eca28eda39 A43: Якщо значення не дорівнює true, поле можна змінити будь-коли.
+  9f83458f759fa8da 7257d0d6ef7b8577 A13: Стандартно — nil.
 io.k8s.api.core.v1.Secret/stringData:
 - e8087104b255dcfa 6A50: Дає змогу вказувати недвійкові секретні дані у вигляді рядків.
   a0641904afbe2a7e 8dc0b064269c2278 A47: Це допоміжне вхідне поле, доступне лише для запису.
@@ -3059,18 +3823,24 @@ io.k8s.api.core.v1.Secret/stringData:
 io.k8s.api.core.v1.Secret/type:
 - 5be34e1e0db4607f A47: Полегшує програмну обробку секретних даних.
   6033e2919060ff03 ebdabfc4d2e4910c A66: 'Докладніше: https://kubernetes.io/docs/concepts/configuration/secret/#secret-types'
+- 161afdc230e04dfc 54: Полегшує програмну обробку секретних даних.
+  dc23f0bb11cbaf34 ebdabfc4d2e4910c A66: 'Докладніше: https://kubernetes.io/docs/concepts/configuration/secret/#secret-types'
 io.k8s.api.core.v1.SecretEnvSource:
 - 4d858a8cac07d285 A5A2A13A42: Вибирає обʼєкт Secret, з якого беруться змінні середовища.
 - 6163bedd3730b9b1 A21A6A59: Пари «ключ — значення» з поля Data цільового обʼєкта Secret буде подано як змінні середовища.
 io.k8s.api.core.v1.SecretEnvSource/optional:
 - 894cdfc877bd3425 A16A18: Вказує, чи має обовʼязково існувати Secret
+- 537d836dc2ef5433 27A18: Вказує, чи має обовʼязково існувати Secret
 io.k8s.api.core.v1.SecretKeySelector:
 - b65463bb035d04d5 A5A2A21A5: Вибирає ключ обʼєкта Secret.
 io.k8s.api.core.v1.SecretKeySelector/key:
 - 6c2ccc21be9b181a A28: Ключ, який потрібно вибрати з обʼєкта Secret.
   2219a24ae25117ae 6bc0654c51849864 A20: Має бути допустимим ключем Secret.
+- 87047ab679702067 34: Ключ, який потрібно вибрати з обʼєкта Secret.
+  0edede31f14cf937 6bc0654c51849864 A20: Має бути допустимим ключем Secret.
 io.k8s.api.core.v1.SecretKeySelector/optional:
 - 03423bb112d1c392 A16A26: Вказує, чи має обовʼязково існувати Secret або його ключ
+- bb9a6bb353cb03ba 27A26: Вказує, чи має обовʼязково існувати Secret або його ключ
 io.k8s.api.core.v1.SecretList/items:
 - 072d507274af9f32 A26: Список обʼєктів Secret.
   d577d80cb695dc5d efaba6f6fb4ee34b A55: 'Докладніше: https://kubernetes.io/docs/concepts/configuration/secret'
@@ -3120,11 +3890,23 @@ io.k8s.api.core.v1.SecurityContext/capabilities:
 - feadc86cab08a928 A44: Можливості Linux, які потрібно додати або вилучити під час запуску контейнерів.
   3c809d32995ca8a4 573bd7f67af3684d A64: Стандартно — стандартний набір можливостей, який надає середовище виконання контейнерів.
   89221eefff27e083 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- 2e170f18b61f9d27 59: Можливості Linux, які потрібно додати або вилучити під час запуску контейнерів.
+  583d02be5ebe3cff 573bd7f67af3684d A64: Стандартно — стандартний набір можливостей, який надає середовище виконання контейнерів.
+  6eb604c954deb368 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+io.k8s.api.core.v1.SecurityContext/cgroupOptions:
+- 811084ee74cf398c 6A43: Параметри cgroup для цього контейнера.
+  0c142935c93bb074 2d0da324479d859f A6A68A15A5A6: Якщо вказано mountMode, планувальник розміщує под лише на вузлі, у якого status.declaredFeatures містить CgroupOptions.
+  97fbe308554c086c 9f7c3c6e4e86b859 A4A19A5A28: (Альфа) Це поле потребує ввімкненої функціональної можливості CgroupOptions.
+  16d0d6c0be5ac5c3 c4fbe6d9ff0e86d8 A66: Це поле не можна задавати для ефемерних контейнерів або якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/privileged:
 - 2dafd080c09c28f8 A27: Запускати контейнер у привілейованому режимі.
   77a63904ca47de33 14b91a77b28dde47 A69: Процеси в привілейованих контейнерах фактично мають права root на хості.
   ff8eafae874292b0 091922e67c5d0453 A14: Стандартно — false.
   d1fb4a0968d0dc61 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- eeb19093a7eb15e7 56: Вказує, чи запускати контейнер у привілейованому режимі.
+  331d4eeb87265c81 14b91a77b28dde47 A69: Процеси в привілейованих контейнерах фактично мають права root на хості.
+  0f1d452b58755f98 091922e67c5d0453 A14: Стандартно — false.
+  e4a1dff98f0570e4 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/procMount:
 - ad77c3b3cf3eb252 4A50: Тип монтування proc для контейнерів.
   c9eb3e159d6be104 e72e17faea0f61c3 A16A72: 'Стандартно — Default: які шляхи маскувати, а які відкрити лише для читання, визначають стандартні налаштування середовища виконання контейнерів.'
@@ -3140,39 +3922,96 @@ io.k8s.api.core.v1.SecurityContext/readOnlyRootFilesystem:
 - 63aaf3a181f5f0ed A45: Чи доступна коренева файлова система цього контейнера лише для читання.
   8e8f8a2f8185b0b5 cf7c9b1aedda547a A13: Стандартно — false.
   169eb17e2475851e 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- c8d9fe1258252905 4A3A3A64: Чи доступна коренева файлова система цього контейнера лише для читання.
+  3c88d969beefb33f cf7c9b1aedda547a A13: Стандартно — false.
+  525e79ab0a7a3fe9 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/runAsGroup:
 - 6f48e049840e559d A2AAA39: GID, з яким запускається точка входу процесу контейнера.
   1cfb01d5c4983da9 582f9a7a8d39265c A24: Якщо не задано, використовується стандартне значення середовища виконання.
   cdef2621a3dd7ee8 ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
   bbc24fa333af68f4 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
   b685245660c4a43e 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- 3da6299609e2b741 3A1A9AAA39: GID, з яким запускається точка входу процесу контейнера.
+  3b8e3c889cbe24f6 582f9a7a8d39265c A24: Якщо не задано, використовується стандартне значення середовища виконання.
+  298df9dda458e80c ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
+  39371eb6fdf180d1 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
+  7ec7a88fc6bd909c 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/runAsNonRoot:
 - 92d1f40aceda4928 A45: Вказує, що контейнер не повинен працювати від імені користувача root.
   592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: Якщо true, kubelet під час виконання перевірить образ і не запустить контейнер, якщо той мав би працювати з UID 0 (root).
   2f5bca854babe9b4 b2b0d6043c77fcb0 A44: Якщо не задано або false, така перевірка не виконуватиметься.
   506a9348f5e8ec66 ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
   f93ac75616b553a9 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
+- 9d1d4e79ef75018e 3A1A2A49: Вказує, що контейнер не повинен працювати від імені користувача root.
+  f721977b2ab10707 681b42b9e8b16f34 A8A61AAA38: Якщо true, kubelet під час виконання перевірить образ і не запустить контейнер, якщо той мав би працювати з UID 0 (root).
+  b0ddf92226f99cb8 b2b0d6043c77fcb0 A44: Якщо не задано або false, така перевірка не виконуватиметься.
+  8d5b507aede8ce5d ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
+  1d72c9e52b1f487f 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
 io.k8s.api.core.v1.SecurityContext/runAsUser:
 - 26ed8c84165f978b A2AAA39: UID, з яким запускається точка входу процесу контейнера.
   ba40a1e79409b230 82dce5a843f1d89c A50: Якщо не вказано, стандартно — користувач із метаданих образу.
   ed70ecbcf8b21b98 ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
   69853b112af1fedc 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
   26a8724626415ba5 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- 5aa9ffb1fd4631f2 3A1A8AAA39: UID, з яким запускається точка входу процесу контейнера.
+  c2314652338859f0 82dce5a843f1d89c A50: Якщо не вказано, стандартно — користувач із метаданих образу.
+  b0c5c1642659ffd9 ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
+  0e1e2d878da50d00 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
+  f7c0e89329b98db1 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/seLinuxOptions:
 - 4cf772aeb921b8ec A2AAA36: Контекст SELinux, що застосовується до контейнера.
   2f34b27a52164271 90497c8ee4c0053e A50AAA27: Якщо не вказано, середовище виконання контейнерів призначить кожному контейнеру випадковий контекст SELinux.
   bffd88bb54b82a36 ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
   f3abc132c3615a32 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
   e87473db34681d09 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- 956253ce1e148a00 2A4A11AAA36: Контекст SELinux, що застосовується до контейнера.
+  692c81ec7c71c34d 90497c8ee4c0053e A50AAA27: Якщо не вказано, середовище виконання контейнерів призначить кожному контейнеру випадковий контекст SELinux.
+  1be1ab449b8f89ad ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
+  ba128fa21293c019 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
+  27368fdec18184f5 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/seccompProfile:
 - 39f8539daf801e56 A36: Параметри seccomp для цього контейнера.
   6e50df3af982f1ec 24a3b745c43c015a A92: Якщо параметри seccomp вказано і на рівні пода, і на рівні контейнера, параметри контейнера перевизначають параметри пода.
   bdb4b5fb4ef019ab 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
+- ad510d1c0caee932 7A45: Параметри seccomp для цього контейнера.
+  6c41f3a7923b94de 24a3b745c43c015a A92: Якщо параметри seccomp вказано і на рівні пода, і на рівні контейнера, параметри контейнера перевизначають параметри пода.
+  6068bd714e513e71 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/windowsOptions:
 - f4ed2b90fde413e3 A2A44: Налаштування для Windows, що застосовуються до всіх контейнерів.
   4e17ad871edd2d47 286d68145972b4b5 A29A2A7A16: Якщо не вказано, буде використано параметри з PodSecurityContext.
   620edb979c2d3333 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
   7fcf5efa86a37809 326be444ef9ea8c8 A48: Це поле не можна задавати, якщо spec.os.name має значення linux.
+- 5741750d64075106 7A11A44: Налаштування для Windows, що застосовуються до всіх контейнерів.
+  a7231eb84bc500ce 286d68145972b4b5 A29A2A7A16: Якщо не вказано, буде використано параметри з PodSecurityContext.
+  86be516b76a8aa2e 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
+  e6c6f54d552bf72c 326be444ef9ea8c8 A48: Це поле не можна задавати, якщо spec.os.name має значення linux.
+io.k8s.api.core.v1.SecurityProfileOCI:
+- cf72cb0d1f894b04 A7A6AAA48AAA33: Посилання на профіль безпеки, який зберігається як артефакт у реєстрі OCI, з необовʼязковим базовим профілем.
+io.k8s.api.core.v1.SecurityProfileOCI/baseProfile:
+- d507e049a3ca227f 4A75AAA7: Необовʼязковий базовий профіль, який середовище виконання контейнерів обʼєднує з профілем OCI.
+  40b60fc97e33401a 18d2a0f96af5067c A54: Підсумковий профіль дозволяє операцію, лише якщо її дозволяють обидва.
+  3040ed78f7650c20 f627391065bdc813 A53A32: Якщо поле пропущено, базовим є стандартний профіль середовища виконання контейнерів; базовий профіль типу Localhost замінює його.
+io.k8s.api.core.v1.SecurityProfileOCI/ref:
+- b4ec298252662e28 8AAA21: Посилання OCI на профіль.
+  66c1dad0b74fe404 e31f0b83df238db3 A161: Це має бути закріплене за дайджестом посилання в канонічній формі, registry/repository@<algorithm>:<digest>, з явно вказаним реєстром (наприклад, docker.io/library/profile, а не profile чи docker.io/profile).
+  98d19e1d1ed94224 ddb3103c0b3eeca5 A14: Теги відхиляються.
+  28dad4aa943bf97a 4ee2a5dcab630b91 A34: Алгоритмом дайджесту має бути sha256, sha384 або sha512.
+  f81098f45e938c5b 1b1f0638ad16e6a4 A27: Максимальна довжина — 1024 символи.
+  99e5f420ad61e1e9 ac2ec5a7159f157f A138: 'Секрети для завантаження збираються так само, як для образу контейнера: з облікових даних вузла та із секретів для завантаження образів, вказаних у службовому обліковому записі й у специфікації пода.'
+io.k8s.api.core.v1.SecurityProfileOCIBase:
+- 8aa833ab2dddbbf1 A7A6AAAA30AAA15: Задає базовий профіль для профілю безпеки OCI.
+io.k8s.api.core.v1.SecurityProfileOCIBase/localhostProfile:
+- a02dd1399de7aba5 9A62: Вказує, що слід використовувати базовий профіль, визначений у файлі на вузлі.
+  a9ac6b625715c59b 40b2c9d5ba3d4f0c A43: Щоб профіль працював, його потрібно заздалегідь налаштувати на вузлі.
+  55ed1636f42df384 b09ab60e482fa34d A99: Шлях має бути непорожнім і містити щонайбільше 4096 символів; він задається відносно теки профілів seccomp, налаштованої в kubelet, і не повинен виходити за її межі.
+  c3d2bad6b0c98c70 1499e47a9cbc6cbd A16A8: Потрібно задати, якщо type дорівнює "Localhost".
+  357c6105f56a4c36 b0ae6107a63894ad A3AAA20: НЕ можна задавати для жодного іншого типу.
+io.k8s.api.core.v1.SecurityProfileOCIBase/type:
+- fe1207709990ac35 48: Вид базового профілю, який буде застосовано.
+  baf3ec1f57940f25 3e8dd211b401f9ad A14: 'Допустимі варіанти:'
+- f2edbcfeba924354 52: вказує, що слід використовувати профіль, визначений у файлі на вузлі.
+  6beb6d89d2476737 a8520af3ad3e20ea A58: Для seccomp розташування файлу задається відносно <kubelet-root-dir>/seccomp.
+- 4d90dcb3c7287373 43: позначає стандартний профіль середовища виконання контейнерів.
 io.k8s.api.core.v1.Service:
 - a56407e0ff497b3c A183: 'Іменована абстракція програмного сервісу (наприклад, mysql), що має дві складові: локальний порт (наприклад, 3306), на якому проксі приймає зʼєднання, і селектор подів, які відповідатимуть на надіслані через проксі запити.'
 io.k8s.api.core.v1.Service/spec:
@@ -3183,6 +4022,10 @@ io.k8s.api.core.v1.Service/status:
   ab7c6eabc0596ecc f0fa8bd598cf121e A19: Заповнює система.
   0ea561633496c523 4fed3970dcc0d31d A7: Лише для читання.
   79f05b7f20033688 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- f5b3c8f048e14d3f 49: Останній зафіксований статус сервісу.
+  520e0ca8be555880 f0fa8bd598cf121e A19: Заповнює система.
+  c3fb1c11ca3a741e 4fed3970dcc0d31d A7: Лише для читання.
+  63c807f051d90075 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.ServiceAccount:
 - 05da40e5ba86b52a A6A19: 'Повʼязує між собою:'
 - 3203b1c849cff54e 64: імʼя облікового запису, зрозуміле користувачам і, можливо, суміжним системам
@@ -3225,12 +4068,22 @@ io.k8s.api.core.v1.ServiceList/items:
 - 3baf75b818617ccf A13: Список сервісів
 io.k8s.api.core.v1.ServicePort:
 - 55dc93c91e31128d A6A36: Відомості про порт сервісу.
+io.k8s.api.core.v1.ServicePort/appProtocol:
+- 22786bf07ad87e76 3A42: Прикладний протокол цього порту.
+  824b7062ede4a260 905be9877a56c7e2 A85: Це підказка, завдяки якій реалізації можуть надавати ширші можливості для відомих їм протоколів.
+  435f1856ea17791a f3bfae5dfa6d8a5a A23A20: Значення поля має відповідати стандартному синтаксису міток Kubernetes.
+  568473546343b230 b024a043b4926bca A19: 'Допустимі значення:'
 io.k8s.api.core.v1.ServicePort/name:
 - c4632686ef384fa4 A32: Імʼя цього порту в межах сервісу.
   5b0524f047b6e00e 56f4467b1a5a808e A10AAAAAAAA: Значення має бути у форматі DNS_LABEL.
   81168da3ed244fbe 50c9a23f7e2fcb7f A14A6A22: Усі порти в ServiceSpec повинні мати унікальні імена.
   f5760a683bf8d7fd adb7ccaa1516a78b A30A36A7A3: У точках доступу сервісу таке саме значення має бути в полі 'name' обʼєкта EndpointPort.
   4d3b37b8409f9230 6e25d4d6a5f1361a A16A6A25: Поле необовʼязкове, якщо в цьому сервісі визначено лише один ServicePort.
+- b694b92778e61c76 39: Імʼя цього порту в межах сервісу.
+  9c2e781b28359708 56f4467b1a5a808e A10AAAAAAAA: Значення має бути у форматі DNS_LABEL.
+  cb3baa2a0c48322a 50c9a23f7e2fcb7f A14A6A22: Усі порти в ServiceSpec повинні мати унікальні імена.
+  9ed988a026ba6aaf adb7ccaa1516a78b A30A36A7A3: У точках доступу сервісу таке саме значення має бути в полі 'name' обʼєкта EndpointPort.
+  423cb0cc8faf8906 6e25d4d6a5f1361a A16A6A25: Поле необовʼязкове, якщо в цьому сервісі визначено лише один ServicePort.
 io.k8s.api.core.v1.ServicePort/nodePort:
 - 3cf302fb932f7226 A53A3A5A3A7: Порт на кожному вузлі, через який надається доступ до цього сервісу, коли type дорівнює NodePort або LoadBalancer.
   f7d4aa21fba37d6a 3b5767bfec7b2650 A25: Зазвичай його призначає система.
@@ -3239,12 +4092,23 @@ io.k8s.api.core.v1.ServicePort/nodePort:
   8238053a8a7b42d1 48c5a40549efd044 A34A40: Якщо вказати це поле для сервісу, якому воно не потрібне, створити сервіс не вдасться.
   5c528f19f30ec3be 1b099d7693c0271c A32A40A3A5A6AA: Це поле буде очищено, якщо після оновлення сервіс його більше не потребуватиме (наприклад, через зміну типу з NodePort на ClusterIP).
   b769fda9f7ffd70a 6f043429f02677fc A73: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport'
+- a1dbe134d945a559 4A59A3A5A3A7: Порт на кожному вузлі, через який надається доступ до цього сервісу, коли type дорівнює NodePort або LoadBalancer.
+  94c055d969e0774b 3b5767bfec7b2650 A25: Зазвичай його призначає система.
+  e1d6d4b4bea2a945 0bb958f5c04ea759 A77: Якщо вказаний порт належить до допустимого діапазону й не зайнятий, буде використано саме його; інакше операція завершиться помилкою.
+  997d3a7fa71ccf68 8fed37b3ba8c3df6 A39A17: Якщо не вказано, порт буде виділено за умови, що він потрібен цьому сервісу.
+  82037f4e95551563 48c5a40549efd044 A34A40: Якщо вказати це поле для сервісу, якому воно не потрібне, створити сервіс не вдасться.
+  c4e8de31361e9508 1b099d7693c0271c A32A40A3A5A6AA: Це поле буде очищено, якщо після оновлення сервіс його більше не потребуватиме (наприклад, через зміну типу з NodePort на ClusterIP).
+  56864dd792400b7f 6f043429f02677fc A73: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport'
 io.k8s.api.core.v1.ServicePort/port:
 - 6dc6f8ec4a8e5bc7 A36: Порт, який відкриватиме цей сервіс.
+- 37560782fc005360 43: Порт, який відкриватиме цей сервіс.
 io.k8s.api.core.v1.ServicePort/protocol:
 - 1c6ae3a7598228eb A2AA19: IP-протокол цього порту.
   2a05494f3f0f861b e1999cc2cf52fc64 A7AAAAAA3AAAA: Підтримуються "TCP", "UDP" і "SCTP".
   725de316203433ff 9ffe818fc107bf8e A8AAA: Стандартно — TCP.
+- 7fbbc08b30194ed6 13AA19: IP-протокол цього порту.
+  c215206a1638fb98 e1999cc2cf52fc64 A7AAAAAA3AAAA: Підтримуються "TCP", "UDP" і "SCTP".
+  d6b74b92a7cee9a4 9ffe818fc107bf8e A8AAA: Стандартно — TCP.
 io.k8s.api.core.v1.ServicePort/targetPort:
 - 89f53767a233ea6a A57: Номер або імʼя порту, до якого потрібно звертатися в цільових подах сервісу.
   0121552eb816e752 2848550d3de5ea06 A23: Номер має бути в діапазоні від 1 до 65535.
@@ -3253,6 +4117,13 @@ io.k8s.api.core.v1.ServicePort/targetPort:
   3f26e3f2e6c28b0f 08d7f1038a94cc00 A60: Якщо не вказано, використовується значення поля 'port' (номер порту не змінюється).
   db0f620dbd389893 ef9a367b58121c25 A39AAA45: Для сервісів із clusterIP=None це поле ігнорується; його слід пропустити або задати в ньому те саме значення, що й у полі 'port'.
   f1743be9f39943a6 ba820525a965ebff A77: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service'
+- d5f0d00ddc25facb 6A66: Номер або імʼя порту, до якого потрібно звертатися в цільових подах сервісу.
+  2596d9b04905911c 2848550d3de5ea06 A23: Номер має бути в діапазоні від 1 до 65535.
+  f1a3a2157dca2ecd beac2120432c89ee A11AAAAAAAAAAA: Імʼя має бути у форматі IANA_SVC_NAME.
+  50b6e475205ba840 edf09390ec27d8b8 A53A17: Якщо це рядок, система шукатиме порт із таким імʼям у контейнерах цільового пода.
+  dd4e0e6abb836feb 08d7f1038a94cc00 A60: Якщо не вказано, використовується значення поля 'port' (номер порту не змінюється).
+  39e6ef4190839c78 ef9a367b58121c25 A39AAA45: Для сервісів із clusterIP=None це поле ігнорується; його слід пропустити або задати в ньому те саме значення, що й у полі 'port'.
+  f8cf806f0f3bc1cc ba820525a965ebff A77: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service'
 io.k8s.api.core.v1.ServiceSpec:
 - bcbf4c02da38df70 A6A51: Атрибути сервісу, які задає користувач.
 io.k8s.api.core.v1.ServiceSpec/allocateLoadBalancerNodePorts:
@@ -3365,13 +4236,24 @@ io.k8s.api.core.v1.ServiceSpec/loadBalancerIP:
   994bd14eff1967b0 e26911c398209ba5 A9A65: 'Застаріло: це поле визначено недостатньо чітко, і різні реалізації тлумачать його по-різному.'
   14b179fc17519a8c cc66af3ceceaa985 A46: Це поле робить конфігурацію непереносною й може не підтримувати двостековий режим.
   e5872934791be142 7fb72da7e2ceebe0 A68: Радимо використовувати анотації конкретної реалізації, якщо вони є.
+- 35000cd549388c90 4A7AA13A6A3A3A7: Застосовується лише до сервісів типу LoadBalancer.
+  40804a481cc1359a 250da8fe2a4c3630 A77A7AA26: Робота цієї функції залежить від того, чи дає хмарний провайдер змогу вказати loadBalancerIP під час створення балансувальника навантаження.
+  7dae18f843d52da9 0585d2b0ce58d126 A63: Це поле ігноруватиметься, якщо хмарний провайдер не підтримує цю функцію.
+- e26911c398209ba5 A9A65: 'Застаріло: це поле визначено недостатньо чітко, і різні реалізації тлумачать його по-різному.'
+  c155a31f9c8588df cc66af3ceceaa985 A46: Це поле робить конфігурацію непереносною й може не підтримувати двостековий режим.
+  43e864dac1b85770 7fb72da7e2ceebe0 A68: Радимо використовувати анотації конкретної реалізації, якщо вони є.
 io.k8s.api.core.v1.ServiceSpec/loadBalancerSourceRanges:
 - 34d738593314ed1c A129AA1: Якщо поле вказано й платформа його підтримує, балансувальник навантаження хмарного провайдера пропускатиме трафік лише від клієнтів із переліченими IP-адресами.
   e418c9924b0a2b89 822300ade9e4f59b A63: Це поле ігноруватиметься, якщо хмарний провайдер не підтримує цю функцію.
   aa9401f1191f2b62 5f4fa3f3b48febf1 A83: 'Докладніше: https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/'
+- 751ffb1efdacb109 4A7A5A5A129AA1: Якщо поле вказано й платформа його підтримує, балансувальник навантаження хмарного провайдера пропускатиме трафік лише від клієнтів із переліченими IP-адресами.
+  be8d14a7620cc04f 822300ade9e4f59b A63: Це поле ігноруватиметься, якщо хмарний провайдер не підтримує цю функцію.
+  b0e5715e08c020cc 5f4fa3f3b48febf1 A83: 'Докладніше: https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/'
 io.k8s.api.core.v1.ServiceSpec/ports:
 - 9ef26c27d90c5306 A40: Список портів, які відкриває цей сервіс.
   de743fcd135e61f8 669625faa14ee43c A88: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
+- 17f0cc82f4c35a9f 48: Список портів, які відкриває цей сервіс.
+  a60c0f69f9970afe 669625faa14ee43c A88: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 io.k8s.api.core.v1.ServiceSpec/publishNotReadyAddresses:
 - 65fe58060675f6c3 7A2A4A59A50: Вказує, що будь-який агент, який працює з точками доступу цього сервісу, має ігнорувати всі ознаки готовності чи неготовності.
   16bf85af8a6ee13e 998c8ede3f1398d4 A41A7A3A7A17AAAAAA13A31: Це поле задають насамперед для того, щоб сервіс без кластерної IP-адреси (headless), який належить до StatefulSet, публікував записи DNS SRV своїх подів і поди могли виявляти один одного.
@@ -3383,6 +4265,11 @@ io.k8s.api.core.v1.ServiceSpec/selector:
   079b3cf045452710 cb7da28433bf7d39 A17A6AAA3A6A3A7: Застосовується лише до типів ClusterIP, NodePort і LoadBalancer.
   07ca60ef92d1f0fa 4cc682e5d839b148 A14A7A3: Ігнорується, якщо type дорівнює ExternalName.
   7a867ed2da4b32f3 2680a69be0dc7e59 A61: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/'
+- 51034045d4b7a80c 76: Спрямовує трафік сервісу до подів, у яких ключі та значення міток відповідають цьому селектору.
+  8aaf0c2ae07ea997 c141c14f41b7d047 A85A22: Якщо поле порожнє або його немає, вважається, що точками доступу сервісу керує зовнішній процес, і Kubernetes їх не змінюватиме.
+  80df436bef119620 cb7da28433bf7d39 A17A6AAA3A6A3A7: Застосовується лише до типів ClusterIP, NodePort і LoadBalancer.
+  6592eb94dc15ca80 4cc682e5d839b148 A14A7A3: Ігнорується, якщо type дорівнює ExternalName.
+  29fb92849b294393 2680a69be0dc7e59 A61: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/'
 io.k8s.api.core.v1.ServiceSpec/sessionAffinity:
 - 8e951de88a104b62 A7A5AA3A3: Підтримує "ClientIP" і "None".
   055575b2e31ac4dd 0ae02eff663d66c8 A28: Забезпечує спорідненість сеансу.
@@ -3392,6 +4279,12 @@ io.k8s.api.core.v1.ServiceSpec/sessionAffinity:
   80a964ccf043e80f 669625faa14ee43c A88: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 - fe444ba63dabdbd3 5A5AA5: задає спорідненість сеансу за IP-адресою клієнта.
 - ada211e789019997 17: означає, що спорідненості сеансу немає.
+- 58dd059a1df1fd57 7A15A5AA3A3: Підтримує "ClientIP" і "None".
+  c90217adc7d63100 0ae02eff663d66c8 A28: Забезпечує спорідненість сеансу.
+  c1b6e973024de741 b15ab0e6fc7605b2 A11AA20: Вмикає спорідненість сеансу за IP-адресою клієнта.
+  535c9d57fcf90cc5 c11957940658a3a6 A5A5AA2A3: Має бути ClientIP або None.
+  52c81baf0af1c01d 91b509a8891c7e2b A9A3: Стандартно — None.
+  98c1b363e447b958 669625faa14ee43c A88: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 io.k8s.api.core.v1.ServiceSpec/sessionAffinityConfig:
 - 1b74d3735b6bfb62 7A7A47: Налаштування спорідненості сеансу.
 io.k8s.api.core.v1.ServiceSpec/trafficDistribution:
@@ -3459,10 +4352,14 @@ io.k8s.api.core.v1.TCPSocketAction:
 - 19f5f8c9e1978293 AAAA5A43: Дія, що полягає у відкритті сокета
 io.k8s.api.core.v1.TCPSocketAction/host:
 - 724b9f49825b2e1f A7A34AA: 'Необовʼязкове поле: імʼя хоста, до якого потрібно підключитися; стандартно — IP-адреса пода.'
+- 5e5df727b7cacb0b 52AA: Необовʼязкове імʼя хоста, до якого потрібно підключитися; стандартно — IP-адреса пода.
 io.k8s.api.core.v1.TCPSocketAction/port:
 - 8bbcb29d696fa23a A42: Номер або імʼя порту контейнера, до якого потрібно звернутися.
   0c97671b32391f3e 2848550d3de5ea06 A23: Номер має бути в діапазоні від 1 до 65535.
   5543c85997555829 beac2120432c89ee A11AAAAAAAAAAA: Імʼя має бути у форматі IANA_SVC_NAME.
+- e015ae6cf3fb52aa 52: Номер або імʼя порту контейнера, до якого потрібно звернутися.
+  847bf8391ea07a89 2848550d3de5ea06 A23: Номер має бути в діапазоні від 1 до 65535.
+  e9f56f9247d73c29 beac2120432c89ee A11AAAAAAAAAAA: Імʼя має бути у форматі IANA_SVC_NAME.
 io.k8s.api.core.v1.Taint:
 - 9a8b09cd81ad7559 A10A58A4: Вузол із цією позначкою taint впливає на кожен под, який не має до неї толерантності, так, як задано в полі "effect".
 io.k8s.api.core.v1.Taint/effect:
@@ -3475,15 +4372,20 @@ io.k8s.api.core.v1.Taint/effect:
   1e88c917b3d4470b cf74ad549028ce09 A21: За дотримання цього правила відповідає планувальник.
 - e55c893cc96205b1 A3A4A5A1A119: 'Діє як TaintEffectNoSchedule, але без повної заборони: планувальник лише намагається не розміщувати нові поди на вузлі.'
   27f43fe648fb282b cf74ad549028ce09 A21: За дотримання цього правила відповідає планувальник.
+- 0cd1a43b0fff8293 58: Ефект позначки taint для подів, які не мають до неї толерантності.
+  2730ea3e32c97d56 d0a3630555bbec7f A7: Обовʼязкове поле.
+  a4a9fc61a193cb80 e24de4490dc8c0b4 A14A1A7A5A1A10A1A6: 'Допустимі ефекти: NoSchedule, PreferNoSchedule і NoExecute.'
 io.k8s.api.core.v1.Taint/key:
 - d0a3630555bbec7f A7: Обовʼязкове поле.
   7858fe67efe8bfd0 96ebab7c71237adf A28: Ключ позначки taint, яку буде застосовано до вузла.
+- a03e39297f1d900d 34A7A28: Ключ позначки taint, яку буде застосовано до вузла. Обовʼязкове поле.
 io.k8s.api.core.v1.Taint/timeAdded:
 - 623684600c19d76d A3A44: Час додавання позначки taint.
 - 623684600c19d76d A3A44: Час додавання позначки taint.
   069a15282c016493 3309ee8cea11054c A17A1A12: Записується лише для позначок taint з ефектом NoExecute.
 io.k8s.api.core.v1.Taint/value:
 - 004737acda4c764d A38: Значення, що відповідає ключу позначки taint.
+- cde1d4a401e97356 46: Значення, що відповідає ключу позначки taint.
 io.k8s.api.core.v1.Toleration:
 - d4879ea9cc20e36b A9A104: Под, до якого додано цей обʼєкт Toleration, має толерантність до будь-якої позначки taint, що відповідає трійці <key,value,effect> за оператором зіставлення <operator>.
 io.k8s.api.core.v1.Toleration/effect:
@@ -3639,6 +4541,7 @@ io.k8s.api.core.v1.Volume/glusterfs:
 - 6e2169c4b2a179f6 20A45: Том Glusterfs, змонтований на хості на час існування пода.
   ad991ed701b83f59 519120f86ac5f5a3 A9A64: 'Застаріло: тип тому Glusterfs не рекомендовано використовувати, а вбудований (in-tree) тип glusterfs більше не підтримується.'
   76c90806831c72e6 9e923b9eab3bc5b8 A40AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/glusterfs/README.md'
+- 519120f86ac5f5a3 A9A64: 'Застаріло: тип тому Glusterfs не рекомендовано використовувати, а вбудований (in-tree) тип glusterfs більше не підтримується.'
 io.k8s.api.core.v1.Volume/hostPath:
 - 001f87adee468f0f 4A91: Наявний файл або тека на хості, до яких контейнер отримує прямий доступ.
   cff585fdf0f5d344 d0848a57a8d869aa A89: Здебільшого це використовують для системних агентів або інших привілейованих компонентів, яким дозволено бачити хост.
@@ -3691,17 +4594,21 @@ io.k8s.api.core.v1.Volume/nfs:
 io.k8s.api.core.v1.Volume/persistentVolumeClaim:
 - d1e0f13d17e4d07c 10A5A4A5A28A9A5A22: Посилання на PersistentVolumeClaim у тому самому просторі імен.
   7288a67030744829 503a548837497cff A82: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims'
+- 63b3e7a2e10a02b1 10A5A27A9A5A22: Посилання на PersistentVolumeClaim у тому самому просторі імен.
+  c8792ede4ca429c8 503a548837497cff A82: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims'
 io.k8s.api.core.v1.Volume/projected:
 - 3b4ff8843eb739a8 62AAA: Елементи проєцьованого тому, який обʼєднує ресурси Secret, ConfigMap і downward API
 io.k8s.api.core.v1.Volume/rbd:
 - 86dbec30ef1df298 14A4A4A42: Том Rados Block Device, змонтований на хості на час існування пода.
   aa5cefb0297ad265 79f79e0c3b0a7b50 A9AAA50: 'Застаріло: тип тому RBD не рекомендовано використовувати, а вбудований (in-tree) тип rbd більше не підтримується.'
+- 79f79e0c3b0a7b50 A9AAA50: 'Застаріло: тип тому RBD не рекомендовано використовувати, а вбудований (in-tree) тип rbd більше не підтримується.'
 io.k8s.api.core.v1.Volume/secret:
 - 3431d99482ae7413 51: Обʼєкт Secret, даними з якого слід заповнити цей том.
   4f203be79f1ed2b0 ba338c3839a7f576 A56: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#secret'
 io.k8s.api.core.v1.Volume/storageos:
 - 857dfe9791638c60 7AA11A6AA26A14: Том StorageOS, приєднаний до вузлів Kubernetes і змонтований на них.
   09a80721b4a08cf1 abd56a2ffadf5654 A9A6AA56: 'Застаріло: тип тому StorageOS не рекомендовано використовувати, а вбудований (in-tree) тип storageos більше не підтримується.'
+- abd56a2ffadf5654 A9A6AA56: 'Застаріло: тип тому StorageOS не рекомендовано використовувати, а вбудований (in-tree) тип storageos більше не підтримується.'
 io.k8s.api.core.v1.VolumeDevice:
 - 7d152a1371e41768 6A55: Описує, як неформатований блоковий пристрій підключається всередині контейнера.
 io.k8s.api.core.v1.VolumeDevice/devicePath:
@@ -3710,6 +4617,8 @@ io.k8s.api.core.v1.VolumeDevice/name:
 - 26307ee3be6c949a 33A5A12: Має збігатися з імʼям persistentVolumeClaim у поді
 io.k8s.api.core.v1.VolumeHealthCondition:
 - 561c949fcce77af9 A5A5A60: Несправність тому, про яку надійшло повідомлення.
+- 376f931ab2ef2e31 A5A5A52: Умова справності тому, про яку надійшло повідомлення.
+  a9f0554a1cdd84fd 8087fb759447e543 A9AAA52: І под, і PVC використовують цей тип, щоб повідомляти про справність тому у своїх полях статусу.
 io.k8s.api.core.v1.VolumeHealthCondition/message:
 - 253e9ad03aef1f3f 34: Опис, зрозумілий людині.
   c9fb3caa7fe13510 0b74c37abe0ba989 A38: Максимальна дозволена довжина повідомлення — 1024 байти.
@@ -3723,14 +4632,36 @@ io.k8s.api.core.v1.VolumeHealthCondition/status:
 - 58259a62b77d6b72 A36: '"Inaccessible": до тому неможливо отримати доступ.'
 - 493e9f8851166597 A50: '"Degraded": том працює з обмеженими можливостями.'
 - d2510fcb321f2b42 A3A37: '"DataLoss": у томі виявлено втрату даних.'
+- 2f75776047b5a801 41: Машиночитана категорія справності.
+  928ac0d0fba577d0 0f48bb7964b96017 A16: 'Можливі значення:'
+- 78f1c2d5c5a6a018 A53A25: '"Unknown": драйвер повідомив невідомий статус справності або статус, якого Kubernetes не розпізнає.'
+  69ad992ddba0ee6d 915970f7115b176e A34: Том не можна вважати справним.
+- a487e27d30796c92 A24: '"Healthy": том справний.'
+- a21bf0ea1d717d24 A45A5A5A5A6AAA10: Це поле допускає, що зі змінами специфікації CSI до переліку VolumeHealthStatusType додаватимуться нові значення.
+  bd44a35c2974bd55 abb543d0be77a265 A16AAA33A32: Майбутня версія драйвера CSI може повідомляти про умови справності, не відомі компонентам Kubernetes.
+- 05d2ae4dbe2e5804 A44A5A5A5A32: Компонент, який записує дані й не вміє обробляти отримане нове значення VolumeHealthStatusType, може класифікувати статус як невідомий.
+- 5e861df3d1335581 A36A5A5A5A3AAAA35: Компонент, який читає дані й не вміє обробляти нове значення VolumeHealthStatusType, МАЄ використовувати його лише для звітування про справність.
+- 283b70d6d8fc50a5 43: означає, що в томі виявлено втрату даних.
+- 5362f098aa87d819 55: означає, що том працює, але з обмеженими можливостями.
+- 12fc4cf3b848041a 52: означає, що том справний і проблем із ним немає.
+- 5c6291036f106e7e 34: означає, що до тому неможливо отримати доступ.
+- 97ffd4aa3b4406fa 60A25: означає, що драйвер повідомив невідомий статус справності або статус, якого Kubernetes не розпізнає.
+  127a5dc923add0ff 915970f7115b176e A34: Том не можна вважати справним.
 io.k8s.api.core.v1.VolumeHealthStatus:
 - c5c2157f4398f295 A5A5A53AAA16: Відомості про справність тому, отримані від втулка контролера CSI.
+- 931dea2a307453eb A5A5A51AAA22: Відомості про справність тому, отримані від втулка контролера CSI або втулка CSI на вузлі.
 io.k8s.api.core.v1.VolumeHealthStatus/healthConditions:
 - e58df028e9d79e55 50AAA16: Набір несправностей, про які повідомив втулок контролера CSI.
   8c7eda6d905aafea 6f52c592b23dac71 A33: Порожній список означає, що несправностей немає.
   041766e75b659e68 96af74948b026d28 A28: У списку може бути щонайбільше 16 несправностей.
+- 7d5951d1782c9f8e 6A46AAA6: Набір умов справності, про які повідомив втулок CSI.
+  0e050acc4945e782 96af74948b026d28 A28: Можна повідомити щонайбільше про 16 умов.
+  e55fe081338cb2fe 1fc9bcc72bbf5fa7 A18AAA59: Порожній список означає, що драйвер CSI або не підтримує відомостей про справність томів, або ще не надав їх.
+  130004a33b84c3d4 4a270fbba8086fee A52A25: Якщо драйвер підтримує відомості про справність томів і том справний, повідомляється умова Healthy.
 io.k8s.api.core.v1.VolumeHealthStatus/lastTransitionTime:
 - 958749ba8df796a4 4A9A47: Час, коли вперше зʼявився поточний набір умов.
+- 97dbe79c53e0401d 4A9A54: Час, коли вперше зʼявився поточний набір пар (status, reason).
+  10d1533cb465bbc7 177054dff64cb119 4A9A54A15: Значення lastTransitionTime не змінюється, якщо в healthConditions змінюється лише повідомлення (message).
 io.k8s.api.core.v1.VolumeMount:
 - bd64f27c982a0e47 A5A25A21: Монтування тому всередині контейнера.
 io.k8s.api.core.v1.VolumeMount/bindMountOptions:
@@ -3743,6 +4674,7 @@ io.k8s.api.core.v1.VolumeMount/mountPath:
 - 1444fbfc3e428580 A52: Шлях усередині контейнера, за яким слід змонтувати том.
   c136dd7af4256f05 c3cfce3b9fa0cc46 A13: Не повинен містити ':'.
 - 1444fbfc3e428580 A52: Шлях усередині контейнера, за яким слід змонтувати том.
+- cb01dffbf582e2e6 5A61: Шлях усередині контейнера, за яким слід змонтувати том.
 io.k8s.api.core.v1.VolumeMount/mountPropagation:
 - 2ac74774ec858204 5A84: Визначає, як монтування поширюються від хоста до контейнера й у зворотному напрямку.
   b3611ed328ff6702 de5c8035ef853ac3 A9A4A10A9: Якщо не задано, використовується MountPropagationNone.
@@ -3756,9 +4688,12 @@ io.k8s.api.core.v1.VolumeMount/mountPropagation:
   21254036c358a165 d6831421e06b453d A37A15: Зауважте, що цей режим відповідає "private" у термінології Linux.
 io.k8s.api.core.v1.VolumeMount/name:
 - 221264ae41296c09 A15A6A5: Має збігатися з імʼям (Name) одного з томів.
+- 6fd304965acd5362 16A6A5: Має збігатися з імʼям (Name) одного з томів.
 io.k8s.api.core.v1.VolumeMount/readOnly:
 - ac20eeccbc3aeabd A56: Якщо true, том монтується лише для читання, інакше (false або не вказано) — для читання й запису.
   96d565256aa5014d 091922e67c5d0453 A14: Стандартно — false.
+- 2d7784716dadbdf1 4A60: Якщо true, том монтується лише для читання, інакше (false або не вказано) — для читання й запису.
+  ab012184e093596b 091922e67c5d0453 A14: Стандартно — false.
 io.k8s.api.core.v1.VolumeMount/recursiveReadOnly:
 - 5c24b84065b0a99f A8A3A59: Визначає, чи слід застосовувати режим «лише для читання» до монтувань рекурсивно.
 - 37e7a883e2184b05 A1A3A51: Якщо ReadOnly дорівнює false, це поле не має сенсу, і його не можна вказувати.
@@ -3770,11 +4705,17 @@ io.k8s.api.core.v1.VolumeMount/recursiveReadOnly:
 io.k8s.api.core.v1.VolumeMount/subPath:
 - b7e66f11569cde57 A61: Шлях до тієї частини тому, яку слід змонтувати в контейнер.
   78951a5a6e644c7e edfd70dd83c06fe2 A20: Стандартно — "" (корінь тому).
+- 75e2be7080301042 3A70: Шлях до тієї частини тому, яку слід змонтувати в контейнер.
+  0c88d2d3a0e41ef2 edfd70dd83c06fe2 A20: Стандартно — "" (корінь тому).
 io.k8s.api.core.v1.VolumeMount/subPathExpr:
 - 98340274679e31a8 A69: Шлях (із підставлянням змінних) до тієї частини тому, яку слід змонтувати в контейнер.
   f93a20ce469f1e07 917981583d84f2ba A17A2A35AAAAAAA40: Діє подібно до SubPath, але посилання на змінні середовища $(VAR_NAME) замінюються значеннями із середовища контейнера.
   97cbdca758e124fc edfd70dd83c06fe2 A20: Стандартно — "" (корінь тому).
   c066494415f92b2c 96e7f3670379edc0 A2A3A6A2A23: SubPathExpr і SubPath взаємовиключні.
+- 77c665e0af2af875 3A3A78: Шлях (із підставлянням змінних) до тієї частини тому, яку слід змонтувати в контейнер.
+  a0874eba37730e3f 917981583d84f2ba A17A2A35AAAAAAA40: Діє подібно до SubPath, але посилання на змінні середовища $(VAR_NAME) замінюються значеннями із середовища контейнера.
+  0a4bbb0d7d59d1a0 edfd70dd83c06fe2 A20: Стандартно — "" (корінь тому).
+  63d0fd7c22f0bb21 96e7f3670379edc0 A2A3A6A2A23: SubPathExpr і SubPath взаємовиключні.
 io.k8s.api.core.v1.VolumeMountStatus:
 - 38856c372608b579 A5A4A30: Статус монтування томів.
 io.k8s.api.core.v1.VolumeMountStatus/mountPath:
@@ -3821,6 +4762,7 @@ io.k8s.api.core.v1.VolumeProjection/podCertificate:
   5e0f48163ee14173 20fdf403a339b772 A119: Якщо читання збігеться в часі з ротацією сертифіката, прочитані приватний ключ і кінцевий сертифікат можуть не відповідати один одному.
   b8125c67122396b6 32d62a870ec88a4a A76: Застосунок має виявляти це й перечитувати файли, доки ключ і сертифікат не будуть узгоджені.
 - 19d77478512dc56f A143: Вказаний підписувач сам вибирає формат сертифіката; як користуватися його сертифікатами, описано в документації до реалізації підписувача.
+- d14e184bae9b6edb 3A102AAA14: Проєціює набір облікових даних (приватний ключ і ланцюжок сертифікатів) з автоматичною ротацією; з ним под може працювати як клієнт або сервер TLS.
 io.k8s.api.core.v1.VolumeProjection/secret:
 - ec3ebe0ca1065759 44: Відомості про дані Secret, які потрібно спроєціювати
 io.k8s.api.core.v1.VolumeProjection/serviceAccountToken:
@@ -3853,6 +4795,8 @@ io.k8s.api.core.v1.WeightedPodAffinityTerm:
 io.k8s.api.core.v1.WeightedPodAffinityTerm/podAffinityTerm:
 - d0a3630555bbec7f A7: Обовʼязкове поле.
   d5a94ce58723a5cc 7b418c0ffd873ca5 A51: Умова спорідненості подів, повʼязана з відповідною вагою.
+- 77a0e9c7ab484fbf 3A7A57: Умова спорідненості подів, повʼязана з відповідною вагою.
+  c24dc72123eb94dd d0a3630555bbec7f 8: Обовʼязкове поле.
 io.k8s.api.core.v1.WeightedPodAffinityTerm/weight:
 - ac46b4e1f3c0507e 47A7A13: Вага (від 1 до 100), що враховується в разі збігу з відповідним podAffinityTerm.
 io.k8s.api.core.v1.WindowsSecurityContextOptions:
@@ -3870,6 +4814,10 @@ io.k8s.api.core.v1.WindowsSecurityContextOptions/runAsUserName:
   656d0bb801628d3c bc5b8f562849c65f A53: Якщо не вказано, стандартно — користувач із метаданих образу.
   9ac3d7a8bc82d385 ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
   1232425902bab701 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
+- 127320345dc27f8c 3A1A3A8A3A5A45: Імʼя користувача Windows (UserName), під яким запускається точка входу процесу контейнера.
+  c54af225f87ddf08 bc5b8f562849c65f A53: Якщо не вказано, стандартно — користувач із метаданих образу.
+  69f413d017bf059a ea893e070db97479 A13A2A7A6: Це значення також можна задати в PodSecurityContext.
+  f5b4e6f47ecaf36f 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: Якщо задано і в SecurityContext, і в PodSecurityContext, перевагу має значення із SecurityContext.
 io.k8s.api.core.v1.WorkloadReference:
 - a4387107603c79a4 A7A21A16A2A19A11: Ідентифікує обʼєкт Workload і групу PodGroup, до яких належить под.
   e9c01a662a4c34ed 34e13452912d24e4 A69: Ці дані потрібні планувальнику, щоб розміщувати поди з урахуванням робочого навантаження.

@@ -14,6 +14,14 @@ io.k8s.api.scheduling.v1.PriorityClass/value:
   797e0d6081ae5c19 6f68379eec69d8cc A81: Це фактичний пріоритет, який отримують поди, коли в їхній специфікації вказано імʼя цього класу.
 io.k8s.api.scheduling.v1.PriorityClassList:
 - 1467d399cc42d5bc A7A4A33: Колекція класів пріоритету.
+io.k8s.api.scheduling.v1.WorkloadTopologyConstraint:
+- 8cb35746037d36ec A7A7A78: Топологічне обмеження для групи подів, якою керує контролер робочого навантаження.
+io.k8s.api.scheduling.v1.WorkloadTopologyConstraint/key:
+- 6328a5960ce08052 61: Ключ мітки вузла, яка позначає домен топології.
+  f6c95633339dde7f 6ade9107c1253ff3 A15A2A6A8A2A46: Усі поди в PodGroup (або CompositePodGroup) потрібно розмістити разом в одному екземплярі домену.
+  1580bc40fcf41fab 8b50706616fe496c A82: Різні групи можуть потрапити в різні екземпляри домену, навіть якщо походять від того самого шаблону.
+  9bb3030ec66b9f39 4f525ae0371bb09a A89A2A4A8A2A29: Вузли, на яких цієї мітки немає або її значення порожнє, не належать до жодного екземпляра домену, тож поди з PodGroup/CompositePodGroup не можна запланувати на них.
+  1e4bac7291dbb8a5 b9566d4018b387f5 A31: 'Приклади: "topology.kubernetes.io/rack"'
 io.k8s.api.scheduling.v1alpha1.PodGroup:
 - 9a87173fcb823d7a A2A51: Набір подів зі спільною політикою планування.
 io.k8s.api.scheduling.v1alpha1.PodGroup/name:
@@ -313,8 +321,41 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupStatus/conditions:
 - e1a7d4884bf63162 A17A8A2A4A8A17: 'Відомі причини для умови CompositePodGroupInitiallyScheduled:'
 io.k8s.api.scheduling.v1alpha3.SingleCompositeDisruptionMode:
 - ea5781b72502ca7c A5A8A9A33A8A2A42: Означає, що розлад або витіснення допустимі для кожного дочірнього елемента CompositePodGroup незалежно від інших.
+io.k8s.api.scheduling.v1alpha3.TopologyConstraint/key:
+- 6328a5960ce08052 61: Ключ мітки вузла, яка позначає домен топології.
+  8b0b482083084462 d2f9378e390368cf A15A2A46: Усі поди в PodGroup потрібно розмістити разом в одному екземплярі домену.
+  6a5824a49316369a cf688def528f2005 A8A2A65A2A4A7: Різні обʼєкти PodGroup можуть потрапити в різні екземпляри домену, навіть якщо походять від того самого PodGroupTemplate.
+  9fbe99762a863841 f56ff34327dcfe85 A89A2A29: Вузли, на яких цієї мітки немає або її значення порожнє, не належать до жодного екземпляра домену, тож поди з PodGroup не можна запланувати на них.
+  15b0727d317e9b94 b9566d4018b387f5 A31: 'Приклади: "topology.kubernetes.io/rack"'
 io.k8s.api.scheduling.v1beta1.AllDisruptionMode:
 - 1f09f7d6cb9e983b A2A9A50: Вказує, що розлад допустимий лише для всіх дочірніх елементів разом.
+io.k8s.api.scheduling.v1beta1.CompositeGangSchedulingPolicy/minGroupCount:
+- 891fddc2408464d2 3A4A116: Мінімальна кількість дочірніх груп, які водночас мають бути вже заплановані або придатні до планування, щоб планувальник допустив усю групу.
+  ab9fad684a4f058d bb17e2c356bc2ecc A23: Значення має бути додатним цілим числом.
+  9d8342c1371d0bcc 83d208c3f4e390cc A41: Це поле можна змінювати, щоб масштабувати робоче навантаження.
+- 5f62f32938bfa6a9 A56: Зауважте, що планувальник працює за моделлю кінцевої узгодженості (eventual consistency).
+  4f706e2a4955381d ff65f6fdaa2f5079 A11A4A75: Зміни minGroupCount поширюються із затримкою, тож можуть впливати на рішення планувальника не відразу.
+  dc4fd93349adbf42 3b404c106a3b89aa A4A4A102: Якщо оновити minGroupCount під час циклу планування цієї групи, нове значення може набути чинності лише в наступному циклі.
+  e64b62b0a93a20e3 b82d4b00e90a5a9c A10A4A142: 'Крім того, minGroupCount враховується лише під час планування: зміни цього поля стосуються тільки подів, які розглядатимуться в наступних циклах, і не впливають на вже заплановані.'
+io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy:
+- 4428cfa303e533d3 A8A2A4A9A42A8A2A4: Конфігурація планування для обʼєкта CompositePodGroup.
+  a8d0fa63e07c744d 5dd9d013ae92b088 A24: Потрібно задати рівно одну політику.
+  6cc56df1e8857676 288acce95ce0e6ab A48A6A8: Політику вибирають під час створення, задаючи поле Basic або Gang.
+  e3f8ec6d75ab4237 2bc81ec7400969d3 A2A8A2A35: Після створення CompositePodGroup змінити його політику не можна.
+  5295ed464e478f3a ed89958e4010ebbe A80: Після створення можна оновлювати ті поля вибраної політики, для яких це дозволено.
+io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy/basic:
+- 72d266ad0999116f 77: Вказує, що групи цієї складеної групи слід планувати незалежно.
+  71a1f6bd85b38007 6fd2e87bf4b5f0cc A97: Якщо задати це поле під час створення групи, для неї діятиме базове планування; згодом змінити це поле не можна.
+io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy/gang:
+- 53a43f20ba7e3ac7 89: Вказує, що групи цієї складеної групи слід планувати за принципом «усе або нічого».
+  99d1b149dbe3835d 3689d87a34cff181 A99: Якщо задати це поле під час створення групи, для неї діятиме групове планування (gang scheduling); згодом це поле не можна ні задати, ні вилучити.
+  637617fa7fb8685c 903fe5b293755fe3 A5A4A15A51: Поле minGroupCount у політиці планування Gang можна змінювати й після створення групи.
+io.k8s.api.scheduling.v1beta1.CompositePodGroupStatus/conditions:
+- 010290ec88bb333f A8A37A8A2A33: '"Scheduled": усі обовʼязкові дочірні групи й поди цього CompositePodGroup успішно заплановано.'
+- 15bf09dab0acf670 A12A2A8A2A51A4A63: '"Unschedulable": піддерево CompositePodGroup не вдалося розмістити, наприклад через невиконану вимогу minGroupCount, обмеження розміщення або недостатню ємність для його дочірніх груп.'
+- 37f4028fadf926c3 A8A2A4A4A2A8A2A77: '"CompositePodGroupError": CompositePodGroup неможливо запланувати через недопустиму структуру групи, яку виявила перевірка під час виконання.'
+  ba7cdf89ec755dd7 71e4773c8f47bd50 A122A8: Поле `message` описує конкретне порушення структури (як-от виявлений цикл, перевищення максимальної глибини 5 або посилання на кілька різних обʼєктів Workload).
+- 44f47305a000cbce A9A1A8A2A8A2A57A8A2A5A2A7A3: '"PreemptionByScheduler": планувальник витіснив CompositePodGroup, щоб звільнити місце для обʼєктів CompositePodGroup, PodGroup або подів із вищим пріоритетом.'
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate:
 - eddb43d24db4c148 A8A2A4A30A8A2A25: Шаблон обʼєкта CompositePodGroup із політикою планування.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/compositePodGroupTemplates:
@@ -345,11 +386,17 @@ io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/priority:
   3ece5eb4ce19d0f4 dbbc02d8bf4d1797 A43A7A4A3: Контролер допуску заповнює це поле на основі PriorityClassName.
   1f112ee215b779a0 8a09108236d0e20b A36: Що більше значення, то вищий пріоритет.
   941234c2ccda76ab b42f8eab4ad6d16b A19: Це поле незмінне.
+- 34eda90eae371aa3 71: Значення пріоритету складених груп подів, створених із цього шаблону.
+  a7559d2fcca6d936 b74b05a1d0c2a54a A73: Різні компоненти системи використовують це поле, щоб визначити пріоритет складеної групи подів.
+  c997bceb21bf9857 8a09108236d0e20b A36: Що більше значення, то вищий пріоритет.
+  57b5c58d032d8781 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/priorityClassName:
 - 0285c5a7d70ba90a 8A4A100: Пріоритет, який слід враховувати під час планування складеної групи подів, створеної з цього шаблону.
   46bae437e5bed02a 457ce252b6e28315 A94: Якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас пріоритету, якщо такий існує.
   195c8bf6dff1d79c e97f4109db191eba A77: Інакше пріоритет складених груп подів, створених із цього шаблону, дорівнюватиме нулю.
   db1e841f943dc238 b42f8eab4ad6d16b A19: Це поле незмінне.
+- 0285c5a7d70ba90a 8A4A100: Пріоритет, який слід враховувати під час планування складеної групи подів, створеної з цього шаблону.
+  e6f86d08fae0819a b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/schedulingConstraints:
 - 439f7a9cc9160bb8 10A63A8A2A4A7: Необовʼязкові обмеження планування (наприклад, топологічні) для цього CompositePodGroupTemplate.
   6c3d3ac9f61ae57f b42f8eab4ad6d16b A19: Це поле незмінне.
@@ -403,6 +450,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupSpec/priority:
   e05099428a8eb7d7 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/priorityClassName:
 - 7fb5bd6d90a2250a 8A4A69A52A2A4A7A46A7A4A5A2A4A104A38A19: Пріоритет, який слід враховувати під час планування цієї групи подів. Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate. Інакше його значення перевіряється й визначається подібно до PriorityClassName у PodGroupTemplate (тобто якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас за його наявності; інакше пріоритет групи подів дорівнюватиме нулю). Це поле незмінне.
+- 276da0dc326357ce 8A4A69A52A2A4A7A46A7A4A5A100A38A19: Пріоритет, який слід враховувати під час планування цієї групи подів. Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate. Інакше його значення перевіряється й визначається подібно до PriorityClassName у подах (тобто якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас за його наявності; інакше пріоритет групи подів дорівнюватиме нулю). Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/resourceClaims:
 - 5ca33153a82e23c2 A38AAAA7A7A25: Це бета-поле, яке потребує ввімкненої функціональної можливості DRAWorkloadResourceClaims.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/schedulingPolicy:
@@ -415,6 +463,9 @@ io.k8s.api.scheduling.v1beta1.PodGroupStatus/conditions:
 - d19b1e2ee1ec7b4c A2A4A8A8A55: '"PodGroupInitiallyScheduled": вказує, чи задоволено вимогу планування.'
   59f627a51e265ecb a67e85972a10fff3 A29A47A69: Щойно ця умова набуває статусу True, вона вже ніколи не повертається до False (цей стан остаточний), навіть якщо згодом поди буде виселено й обмеження групи більше не виконуватимуться.
 - 4d46e55dbf79c45b A17A2A4A8A17: 'Відомі причини для умови PodGroupInitiallyScheduled:'
+- 7363b141ca234df6 A8A19A2A33: '"Scheduled": усі обовʼязкові поди в PodGroup успішно заплановано.'
+- c184a4e37c4d17f9 A2A4A4A2A2A150: '"PodGroupError": PodGroup неможливо запланувати через недопустиму конфігурацію групи, яку виявила перевірка під час виконання (як-от суперечливі імена планувальників або конфлікти пріоритетів чи політик витіснення).'
+- 9a5facba64d61907 A9A1A8A2A2A57A8A2A5A2A7A3: '"PreemptionByScheduler": планувальник витіснив PodGroup, щоб звільнити місце для обʼєктів CompositePodGroup, PodGroup або подів із вищим пріоритетом.'
 io.k8s.api.scheduling.v1beta1.PodGroupStatus/resourceClaimStatuses:
 - 05c616003989d0ae 8A4A31: Статус заявок на ресурси.
 io.k8s.api.scheduling.v1beta1.PodGroupTemplate/disruptionMode:
@@ -451,6 +502,11 @@ io.k8s.api.scheduling.v1beta1.WorkloadSpec/compositePodGroupTemplates:
   9803f3dbb62c609a b42f8eab4ad6d16b A19: Це поле незмінне.
   7332ef86183bd5c7 4ca1e5ab14c19768 A11A8A2A4A11A2A4A17: Потрібно задати рівно одне з полів CompositePodGroupTemplates і PodGroupTemplates.
 - a92416d2d355bfc0 A25A8A2A24: Це поле використовується, лише коли ввімкнено функціональну можливість CompositePodGroup.
+- 12324b3b9d6402ab 9A2A4A19A8A2A26A7: Список шаблонів CompositePodGroup, з яких складається Workload.
+  e155912b99fc19ba 291e112a64862f72 A28: Максимальна кількість шаблонів — 8.
+  0362a6a626362fec a17aa5109c4fddb3 A55: Після створення робочого навантаження шаблони не можна додавати чи вилучати.
+  b15241d4101bb8a1 fbdde5a726fc65d5 A66: У наявних шаблонах можна оновлювати ті поля, для яких це дозволено.
+  1ecd9e4f17a3a46b 4ca1e5ab14c19768 A11A8A2A4A11A2A4A17: Потрібно задати рівно одне з полів CompositePodGroupTemplates і PodGroupTemplates.
 io.k8s.api.scheduling.v1beta1.WorkloadSpec/podGroupTemplates:
 - c16ef48a3c85e9bb 3A4A41A7: Список шаблонів, з яких складається Workload.
   a7a1aafc6001ad92 291e112a64862f72 A28: Максимальна кількість шаблонів — 8.

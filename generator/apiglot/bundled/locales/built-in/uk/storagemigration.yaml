@@ -1,5 +1,18 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
+io.k8s.api.storagemigration.v1.StorageVersionMigration/spec:
+- 3510b2bff3a8eb30 36: Специфікація міграції.
+io.k8s.api.storagemigration.v1.StorageVersionMigration/status:
+- 60d46d96a3807b40 31: Статус міграції.
+io.k8s.api.storagemigration.v1.StorageVersionMigrationSpec/resource:
+- cef07fb574f021dc 40: Ресурс, міграція якого виконується.
+  01ed65bda6430414 c2fd02509b3c635e A54: Засіб міграції надсилає запити до точки доступу, що обслуговує цей ресурс.
+  350a41e78d64ecef 3e58bada6a180c0d A8: Це поле незмінне.
+io.k8s.api.storagemigration.v1.StorageVersionMigrationStatus/conditions:
+- 6629b82d2e54e61b 69: Останні зафіксовані відомості про поточний стан міграції.
+io.k8s.api.storagemigration.v1.StorageVersionMigrationStatus/resourceVersion:
+- 548b457042e3cf9f 8A42AA30: Версія ресурсу, яку порівнюють із кешем збирача сміття, щоб виконати міграцію.
+  22dbae98bf7abb92 26fd5efa1fca066b A102A6A6A16: Це версія ресурсу для заданого поєднання групи, версії та ресурсу, чинна на момент, коли kube-controller-manager уперше виявляє цей ресурс StorageVersionMigration.
 io.k8s.api.storagemigration.v1alpha1.GroupVersionResource:
 - 3f863eb2a2873a4a A41: Імена групи, версії та ресурсу.
 io.k8s.api.storagemigration.v1alpha1.GroupVersionResource/group:
