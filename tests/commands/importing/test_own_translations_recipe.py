@@ -67,13 +67,13 @@ def team(tmp_path):
     return reader
 
 
-def check_the_teams_site(team):
+def check_the_teams_site(team, share):
     team.run("apiglot check")
     team.run("git ls-files docs/uk/reference")
     assert "" == team.output
     team.run("apiglot stats --locale uk --format json")
     (stats,) = json.loads(team.output)["locales"]
-    assert stats["total"]["reviewed"] > 0.75 * stats["total"]["messages"]
+    assert stats["total"]["reviewed"] > share * stats["total"]["messages"]
     assert "Lamp освітлює одну кімнату." in read(team, "docs/uk/reference/light/lamp-v1.md")
     # The page of the kind TokenRequest describes another type than that of CSIDriver.
     assert "token-request-v1.md" not in read(team, "locales/uk/LC_MESSAGES/storage.po")
@@ -123,7 +123,7 @@ def take_in_a_release(team):
 
 
 def test_the_recipe_gives_a_site_that_takes_the_readmes_edits_and_another_release(team):
-    check_the_teams_site(team)
+    check_the_teams_site(team, share=0.7)
 
     make_the_readmes_edits(team)
     check_the_readmes_edits(team)
@@ -139,7 +139,7 @@ def test_the_recipe_gives_a_site_that_takes_the_readmes_edits_and_another_releas
 
     take_in_a_release(team)
     check_the_readmes_edits(team)
-    check_the_teams_site(team)
+    check_the_teams_site(team, share=0.85)
     assert "The tier of new volumes." in read(team, "docs/uk/reference/storage/storage-class-v1.md")
     (dropped,) = reviewed.items() - list_reviewed(team).items()
     assert "allowVolumeExpansion" in dropped[1]

@@ -135,11 +135,11 @@ DOTS = replace(store(LOCKED), msgstr="...").as_fuzzy().with_notes(MERGE_GUARD)
 
 
 @pytest.mark.parametrize("change", [{}, {"flags": ()}, {"notes": ""}, {"flags": (), "notes": ""}, {"msgstr": "…"}])
-def test_the_dots_of_format_6_are_no_translation_and_are_not_written_again(change):
+def test_the_dots_are_no_translation_and_stay_while_they_are_fuzzy(change):
     dots = replace(DOTS, **change)
 
     assert interpret_entry(dots) == LOCKED
-    assert store(LOCKED, before=dots) == store(LOCKED)
+    assert store(LOCKED, before=dots).msgstr == ("..." if dots.fuzzy else "")
 
 
 @pytest.mark.parametrize(("flags", "state"), [(("fuzzy",), "outdated"), ((), "translated")])
