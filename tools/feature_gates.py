@@ -228,7 +228,9 @@ class Refresh:
 
     def _note_removed_gates(self, field_gates: Iterable[Row], states: Iterable[Row]) -> None:
         """A gate can be merged into another one, which no tag then names. Its fields would look stable."""
-        removed = {row[0] for row in states if row[2] == "removed" and read_release(row[1]) == self._release}
+        removed = {
+            gate for gate, start, stage, *_ in states if (read_release(start), stage) == (self._release, "removed")
+        }
         conditions = {(name, field): gates for name, field, gates, *_ in field_gates}
         for (name, field), gates in conditions.items():
             exists = field in self._schemas.get(name, {}).get("properties", ())

@@ -12,6 +12,7 @@ from apiglot import Output, Project
 from apiglot.document.nodes import ResourcePage, Section
 from apiglot.kubernetes.linking import load_website_urls
 
+from tests.sources.real import require_release
 from tests.support.command_line import Apiglot
 from tests.support.data_folder import require_data
 from tests.support.operator_sources import (
@@ -125,6 +126,20 @@ def test_a_copy_with_a_changed_field_is_shown_down_to_that(tmp_path: Path, chang
     sections = list_sections(load(tmp_path, document))
 
     assert ["Firing.spec.template", "Firing.spec.template.spec", "Firing.spec.template.spec.os"] == list(sections)[2:]
+
+
+@pytest.mark.data
+@pytest.mark.parametrize(("default", "is_link"), [("", True), ("Unknown", False)])
+def test_a_condition_may_have_the_default_message_of_kubernetes_1_38(tmp_path: Path, default: str, is_link: bool):
+    definitions = json.loads(require_release("1.38").read_bytes())["definitions"]
+    condition = definitions["io.k8s.apimachinery.pkg.apis.meta.v1.Condition"]
+    time = condition["properties"]["lastTransitionTime"]
+    condition["properties"]["lastTransitionTime"] = text(time["description"])
+    condition["properties"]["message"]["default"] = default
+
+    sections = list_sections(load(tmp_path, crd("Kiln", obj(condition=condition))))
+
+    assert is_link == ("Kiln.spec.condition" not in sections)
 
 
 def test_a_copy_that_requires_or_drops_a_field_is_not_a_link(tmp_path: Path):

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -15,8 +16,10 @@ import pytest
 import yaml
 from apiglot import Output, Project
 from apiglot.document.structure.shared_parameters import omit_parameters_page
+from apiglot.document.website.operations import sort_operations
 from apiglot.writers.exports.hugo_layout import name_files, page_url
 
+from tests.sources.real import require_release
 from tests.support.data_folder import require_data
 
 pytestmark = pytest.mark.slow
@@ -156,6 +159,17 @@ def test_the_sidebar_has_the_english_pages_in_their_order(website, locale):
 
     assert list_sidebar(website.settings["en"]) == list_sidebar(website.settings[locale])
     assert website.settings[locale]["definitions/_index.md"]["toc_hide"]
+
+
+@pytest.mark.data
+def test_the_operations_of_a_pod_have_the_order_of_the_newest_site():
+    site = require_data("website-1.38/uk/core/pod-v1.md").read_text(encoding="utf-8")
+    expected = re.findall(r"(?m)^([A-Z]+) (/api/\S+)$", site)
+    pages = Project.from_sources(require_release("1.38"), settings={"only": ["core/v1/Pod"]}).outline.pages
+    operations = sort_operations(next(page for page in pages if page.title == "Pod").operations)
+
+    assert len(expected) > 40
+    assert expected == [(operation.method, operation.path) for operation in operations[: len(expected)]]
 
 
 def test_the_group_versions_are_the_english_ones(website):
