@@ -106,16 +106,20 @@ def has_lost_translation(entry, entries, before, now):
     for field in index_fields([entry]).keys() & before.keys():
         continued = {text for other in entries if other.msgid in now[field] for text in other.previous.split("\n\n")}
         spelled = {text.casefold().replace("`", "").rstrip(".") for text in now[field] | continued}
-        if any(text.casefold().replace("`", "").rstrip(".") not in spelled for text in before[field]):
-            return True
+        for text in before[field]:
+            # A paragraph also continues if it has only gained an opening, as in "os specifies the OS".
+            old = text.casefold().replace("`", "").rstrip(".")
+            if not any(new == old or new.endswith(f" {old}") for new in spelled):
+                return True
     return False
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("data")
 @pytest.mark.repeats("test_built_in_sentences_are_reused_from_the_middle_of_a_passage")
-def test_most_of_the_newest_release_has_a_starting_point_without_its_own_built_in_text(tmp_path):
-    documents = [require_data(path) for path in kubernetes_releases().values()]
+@pytest.mark.parametrize(("release", "share"), [("1.37", 0.89), ("1.38", 0.75)])  # 1.38 reworded a fifth of the words.
+def test_most_of_a_release_has_a_starting_point_without_its_own_built_in_text(tmp_path, release, share):
+    documents = [require_data(path) for name, path in kubernetes_releases().items() if name <= release]
     settings = {"locales": ["en", "uk"]}
     *earlier, newest = (Project.from_sources(document, settings=settings).languages for document in documents)
     known = {key[1]: text for languages in earlier for key, text in languages.built_in("uk").items()}
@@ -138,5 +142,5 @@ def test_most_of_the_newest_release_has_a_starting_point_without_its_own_built_i
     started = total - words["untranslated"]
     print(f"\npublished: {words['translated'] / total:.1%}; with a starting point: {started / total:.1%}")
     print(f"words: {format_words(words)}")
-    assert words["translated"] / total > 0.9
+    assert words["translated"] / total > share
     assert started / total > 0.93

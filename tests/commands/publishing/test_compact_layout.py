@@ -130,7 +130,7 @@ def test_a_copy_with_a_changed_field_is_shown_down_to_that(tmp_path: Path, chang
 
 @pytest.mark.data
 @pytest.mark.parametrize(("default", "is_link"), [("", True), ("Unknown", False)])
-def test_a_condition_may_have_the_default_message_of_kubernetes_1_38(tmp_path: Path, default: str, is_link: bool):
+def test_a_condition_may_have_the_default_message_of_kubernetes_1_38(tmp_path: Path, default: str, *, is_link: bool):
     definitions = json.loads(require_release("1.38").read_bytes())["definitions"]
     condition = definitions["io.k8s.apimachinery.pkg.apis.meta.v1.Condition"]
     time = condition["properties"]["lastTransitionTime"]
