@@ -36,6 +36,7 @@ from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.extraction.unsegmented import create_unsegmented_key, trim_description
+from apiglot.i18n.merging.cosmetic import is_cosmetic_change
 from apiglot.i18n.po.entries import EXAMPLE, MessageKey, is_unsegmented
 from apiglot.i18n.po.headers import primary_language
 from apiglot.i18n.review.drafts import find_errors
@@ -43,6 +44,7 @@ from apiglot.model.api import Api
 from apiglot.sources.prose.pairing import Pairing
 from apiglot.sources.prose.places import ProseDocument, ProsePlace, is_localized_path
 from apiglot.text.commonmark import CommonMark, copy_syntax
+from apiglot.text.openings import drop_added_opening
 from apiglot.text.translated.escaping import unescape_markup
 from apiglot.text.translated.heading_links import HeadingCounterparts
 from apiglot.text.translated.inserting import Syntax, insert_translations, insert_unsegmented
@@ -494,6 +496,16 @@ def _list_kinds(description: str) -> list[str]:
     return [block.kind for block in split_blocks(description)]
 
 
+def _has_gained_opening(blocks: Sequence[str], candidate: Candidate) -> bool:
+    """Return whether the source text is the first of the original's blocks, with the name of its field in front."""
+    _, msgid = candidate.key
+    field = candidate.spot.path.field_name
+    return any(
+        drop_added_opening(first, msgid, field) != msgid and is_cosmetic_change(first, msgid, field)
+        for first in blocks[:1]
+    )
+
+
 def _verify_exactly(candidates: Iterable[Candidate], original: str) -> Iterator[Candidate]:
     """Mark a candidate as outdated if its source text changed at all, even in case or punctuation.
 
@@ -505,7 +517,7 @@ def _verify_exactly(candidates: Iterable[Candidate], original: str) -> Iterator[
     for candidate in candidates:
         _, msgid = candidate.key
         is_loose_match = candidate.verified and msgid not in msgids and not is_unsegmented(candidate.key)
-        if is_loose_match:
+        if is_loose_match and not _has_gained_opening(blocks, candidate):
             previous = by_fingerprint.get(fingerprint(msgid)) or " ".join(blocks)
             yield replace(candidate, verified=False, previous=previous)
         else:

@@ -12,6 +12,8 @@ State = Literal["taken", "kept", "doubtful", "orphan", "english"]
 STATES: tuple[State, ...] = get_args(State)
 UNKNOWN_SOURCE = "the source text is unknown"
 """The `why` of a description that `--accept` left for review only because nothing verified it."""
+STALE = "the page had this text before the English changed"
+"""The doubt of a text that an earlier harvest read for other English."""
 
 
 class Candidate(Record, frozen=True, kw_only=True):

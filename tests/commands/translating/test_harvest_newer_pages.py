@@ -112,6 +112,30 @@ def test_without_the_record_the_catalogs_show_what_was_read_for_other_english(tr
     assert read_entry(translated, NOON).state == "outdated"
 
 
+def test_without_the_record_an_unchanged_page_shows_it_even_after_a_correction(translated):
+    (translated / "locales/uk/harvested-places.txt").unlink()
+    edit_entry(translated, "uk", DAWN, "demo", msgstr=CORRECTED)
+    import_ferry(translated, {"gate": NOON})
+
+    for _ in range(2):
+        assert harvest(translated, NOON, AT_DAWN) == "doubtful"
+        assert read_entry(translated, NOON).state == "outdated"
+
+
+def test_a_restyled_text_is_still_that_of_the_other_english(translated):
+    import_ferry(translated, {"gate": NOON})
+
+    assert harvest(translated, NOON, AT_DAWN.lower().rstrip(".")) == "doubtful"
+
+
+def test_a_guess_of_too_old_a_release_is_not_recorded(tmp_path):
+    project = create_project(tmp_path, {"gate": NOON})
+    harvest(project, DAWN, AT_NOON)
+    edit_entry(project, "uk", NOON, "demo", msgstr="", flags=(), notes="", previous="")
+
+    assert harvest(project, NOON, AT_NOON) == "taken"
+
+
 def test_a_description_is_not_taken_while_one_paragraph_keeps_another_text(tmp_path):
     second, translation = "Cars wait in front of it.", "Автомобілі чекають перед ними."
     project = create_project(tmp_path, {"gate": f"{DAWN}\n\n{second}"})

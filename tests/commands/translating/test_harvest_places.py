@@ -561,3 +561,26 @@ def test_a_folder_is_harvested_in_any_encoding_that_import_reads(run, encoding):
     run("import en", "harvest --locale de de --source-pages en --accept")
 
     assert read_site() == {"fire": [FIRED]}
+
+
+def test_a_newer_document_keeps_a_wording_for_each_place_of_an_outdated_message(run):
+    adopt(run, describe(dict.fromkeys("ab", NAME)), de=describe(dict.fromkeys("ab", "Der Name des Ofens.")))
+    save("en.json", describe(dict.fromkeys("ab", "The name of the new kiln.")))
+    run("import --update")
+    save("team.json", describe({"a": DELETED, "b": FIRED}))
+
+    run("harvest --locale de team.json --source-pages en.json --accept", "generate")
+
+    assert_shown({"a": DELETED, "b": FIRED})
+
+
+def test_a_stale_text_does_not_split_the_message_that_its_place_has_joined(run):
+    other = "The name of the hot kiln."
+    adopt(run, describe({"a": NAME, "b": other}), de=describe({"a": DELETED, "b": FIRED}))
+    save("en.json", describe(dict.fromkeys("ab", other)))
+    run("import --update")
+    save("team.json", describe({"a": DELETED, "b": FIRED}))
+
+    run("harvest --locale de team.json --source-pages en.json --accept", "generate")
+
+    assert_shown(dict.fromkeys("ab", FIRED))

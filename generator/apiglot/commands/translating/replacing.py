@@ -1,7 +1,6 @@
 """Empty the outdated and held-back entries for which a harvest has a verified text, and keep what they had."""
 
 from collections.abc import Mapping, Sequence
-from functools import partial
 
 from apiglot.harvest.results import Candidate
 from apiglot.harvest.storing import gives_way
@@ -9,7 +8,6 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.archive import add_to_archive
 from apiglot.i18n.merging.provenance import restore_original
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
-from apiglot.i18n.review.drafts import is_held_back
 from apiglot.workspace.languages import ProjectLanguages
 
 
@@ -26,14 +24,14 @@ def make_way(
     own = {catalog.domain: catalog for catalog in catalogs if catalog.locale == locale}
     archive = own.pop(ARCHIVE, None) or languages.layout.po(locale, ARCHIVE, (), None)
     in_use = {key: entry for catalog in own.values() for key, entry in catalog.by_key.items()}
-    check = partial(is_held_back, context=languages.check_context(locale))
+    context = languages.check_context(locale)
     to_archive = []
 
     def empty(entry: PoEntry) -> PoEntry:
         if entry.obsolete or entry.key not in candidates:
             return entry
         best = candidates[entry.key][0]
-        if not gives_way(entry, best, check):
+        if not gives_way(entry, best, context):
             return entry
         original = restore_original(entry)
         record = in_use.get(original.key) or archive.by_key.get(original.key)

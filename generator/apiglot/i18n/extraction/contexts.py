@@ -130,7 +130,7 @@ class Contexts:
             return tuple(contexts)
         for path in paths:
             # A text also keeps its context when the name of its field is put in front.
-            earlier_texts = list_without_opening(msgids[0], path.field)
+            earlier_texts = list_without_opening(msgids[0], path.field_name)
             if not self.has_harvested((*msgids, *earlier_texts)):
                 continue
             spots = list_spots(path, msgids)

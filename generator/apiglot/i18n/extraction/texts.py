@@ -66,6 +66,12 @@ class TextPath(Record, frozen=True, kw_only=True, order=True, gc=False):
     block: int = 0
     """The position among the texts of the part, counted from 1; 0 for a UI string."""
 
+    @property
+    def field_name(self) -> str:
+        """The name of the field, also in a path of a source, whose `part` ends like `.properties.image.description`."""
+        _, found, rest = self.part.rpartition(".properties.")
+        return rest.removesuffix(".description") if found else self.field
+
     def at(self, block: int) -> TextPath:
         """Return the path of one block of this text."""
         return TextPath(owner=self.owner, field=self.field, part=self.part, block=block)
