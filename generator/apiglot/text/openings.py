@@ -13,14 +13,19 @@ _OPENING = re.compile(
 """Matches `image is the ` and `hostPID `."""
 
 
-def list_without_opening(text: str, field: str) -> list[str]:
+def list_without_opening(text: str, field: str | None = None) -> list[str]:
     """Return what a text may have been before its field's name was put in front, the longest first.
+
+    Without a `field`, any first word can be that name.
 
     >>> list_without_opening("path is the file.", "path")
     ['is the file.', 'the file.', 'file.']
     """
     opening = _OPENING.match(text)
-    if not opening or opening["name"].lower() != field.lower():
+    if not opening:
+        return []
+    field = opening["name"] if field is None else field
+    if opening["name"].lower() != field.lower():
         return []
     is_camel_case = any(letter.isupper() for letter in field[1:])
     if not is_camel_case and not (opening["verb"] and opening["name"] == field):

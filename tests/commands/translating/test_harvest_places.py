@@ -584,3 +584,17 @@ def test_a_stale_text_does_not_split_the_message_that_its_place_has_joined(run):
     run("harvest --locale de team.json --source-pages en.json --accept", "generate")
 
     assert_shown(dict.fromkeys("ab", FIRED))
+
+
+def test_the_wordings_of_a_document_follow_an_added_opening(run):
+    def describe_types(*texts):
+        document = describe({"a": NAME})
+        schemas = [{"properties": {"image": {"type": "string", "description": text}}} for text in texts]
+        return document | {"components": {"schemas": dict(zip(("Kiln", "Oven"), schemas, strict=True))}}
+
+    adopt(run, describe_types(*["Name of the picture."] * 2), de=describe_types(DELETED, FIRED))
+    save("en.json", describe_types(*["image is the name of the picture."] * 2))
+
+    run("import --update")
+
+    assert load("de.json") == describe_types(DELETED, FIRED)

@@ -118,21 +118,21 @@ class Contexts:
     def __bool__(self) -> bool:
         return bool(self.splits or self._by_spot)
 
-    def has_harvested(self, msgids: Iterable[str]) -> bool:
+    def has_harvested(self, msgids: Sequence[str]) -> bool:
         """Return whether any of some texts has a harvested context at some place."""
-        wordings = (mask_addresses(normalize_wording(msgid)) for msgid in msgids)
-        return bool(self._masked_wordings) and not self._masked_wordings.isdisjoint(wordings)
+        if not (self._masked_wordings and msgids):
+            return False
+        texts = (*msgids, *list_without_opening(msgids[0]))
+        return any(mask_addresses(normalize_wording(text)) in self._masked_wordings for text in texts)
 
     def list_harvested(self, paths: Iterable[TextPath], msgids: Sequence[str]) -> tuple[str, ...]:
         """Return the harvested msgctxt of each block of a description, from the first of its paths that has one."""
         contexts = [""] * len(msgids)
-        if not self.harvested or not msgids:
+        if not self.has_harvested(msgids):
             return tuple(contexts)
         for path in paths:
             # A text also keeps its context when the name of its field is put in front.
             earlier_texts = list_without_opening(msgids[0], path.field_name)
-            if not self.has_harvested((*msgids, *earlier_texts)):
-                continue
             spots = list_spots(path, msgids)
             masked = list(map(_mask_spot, spots))
             for index, spot in enumerate(spots):
