@@ -138,6 +138,11 @@ python-client: build/python-client/.ready ## install openapi-python-client, for 
 
 ##@ A new Kubernetes release
 
+.PHONY: kubernetes-release
+kubernetes-release: setup ## add RELEASE=1.39 from KUBERNETES=<its checkout> and DOCUMENT=swagger.json, and list what is left to do
+	@test -n "$(KUBERNETES)" -a -n "$(RELEASE)" -a -n "$(DOCUMENT)" || { echo "Name a release, its checkout and its document: make $@ RELEASE=1.39 KUBERNETES=../kubernetes DOCUMENT=swagger.json" >&2; exit 2; }
+	@$(BIN)/python -m tools.kubernetes_release "$(KUBERNETES)" "$(RELEASE)" "$(DOCUMENT)"
+
 .PHONY: built-in-export built-in-import
 built-in-export: setup ## write the untranslated messages of DOCUMENT=swagger.json to build/built-in/<language>.po
 	@test -n "$(DOCUMENT)" || { echo "Name a Kubernetes OpenAPI document: make $@ DOCUMENT=swagger.json" >&2; exit 2; }
@@ -145,11 +150,6 @@ built-in-export: setup ## write the untranslated messages of DOCUMENT=swagger.js
 
 built-in-import: setup ## store the reviewed entries of build/built-in/<language>.po as built-in translations
 	@$(BIN)/python -m tools.built_in import build/built-in
-
-.PHONY: feature-gates
-feature-gates: setup ## add RELEASE=1.38 to the tables of stages, from KUBERNETES=<a checkout of that release>
-	@test -n "$(KUBERNETES)" -a -n "$(RELEASE)" || { echo "Name a checkout and its release: make $@ KUBERNETES=../kubernetes RELEASE=1.38" >&2; exit 2; }
-	@$(BIN)/python -m tools.feature_gates "$(KUBERNETES)" "$(RELEASE)"
 
 ##@ Releasing Apiglot
 
