@@ -70,6 +70,8 @@ _CALENDAR_UNIT = re.compile(r"(?:\W(?!(?:per|a|each|every)\b)\w+){0,2}?[ -](mont
 """Matches after the 6 of `6 to 18 months` and `6 calendar months`, but not of `6 requests per month`."""
 _AFTER_HOUR = re.compile(r"(?:\W{1,3}(?:\w+ )?[0-9]+){0,3}?(?::[0-9]{2}|\s?[APap]\.?[Mm]\b|[時时시](?![間간]))")
 """Matches after the 2 of `2:30`, `2 to 4 p.m.` and `2시`, but not of `2시간` (2 hours)."""
+_AM = re.compile(r"(?::[0-9]{2})?\s?(?:AM|A\.M|a\.m)\b|(?::[0-9]{2})?am\b")
+"""Matches after the 3 of `3 AM` and `3:30am`, but not of `15:00 am Montag`, which is German."""
 _OFTEN_WORDS = frozenset("012")
 """Many languages express these as an article, a dual form, or a word such as "positive"."""
 
@@ -183,7 +185,8 @@ def _is_certainly_replaced(
 
     def may_restate(original: _Number, translated: _Number) -> bool:
         is_hour = _AFTER_HOUR.match(source, original.end) or _AFTER_HOUR.match(translation, translated.end)
-        if _has_equal_value(original, translated) or (is_hour and _is_same_hour(original, translated)):
+        is_morning = bool(_AM.match(source, original.end) or _AM.match(translation, translated.end))
+        if _has_equal_value(original, translated) or (is_hour and _is_same_hour(original, translated, is_morning)):
             return True
         new_unit = translated.unit or find_unit_after(translation.lower(), translated.end, language)
         return _is_converted(original, _read_unit(original, source.lower()), translated, new_unit)
@@ -204,9 +207,10 @@ def _has_equal_value(original: _Number, translated: _Number) -> bool:
     return len(short_forms) > 1 and short_forms[0].equals(short_forms[1])
 
 
-def _is_same_hour(original: _Number, translated: _Number) -> bool:
+def _is_same_hour(original: _Number, translated: _Number, is_morning: bool) -> bool:  # noqa: FBT001
     """Return whether two numbers are one hour on the 12-hour and the 24-hour clock, as 11 and 23 are."""
-    return any({hour, hour + 12} <= {*original.values, *translated.values} for hour in range(13))
+    hours = (0, 12) if is_morning else range(13)  # 12 AM is 0 or 24 o'clock.
+    return any({hour, hour + 12} <= {*original.values, *translated.values} for hour in hours)
 
 
 def _is_converted(original: _Number, unit: str, translated: _Number, new_unit: str) -> bool:
