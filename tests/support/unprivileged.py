@@ -4,8 +4,10 @@ import os
 import subprocess
 import sys
 
+_CAPABILITIES = "-dac_override,-dac_read_search"
+
 
 def run_python_unprivileged(*arguments):
-    """Root keeps its user id, and so its own files, but loses the capability to write where it has no permission."""
-    setpriv = ["setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"] if os.geteuid() == 0 else []
+    """Root keeps its user id, and so its own files, but cannot read or write where it has no permission."""
+    setpriv = ["setpriv", f"--bounding-set={_CAPABILITIES}", f"--inh-caps={_CAPABILITIES}"] if os.geteuid() == 0 else []
     return subprocess.run([*setpriv, sys.executable, *map(str, arguments)], capture_output=True, text=True, check=False)

@@ -29,6 +29,7 @@ from tests.support.git_commands import git
 from tests.support.outputs import OUTPUTS
 from tests.support.programs import run_program
 from tests.support.small_sources import FAN, LAMP, snapshot, write
+from tests.support.unprivileged import run_python_unprivileged
 
 pytestmark = pytest.mark.slow
 
@@ -638,3 +639,26 @@ def test_importing_one_source_does_not_export_the_new_marks_of_another(tmp_path)
     run_apiglot("sync", cwd=project)
 
     assert not find_private_words(read_files((project / "out").rglob("*")))
+
+
+@pytest.mark.parametrize(("edit", "exit_code"), [(("internal: true", "internal: false"), 3), (("List", "Get"), 0)])
+def test_an_imported_file_that_lost_its_mark_stops_the_export_but_another_edit_does_not(tmp_path, edit, exit_code):
+    create_project(tmp_path, SHOP.replace("      summary:", "      x-internal: true\n      summary:"))
+    file = tmp_path / "model/discovery.yaml"
+    file.write_text(file.read_text().replace(*edit))
+
+    assert ("the sources now mark GET /orders" in export(tmp_path, exit_code)) == bool(exit_code)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("source", "locked"), [("api/a.yaml", "api"), ("api/*.yaml", "api"), ("api", "api/a.yaml")])
+def test_an_unreadable_source_stops_the_export(tmp_path, source, locked):
+    run_apiglot("init", ".", "api", "--locales", "en", cwd=write(tmp_path, {"api/a.yaml": SHOP}))
+    configure(tmp_path, sources={"api": source})
+    (tmp_path / locked).chmod(0)
+
+    command = ("generate", "--project", tmp_path, "--format", "markdown", "--output", tmp_path / "out")
+    result = run_python_unprivileged("-m", "apiglot", *command)
+
+    (tmp_path / locked).chmod(0o700)
+    assert (result.returncode, "cannot be read" in result.stderr, (tmp_path / "out").exists()) == (3, True, False)

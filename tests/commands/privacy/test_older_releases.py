@@ -3,7 +3,7 @@
 import shutil
 
 import pytest
-from apiglot.config import CURRENT_SETTINGS
+from apiglot.config import CURRENT_SETTINGS, load_config
 
 from tests.commands.privacy.projects import (
     LIBRARY,
@@ -203,3 +203,47 @@ def test_each_later_mark_stops_the_build_and_the_same_marks_do_not(tmp_path, exp
         missed += export_older(None)[1]
 
     assert missed == []
+
+
+@pytest.mark.parametrize(
+    ("then", "now", "words"), [(True, False, set()), (False, True, set()), (True, True, {"zqmargin"})]
+)
+def test_the_stricter_show_internal_applies(tmp_path, export_older, then, now, words):
+    _, today = create_checkouts(tmp_path, MARKED, show_internal=then)
+    configure(today, show_internal=now)
+
+    assert export_older()[1] == words
+
+
+def test_the_languages_and_accepted_findings_are_those_of_today(tmp_path, monkeypatch):
+    outputs = [{"format": "markdown", "folder": "{locale}-md", "locales": codes} for codes in (["ko"], ["en", "ko"])]
+    ignore = {"id": "number-different", "reason": "A kilobyte."}
+    write(tmp_path, {"old/apiglot.yml": "{}", "today/apiglot.yml": "{}"})
+    configure(tmp_path / "old", locales=["en", "ko"], outputs=outputs)
+    configure(tmp_path / "today", locales=["en", "uk"], checks={"ignore": [ignore]})
+    monkeypatch.setenv(CURRENT_SETTINGS, str(tmp_path / "today/apiglot.yml"))
+
+    config = load_config(tmp_path / "old")
+
+    assert (config.locale_codes, [output.locales for output in config.outputs]) == (("en", "uk"), [("en",)])
+    assert [each.id for each in config.checks.ignore] == ["number-different"]
+
+
+@pytest.mark.parametrize(("source", "exit_code"), [(WITH_MARGIN, 3), (SHOP, 0)], ids=["today's", "the tag's"])
+def test_an_ignored_source_may_be_made_again_but_not_copied_from_today(tmp_path, export_older, source, exit_code):
+    old, today = create_checkouts(tmp_path, SHOP)
+    write(old, {".gitignore": "api.yaml\n"})
+    start_repository(old)
+    write(today, {"api.yaml": WITH_MARGIN})
+    run_apiglot("sync", cwd=write(old, {"api.yaml": source}))
+
+    output, words = export_older(exit_code)
+
+    assert ("api.yaml is today's source" in output, words) == (bool(exit_code), set())
+
+
+def test_hide_is_not_advised_for_a_part_that_it_cannot_match(tmp_path, export_older):
+    _, today = create_checkouts(tmp_path, SHOP)
+    write(today, {"api.yaml": SHOP.replace("Fine.,", "Fine., x-internal: true,")})
+
+    assert "GET /orders responses 200 as internal; mark them on a branch" in export_older(3)[0]

@@ -14,7 +14,12 @@ from apiglot.errors import ConfigError, SourceError
 from apiglot.files.plan import relative_path
 from apiglot.sources import InputFile
 from apiglot.sources.selection import has_unselected_parts
-from apiglot.workspace.source_files import find_source_files, find_source_folders, read_documents
+from apiglot.workspace.source_files import (
+    find_source_files,
+    find_source_folders,
+    find_unreadable_parent,
+    read_documents,
+)
 from apiglot.workspace.state import ProjectState, find_repository_top
 
 
@@ -194,5 +199,7 @@ def is_in_repository(project: ProjectState, path: str) -> bool:
 
 
 def source_exists(root: Path, pattern: str) -> bool:
-    """Return whether a path or glob, relative to a folder, matches anything."""
-    return (root / pattern).exists() or bool(glob.glob(pattern, root_dir=root, recursive=True))  # noqa: PTH207
+    """Return whether a path or glob, relative to a folder, matches anything, or leads into an unreadable folder."""
+    if (root / pattern).exists() or glob.glob(pattern, root_dir=root, recursive=True):  # noqa: PTH207
+        return True
+    return find_unreadable_parent(root / pattern) is not None

@@ -85,12 +85,16 @@ def _describe_risks(
         yield from failing
         if failing and status.warning:
             yield "If it is new in the sources, run `apiglot sync`"
+    if current := load_current_settings(project.root):
+        from apiglot.commands.privacy.new_marks import describe_copied_sources
+
+        yield from describe_copied_sources(project, today=current[0])
     if project.config.show_internal is not True:
-        if status.warning and project.model_texts:
+        if status.difference and project.model_texts:
             from apiglot.commands.privacy.new_marks import describe_new_marks
 
             yield from describe_new_marks(project, has_unknown_files=not status.key)
-        if current := load_current_settings(project.root):
+        if current:
             from apiglot.commands.privacy.new_marks import describe_later_marks
 
             yield from describe_later_marks(project, today=ProjectState(*current))

@@ -6,18 +6,23 @@ Only parts that the model has are compared: a held-back model lacks the new inte
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import chain
+from pathlib import Path
 
 from msgspec.structs import asdict, replace
 
+from apiglot.commands.checking.settings import collect_hideable_names
 from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import read_tracked_sources
 from apiglot.config import compile_globs
-from apiglot.errors import ApiglotError, ConfigError
+from apiglot.errors import ApiglotError, ConfigError, UnreadableSourceError
+from apiglot.files.plan import relative_path
+from apiglot.git_process import list_changed_files, read_committed_file
 from apiglot.model.api import Api
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.model.views.withholding import withhold_hidden
 from apiglot.output import format_list
 from apiglot.record import Record
+from apiglot.site.cache import read_file
 from apiglot.sources.schemas.keywords import INTERNAL
 from apiglot.workspace.state import ProjectState
 
@@ -33,15 +38,34 @@ def describe_later_marks(release: ProjectState, today: ProjectState) -> Iterator
     names = _name_newly_marked(release, release.api, today.api)
     names |= _name_marks_in_sources(release, today, has_unknown_files=True)
     if names:
-        advice = "add them to today's `hide`, or mark them on a branch of this release"
+        advice = "mark them on a branch of this release"
+        if hideable := sorted(names & collect_hideable_names(release.api)):
+            subject = "them" if len(hideable) == len(names) else format_list(hideable, 3)
+            advice = f"add {subject} to today's `hide`, or {advice}"
         yield f"today's checkout marks {format_list(sorted(names), 3)} as internal; {advice}"
+
+
+def describe_copied_sources(release: ProjectState, today: Path) -> Iterator[str]:
+    """Yield the reason not to publish an older release, if a copy of today's source has changed its model."""
+    root = release.root.resolve()
+    if not any(file.suffix == ".yaml" for file in list_changed_files(root / release.config.paths.model, "HEAD")):
+        return
+    with suppress(ApiglotError):  # Without a source, the model is the tag's.
+        for file in read_tracked_sources(release, skip_missing=True):
+            is_copy = file.path and read_file(today / relative_path(file.path, root)) == file.data
+            if file.path and is_copy and not read_committed_file(file.path, "HEAD"):
+                yield f"{file.name} is today's source, not this release's; start again in a new checkout, without it"
+                return
 
 
 def _name_marks_in_sources(project: ProjectState, checkout: ProjectState, *, has_unknown_files: bool) -> set[str]:
     """Return the parts that a project shows, and that the sources of a checkout mark although its model does not."""
-    has_marks = False
-    with suppress(ApiglotError):
+    try:
         has_marks = any(INTERNAL.encode() in file.data for file in read_tracked_sources(checkout, skip_missing=True))
+    except UnreadableSourceError:
+        raise  # It may have marks.
+    except ApiglotError:
+        has_marks = False
     if not (has_marks or has_unknown_files):
         return set()
     try:

@@ -8,7 +8,7 @@ import os
 from itertools import takewhile
 from pathlib import Path
 
-from apiglot.errors import SourceError
+from apiglot.errors import SourceError, UnreadableSourceError
 
 _DESCRIPTORS = ("/dev/fd/", "/dev/stdin", "/proc/self/fd/")
 """A shell passes pipes and redirections under these names, which are links."""
@@ -60,7 +60,7 @@ class PathGuard:
             with path.open("rb") as file:
                 return file.read(limit + 1)
         except OSError as error:
-            raise SourceError(f"cannot be read: {error.strerror}; check the path", where=where) from None
+            raise UnreadableSourceError(f"cannot be read: {error.strerror}; check the path", where=where) from None
 
 
 def create_path_guard(pattern: Path, source_root: Path | None, where: str) -> PathGuard:
