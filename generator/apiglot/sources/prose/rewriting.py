@@ -270,6 +270,7 @@ class _Dumper(yaml.SafeDumper):
 
 
 _Dumper.add_representer(str, _Dumper.represent_str)
+_Dumper.add_multi_representer(str, _Dumper.represent_str)  # The text of an overlay is a subclass.
 
 
 def _is_utf8(data: bytes) -> bool:

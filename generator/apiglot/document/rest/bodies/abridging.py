@@ -131,7 +131,9 @@ class Abridger:
         shape_example = stated if len(shapes) == 1 else None
         if composed := self._compose_container(shape, shape_example, position):
             return composed
-        return self._find_value(type_, keywords, stated_only=False) or _invent(shape)
+        return self._find_value(type_, keywords, stated_only=False) or (
+            _LEFT_OUT if shape.is_dynamic else _invent(shape)
+        )
 
     def _compose_container(self, shape: Shape, stated: Composed | None, position: _Position) -> Composed | None:
         """Return an object, list or map. None leaves the value to `ValueComposer`, as for a scalar."""

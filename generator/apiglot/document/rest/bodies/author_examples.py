@@ -20,6 +20,7 @@ from apiglot.model.types import AnyType, Scalar
 from apiglot.schema.conversion import Converter
 from apiglot.schema.validation import ExampleBudget
 from apiglot.schema.verdicts import Violation
+from apiglot.sources.reading.documents import check_depth
 
 
 def list_schema_examples(keywords: Keywords) -> list[Example]:
@@ -118,6 +119,7 @@ def _parse_embedded_json(value: Any, serializer: Serializer) -> Any:
     if isinstance(value, str) and serializer.syntax in ("json", "form", "multipart", "xml") and not is_scalar:
         with suppress(ValueError, RecursionError):
             parsed = json.loads(value)
+            check_depth([parsed])
             if isinstance(parsed, dict | list):
                 return parsed
     return value

@@ -70,6 +70,12 @@ class Shape:
         """The constraints on each item of a list or each value of a map."""
         return next((layer.items for layer in self.layers if layer.items), NO_KEYWORDS)
 
+    @property
+    def is_dynamic(self) -> bool:
+        """Whether a `$dynamicRef` decides its type. Nothing follows one, so any invented value could be wrong."""
+        rules = (rule.text for layer in self.layers for rule in layer.other_rules)
+        return any(text.startswith(('{"$dynamicRef"', '{"$recursiveRef"')) for text in rules)
+
     @cached_property
     def positions(self) -> tuple[RawPart, ...]:
         """The type of each position of a tuple."""

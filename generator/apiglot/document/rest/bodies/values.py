@@ -228,8 +228,8 @@ class ValueComposer:
                     yield Composed(value, lines=lines, has_only_defaults=is_default)
 
     def _iter_generated(self, shape: Shape, levels: int) -> Iterator[Composed]:
-        if isinstance(shape.type, Ref):
-            return  # The type is not defined.
+        if isinstance(shape.type, Ref) or shape.is_dynamic:
+            return  # The type is not defined, or is not known.
         if isinstance(shape.type, Array):
             if shortest := self._compose_list(shape, shape.type.items, levels):
                 yield shortest
