@@ -3,6 +3,7 @@
     hiding.py        the `hide` and `operations` settings
     withholding.py   parts that are marked `x-internal`; hidden_values.py removes them from examples too
     pruning.py       the types, tags, servers and security schemes that only withheld parts used
+    patched_parts.py the parts that go with a patch; removed_values.py finds the defaults and examples among them
     restoring.py     the types that published parts need from the file of a withheld type
     narrowing.py     the subtypes that withhold a field of their parent; nested_objects.py finds refined objects
     handwritten.py   what an import would have filled in, such as the inherited fields of a subtype

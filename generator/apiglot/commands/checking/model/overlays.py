@@ -2,7 +2,10 @@
 
 from collections.abc import Iterator
 
+from msgspec import UNSET, UnsetType
+
 from apiglot.diagnostics.finding import Finding, create_finding
+from apiglot.model.api import Api
 from apiglot.model.overlays.effects import find_unused_keys
 from apiglot.model.overlays.outdated import iter_patched_keys
 from apiglot.model.overlays.overlay import Content, Overlay, index_targets, split_model
@@ -18,7 +21,7 @@ _STAYS = "review your {}, then delete its `based_on` entry"
 
 
 def check_overlay_effects(project: ProjectState) -> Iterator[Finding]:
-    """Report each key without effect. The overlays must have been applied, which rejects invalid ones."""
+    """Report each key without effect, and each default that goes with a removed value. The overlays must be valid."""
     contents = split_model(project.imported) if project.overlays else {}
     for overlay in project.overlays:
         for pointer, reason in find_unused_keys(overlay, contents[overlay.page]):
@@ -26,6 +29,19 @@ def check_overlay_effects(project: ProjectState) -> Iterator[Finding]:
             key = pointer.rpartition("/")[2].replace("~1", "/").replace("~0", "~")
             line = YamlLines(overlay.text).find(pointer)
             yield create_finding("overlay-unused", overlay.where, f"{key} has no effect: {reason}", line=line)
+    if any(overlay.file.patch for overlay in project.overlays):
+        shown = _index_defaults(project.follow_patches(project.api))
+        for name, default in _index_defaults(project.api).items():
+            if default is not UNSET and shown.get(name) is UNSET:
+                message = f"a patch removes a value in the default of {name}, {default}, so its page shows no default"
+                yield create_finding("overlay-default", f"{project.config.paths.model}/overlay", message, path=name)
+
+
+def _index_defaults(api: Api) -> dict[str, Json | UnsetType]:
+    defaults = {f"parameters/{parameter.key}": parameter.default for parameter in api.parameters}
+    for owner in api.definitions():
+        defaults |= {f"{owner.name}.{field.name}": field.default for field in owner.fields}
+    return {owner.name: owner.default for owner in api.definitions()} | defaults
 
 
 def check_outdated_overlays(project: ProjectState) -> Iterator[Finding]:

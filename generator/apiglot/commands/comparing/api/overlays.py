@@ -16,8 +16,8 @@ from apiglot.commands.comparing.sides.loading import Side
 
 _Outcome = tuple[str, str, str]
 """The rule, the path and the new value of a change, or the old value if there is no new one."""
-_WHOLE_PARTS = ("field-", "parameter-", "body-")
-"""The value of such a change is the part's type. With another type, it is still the same part that comes or goes."""
+_WHOLE_PARTS = ("field-", "parameter-", "body-", "enum-added", "enum-removed")
+"""The value of such a change is a type or a list. With another one, it is still the same part that comes or goes."""
 
 
 def add_overlay_changes(in_sources: list[Change], base: Side, revision: Side) -> list[Change]:
