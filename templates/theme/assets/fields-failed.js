@@ -1,0 +1,21 @@
+// Completes the message of a field tree that failed to load. It is a file of its own, because fields.js may be what failed.
+"use strict";
+{
+  /** Points the message at the entry of the URL's path, or of the nearest field above it. An entry links to its type. */
+  function offerEntry(message) {
+    const path = new URLSearchParams(location.hash.slice(1).replace(/^path%3D/i, "path=")).get("path");
+    let type = document.querySelector(".fields ~ h2, .fields ~ * h2")?.id;
+    for (const name of path?.replace(/\[\d*\]|\{\}/g, "").split(".") ?? []) {
+      const entry = document.getElementById(`${type}-${name}`);
+      if (entry) Object.assign(message.querySelector("a"), { hash: entry.id, textContent: name });
+      type = entry ? entry.querySelector("a ~ a[href^='#']")?.hash.slice(1) : type;
+    }
+    if (path && !scrollY) message.scrollIntoView({ block: "nearest" });
+  }
+
+  addEventListener("animationend", ({ target }) => target.matches(".fields-failed:has(a)") && offerEntry(target));
+  // fields.css waits for the script. While files keep arriving, the link is only slow. After `load`, none is still to come.
+  const listWaits = () => document.querySelector(".fields-failed")?.getAnimations() ?? [];
+  new PerformanceObserver(() => listWaits().forEach((wait) => (wait.currentTime = 0))).observe({ type: "resource" });
+  addEventListener("load", () => listWaits().forEach((wait) => wait.finish()));
+}
