@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.browser.chromium import Opener
 from tests.browser.page_types import MISSING, PAGE_TYPES, RESOURCE
@@ -259,3 +260,11 @@ def test_each_delete_operation_highlights_its_warning_unfolded(opened: Opener):
     assert "deletes every object" in deletes_all
     assert of_collection == of_delete
     assert warnings.first.evaluate("note => getComputedStyle(note).backgroundColor") != "rgba(0, 0, 0, 0)"
+
+
+def test_the_table_of_contents_follows_the_reader(opened: Opener):
+    page = opened(viewport={"width": 1280, "height": 500}).open(f"en/{LONG_NAME}#replace-status")
+    page.mouse.move(640, 300)
+    page.mouse.wheel(0, 100)
+
+    expect(page.locator(".md-sidebar--secondary .md-nav__link--active").last).to_be_in_viewport()

@@ -54,3 +54,13 @@ def test_types_of_a_built_in_kind_are_in_the_order_of_the_contents():
     (page,) = (text for name, text in pages.items() if name.endswith("flow-v1.md"))
 
     assert ["Fields", "Spec", "Rule", "Status", "Condition"] == re.findall(r"^## (\w+)", page, re.MULTILINE)[:5]
+
+
+@pytest.mark.parametrize(("more", "is_above"), [({}, False), ({"read_only": True}, True)])
+def test_added_in_alone_takes_no_line_above_the_fields(more, is_above):
+    thing = definition("io.k8s.api.flowcontrol.v1.Thing", field("name"), since="1.29", **more)
+    pages = rendered(build_outline(api(resource("Thing", thing))))
+    (page,) = (text for name, text in pages.items() if name.endswith("thing-v1.md"))
+
+    assert 1 == page.count("added in")
+    assert is_above == (page.index("added in") < page.index("## Fields"))

@@ -151,3 +151,12 @@ def describe_lease():
             options: schema,
         },
     }
+
+
+def test_the_commands_of_delete_collection_follow_its_warning(tmp_path):
+    section = (
+        render_page(make_project(tmp_path, "en"), "en").partition("{#delete-collection}")[2].partition("\n### ")[0]
+    )
+
+    assert section.rpartition("{ .facts .warn }")[2].lstrip().startswith('??? cmd "With kubectl or curl"')
+    assert section.count("??? cmd") == 1
