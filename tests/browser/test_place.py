@@ -415,6 +415,20 @@ def test_a_language_switch_by_keyboard_keeps_the_field(tabs, pots, target):
 
         assert tab.path == f"uk/{POTS}#{target}"
         expect(field).to_be_in_viewport()
+        page.go_back()
+        expect(field).to_be_in_viewport()
+
+
+def test_a_language_switch_by_keyboard_keeps_the_entry_that_keys_have_scrolled_to(opened):
+    page = opened(reduced_motion="reduce").open(f"en/{DRIVER}#replace", "networkidle")
+    page.keyboard.press("PageUp")
+    entry = find(page, TERM)
+    top = scroll_to(entry, 70)
+
+    switch_language_by_keys(page, "uk")
+
+    assert page.url.endswith(f"#{TERM}")
+    expect_at(entry, top)
 
 
 def test_a_save_in_the_preview_shows_the_corrected_sentence(browser, pots, tmp_path):
