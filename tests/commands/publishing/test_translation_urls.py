@@ -1,11 +1,15 @@
 """Where a text is translated, by the addresses that the settings name."""
 
 import pytest
-from apiglot.commands.publishing.coverage import translation_url_pattern
+from apiglot.commands.publishing.coverage import create_link_finder, translation_url_pattern
 from apiglot.config import parse_config
 from apiglot.errors import ConfigError
 from apiglot.i18n.review.links import translation_url
 from apiglot.i18n.translations import PoPosition
+from apiglot.workspace.documents import build_document
+from apiglot.workspace.state import ProjectState
+
+from tests.i18n.projects import configure, make_project
 
 PO = PoPosition(where="locales/uk/LC_MESSAGES/storage.po", lineno=42)
 WEBLATE = "https://weblate.example.org/translate/api/{domain}/{locale}/?q=source:={text}"
@@ -48,3 +52,25 @@ def test_braces_that_are_no_placeholder_stay():
 def test_address_that_leads_to_no_text_is_an_error(uri: str):
     with pytest.raises(ConfigError, match="translate_uri"):
         parse_config(f"translate_uri: '{uri}'")
+
+
+@pytest.mark.parametrize(
+    ("settings", "end"),
+    [
+        ({"repo_url": "https://github.com/o/r"}, ".po?plain=1"),
+        ({"translate_uri": "https://e.org/{path}#L{line}"}, ".po"),
+        ({"translate_uri": "https://e.org/{path}?line={line}"}, ".po?line=1"),
+    ],
+)
+def test_a_published_version_links_to_no_entry_by_its_line(tmp_path, monkeypatch, settings, end):
+    folder = make_project(tmp_path, "en,uk")
+    configure(folder, **settings)
+    project = ProjectState(folder)
+
+    def find_url():
+        translations = build_document(project, "uk").locale.translations
+        return create_link_finder(project, translations, suggestions=False)("The power of the bulb.", "").url
+
+    assert not find_url().endswith(end)
+    monkeypatch.setenv("MIKE_DOCS_VERSION", "1.0")
+    assert find_url().endswith(end)
