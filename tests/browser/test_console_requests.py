@@ -59,6 +59,13 @@ class Ferry(Pottery):
 
     def record(self):
         self.server.received.append(f"{self.command} {unquote(self.path)}")
+        self.server.headers = self.headers
+        if self.path.endswith("/gates"):
+            self.send_response(302)
+            self.send_header("Access-Control-Allow-Origin", "*")
+            self.send_header("Location", "/sign-in")
+            self.end_headers()
+            return
         number = len(self.server.received)
         if not self.server.stalls_in_body:
             self.server.may_answer.wait()
@@ -112,6 +119,8 @@ def describe_documents(url):
     paths = {
         **describe("trips"),
         **describe("times", method="get"),
+        **describe("gates"),
+        **describe("fares", security=[{"token": [], "key": [], "pass": []}]),
         **describe("cargo", servers=[live, sandbox, {"url": f"{url}/files"}]),
         **describe("stages", servers=[{"url": url + "/{stage}/{pier}", "variables": stage}]),
         **describe("ports", servers=[{"url": "http://127.0.0.1:{port}", "variables": {"port": {"default": ""}}}]),
@@ -132,7 +141,12 @@ def describe_documents(url):
         ),
     }
     ferries = describe_api(paths, servers=[live, sandbox])
-    ferries["components"]["securitySchemes"] = {"session": {"type": "apiKey", "in": "cookie", "name": "sid"}}
+    ferries["components"]["securitySchemes"] = {
+        "session": {"type": "apiKey", "in": "cookie", "name": "sid"},
+        "token": {"type": "http", "scheme": "bearer"},
+        "key": {"type": "apiKey", "in": "header", "name": "X-Key"},
+        "pass": {"type": "apiKey", "in": "query", "name": "code"},
+    }
     crew_paths = describe("crew", security=[{"login": []}]) | describe("pilots", security=[{"code": []}])
     crew = describe_api(crew_paths, servers=[live, sandbox, {"url": "/api"}])
     code = {"authorizationUrl": "authorize", "tokenUrl": "exchange", "scopes": {}}
@@ -490,6 +504,23 @@ def test_a_cookie_is_refused_by_name_and_an_empty_one_is_not_listed_as_sent(read
     result = reader.form.locator(".response-section-content")
     expect(result).to_contain_text(re.compile("accept", re.IGNORECASE))
     expect(result).not_to_contain_text(re.compile("secret|upper|sid|deck"))
+
+
+def test_a_redirect_is_reported_and_not_followed(reader, api):
+    reader.read("gates").try_it().button.click()
+
+    expect(reader.form).to_contain_text("The request was sent. The server answered with a redirect")
+    assert api.received == ["POST /live/gates"]
+    assert reader.read("trips").try_it().send() == "/live/trips"
+
+
+def test_no_empty_login_is_sent_and_no_history_is_offered(reader, api):
+    assert reader.read("fares").try_it().send() == "/live/fares"
+    assert (api.headers["Authorization"], api.headers["X-Key"]) == (None, None)
+
+    history = reader.form.get_by_role("button", name=re.compile("history", re.IGNORECASE), include_hidden=True)
+    expect(history.first).to_be_attached()
+    expect(history.locator("visible=true")).to_have_count(0)
 
 
 def test_on_a_phone_the_result_comes_into_view(reader):

@@ -176,12 +176,13 @@ OPENAPI = {
             PARTS,
             list=(LIST, {}),
             items=(LIST, EXPLODED),
-            object=(OBJECT, {}),
             objects=(OBJECTS, {}),
             table=(WORD, {"contentType": "text/csv"}),
-            **STRUCTURES_AS_JSON,
+            jsonList=(LIST, AS_JSON),
+            jsonObjects=(OBJECTS, AS_JSON),
         )
     ),
+    "objectParts": refuse_all(describe_form(PARTS, object=(OBJECT, {}), jsonObject=(OBJECT, AS_JSON))),
     "otherParts": refuse_all(describe_form(PARTS, xml=(OBJECT, {"contentType": "application/xml"}), **STYLED_FIELDS)),
     "files": Case(
         describe_form(
@@ -192,6 +193,7 @@ OPENAPI = {
             fileUntyped=(Value({}), {"contentType": "image/png"}),
         )
     ),
+    "picture": Case(describe_body({"image/png": {"schema": FILE.schema}}), ("image/png",)),
     "mixed": Case(describe_form("multipart/mixed"), ("multipart/mixed",)),
 }
 SWAGGER = {
@@ -212,6 +214,30 @@ SWAGGER = {
 CASES = OPENAPI | SWAGGER
 OPTIONAL_BODY = Case({"requestBody": {"content": {JSON: OBJECT._asdict()}}}, method="get")
 OLD_OPTIONAL_BODY = Case({"parameters": [{"name": "body", "in": "body", "schema": OBJECT.schema}]}, method="get")
+UPLOADS = {
+    "lacksFile": Case(describe_body({PARTS: {"schema": requiring(file=FILE.schema)}}), ("file",)),
+    "lacksFiles": Case(
+        describe_form(
+            PARTS,
+            files=(Value({"type": "array", "items": FILE.schema}), {}),
+            filePicture=(PICTURE, {}),
+            fileUntyped=(Value({}), {"contentType": "image/png"}),
+        ),
+        ("files", "filePicture", "fileUntyped"),
+    ),
+    "lacksBytes": Case(describe_body({"application/octet-stream": {}}), ("application/octet-stream",)),
+}
+OLD_UPLOAD = Case(
+    describe_swagger_form(PARTS, {"name": "file", "in": "formData", "required": True, "type": "file"}), ("file",)
+)
+FILE_OR_URL = {
+    "properties": {"file": FILE.schema, "url": STRING},
+    "anyOf": [{"required": ["file"]}, {"required": ["url"]}],
+}
+OPTIONAL_FILE = Case(describe_body({PARTS: {"schema": {"type": "object"} | FILE_OR_URL, "example": {"url": "a"}}}))
+OPTIONS = {"type": "object", "properties": {"overwrite": {"type": "boolean"}}}
+WITH_OPTIONS = {"type": "object", "required": ["file"], "properties": {"file": FILE.schema, "options": OPTIONS}}
+OPTIONAL_OBJECT = Case(describe_body({PARTS: {"schema": WITH_OPTIONS}}))
 
 
 def describe_paths(cases):
@@ -299,12 +325,12 @@ class Reader:
             self._press_send()
         return normalize_request(self.receiver.take_requests()[-1])
 
-    def list_refused_names(self):
+    def list_refused_names(self, words=REFUSAL):
         # The form still shows the last refusal, but Scalar also logs each one.
-        with self.console.expect_console_message(lambda message: REFUSAL in message.text):
+        with self.console.expect_console_message(lambda message: words in message.text):
             self._press_send()
-        refusal = self.form.get_by_role("region", name="Response").get_by_text(REFUSAL)
-        names = refusal.inner_text().strip().removeprefix(REFUSAL).split(", ")
+        refusal = self.form.get_by_role("region", name="Response").get_by_text(words)
+        names = refusal.inner_text().strip().removeprefix(words).split(", ")
         assert self.receiver.take_requests() == []
         return sorted(names)
 
@@ -321,8 +347,9 @@ def reader(browser, tmp_path_factory):
         server.requests = []
         receiver = Receiver(server, folder, "http")
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
-        paths = describe_paths(OPENAPI | {"optionalBody": OPTIONAL_BODY})
-        old_paths = describe_paths(SWAGGER | {"oldOptionalBody": OLD_OPTIONAL_BODY})
+        optional = {"optionalBody": OPTIONAL_BODY, "optionalFile": OPTIONAL_FILE, "optionalObject": OPTIONAL_OBJECT}
+        paths = describe_paths(OPENAPI | UPLOADS | optional)
+        old_paths = describe_paths(SWAGGER | {"oldOptionalBody": OLD_OPTIONAL_BODY, "oldLacksFile": OLD_UPLOAD})
         new = describe_api(paths, servers=[{"url": receiver.url}]) | {"openapi": "3.1.0"}
         new["components"]["schemas"] = {"Words": LIST.schema}
         old = {"swagger": "2.0", "info": {"title": "Old", "version": "1"}, "paths": old_paths}
@@ -352,3 +379,29 @@ def test_a_get_is_sent_without_its_optional_body(reader, name):
     reader.open(name)
 
     assert reader.send() == (f"/{name}", [], {}, "", "")
+
+
+@pytest.mark.parametrize("name", [*UPLOADS, "oldLacksFile"])
+def test_a_required_file_is_asked_for_by_name(reader, name):
+    reader.open(name)
+
+    assert reader.list_refused_names("Nothing was sent. Choose a file for: ") == sorted(
+        UPLOADS.get(name, OLD_UPLOAD).refused
+    )
+
+
+def test_a_file_that_only_one_alternative_requires_may_be_left_out(reader):
+    reader.open("optionalFile")
+
+    *_, parts = reader.send()
+    assert [name for name, *_ in parts] == ["url"]
+
+
+def test_an_invented_object_is_refused_until_the_reader_unselects_it(reader):
+    expected = reader.run_sample("optionalObject")
+    reader.open("optionalObject")
+    reader.choose_files()
+    assert reader.list_refused_names() == ["options"]
+
+    reader.form.locator("tr[id^=options]:visible").get_by_role("checkbox").uncheck(force=True)
+    assert reader.send() == expected
