@@ -271,3 +271,39 @@ def test_a_response_that_becomes_xml_had_no_xml_names():
     base, revision = v2(schema("Cat: {type: object}"), paths), v2(schema(CAT), paths, produces=["application/xml"])
 
     assert list_encodings(api(base), api(revision)) == []
+
+
+PICTURE = "{type: string, contentMediaType: image/png}"
+
+
+@pytest.mark.parametrize(
+    ("field", "encoding", "expected"),
+    [
+        (PICTURE, "-", ["image/png"]),
+        (f"{{type: array, items: {PICTURE}}}", "-", ["image/png"]),
+        ("{allOf: [{$ref: '@Picture'}]}", "-", ["image/png"]),
+        (f"{{anyOf: [{PICTURE}, {{contentMediaType: image/gif}}]}}", "-", ["image/gif, image/png"]),
+        (PICTURE, "file: {explode: true}", ["image/png"]),
+        (PICTURE, "file: {contentType: image/gif}", ["image/gif"]),
+        ("{type: string, contentMediaType: application/octet-stream}", "-", []),
+        ("{type: string, contentMediaType: image/png, contentEncoding: base64}", "-", []),
+        ("{type: string, contentMediaType: image/png, x-internal: true}", "-", []),
+    ],
+)
+def test_the_media_type_of_a_file_is_its_encoding(field, encoding, expected):
+    types = parse(f"Picture: {PICTURE}, Form: {{allOf: [{{properties: {{file: {field}}}}}]}}")
+    content = {"multipart/form-data": {"schema": parse("$ref: '@Form'"), "encoding": schema(encoding)}}
+
+    (operation,) = api(v3(types, {"/pets": {"post": {"requestBody": {"content": content}}}})).standalone_operations
+
+    assert [encoding.content_type for encoding in operation.body.encoding] == expected
+
+
+def test_the_media_type_of_a_file_is_compared_unless_an_import_dropped_it():
+    png, gif = (schema(f"properties: {{file: {PICTURE.replace('png', name)}}}") for name in ("png", "gif"))
+    current = import_form("-", png)
+    (operation,) = current.standalone_operations
+    older = replace(current, standalone_operations=(replace(operation, body=replace(operation.body, encoding=())),))
+
+    assert list_encodings(older, current) == list_encodings(current, older) == []
+    assert list_encodings(current, import_form("-", gif)) == [("image/png", "image/gif")]

@@ -104,6 +104,8 @@ def _list_alternatives(node: SchemaNode) -> list[SchemaNode]:
 def _read_form(body: Body, media: MediaType, source: Source, form: SchemaNode) -> dict[str, _FormField]:
     """Return the fields of a form and of its alternatives, each with its encoding."""
     stated = {encoding.field: encoding for encoding in body.encoding if encoding.media_type in (media.name, "")}
+    # Imports up to 0.22.0 dropped `contentMediaType`, so a file without a type may have had one.
+    may_lack_types = any(omission.what == "contentMediaType" for omission in source.left_out)
     fields = {}
     for owner in (*_list_alternatives(form), form):
         for name in owner.fields:
@@ -111,7 +113,10 @@ def _read_form(body: Body, media: MediaType, source: Source, form: SchemaNode) -
             # Swagger 2 joins items with commas by default, which models before format 4 do not store.
             is_joined = source.format == "openapi-v2" and isinstance(node.type, Array)
             unstated = Encoding(field=name, explode=False if is_joined else None)
-            fields[name] = _FormField(node, stated.get(name, unstated))
+            values = [each.item if isinstance(each.type, Array) else each for each in _list_alternatives(node)]
+            may_lack_type = may_lack_types and any(value.format == "binary" for value in values)
+            if stated.get(name, unstated).content_type or not may_lack_type:
+                fields[name] = _FormField(node, stated.get(name, unstated))
     return fields
 
 
