@@ -1,12 +1,14 @@
 """A sample that writes sends nothing while a value of its path is missing."""
 
+import json
 import random
 import re
+import subprocess
 
 import pytest
 from apiglot.fragments.tree import SAMPLE_LANGUAGES
 
-from tests.rest.printed_samples import check_that_samples_stop, print_command, print_page, require
+from tests.rest.printed_samples import BATCH_RUNNERS, check_that_samples_stop, print_command, print_page, require
 from tests.rest.programs import ENVIRONMENT, needs_programs, send_samples
 from tests.rest.receiver import receive
 
@@ -52,6 +54,26 @@ def test_no_writing_sample_sends_a_request_with_an_unset_or_empty_path_variable(
 
         assert receiver.take_requests() == []
         assert len(send_samples(samples, receiver)) == len(paths)
+
+
+@pytest.mark.slow
+@pytest.mark.samples
+@needs_programs
+def test_javascript_stops_at_any_unset_variable_and_accepts_an_empty_password(tmp_path):
+    parameters = [require(place, name) for place, name in (("path", "id"), ("query", "why"), ("header", "shelf"))]
+    paths = {"/tags/{id}": {"get": {"parameters": parameters, "security": [{"login": []}]}}}
+    with receive(tmp_path) as receiver:
+        (sample,) = print_page(receiver.url, paths, {"login": {"type": "http", "scheme": "basic"}})
+        names = set(re.findall(r"process\.env\.(\w+)", sample["javascript"]))
+        (password,) = (name for name in names if "PASSWORD" in name)
+        values = dict.fromkeys(names, "7") | {password: ""}
+        environments = [{key: values[key] for key in names - {name}} for name in sorted(names)]
+        cases = json.dumps([(sample["javascript"], environment) for environment in (*environments, values)])
+
+        result = subprocess.run(BATCH_RUNNERS["javascript"], input=cases, capture_output=True, text=True, check=True)
+
+        assert result.stdout.splitlines()[:5] == [f"{name} is unset" for name in sorted(names)]
+        assert len(receiver.take_requests()) == 1
 
 
 def test_a_request_that_only_reads_keeps_its_plain_variables():
