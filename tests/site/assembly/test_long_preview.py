@@ -2,8 +2,11 @@
 
 import contextlib
 import itertools
+import json
+import re
 import time
 import weakref
+from urllib.request import urlopen
 
 import pytest
 
@@ -254,6 +257,15 @@ def test_it_says_that_it_replaces_an_edited_generated_page(tmp_path, capfd):
     assert ".apiglot/replaced" in capfd.readouterr().err
 
 
+def read_banner(url):
+    """Return the error that a page gets as soon as it is opened, or ""."""
+    with urlopen(f"{url}en/reference/") as page:  # noqa: S310 - the preview
+        events = re.search(r'EventSource\("/(.*?)"\)', page.read().decode())[1]
+    with contextlib.suppress(TimeoutError), urlopen(url + events, timeout=0.5) as stream:  # noqa: S310
+        return next(json.loads(line[5:])["error"] for line in stream if line.startswith(b"data:"))
+    return ""
+
+
 @pytest.mark.parametrize(
     ("source", "folder", "saved"),
     [
@@ -281,5 +293,8 @@ def test_saving_a_source_advises_sync(tmp_path, capfd, source, folder, saved):
         write_files(project, {folder + saved: files[saved].replace("Old", "New")})
         wait_until(lambda: "out of date; run `apiglot sync`" in capfd.readouterr().err)
 
+        wait_until(lambda: "out of date; run `apiglot sync`" in read_banner(url))
+
         run(project, "sync")
         wait_for_text(f"{url}en/reference/", "New")
+        wait_until(lambda: not read_banner(url))
