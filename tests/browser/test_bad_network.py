@@ -4,6 +4,7 @@ The tests advance the browser's clock, so none waits for a time limit.
 """
 
 import mimetypes
+import re
 import threading
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -11,6 +12,7 @@ from urllib.parse import urlsplit
 
 import pytest
 from apiglot.indexes.search_files import INDEX, TEXTS, WORKER
+from apiglot.project import Project
 from playwright.sync_api import expect
 
 from tests.browser.field_tree import arrived, click_name, row
@@ -53,7 +55,7 @@ def site(tmp_path_factory):
     body = json_body(offering(lid=offering(colour=STRING)))
     shop = describe_api({"/jugs": {"post": {"tags": ["Shop"], "requestBody": body, "responses": OK}}})
     goose = crd("farm", "Goose", "geese", "v1")
-    goose["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": offering(spec=spec)}
+    goose["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": offering(spec=spec, status=offering(nests=STRING))}
     write_sources(folder, {"goose.yaml": goose, "api.json": shop})
     run_apiglot("init", ".", "goose.yaml", "api.json", "--locales", "en", cwd=folder)
     use_full_layout(folder)
@@ -186,6 +188,13 @@ def test_a_link_offers_the_entry_of_its_field_if_the_download_fails(page, host, 
     expect_entry_offered(page, message)
 
 
+def test_the_offered_entry_is_not_that_of_a_namesake(page, host, message):
+    host.failing = ("/fields.js",)
+    page.goto(f"{GOOSE}#path=status.nests")
+
+    expect(message.get_by_role("link", name="nests")).to_have_attribute("href", re.compile(r"#Goose\.status-nests$"))
+
+
 def test_a_link_says_that_its_download_hangs_and_opens_the_field_when_it_arrives(page, host, message):
     host.held = ("tree.json",)
     page.goto(f"{GOOSE}#path={PATH}")
@@ -274,9 +283,11 @@ def test_search_says_that_its_worker_could_not_be_downloaded(page, host):
     expect_search_failure(page, start_search(page, "pale straw"))
 
 
-def test_search_says_that_the_texts_hang_after_it_has_answered_from_the_index(page, host):
-    host.held = (TEXTS,)
-    status = start_search(page, "Goose")
+def test_search_says_that_the_texts_hang_after_it_has_answered_from_the_index(page, host, tmp_path):
+    """With REST operations, every query needs the texts."""
+    Project.from_sources(host.site.parent / "goose.yaml").build(site_dir=tmp_path / "site")
+    host.site, host.held = tmp_path / "site", (TEXTS,)
+    status = start_search(page, "nests")
     expect(status).to_contain_text("matching")
     page.locator(".md-search__input").fill("pale straw")
 

@@ -4,7 +4,7 @@
   /** Points the message at the entry of the URL's path, or of the nearest field above it. An entry links to its type. */
   function offerEntry(message) {
     const path = new URLSearchParams(location.hash.slice(1).replace(/^path%3D/i, "path=")).get("path");
-    let type = document.querySelector(".fields ~ h2, .fields ~ * h2")?.id;
+    let type = message.closest(".fields").previousElementSibling?.id;
     for (const name of path?.replace(/\[\d*\]|\{\}/g, "").split(".") ?? []) {
       const entry = document.getElementById(`${type}-${name}`);
       if (entry) Object.assign(message.querySelector("a"), { hash: entry.id, textContent: name });
