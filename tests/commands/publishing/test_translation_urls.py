@@ -9,7 +9,7 @@ from apiglot.i18n.translations import PoPosition
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 
-from tests.i18n.projects import configure, make_project
+from tests.i18n.projects import configure, make_project, run
 
 PO = PoPosition(where="locales/uk/LC_MESSAGES/storage.po", lineno=42)
 WEBLATE = "https://weblate.example.org/translate/api/{domain}/{locale}/?q=source:={text}"
@@ -74,3 +74,17 @@ def test_a_published_version_links_to_no_entry_by_its_line(tmp_path, monkeypatch
     assert not find_url().endswith(end)
     monkeypatch.setenv("MIKE_DOCS_VERSION", "1.0")
     assert find_url().endswith(end)
+
+
+@pytest.mark.slow
+def test_a_published_version_does_not_reuse_the_links_of_an_earlier_build(tmp_path, monkeypatch):
+    folder = make_project(tmp_path, "en,uk")
+    configure(folder, repo_url="https://github.com/o/r")
+    page = folder / "site/uk/reference/light/lamp-v1/index.html"
+    run(folder, "build")
+    assert "?plain=1#L" in page.read_text(encoding="utf-8")
+
+    monkeypatch.setenv("MIKE_DOCS_VERSION", "1.0")
+    run(folder, "build")
+
+    assert "?plain=1#L" not in page.read_text(encoding="utf-8")

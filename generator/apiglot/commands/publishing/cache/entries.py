@@ -18,6 +18,7 @@ from apiglot.document.own_pages import list_linked_paths
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.record import Record
 from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, write_entry
+from apiglot.site.records import MIKE_VERSION
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.own_pages import find_own_pages
 from apiglot.workspace.state import path_in_repository
@@ -132,9 +133,9 @@ class CacheEntries:
         project = self._project
         model = [(path, digest(content)) for path, content in project.model_files.items()]
         templates = self._select_digests(project.root / project.config.paths.templates)
-        # Links to PO files start at the top of the repository.
-        folder = path_in_repository(project.root) if project.config.repo_url else ""
-        return digest_values(msgspec.to_builtins((project.config, project.samples)), model, templates, folder)
+        # Links to PO files start at the top of the repository, and have no line in a published version.
+        links = path_in_repository(project.root) if project.config.repo_url else "", bool(os.environ.get(MIKE_VERSION))
+        return digest_values(msgspec.to_builtins((project.config, project.samples)), model, templates, links)
 
     def _describe_catalogs(self, locales: tuple[str, ...]) -> list[tuple[str, str]]:
         """Return the digests of the files, without the PO files of the locales other than the given ones."""
