@@ -71,7 +71,8 @@ class Host(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Files)
         self.site, self.failing, self.held = site, (), ()
         self.steps = threading.Semaphore(0)
-        """A held file takes four steps: its headers, two single bytes, and the rest."""
+        """A held file takes four steps: its headers, one byte, the bytes up to `cut`, and the rest."""
+        self.cut = 2
 
     def send_all(self):
         self.steps.release(100)
@@ -89,7 +90,7 @@ class Files(BaseHTTPRequestHandler):
             return
         headers = f"HTTP/1.0 200 OK\r\nContent-Type: {mimetypes.guess_type(file)[0]}\r\n\r\n"
         content = file.read_bytes()
-        for piece in (headers.encode(), content[:1], content[1:2], content[2:]):
+        for piece in (headers.encode(), content[:1], content[1 : host.cut], content[host.cut :]):
             if path.endswith(host.held):
                 host.steps.acquire()
             self.wfile.write(piece)
@@ -243,6 +244,19 @@ def test_the_wait_for_the_script_starts_again_with_each_file_that_arrives(page, 
     page.evaluate(f"const wait = {WAIT_FOR_SCRIPT}; wait.pause(); wait.currentTime = 9000")
 
     page.wait_for_function(f"(fetch('index.md').then((each) => each.text()), {WAIT_FOR_SCRIPT}.currentTime === 0)")
+
+
+def test_the_wait_for_the_script_starts_again_while_the_html_arrives(browser, host):
+    """This page has the real clock, because the controlled one hides the timing of a navigation."""
+    host.held, host.cut = (GOOSE,), -10
+    host.steps.release(3)
+    with browser.new_page() as page:
+        page.goto(f"http://127.0.0.1:{host.server_port}/en/{GOOSE}", wait_until="commit")
+        page.wait_for_function(f"Boolean({WAIT_FOR_SCRIPT}) && window.document$")
+        page.evaluate(f"({WAIT_FOR_SCRIPT}).pause()")
+        for _ in range(3):
+            page.evaluate(f"({WAIT_FOR_SCRIPT}).currentTime = 9000")
+            page.wait_for_function(f"{WAIT_FOR_SCRIPT}.currentTime === 0")
 
 
 def start_search(page, query):

@@ -81,7 +81,7 @@ def build_commands(source):
         ("/nested-deep-object", "page%5Btoken%5D=$PAGE_TOKEN"),
         ("/own-server-default", "https://us.example.com/"),
         ("/key-and-body", """--data-raw '{"a":1}\n{"a":2}\n'"""),
-        ("/form-empty-schema", '-F "file=@\\"$FILE\\""'),
+        ("/form-empty-schema", '-F "file=@\\"$FILE\\";type=image/png"'),
         ("/form-nested", '-F "file=@\\"$FILE\\""'),
         ("/styles/{a}/{b}/{c}/{d}", "/styles/.x,y/;b=x;b=y/;R=1;G=2/true?"),
         ("/styles/{a}/{b}/{c}/{d}", "r=a/b%20c"),

@@ -14,8 +14,9 @@
   }
 
   addEventListener("animationend", ({ target }) => target.matches(".fields-failed:has(a)") && offerEntry(target));
-  // fields.css waits for the script. While files keep arriving, the link is only slow. After `load`, none is still to come.
-  const listWaits = () => document.querySelector(".fields-failed")?.getAnimations() ?? [];
-  new PerformanceObserver(() => listWaits().forEach((wait) => (wait.currentTime = 0))).observe({ type: "resource" });
-  addEventListener("load", () => listWaits().forEach((wait) => wait.finish()));
+  // fields.css waits for the script. While the HTML or other files arrive, the link is only slow. After `load`, none will come.
+  const setWaited = (time) => document.querySelector(".fields-failed")?.getAnimations().forEach((wait) => (wait.currentTime = time));
+  const timer = setInterval(() => (performance.getEntriesByType("navigation")[0]?.responseEnd === 0 ? setWaited(0) : clearInterval(timer)), 1000);
+  new PerformanceObserver(() => setWaited(0)).observe({ type: "resource" });
+  addEventListener("load", () => setWaited(60_000));
 }
