@@ -100,3 +100,21 @@ def test_the_cel_library_is_required_only_where_it_has_a_wheel(python, system, m
 
     platform = {"python_version": python, "sys_platform": system, "platform_machine": machine}
     assert is_installed == cel.marker.evaluate(platform)
+
+
+@pytest.mark.parametrize(
+    ("python", "system", "machine", "kernel", "is_installed"),
+    [
+        ("3.15", "linux", "x86_64", "6.1.0-13-amd64", True),
+        ("3.15", "darwin", "arm64", "24.0.0", True),
+        ("3.15", "darwin", "arm64", "23.6.0", False),
+        ("3.15", "linux", "ppc64le", "6.1.0", False),
+        ("3.14", "linux", "x86_64", "6.1.0", False),
+    ],
+)
+def test_re2_stands_in_only_where_it_has_a_wheel(python, system, machine, kernel, is_installed):
+    dependencies = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["dependencies"]
+    (re2,) = (each for each in map(Requirement, dependencies) if each.name == "google-re2")
+
+    platform = {"python_version": python, "sys_platform": system, "platform_machine": machine}
+    assert is_installed == re2.marker.evaluate(platform | {"platform_release": kernel})

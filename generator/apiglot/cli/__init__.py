@@ -45,10 +45,12 @@ def _print_version(ctx: click.Context, _option: click.Parameter, is_requested: b
     from importlib.metadata import version
 
     from apiglot.schema.cel_support import explain_library_fault, find_library_fault
+    from apiglot.schema.patterns import load_re2
 
     click.echo(f"apiglot {version('apiglot')}")
     if find_library_fault():
-        click.echo(f"CEL rules and patterns cannot be checked: {explain_library_fault()}", err=True)
+        unchecked = "CEL rules" if load_re2() else "CEL rules and patterns"
+        click.echo(f"{unchecked} cannot be checked: {explain_library_fault()}", err=True)
     ctx.exit()
 
 

@@ -16,7 +16,7 @@ from apiglot.model.api import Keywords, RequiredSet
 from apiglot.model.types import Array, IntOrString, Json, Map, Object, Scalar
 from apiglot.schema.cel_support import find_library_fault
 from apiglot.schema.formats import matches_format, parse_quantity
-from apiglot.schema.patterns import matches
+from apiglot.schema.patterns import load_re2, matches
 
 _OPTIONAL_FORMATS = frozenset({"int32", "k8s-long-name", "k8s-short-name"})
 """Kubernetes 1.34 does not enforce these in custom resources. Later versions may."""
@@ -133,7 +133,7 @@ def _check_bounds(keywords: Keywords, value: Any) -> Iterator[Problem]:
 def _check_pattern(pattern: str, text: str) -> Iterator[Problem]:
     result = matches(pattern, text)
     if result is None:
-        reason = find_library_fault() or "it is not valid RE2"
+        reason = find_library_fault() if find_library_fault() and not load_re2() else "it is not valid RE2"
         message = f"the pattern {pattern} was not checked: {reason}"
         yield Problem(keyword="pattern", rule=pattern, message=message, unchecked=True)
     elif not result:
