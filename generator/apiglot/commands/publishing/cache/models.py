@@ -9,6 +9,7 @@ import io
 import pickle
 import sys
 from collections.abc import Mapping
+from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -31,6 +32,7 @@ _OTHER_NAMES = frozenset(
     }
 )
 """What the records contain besides records, and what msgspec builds them with."""
+_RECORD_PACKAGES = tuple(f"apiglot.{name}." for name in ("document", "i18n", "kubernetes", "model", "schema", "text"))
 _ENTRY = "imported"
 if TYPE_CHECKING:
     from apiglot.workspace.state import ProjectState
@@ -38,6 +40,8 @@ if TYPE_CHECKING:
 
 class _RecordReader(pickle.Unpickler):
     def find_class(self, module: str, name: str) -> Any:
+        if module.startswith(_RECORD_PACKAGES):
+            import_module(module)  # With lazy imports, nothing may have loaded it yet.
         found = getattr(sys.modules.get(module), name, None)
         is_record = isinstance(found, type) and issubclass(found, Record)
         if found is None or not (is_record or (module, name) in _OTHER_NAMES):
@@ -57,7 +61,7 @@ def unpickle_record[AnyRecordT: Record](data: bytes, kind: type[AnyRecordT]) -> 
     """Return the record that `pickle_record` wrote, or None if the data is unusable."""
     try:
         record = _RecordReader(io.BytesIO(data)).load()
-    except pickle.UnpicklingError, EOFError:
+    except pickle.UnpicklingError, EOFError, ImportError:
         return None
     return record if isinstance(record, kind) else None
 
