@@ -2,6 +2,7 @@
 
 import shutil
 
+import polib
 import pytest
 from apiglot.files.plan import read_tree
 from apiglot.model.storage.files import FORMAT
@@ -12,6 +13,7 @@ from tests.sources.build import SPECS
 
 OVERLAY = "model/overlay/light/lamp-v1.yaml"
 BACKUP = "model/.backup/light/lamp-v1.yaml"
+PATCH = "patch:\n  definitions:\n    SPEC:\n      fields:"
 WATTS = "The power of the bulb."
 HANDWRITTEN = (SPECS / "edits/hand-written-lamp-v1.yaml").read_text()
 
@@ -113,6 +115,43 @@ def test_keeping_an_edit_preserves_the_existing_overlay(lamp):
     assert "# Reviewed.\ntexts:\n  Lamp.spec.colour: The hue.  # Short.\n  Lamp.spec.watts: Our words.\n" == lamp.read(
         OVERLAY
     )
+
+
+@pytest.mark.parametrize(
+    ("overlay", "edit"),
+    [
+        ("texts: {Lamp.spec.watts: Our words.}", (WATTS, "Other words.")),
+        (f"{PATCH} {{watts: {{description: Our words.}}}}", (WATTS, "Other words.")),
+        (f"{PATCH} {{watts: {{maximum: 100}}}}", ("maximum: 1500", "maximum: 200")),
+        (f"{PATCH} {{watts: null}}", (WATTS, "Other words.")),
+    ],
+)
+def test_an_edit_of_a_value_that_an_overlay_sets_writes_nothing(lamp, overlay, edit):
+    name = next(each.name for each in Project(lamp.root).api.definitions() if each.name.endswith("Lamp.spec"))
+    lamp.write(OVERLAY, overlay.replace("SPEC", name) + "\n")
+    lamp.run("sync")
+    lamp.edit(PAGE, *edit)
+    files = read_tree(lamp.root, "model", "locales", "docs")
+
+    assert all(option in lamp.run("sync", code=3) for option in ("--keep-edits --update", "--discard-edits"))
+    assert f"{OVERLAY} overrides this edit" in lamp.run("import", "--keep-edits", "--update", code=3)
+    assert files == read_tree(lamp.root, "model", "locales", "docs")
+
+
+def test_a_po_entry_names_the_file_that_has_its_text(lamp):
+    def find_files(text):
+        catalog = polib.pofile(str(lamp.root / "locales/uk/LC_MESSAGES/light.po"))
+        return [file for file, _ in catalog.find(text).occurrences if file.endswith(".yaml")]
+
+    lamp.edit(PAGE, WATTS, "Our words.")
+    lamp.run("import", "--keep-edits", "--update")
+    assert ([OVERLAY], [PAGE]) == (find_files("Our words."), find_files("The colour of the bulb."))
+
+    lamp.edit(OVERLAY, "Our words.", "Other words.")
+    lamp.run("sync")
+
+    assert [OVERLAY] == find_files("Other words.")
+    assert "Other words." in lamp.read("docs/en/reference/light/lamp-v1.md")
 
 
 def test_importing_another_source_neither_drops_nor_forgets_an_edit(lamp):
