@@ -18,9 +18,11 @@ _SCALARS = ("string", "integer", "number", "boolean")
 _LIMITS: dict[str, tuple[str, tuple[type, ...]]] = {
     "minimum": ("minimum", (int, float)),
     "maximum": ("maximum", (int, float)),
+    "multipleOf": ("multiple_of", (int, float)),
     "minLength": ("min_length", (int,)),
     "maxLength": ("max_length", (int,)),
     "minItems": ("min_items", (int,)),
+    "maxItems": ("max_items", (int,)),
     "pattern": ("pattern", (str,)),
 }
 """The attribute for each keyword, and the types that its value may have."""
@@ -86,11 +88,24 @@ def _read_type(schema: dict[str, Any]) -> Type:
     return AnyType()
 
 
+def _read_exclusive_bounds(schema: dict[str, Any]) -> dict[str, Any]:
+    keywords: dict[str, Any] = {}
+    for keyword, bound in (("exclusiveMinimum", "minimum"), ("exclusiveMaximum", "maximum")):
+        # Since draft 6, these are numbers. Before, they were flags of the bound.
+        limit = schema.get(keyword)
+        if type(limit) in (int, float):
+            keywords |= {bound: limit, f"exclusive_{bound}": True}
+        elif limit is True:
+            keywords[f"exclusive_{bound}"] = True
+    return keywords
+
+
 def _read_keywords(schema: dict[str, Any]) -> dict[str, Any]:
     keywords: dict[str, Any] = {"other_rules": (Json(schema),)}
     for keyword, (attribute, types) in _LIMITS.items():
         if type(schema.get(keyword)) in types:
             keywords[attribute] = schema[keyword]
+    keywords |= _read_exclusive_bounds(schema)
     for keyword in ("example", "default"):
         if keyword in schema:
             keywords[keyword] = Json(schema[keyword])
