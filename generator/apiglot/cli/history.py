@@ -4,7 +4,6 @@ import click
 
 from apiglot.cli.context import Run, print_to_stderr
 from apiglot.output import format_count
-from apiglot.schema.cel_support import explain_library_fault
 
 
 @click.command()
@@ -44,6 +43,6 @@ def history(run: Run, tags: tuple[str, ...], match: str | None) -> None:
                 run.info(f"  {label}")
     if result.unchecked:
         names = ", ".join(result.unchecked)
-        print_to_stderr(f"warning: breaking changes of {names} may not be marked, because {explain_library_fault()}")
+        print_to_stderr(f"warning: breaking changes of {names} may not be marked; `apiglot diff` says why")
     count = format_count(len(result.releases), "release")
     run.info(f"recorded {count} in {project.config.paths.model}/changes.yaml; next: apiglot sync")

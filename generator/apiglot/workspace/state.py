@@ -2,6 +2,7 @@
 
 from __future__ import annotations  # `inspect.signature` would fail on the names under TYPE_CHECKING
 
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -24,6 +25,20 @@ class ProjectState(ModelState):
     def _forget_model(self) -> None:
         super()._forget_model()
         self.languages = ProjectLanguages(self)
+
+    @property
+    def commits_pages(self) -> bool:
+        """Whether the site's generated pages are under version control."""
+        return self.config.commit_pages and not self.reads_sources_directly
+
+    @cached_property
+    def examples_without_cel(self) -> dict[str, bool]:
+        """The kinds whose example needed the missing CEL library, each with `Example.is_written`."""
+        from apiglot.document.nodes import ResourcePage  # noqa: PLC0415 - as in `outline`
+
+        pages = () if self.config.exports_only_sources else self.outline.pages
+        examples = {str(page.gvk): page.example for page in pages if isinstance(page, ResourcePage)}
+        return {kind: example.is_written for kind, example in examples.items() if example and example.lacks_cel}
 
     def find_own_pages(self, locale: str) -> OwnPages:
         """Return the hand-written pages that the descriptions of a locale link to. Each call looks at the disk."""

@@ -1,8 +1,7 @@
-"""Nothing passes without the CEL library that fails with it. The library is hidden, as on Python 3.15."""
+"""Nothing passes without the CEL library that fails with it. The library and its stand-in for patterns are hidden."""
 
 import json
 import math
-import os
 import shutil
 import subprocess
 import sys
@@ -10,8 +9,10 @@ import sys
 import pytest
 from apiglot.changes.schemas.strings import measure_pattern
 
+from tests.commands.comparing.bakery import read_report
 from tests.commands.comparing.ovens import diff_branch, format_crd, format_rest, save_oven, start_branch
 from tests.commands.comparing.pages.lamps import write
+from tests.support.hidden_libraries import hide_libraries
 
 pytestmark = pytest.mark.slow
 
@@ -22,12 +23,10 @@ RULE = tuple(f"heat: {{type: integer, x-kubernetes-validations: [rule: self <= {
 
 @pytest.fixture
 def run_without_cel(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("hide")
-    write(folder, "sitecustomize.py", 'import sys\nsys.modules["cel_expr_python"] = None\n')
+    environment = hide_libraries(tmp_path_factory.mktemp("hide"))
 
     def run(*words):
         command = [sys.executable, "-m", "apiglot", *words]
-        environment = os.environ | {"PYTHONPATH": str(folder)}
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
     return run
@@ -151,17 +150,38 @@ def test_check_names_the_library_if_pages_are_stale(empty, apiglot, run_without_
     assert f"pages may differ only because {CAUSE}" in json.dumps(finding)
 
 
-@pytest.mark.parametrize("releases", [["v1.0", "v1.1", "v1.2"], ["1.0.yaml", "1.1.yaml", "1.2.yaml"]])
-def test_history_names_the_releases_that_needed_the_library(empty, apiglot, run_without_cel, releases):
+@pytest.mark.parametrize(
+    "command",
+    [
+        "history v1.0 v1.1 v1.2",
+        "history 1.0.yaml 1.1.yaml 1.2.yaml",
+        "diff 1.0.yaml --record 1.2",
+        "diff 1.0.yaml --record 1.2 --ack ack.yml",
+    ],
+)
+def test_an_undecided_verdict_is_not_recorded(empty, apiglot, run_without_cel, command):
     for version, fields in {"1.0": [RULE[0]], "1.1": [RULE[1]], "1.2": [RULE[1], "door"]}.items():
         write(empty, f"{version}.yaml", format_crd(*fields))
         save_oven(empty, *fields, tag=f"v{version}")
     assert 0 == apiglot("init", "api", "crds", "--locales", "en").exit_code
+    changes = read_report("1.0.yaml", "1.2.yaml")["changes"]
+    entries = [{"fingerprint": change["fingerprint"], "reason": "Intended."} for change in changes]
+    write(empty, "ack.yml", json.dumps({"acknowledgements": entries}))
 
-    result = run_without_cel("history", "--project", "api", *releases)
+    result = run_without_cel("--project", "api", *command.split())
 
-    assert 0 == result.returncode
-    assert f"warning: breaking changes of 1.1 may not be marked, because {CAUSE}" in result.stderr
+    assert 3 == result.returncode
+    assert f"may be breaking, but {CAUSE}" in result.stderr
+    assert not (empty / "api/model/changes.yaml").exists()
+
+
+def test_a_verdict_that_needs_no_rule_is_recorded(empty, apiglot, run_without_cel):
+    write(empty, "1.0.yaml", format_crd(RULE[1], "door"))
+    save_oven(empty, RULE[1], "tray")
+    assert 0 == apiglot("init", "api", "crds", "--locales", "en").exit_code
+
+    assert 0 == run_without_cel("--project", "api", "diff", "1.0.yaml", "--record", "1.1").returncode
+    assert "level: error" in (empty / "api/model/changes.yaml").read_text()
 
 
 def test_a_pattern_that_only_new_pythons_parse_has_no_known_length():

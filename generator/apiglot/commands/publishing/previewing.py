@@ -10,6 +10,7 @@ from apiglot.commands.publishing.building import create_indexer
 from apiglot.commands.publishing.cache.page_keys import PageKeys
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
+from apiglot.commands.publishing.missing_cel import keep_committed_examples
 from apiglot.config import FILE_NAME
 from apiglot.document.own_pages import OwnPages
 from apiglot.document.structure.sitemap import folder_uri
@@ -159,6 +160,7 @@ class Regeneration:
         return file.is_file() and file.read_bytes() == text.encode()
 
     def _write(self, plan: Plan) -> tuple[Path, ...]:
+        plan = keep_committed_examples(self._project, plan)
         self._report_edits(apply_plan(plan, self._project.root, self._project.config.paths.docs))
         written = [file.path for file in (*plan.added, *plan.changed)]
         return tuple(self._docs / path for path in (*written, *plan.removed))

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 from apiglot.commands.publishing.cache.site_data import GeneratedSite
+from apiglot.commands.publishing.missing_cel import keep_committed_examples
 from apiglot.files.ownership.last_written import ReplacedEdit
 from apiglot.files.plan import Plan
 from apiglot.files.writing import apply_plan
@@ -20,7 +21,7 @@ def write_site_inputs(
         locales: The locales whose pages to write.
         scaffold_locales: Creates the first files of new locales. It runs only if everything could be planned.
     """
-    pages = generated.plan_pages(locales)
+    pages = keep_committed_examples(project, generated.plan_pages(locales))
     statistics = generated.plan_statistics()
     scaffold_locales()
     edits = apply_plan(pages, project.root, project.config.paths.docs)

@@ -10,6 +10,7 @@ from collections.abc import Collection, Mapping
 from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Definition, Field, Parameter
 from apiglot.model.types import IntOrString, Json, OneOf, Ref, Scalar, Type
+from apiglot.schema.cel_support import find_library_fault
 from apiglot.text.blocks import EnumTable
 from apiglot.text.defaults import StatedDefault, find_stated_default
 from apiglot.text.description import parse_description
@@ -71,7 +72,11 @@ def infer_default(
         value = _parse_number(stated, subject)
     if value is None and "string" in types and _is_string_value(stated, subject, target, siblings):
         value = stated.text
-    if value is None or not Validator(definitions).validate_value(subject.type, subject, value).is_valid:
+    if value is None:
+        return None
+    result = Validator(definitions).validate_value(subject.type, subject, value)
+    # A rule hardly ever refuses the default that its author states, and a missing library must not change the page.
+    if result.errors or (result.unchecked and not find_library_fault()):
         return None
     return Json(value)
 
