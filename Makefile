@@ -48,7 +48,7 @@ help:
 		/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
 # These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
-site serve diff check docs golden test test-site test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+site serve diff check docs golden test test-site test-quick test-next-python test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
 ##@ Changing Apiglot
 
@@ -62,7 +62,7 @@ docs: setup ## regenerate the manual's reference pages, the editors' schemas, th
 
 golden: setup ## regenerate the golden files and the built-in catalogs; review the diff afterwards
 	@$(BIN)/python -m tools.built_in_catalogs
-	@$(BIN)/python -m pytest --golden $(ARGS)
+	@$(BIN)/python -m pytest --golden $$(grep -rlw golden --include 'test_*.py' tests) $(ARGS)
 	@git --no-pager diff --stat -- tests/golden
 
 .PHONY: pictures
@@ -94,9 +94,15 @@ test-extended: setup ## run the slow tests, and those that need a browser, an AP
 test-all: setup ## run the fast and the extended tests, including the repetitions that CI leaves out
 	@$(PYTEST) $(ARGS)
 
+NEXT_PYTHON ?= $(shell cd / && python3.15 -c 'import sys; print(sys.executable)' 2>/dev/null)
+.PHONY: test-next-python
+test-next-python: build/next-python/.ready ## run test-quick and the README's commands on Python 3.15, which lacks the CEL library
+	@APIGLOT_REQUIRE_CEL= $(MAKE) --no-print-directory --old-file=setup test-quick VENV=build/next-python
+	@PATH="$(CURDIR)/build/next-python/bin:$$PATH" bash .ci/readme
+
 KEYWORD_TESTS = tests/sources/test_parameters.py tests/sources/schemas/test_schema.py tests/compat/test_model_format.py tests/compat/test_overlays.py tests/writers/test_every_fact.py \
 	tests/document/fields/test_legend.py tests/changes/test_attributes.py tests/changes/test_rules.py tests/i18n/test_interface.py tests/manual/test_docs.py \
-	tests/writers/openapi/test_document.py tests/model/test_jsonschema.py
+	tests/writers/openapi/test_document.py tests/model/test_jsonschema.py tests/model/test_limit_keywords.py
 .PHONY: keyword-tests
 keyword-tests: setup ## run the tests that guard a new schema keyword, badge, diff rule or label
 	@$(BIN)/python -m pytest -m "not extended or maintainer" $(KEYWORD_TESTS) $(ARGS)
@@ -201,6 +207,13 @@ build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 	@$(LOWEST) --python $(@D)/site 'mkdocs-material==9.7.7'
 	@$(LOWEST) --python $(@D)/guest
 	@$(TOOLS)/bin/uv pip uninstall --quiet --python $(@D)/guest cel-expr-python
+	@touch $@
+
+build/next-python/.ready: requirements.lock pyproject.toml $(TOOLS)/.ready
+	@test -n "$(NEXT_PYTHON)" || { echo "Install Python 3.15, or name it: make test-next-python NEXT_PYTHON=/path/to/python3.15" >&2; exit 1; }
+	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(NEXT_PYTHON)" $(@D)
+	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --require-hashes --requirement requirements.lock
+	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --no-deps --no-build-isolation --editable .
 	@touch $@
 
 MATERIALX := mkdocs-materialx mkdocs-git-revision-date-localized-plugin mkdocs-literate-nav mkdocs-section-index

@@ -13,5 +13,9 @@ IS_UNOPTIMIZED := import sysconfig; sys.exit("pyenv" not in sys.base_prefix or "
 FASTER_PYTHON = $(shell exec 2>/dev/null; slow=$$(python3 -c '$(PRINT_VERSION); $(IS_UNOPTIMIZED)') && \
 	fast=$$($(SYSTEM_PYTHON) -c '$(PRINT_VERSION); $(HAS_CEL_WHEEL)') && [ "$$slow" = "$$fast" ] && echo $(SYSTEM_PYTHON))
 
-PYTHON ?= $(or $(FASTER_PYTHON),$(call find_python,$(HAS_CEL_WHEEL)),$(call find_python,$(IS_NEW_ENOUGH)))
+# In the clone, .python-version makes pyenv hide every Python but 3.14.
+HIDDEN_PYTHON = $(shell cd / && for each in python3 python3.15; do \
+	"$$each" -c 'import sys; sys.version_info < (3, 14) and sys.exit(1); print(sys.executable)' 2>/dev/null && break; done)
+
+PYTHON ?= $(or $(FASTER_PYTHON),$(call find_python,$(HAS_CEL_WHEEL)),$(call find_python,$(IS_NEW_ENOUGH)),$(HIDDEN_PYTHON))
 NEW_ENOUGH = "$(PYTHON)" -c '$(IS_NEW_ENOUGH)' 2>/dev/null

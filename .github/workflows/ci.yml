@@ -98,7 +98,7 @@ jobs:
       fail-fast: false
       matrix:
         # `.ci/run --list` prints these, `maintainer`, and `exhaustive`, which newest.yml runs.
-        part: [lint, quick, browser, server, data, slow]
+        part: [lint, quick, next-python, browser, server, data, slow]
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     permissions:
@@ -110,13 +110,17 @@ jobs:
           # The upgrade tests run earlier releases.
           fetch-depth: 0
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
+        if: matrix.part == 'next-python'
+        with:
+          python-version: "3.15"
+      - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
           python-version-file: .python-version
       - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
         with:
           node-version: "26"
       - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
-        if: matrix.part != 'lint'
+        if: matrix.part != 'lint' && matrix.part != 'next-python'
         with:
           name: test-data
           path: build/data

@@ -44,6 +44,12 @@ def test_make_prefers_a_python_that_has_the_cel_library(tmp_path, installed, cho
     assert chosen == choose_python(PATH=str(tmp_path))
 
 
+def test_make_finds_a_python_that_pyenv_hides_in_the_clone(tmp_path):
+    write_python(tmp_path / "python3", 15, 'import os; os.path.exists(".python-version") and sys.exit(127)')
+
+    assert sys.executable == choose_python(PATH=str(tmp_path))
+
+
 @pytest.mark.parametrize(
     ("default", "system", "environment", "chosen"),
     [

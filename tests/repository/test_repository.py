@@ -340,7 +340,7 @@ def test_ci_refuses_an_unknown_part():
 
 def test_ci_runs_only_targets_that_make_has():
     subprocess.run(["bash", "-n", ROOT / ".ci/run"], check=True)
-    called = set(re.findall(r"^ *make ([a-z-]+)", text(".ci/run"), re.MULTILINE))
+    called = set(re.findall(r"^ *(?:time )?make ([a-z-]+)(?!\S)", text(".ci/run"), re.MULTILINE))
 
     assert "test" in called
     assert called <= targets()
@@ -359,6 +359,6 @@ def test_the_declared_dependencies_are_the_imported_ones():
         for group in (settings["dependencies"], *settings["optional-dependencies"].values())
         for each in group
     }
-    loaded_by_name = {"mkdocs-material", "pymdown-extensions"}
+    loaded_by_name = {"google-re2", "mkdocs-material", "pymdown-extensions"}
 
     assert {normalised(distributions[name][0]) for name in external} | loaded_by_name == declared
