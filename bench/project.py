@@ -96,6 +96,12 @@ class Workspace:
         return self._isolate(self._install("previous", (str(self.previous_checkout),)))
 
     @cached_property
+    def on_next_python(self) -> tuple[tuple[str, ...], ...]:
+        """The commands that run the current code and the previous release on Python 3.15."""
+        packages = {"next": REPOSITORY, "next-previous": self.previous_checkout}
+        return tuple(self._isolate(self._install(name, (str(path),), "python3.15")) for name, path in packages.items())
+
+    @cached_property
     def previous_checkout(self) -> Path:
         """A clone of this repository at the previous release."""
         return self.check_out(PREVIOUS)
@@ -132,9 +138,9 @@ class Workspace:
         """Return the command of an installation, with a temporary folder of its own for its compiled templates."""
         return ("env", f"TMPDIR={mkdtemp(dir=self.folder)}", str(scripts / "apiglot"))
 
-    def _install(self, name: str, requirements: tuple[str, ...]) -> Path:
+    def _install(self, name: str, requirements: tuple[str, ...], python: str = sys.executable) -> Path:
         scripts = self.folder / name / "bin"
-        run((sys.executable, "-m", "venv", name), self.folder, self.log)
+        run((python, "-m", "venv", name), self.folder, self.log)
         run((str(scripts / "pip"), "install", *requirements), self.folder, self.log)
         return scripts
 

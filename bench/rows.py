@@ -155,15 +155,33 @@ def count_sync_and_check(workspace: Workspace, _: int) -> Iterator[Figure]:
 
 def count_small_project(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Do the same for a project with one small CRD in two languages, where loading the program takes the most."""
-    projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_previous)]
-    for project in projects:
+    yield from _count_small_project(workspace, (workspace.apiglot, workspace.apiglot_previous), "", 1.02)
+
+
+def count_small_project_on_next_python(workspace: Workspace, _: int) -> Iterator[Figure]:
+    """Do the same on Python 3.15, where the command loads its modules lazily."""
+    yield from _count_small_project(workspace, workspace.on_next_python, " on Python 3.15", 0.85)
+
+
+def _count_small_project(
+    workspace: Workspace, programs: Sequence[tuple[str, ...]], suffix: str, target: float
+) -> Iterator[Figure]:
+    """The target is for `sync` and `check` together. Each of them, and a build with nothing changed, is reported."""
+    counts = defaultdict(list)
+    for project in map(workspace.new_project, programs):
         crd = Path(shutil.copy(REPOSITORY / "tests/specs/lamp.yaml", project.root))
         project.run("init", ".", crd.name, "--locales", "en,uk")
         _sync_and_check(project)
         _commit(project)
         _reword(crd, *_CRD_EDIT)
-    for command in ("sync", "check"):
-        yield _count_command(f"`{command}` of one CRD after one description changed", projects, 1.02, command)
+        for command in ("sync", "check"):
+            counts[command].append(project.count_instructions(command))
+        project.run("build")
+        counts["build"].append(project.count_instructions("build"))
+    both = [sync + check for sync, check in zip(counts["sync"], counts["check"], strict=True)]
+    yield _compare_counts(f"`sync` and `check` of one CRD after one description changed{suffix}", both, target)
+    for command, pair in counts.items():
+        yield _compare_counts(f"`{command}` of one CRD{suffix}", pair, None)
 
 
 def count_site_builds(workspace: Workspace, _: int) -> Iterator[Figure]:
@@ -217,7 +235,7 @@ def _count_command(name: str, projects: Sequence[BenchProject], target: float, c
     return _compare_counts(name, [project.count_instructions(command) for project in projects], target)
 
 
-def _compare_counts(name: str, counts: Sequence[int], target: float) -> Figure:
+def _compare_counts(name: str, counts: Sequence[int], target: float | None) -> Figure:
     """Compare the current instructions with the previous release's. One count of each is enough."""
     billions = [count / 1e9 for count in counts]
     return compare(f"{name}, instructions, relative to {PREVIOUS_VERSION}", [billions], target, "billion")
@@ -348,6 +366,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "model-edit": measure_model_edit,
     "sync-check-instructions": count_sync_and_check,
     "small-instructions": count_small_project,
+    "next-python-instructions": count_small_project_on_next_python,
     "site-instructions": count_site_builds,
     "fallback": measure_fallback,
     "guides-behind": measure_guides_behind,
