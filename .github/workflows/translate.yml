@@ -56,13 +56,13 @@ jobs:
       GH_REPO: ${{ github.repository }}
       REGENERATED: Regenerate the translated pages and documents
     steps:
-      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           # The newest commit, because this run may have waited for another.
           ref: ${{ github.ref }}
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
+      - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
         with:
           python-version: ${{ inputs.python }}
       - name: Install Apiglot
