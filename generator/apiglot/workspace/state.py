@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from apiglot.config import ConfigFile
+from apiglot.schema.cel_support import find_library_fault
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.model_state import ModelState
 
@@ -36,8 +37,10 @@ class ProjectState(ModelState):
         """The kinds whose example needed the missing CEL library, each with `Example.is_written`."""
         from apiglot.document.nodes import ResourcePage  # noqa: PLC0415 - as in `outline`
 
-        pages = () if self.config.exports_only_sources else self.outline.pages
-        examples = {str(page.gvk): page.example for page in pages if isinstance(page, ResourcePage)}
+        # Loading the library is cheaper than building the outline, but dearer than reading one that exists.
+        if self.config.exports_only_sources or ("outline" not in vars(self) and not find_library_fault()):
+            return {}
+        examples = {str(page.gvk): page.example for page in self.outline.pages if isinstance(page, ResourcePage)}
         return {kind: example.is_written for kind, example in examples.items() if example and example.lacks_cel}
 
     def find_own_pages(self, locale: str) -> OwnPages:
