@@ -74,6 +74,13 @@ def test_committed_pages_keep_their_examples_whatever_the_level(team):
     assert files == team.read_files()
 
 
+def test_a_host_site_is_told_once_and_passes(team):
+    host = "site_name: Host\nplugins: [{apiglot: {sources: [../oven.yaml]}}]\n"
+    write(team.root, {"host/mkdocs.yml": host, "host/docs/index.md": "# Home\n\n::: apiglot Oven\n"})
+
+    assert 1 == team.run("build", "--strict", "-f", "host/mkdocs.yml", start=("-m", "mkdocs")).count(CAUSE)
+
+
 def test_an_output_keeps_its_example(team):
     team.edit("apiglot.yml", "checks", "commit_pages: false\noutputs: [{format: hugo, folder: 'out/{locale}'}]\nchecks")
     team.run_with_cel("sync")
