@@ -96,7 +96,7 @@ test-all: setup ## run the fast and the extended tests, including the repetition
 
 NEXT_PYTHON ?= $(shell cd / && python3.15 -c 'import sys; print(sys.executable)' 2>/dev/null)
 .PHONY: test-next-python
-test-next-python: build/next-python/.ready ## run test-quick and the README's commands on Python 3.15, which lacks the CEL library
+test-next-python: build/next-python/.installed ## run test-quick and the README's commands on Python 3.15, which lacks the CEL library
 	@APIGLOT_REQUIRE_CEL= $(MAKE) --no-print-directory --old-file=setup test-quick VENV=build/next-python
 	@PATH="$(CURDIR)/build/next-python/bin:$$PATH" bash .ci/readme
 
@@ -209,7 +209,7 @@ build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv pip uninstall --quiet --python $(@D)/guest cel-expr-python
 	@touch $@
 
-build/next-python/.ready: requirements.lock pyproject.toml $(TOOLS)/.ready
+build/next-python/.installed: requirements.lock pyproject.toml $(TOOLS)/.ready
 	@test -n "$(NEXT_PYTHON)" || { echo "Install Python 3.15, or name it: make test-next-python NEXT_PYTHON=/path/to/python3.15" >&2; exit 1; }
 	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(NEXT_PYTHON)" $(@D)
 	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --require-hashes --requirement requirements.lock
