@@ -5,7 +5,6 @@ that this is the only list to check after an upgrade.
 """
 
 from mkdocs.commands.build import build
-from mkdocs.config.config_options import PathSpec
 from mkdocs.plugins import EVENTS, PluginCollection
 from mkdocs.structure.files import file_sort_key, set_exclusions
 from mkdocs.structure.toc import get_toc
@@ -17,7 +16,6 @@ __all__ = [
     "EVENTS",
     "ConfigDirPlaceholder",
     "DocsDirPlaceholder",
-    "PathSpec",
     "PluginCollection",
     "build",
     "dirname_to_title",

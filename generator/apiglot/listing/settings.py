@@ -68,17 +68,15 @@ class SiteSettings:
 
     def _compile_patterns(self, setting: str, defaults: str = "") -> Any:
         """An invalid value, which MkDocs reports, matches every file. So no other language publishes one by mistake."""
-        from mkdocs.config.base import ValidationError  # noqa: PLC0415 - it loads MkDocs
-
-        from apiglot.mkdocs_helpers import PathSpec  # noqa: PLC0415 - so does this
+        from pathspec import GitIgnoreSpec  # noqa: PLC0415 - slow to load; MkDocs compiles these settings with it
 
         value = self.values.get(setting)
         if value is None or value is UNKNOWN:
             value = ""
         try:
-            return PathSpec().run_validation(defaults + value if isinstance(value, str) else value)
-        except ValidationError:
-            return PathSpec().run_validation("*")
+            return GitIgnoreSpec.from_lines((defaults + value).splitlines() if isinstance(value, str) else ["*"])
+        except ValueError:
+            return GitIgnoreSpec.from_lines(["*"])
 
     def find_level(self, subject: str, rule: str, default: str) -> object:
         """Return the level of a rule of `validation`, such as `warn`. `subject` is `nav` or `links`."""
