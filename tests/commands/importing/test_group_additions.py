@@ -99,6 +99,7 @@ def test_a_kind_keeps_it_when_it_is_taken_over_and_its_source_need_not_have_it(s
     assert ["deletecollection", "list", "list"] == list_users(site, "Greenhouse")
 
 
+@pytest.mark.cel
 def test_the_manuals_step_keeps_it_off_imported_kinds(site):
     add_room(site)
 
