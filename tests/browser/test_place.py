@@ -419,6 +419,20 @@ def test_a_language_switch_by_keyboard_keeps_the_field(tabs, pots, target):
         expect(field).to_be_in_viewport()
 
 
+@pytest.mark.parametrize(("key", "keeps_place"), [("Space", True), ("ArrowDown", True), ("End", False)])
+def test_a_key_on_the_language_button_keeps_the_place_unless_it_leaves_the_top(opened, key, keeps_place):
+    page = opened(reduced_motion="reduce").open(f"en/{DRIVER}#{TERM}", "networkidle")
+    page.keyboard.press("Shift+Tab")
+    page.locator(".md-header .md-select button").focus()
+    page.evaluate("scrollTo(0, 0)")
+    page.keyboard.press(key)
+    page.wait_for_function("scrollY > 1000" if key == "End" else "true")
+
+    switch_language_by_keys(page, "uk")
+
+    assert page.url.endswith(f"#{TERM}") == keeps_place
+
+
 def test_a_language_switch_by_keyboard_keeps_the_entry_that_keys_have_scrolled_to(opened):
     page = opened(reduced_motion="reduce").open(f"en/{DRIVER}#replace", "networkidle")
     page.keyboard.press("PageUp")
