@@ -235,6 +235,11 @@ FILE_OR_URL = {
     "anyOf": [{"required": ["file"]}, {"required": ["url"]}],
 }
 OPTIONAL_FILE = Case(describe_body({PARTS: {"schema": {"type": "object"} | FILE_OR_URL, "example": {"url": "a"}}}))
+SOURCES = {"oneOf": [requiring(url=STRING), requiring(url=FILE.schema)]}
+TEXT_OR_FILE = Case(describe_body({PARTS: {"schema": SOURCES, "example": {"url": "a"}}}))
+SCANNED = requiring(url=STRING, scan=FILE.schema | {"readOnly": True})
+READ_ONLY_FILE = Case(describe_body({PARTS: {"schema": SCANNED, "example": {"url": "a"}}}))
+WITHOUT_FILE = {"optionalFile": OPTIONAL_FILE, "textOrFile": TEXT_OR_FILE, "readOnlyFile": READ_ONLY_FILE}
 OPTIONS = {"type": "object", "properties": {"overwrite": {"type": "boolean"}}}
 WITH_OPTIONS = {"type": "object", "required": ["file"], "properties": {"file": FILE.schema, "options": OPTIONS}}
 OPTIONAL_OBJECT = Case(describe_body({PARTS: {"schema": WITH_OPTIONS}}))
@@ -347,7 +352,7 @@ def reader(browser, tmp_path_factory):
         server.requests = []
         receiver = Receiver(server, folder, "http")
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
-        optional = {"optionalBody": OPTIONAL_BODY, "optionalFile": OPTIONAL_FILE, "optionalObject": OPTIONAL_OBJECT}
+        optional = {"optionalBody": OPTIONAL_BODY, "optionalObject": OPTIONAL_OBJECT} | WITHOUT_FILE
         paths = describe_paths(OPENAPI | UPLOADS | optional)
         old_paths = describe_paths(SWAGGER | {"oldOptionalBody": OLD_OPTIONAL_BODY, "oldLacksFile": OLD_UPLOAD})
         new = describe_api(paths, servers=[{"url": receiver.url}]) | {"openapi": "3.1.0"}
@@ -390,8 +395,9 @@ def test_a_required_file_is_asked_for_by_name(reader, name):
     )
 
 
-def test_a_file_that_only_one_alternative_requires_may_be_left_out(reader):
-    reader.open("optionalFile")
+@pytest.mark.parametrize("name", WITHOUT_FILE)
+def test_a_file_that_the_request_does_not_need_may_be_left_out(reader, name):
+    reader.open(name)
 
     *_, parts = reader.send()
     assert [name for name, *_ in parts] == ["url"]
