@@ -43,6 +43,8 @@ COUNT_CHUNKS = """() => {
     }
   };
 }"""
+IS_OFF = "message => message.hidden"
+"""The message appears after a short animation, so being invisible proves nothing."""
 WAIT_FOR_SCRIPT = "document.querySelector('.fields-failed')?.getAnimations()[0]"
 """The style sheet counts this time, on a clock of its own."""
 
@@ -174,12 +176,27 @@ def test_a_row_opens_without_a_message_while_its_bytes_keep_coming(page, host, m
         host.steps.release()
         page.wait_for_function(f"chunks === {count}")
         page.clock.fast_forward(7_000)
-        assert message.is_hidden()
+        assert message.evaluate(IS_OFF)
 
     host.send_all()
     expect(row(page, "spec.nests[].eggs")).to_be_visible()
     page.clock.fast_forward(60_000)
-    assert message.is_hidden()
+    assert message.evaluate(IS_OFF)
+
+
+@pytest.mark.parametrize("trouble", ["failing", "held"])
+def test_a_failure_stays_with_its_page_after_instant_navigation(page, host, message, trouble):
+    """A theme's instant navigation changes the URL and the article, and keeps the scripts."""
+    setattr(host, trouble, ("tree.json",))
+    page.goto(GOOSE)
+    filter_fields(page, "limit")
+    page.clock.fast_forward(10_000)
+    expect(message).to_be_visible()
+
+    message.evaluate("message => (history.pushState(null, '', '../'), (message.hidden = true))")
+    page.evaluate("apiglotTree.loadText(new URL('/en/', location.href).href)")
+    page.clock.fast_forward(10_000)
+    assert message.evaluate(IS_OFF)
 
 
 def test_a_link_offers_the_entry_of_its_field_if_the_download_fails(page, host, message):
