@@ -169,12 +169,12 @@ def _find_custom_kinds_from_v2(parts: Parts) -> set[str]:
 
 
 def _record_omissions(source: Source, left_out: tuple[Omission, ...]) -> Source:
-    """Store a source's omissions, and mark an omitted `xml` or `encoding` as misplaced.
+    """Store a source's omissions, and mark an omitted `xml`, `encoding` or `contentMediaType` as misplaced.
 
     Without that mark, the diff would take the model for one of a release that could not read those keywords.
     """
     omitted = set() if source.format == "crd" else {omission.what for omission in left_out}
-    misplaced = tuple(sorted(omitted & SERIALIZATION_KEYWORDS))
+    misplaced = tuple(sorted(omitted & {*SERIALIZATION_KEYWORDS, "contentMediaType"}))
     return msgspec.structs.replace(source, left_out=left_out, misplaced_keywords=misplaced)
 
 

@@ -304,6 +304,14 @@ def test_the_media_type_of_a_file_is_compared_unless_an_import_dropped_it():
     current = import_form("-", png)
     (operation,) = current.standalone_operations
     older = replace(current, standalone_operations=(replace(operation, body=replace(operation.body, encoding=())),))
+    older = replace(older, sources=(replace(older.sources[0], misplaced_keywords=()),))
 
     assert list_encodings(older, current) == list_encodings(current, older) == []
     assert list_encodings(current, import_form("-", gif)) == [("image/png", "image/gif")]
+
+
+def test_a_file_without_a_media_type_is_compared_beside_one_that_has_it():
+    form = schema(f"properties: {{file: {PICTURE}, scan: {{type: string, format: binary}}}}")
+    base, revision = import_form("-", form), import_form("scan: {contentType: application/pdf}", form)
+
+    assert list_encodings(base, revision) == [("application/octet-stream", "application/pdf")]

@@ -105,7 +105,7 @@ def _read_form(body: Body, media: MediaType, source: Source, form: SchemaNode) -
     """Return the fields of a form and of its alternatives, each with its encoding."""
     stated = {encoding.field: encoding for encoding in body.encoding if encoding.media_type in (media.name, "")}
     # Imports up to 0.22.0 dropped `contentMediaType`, so a file without a type may have had one.
-    may_lack_types = any(omission.what == "contentMediaType" for omission in source.left_out)
+    may_lack_types = "contentMediaType" in {each.what for each in source.left_out} - {*source.misplaced_keywords}
     fields = {}
     for owner in (*_list_alternatives(form), form):
         for name in owner.fields:
