@@ -116,8 +116,8 @@ def has_lost_translation(entry, entries, before, now):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("data")
-@pytest.mark.repeats("test_built_in_sentences_are_reused_from_the_middle_of_a_passage")
 @pytest.mark.parametrize(("release", "share"), [("1.37", 0.89), ("1.38", 0.75)])  # 1.38 reworded a fifth of the words.
+@pytest.mark.repeats("test_built_in_sentences_are_reused_from_the_middle_of_a_passage")
 def test_most_of_a_release_has_a_starting_point_without_its_own_built_in_text(tmp_path, release, share):
     documents = [require_data(path) for name, path in kubernetes_releases().items() if name <= release]
     settings = {"locales": ["en", "uk"]}

@@ -39,6 +39,7 @@ TESTED_ELSEWHERE = {
     "model-invalid",
     "name-unknown",
     "nav-without-reference",
+    "overlay-default",
     "operation-invalid",
     "overlay-conflict",
     "overlay-outdated",
