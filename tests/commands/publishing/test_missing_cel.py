@@ -109,6 +109,27 @@ def test_pages_that_have_skeletons_already_are_written(team):
     assert 1 == team.run("check").count(CAUSE)
 
 
+def test_an_example_that_never_needed_a_rule_follows_its_schema(team):
+    write(team.root, {"oven.yaml": format_crd(HEAT, "door") + "          required: [spec]\n"})
+    team.run("sync")
+    team.edit("oven.yaml", "door", "tray")
+
+    assert 1 == team.run("sync").count(CAUSE)
+    assert "\n  tray: " in team.read(PAGE)
+
+    team.edit("oven.yaml", "          required:", "              required: [heat]\n          required:")
+    assert "would lose its example" in team.run("sync", code=3)
+
+
+def test_the_example_of_a_source_can_be_edited(team):
+    team.edit("oven.yaml", "          required:", "          example: {spec: {heat: 100}}\n          required:")
+    team.run_with_cel("sync")
+    team.edit("oven.yaml", "heat: 100", "heat: 150")
+    team.run("sync")
+
+    assert "heat: 150" in team.read(PAGE)
+
+
 def test_a_kept_page_does_not_publish_a_field_that_was_hidden_since(team):
     team.run_with_cel("sync")
     team.edit("apiglot.yml", "checks", "hide: ['*.Oven.spec.secret']\nchecks")
