@@ -21,8 +21,8 @@ _BY_LANGUAGE = {"fr": Punctuation(colon="\u00a0: ", semicolon="\u202f; ")}
 @cache
 def find_punctuation(locale: str) -> Punctuation:
     """Return the punctuation of a locale. An unknown locale gets that of English."""
-    # Lists in Latin letters have commas, so most builds need not load CLDR's data.
-    if uses_latin_script(locale):
+    # Lists in Latin or Cyrillic letters have commas, so most builds need not load CLDR's data.
+    if uses_latin_script(locale) or find_script(locale) == "Cyrl":
         return _BY_LANGUAGE.get(language_of(locale), ENGLISH_PUNCTUATION)
     punctuation = _BY_SCRIPT.get(find_script(locale), ENGLISH_PUNCTUATION)
     return replace(punctuation, comma=_find_list_separator(locale) or punctuation.comma)
