@@ -211,3 +211,15 @@ def test_a_hidden_discriminator_is_on_no_page(top, owner):
     projects.create_project(top, format_api({"/sheds": returning("Shed")}, schemas=schemas), hide=["*.zqkind"])
 
     assert projects.find_private_words(projects.read_files((top / "docs").rglob("*"))) == set()
+
+
+def test_an_import_brings_the_field_that_an_overlay_already_describes(top):
+    create_project(top, "door")
+    release(top, "1.1", "door", "fan")
+    harvested = {"format": 1, "contexts": [{"text": "In.", "context": "door", "paths": []}]}
+    write_overlay(top, harvested, "model/overlay/harvested.yaml")
+    write_overlay(top, {"texts": {"org.example.bakery.v1.Oven.spec.rack": "The rack."}})
+
+    update_oven(top, "door", "fan", "rack")
+
+    assert "The rack." in (top / "docs/en/reference/bakery/oven-v1.md").read_text()
