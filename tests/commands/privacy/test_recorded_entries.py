@@ -223,3 +223,13 @@ def test_an_import_brings_the_field_that_an_overlay_already_describes(top):
     update_oven(top, "door", "fan", "rack")
 
     assert "The rack." in (top / "docs/en/reference/bakery/oven-v1.md").read_text()
+
+
+def test_a_mark_withholds_the_entries_of_a_field_that_only_an_overlay_has_now(top):
+    create_project(top, "door")
+    release(top, "1.1", "door", "fan")
+    update_oven(top, "door")
+
+    write_overlay(top, patch_fields(fan={"type": "string", "internal": True}))
+
+    assert list_entries(top) == []
