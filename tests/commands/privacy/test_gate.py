@@ -651,11 +651,21 @@ def test_an_imported_file_that_lost_its_mark_stops_the_export_but_another_edit_d
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("source", "locked"), [("api/a.yaml", "api"), ("api/*.yaml", "api"), ("api", "api/a.yaml")])
-def test_an_unreadable_source_stops_the_export(tmp_path, source, locked):
+@pytest.mark.parametrize(
+    ("source", "locked", "mode"),
+    [
+        ("api/a.yaml", "api", 0),
+        ("api/*.yaml", "api", 0),
+        ("api", "api/a.yaml", 0),
+        ("api", "api", 0o644),
+        ("link.yaml", "api", 0),
+    ],
+)
+def test_an_unreadable_source_stops_the_export(tmp_path, source, locked, mode):
     run_apiglot("init", ".", "api", "--locales", "en", cwd=write(tmp_path, {"api/a.yaml": SHOP}))
     configure(tmp_path, sources={"api": source})
-    (tmp_path / locked).chmod(0)
+    (tmp_path / "link.yaml").symlink_to("api/a.yaml")
+    (tmp_path / locked).chmod(mode)
 
     command = ("generate", "--project", tmp_path, "--format", "markdown", "--output", tmp_path / "out")
     result = run_python_unprivileged("-m", "apiglot", *command)
