@@ -233,3 +233,14 @@ def test_a_mark_withholds_the_entries_of_a_field_that_only_an_overlay_has_now(to
     write_overlay(top, patch_fields(fan={"type": "string", "internal": True}))
 
     assert list_entries(top) == []
+
+
+def test_an_inline_type_keeps_its_name_beside_another_object(top):
+    def api(**extras):
+        schemas = {"Shed": {"properties": {"extras": {"type": "object", **extras}}}}
+        return format_api({"/sheds": returning("Shed")}, schemas=schemas)
+
+    record_documents(top, api(properties={"city": TEXT}), api(additionalProperties=True))
+    run_apiglot("sync")
+
+    assert "changed from `extras` to `object`" in (top / "docs/en/reference/changes.md").read_text()
