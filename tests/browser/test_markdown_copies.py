@@ -69,7 +69,7 @@ def test_markdown_holds_shared_texts_and_the_links_of_the_page(opened: Opener, s
     shown = opened().open(f"en/{RESOURCE}")
     # The copy has no field tree and no navigation.
     links = shown.locator(
-        "article > :not(.page-links, .shortcuts) a:not(.headerlink, [href^='#path='], .fields-legend a)"
+        "article > :not(.page-links, .shortcuts) a:not(.headerlink, [href^='#path='], .fields-legend a, [href^='#_'])"
     ).evaluate_all("links => links.map(link => link.getAttribute('href'))")
 
     assert "The maximum number of items that a list call returns." in text
