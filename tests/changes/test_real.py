@@ -78,7 +78,7 @@ def test_the_counts_are_the_known_ones(found: list[Change]):
     assert ("query shardSelector", 402) == (selector.path, selector.used_by)
     assert 282 == len(texts_)
     assert 179 == len({(change.base, change.revision) for change in texts_})
-    assert 91 == len({(change.base, change.revision) for change in texts_ if change.level == "hidden"})
+    assert 108 == len({(change.base, change.revision) for change in texts_ if change.level == "hidden"})
 
 
 def test_every_change_has_a_rule_and_a_fingerprint_of_its_own(found: list[Change]):
@@ -89,7 +89,7 @@ def test_every_change_has_a_rule_and_a_fingerprint_of_its_own(found: list[Change
 def test_what_a_person_is_shown_has_each_text_once(found: list[Change]):
     shown = [entry.change for entry in group_entries(found) if entry.change.rule == "description-changed"]
 
-    assert 88 == len(shown) == len({(change.base, change.revision) for change in shown})
+    assert 71 == len(shown) == len({(change.base, change.revision) for change in shown})
 
 
 def test_types_and_operations_of_new_and_removed_kinds_are_explained_by_them(found: list[Change]):

@@ -173,5 +173,6 @@ class History(Team):
         for file in self.list_po_files():
             for entry in polib.pofile(str(file)):
                 msgid, remarks = entry.msgid.rstrip("."), tuple(re.findall(r"Remark\d+", entry.tcomment))
-                states[file.parts[-3], msgid] = State(entry.msgstr, entry.translated(), remarks, msgid == entry.msgid)
+                text = "" if entry.msgstr == "..." else entry.msgstr  # The dots of a wrapped file are no translation.
+                states[file.parts[-3], msgid] = State(text, entry.translated(), remarks, msgid == entry.msgid)
         return states

@@ -82,7 +82,7 @@ def test_stats_of_a_project_say_100_percent_at_each_release(tmp_path):
 def test_a_ukrainian_meaning_that_continues_its_value_starts_with_a_verb(kubernetes):
     built_in = kubernetes.languages.built_in("uk")
     meanings = [built_in[each.key] for each in kubernetes.languages.api_messages if ", value " in each.comment]
-    first_words = {re.split(r"\W", meaning)[0] for meaning in meanings if meaning[0].islower()}
+    first_words = {re.split(r"\W", meaning.removeprefix("не "))[0] for meaning in meanings if meaning[0].islower()}
 
     assert "означає" in first_words
     assert {word for word in first_words if not word.endswith(("є", "ить", "ться", "де", "же"))} == set()

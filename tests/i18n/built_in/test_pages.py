@@ -34,7 +34,7 @@ NOTATION = re.compile(r"(?<=[^\x00-\x7f]) ?\([A-Za-z]+(?: [A-Za-z]+){1,2}\)|&lt;
 LATIN_RUN = re.compile(r"(?<![\w./:=-])[A-Za-z]+(?: [A-Za-z]+)*(?![A-Za-z0-9_/=-]|\.\w)")
 TERMS = re.compile(r"shuffle sharding|gang scheduling|Huge page|[Ss]erver-[Ss]ide [Aa]pply")
 """The names of features, classes, formats and libraries that the translations keep in English."""
-TERSE = ("expirationSeconds is the requested duration", "fSType represents the filesystem type to mount Must")
+TERSE = ("expirationseconds is the requested duration", "fstype represents the filesystem type to mount must")
 """Summaries that are short but complete. The second English sentence is really two."""
 STATUS_PHRASES = {status.phrase for status in HTTPStatus}
 
@@ -128,7 +128,7 @@ def test_a_summary_says_as_much_as_the_english_one(kubernetes, locale):
         summary, english = first_sentence((text,)).text, split_sentences(text.msgid)[0]
         # The translation may drop an opening such as "fsType is the".
         expected = measure(re.sub(r"^\S+ \S+ (?:the |an? )?", "", english))
-        if expected > 30 and measure(summary) < 0.45 * expected and not english.startswith(TERSE):
+        if expected > 30 and measure(summary) < 0.45 * expected and not english.lower().startswith(TERSE):
             too_short[english] = summary
 
     assert len(texts) > 2500

@@ -2885,7 +2885,7 @@ io.k8s.api.core.v1.PodSpec/dnsPolicy:
   096b1e2eda9afb13 7a605040390ff2c4 AAA17AAAA42AAAA5: Параметри DNS, задані в DNSConfig, буде обʼєднано з політикою, вибраною в DNSPolicy.
   ff8ff4688e2386ab f86e8fe63f58ffd5 A5AAA23A22AAA18A6A4A3A3A2: Щоб параметри DNS діяли й тоді, коли ввімкнено hostNetwork, потрібно явно вказати політику DNS 'ClusterFirstWithHostNet'.
 io.k8s.api.core.v1.PodSpec/enableServiceLinks:
-- 90e4c70668346a17 A5A6A107A10: Вказує, чи слід додавати інформацію про сервіси до змінних середовища пода у форматі, прийнятому для Docker links.
+- 90e4c70668346a17 A5A6A107A10: Вказує, чи слід додавати інформацію про сервіси до змінних середовища пода у форматі, прийнятому для звʼязків між контейнерами Docker.
   5f5d73f26260380a b5cc62f82b1f409b A7A13: 'Необовʼязкове поле: стандартно — true.'
 io.k8s.api.core.v1.PodSpec/ephemeralContainers:
 - c8b48b0d1119c2ed A36: Список ефемерних контейнерів, запущених у цьому поді.
