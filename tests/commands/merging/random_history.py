@@ -174,5 +174,6 @@ class History(Team):
             for entry in polib.pofile(str(file)):
                 msgid, remarks = entry.msgid.rstrip("."), tuple(re.findall(r"Remark\d+", entry.tcomment))
                 text = "" if entry.msgstr == "..." else entry.msgstr  # The dots of a wrapped file are no translation.
-                states[file.parts[-3], msgid] = State(text, entry.translated(), remarks, msgid == entry.msgid)
+                is_approved = bool(text) and entry.translated()
+                states[file.parts[-3], msgid] = State(text, is_approved, remarks, msgid == entry.msgid)
         return states
