@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 import pytest
 from apiglot.errors import ModelError
-from apiglot.model.api import Api, Definition, Field, Operation
+from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation
 from apiglot.model.storage.files import FORMAT, load_model
 from apiglot.model.types import parse_type
 from hypothesis import given
@@ -32,6 +32,12 @@ def refusal(texts: dict[str, str]) -> str:
 @few
 @given(apis())
 def test_an_api_survives_its_files(api: Api):
+    assert api == load_model(dict(dump_model(api)))
+
+
+def test_a_page_whose_stem_ends_like_a_yaml_file_survives_its_files():
+    api = Api(common=(CommonDefinition(group="a.io", version="v1.yml", definitions=(Definition(name="Config"),)),))
+
     assert api == load_model(dict(dump_model(api)))
 
 
