@@ -190,7 +190,9 @@ def test_a_sheet_that_comes_before_apiglots_loses(tab):
     page = tab.open("en/")
     page.locator("link[href$='reference.css']").evaluate("ours => document.head.append(ours)")
 
-    expect(page.locator("body")).to_have_css("--md-primary-fg-color", "#22344d")
+    # Tests share tabs, so the page can still have the dark scheme of the test before.
+    is_dark = page.locator("body").get_attribute("data-md-color-scheme") == "slate"
+    expect(page.locator("body")).to_have_css("--md-primary-fg-color", "#18202c" if is_dark else "#22344d")
 
 
 def test_the_projects_width_and_font_win(tab):

@@ -24,7 +24,7 @@ ATTRIBUTES = frozenset(
     data-md-component data-md-highlight data-md-level data-md-scrollfix data-md-scrollwrap data-md-state
     data-md-toggle data-title defer dir download for height hidden href hreflang http-equiv id integrity lang maxlength name
     open placeholder rel role scope spellcheck src start style tabindex target title type value viewbox width xmlns
-    required checked data-md-type data-locale data-nearest data-path aria-level
+    async required checked data-md-type data-locale data-nearest data-path aria-level
     data-copied data-type-label data-failed data-method data-more data-example data-manifest data-path-badges
     data-path-notes data-schema data-value data-minimal data-conditional data-described
     data-alternatives data-body data-draft data-encoding data-headers data-media data-none
