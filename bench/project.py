@@ -11,9 +11,9 @@ from tempfile import mkdtemp
 from bench.measure import BenchError, Run, count_instructions, measure_peak_memory, run
 
 REPOSITORY = Path(__file__).parent.parent
-PREVIOUS = "d368fe445"
+PREVIOUS = "0b9294953"
 """The commit of the release that the benchmark compares with."""
-PREVIOUS_VERSION = "0.22.0"
+PREVIOUS_VERSION = "0.23.0"
 PEER = "mkdocs-crd-viewer==0.2.2"
 LOCALES = ("en", "uk", "ko")
 _SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")

@@ -22,7 +22,8 @@ from tests.compat.project_0_19 import DOOR_NAME, DOUBT, DOUBTED
 from tests.compat.project_0_20 import FRAME_NAME, LOOM_OVERLAY
 from tests.compat.project_0_21 import CASK_SIZE, STACK_SIZE
 from tests.compat.project_0_22 import HELD_BACK_DOOR, KOREAN_TIME, OVEN_WORDINGS, harvest_oven
-from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, run
+from tests.compat.project_0_23 import FLOUR, LONG_ANSWER, OUTDATED_TITLE
+from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, read_text, run
 from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
@@ -39,9 +40,10 @@ of_0_19 = pytest.mark.parametrize("release", ["0.19.0"])
 of_0_20 = pytest.mark.parametrize("release", ["0.20.0"])
 of_0_21 = pytest.mark.parametrize("release", ["0.21.0"])
 of_0_22 = pytest.mark.parametrize("release", ["0.22.0"])
+of_0_23 = pytest.mark.parametrize("release", ["0.23.0"])
 
 
-@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 23)])
+@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 24)])
 def release(request):
     return request.param
 
@@ -227,6 +229,36 @@ def test_the_same_harvest_leaves_a_split_message_alone(frozen):
     harvest_oven(frozen, partial(run, frozen))
 
     assert before == (read_translations(), read_tree(frozen / "model"))
+
+
+@of_0_23
+def test_a_filler_in_a_wrapped_file_is_no_translation(built):
+    pages = sorted(built.glob("site/ko/reference/operations/**/index.html"))
+    korean = " ".join(read_page(page).find(".//article").text_content() for page in pages)
+
+    assert ("Weigh a loaf" in korean, LONG_ANSWER in korean) == (True, True)
+
+
+@of_0_23
+def test_an_outdated_translation_stays_off_the_pages(built):
+    ukrainian = read_text(built / "site/uk", "*.html")
+
+    assert (FLOUR in ukrainian, OUTDATED_TITLE in ukrainian) == (True, False)
+
+
+@of_0_23
+def test_a_recorded_description_is_still_shown(built):
+    assert "baked from" in read_article(built, "changes")
+
+
+@of_0_23
+def test_the_same_harvest_leaves_its_record_alone(frozen):
+    record = frozen / "locales/uk/harvested-places.txt"
+    before = record.read_bytes()
+
+    harvest_oven(frozen, partial(run, frozen))
+
+    assert before == record.read_bytes()
 
 
 def test_no_page_is_rewritten(frozen, built):
