@@ -10,7 +10,7 @@ items are proposed. An object starts with its required fields, and `_repair` add
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import chain, islice, product
 from typing import Any, NamedTuple
 
@@ -19,8 +19,10 @@ from msgspec import UNSET
 from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.strings import iter_strings
 from apiglot.changes.verdicts.effects import iter_subsets
+from apiglot.kubernetes.cel.literals import find_literals
 from apiglot.kubernetes.cel.named_formats import LENGTH_LIMITS, list_format_samples
-from apiglot.kubernetes.cel.syntax import parse_literal, tokenize, unescape_field
+from apiglot.kubernetes.cel.syntax import parse_literal, parse_string, tokenize, unescape_field
+from apiglot.kubernetes.validation.repair import apply_literals
 from apiglot.kubernetes.validation.validator import Result, Validator
 from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, Ref
 from apiglot.schema.patterns import sample_string
@@ -108,11 +110,8 @@ def extract_hints(*texts: str) -> Hints:
 def _sample_patterns(tokens: list[str]) -> Iterator[str]:
     """Yield a match for the pattern in each call such as `matches('^v[0-9]+$')`."""
     for function, argument in zip(tokens, tokens[2:], strict=False):  # The token between them is `(`.
-        if function in ("matches", "find", "findAll") and argument.endswith(("'", '"')):
-            is_raw = argument[0] in "rR"
-            quote = argument[-1]
-            pattern = argument[1:].strip(quote)
-            yield sample_string(pattern if is_raw else pattern.replace("\\\\", "\\"))
+        if function in ("matches", "find", "findAll") and (pattern := parse_string(argument)) is not None:
+            yield sample_string(pattern)
 
 
 def _list_urls(literals: list[str]) -> list[str]:
@@ -254,6 +253,8 @@ class Sampler:
         first = self.find_simplest(node.item)
         if first is UNSET:
             return
+        if _list_constrained_fields(node):
+            first = self.wrap_item(node, first)[0]
         for size in sorted({min_size, 1, 2, *hints.sizes}):
             if max(min_size, 1) <= size <= min(max_size, _MAX_ITEMS):
                 yield _make_collection(node, [first] * size)
@@ -273,7 +274,8 @@ class Sampler:
             yield from self._iter_other_values(node, first)
             return
         fields_to_vary = collection.keywords.list_map_keys or (*first, *node.fields)
-        for name in fields_to_vary:
+        constrained = _list_constrained_fields(collection)
+        for name in sorted(fields_to_vary, key=lambda name: name in constrained):
             if name in node.fields:
                 for value in self._iter_other_values(node.get_child(name), first.get(name)):
                     yield first | {name: value}
@@ -288,13 +290,17 @@ class Sampler:
         return (value for value in self.iter_valid(node) if value != first)
 
     def wrap_item(self, node: SchemaNode, item: Any) -> Any:
-        """Return the smallest list or map that contains an item."""
+        """Return the smallest list or map that contains an item, with the literals that the list's rules demand."""
         min_size, _ = node.size_range
         size = min(max(min_size, 1), _MAX_ITEMS)
         # These list types refuse duplicates, and a CEL rule may do so too.
         if node.keywords.list_type in ("set", "map") or node.keywords.validations:
-            return _make_collection(node, list(islice(self._iter_distinct(node, item), size)))
-        return _make_collection(node, [item] * size)
+            collection = _make_collection(node, list(islice(self._iter_distinct(node, item), size)))
+        else:
+            collection = _make_collection(node, [item] * size)
+        if _list_constrained_fields(node):
+            return apply_literals(collection, partial(self.validate, node))
+        return collection
 
     def _iter_objects(self, node: SchemaNode, hints: Hints) -> Iterator[Any]:
         """Yield the smallest object, then vary which fields are set, the value of one, and the values of several."""
@@ -355,7 +361,9 @@ class Sampler:
             if best is value:  # No edit removed an error.
                 break
             value = best
-        return UNSET
+        # The edits above replace whole fields. A rule such as `self.target.kind == 'Gateway'` needs one further down.
+        edited = apply_literals(value, partial(self.validate, node), frozen)
+        return UNSET if self._count_errors(node, edited) else edited
 
     def _count_errors(self, node: SchemaNode, value: dict[str, Any]) -> int:
         result = self.validate(node, value)
@@ -402,6 +410,18 @@ def _list_field_sets(node: SchemaNode, hinted_fields: list[str], sizes: list[int
     unconstrained = sorted(node.fields.keys() - _extract_schema_hints(node).words)
     field_sets.append(unconstrained[: max(sizes, default=0)])
     return field_sets
+
+
+def _list_constrained_fields(node: SchemaNode) -> list[str]:
+    """Return the fields of a list's items that its rules compare with a literal, as in `self.all(t, t.kind == 'A')`."""
+    names = []
+    if isinstance(node.type, Array):
+        for validation in node.keywords.validations:
+            for route in find_literals(validation.rule):
+                match route:
+                    case (_item, str(name), *_):
+                        names.append(name)
+    return names
 
 
 def _get_property_schema(node: SchemaNode, key: str) -> SchemaNode:

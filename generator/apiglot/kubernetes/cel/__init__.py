@@ -2,7 +2,7 @@
 
 addresses.py, named_formats.py, quantities.py and semver.py implement its larger families of functions.
 syntax.py parses the logical structure of a rule without the library, and clauses.py reduces it to statements about
-fields.
+fields. literals.py finds the values with which it compares them.
 
 The library is cel-expr-python, which wraps the C++ implementations of CEL and RE2. common-expression-language 0.10
 measures strings in bytes and has another syntax for regular expressions. Both it and cel-python 0.5 lack the string

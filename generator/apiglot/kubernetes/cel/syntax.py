@@ -76,6 +76,15 @@ def parse_literal(text: str) -> Any:
         return None
 
 
+def parse_string(token: str) -> str | None:
+    r"""Return the text of a string token, or None for another token. Only the escape `\\` is resolved, for patterns."""
+    if not token.endswith(("'", '"')):
+        return None
+    text = token[1:].strip(token[-1])
+    is_raw = token[0] in "rR"
+    return text if is_raw else text.replace("\\\\", "\\")
+
+
 def rewrite_calls(rule: str, rewrite: Callable[[str, list[str]], str | None]) -> str:
     """Return a rule with some calls replaced, from the innermost outward.
 

@@ -11,7 +11,7 @@ from itertools import chain, islice, permutations
 from typing import Any
 
 from apiglot.kubernetes.cel.evaluation import EvaluationError, UnsupportedError, evaluate
-from apiglot.kubernetes.cel.syntax import parse_literal, parse_operation, tokenize
+from apiglot.kubernetes.cel.syntax import parse_literal, parse_operation, parse_string, tokenize
 from apiglot.kubernetes.validation.raw_schemas import iter_nested_rules
 from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Definition
@@ -98,10 +98,14 @@ def _list_literals(kind: Definition) -> list[Any]:
             literals += schema["enum"]
         literals += (schema.get(keyword) for keyword in ("pattern", "minLength", "maxLength"))
         for validation in iter_nested_rules(schema):
-            literals += map(parse_literal, tokenize(validation.rule))
+            literals += _parse_literals(validation.rule)
     for rule in _list_rules_on_name(kind):
-        literals += map(parse_literal, tokenize(rule))
+        literals += _parse_literals(rule)
     return literals
+
+
+def _parse_literals(rule: str) -> list[Any]:
+    return [parse_string(token) or parse_literal(token) for token in tokenize(rule)]
 
 
 def _iter_suggested_names(kind: Definition) -> Iterator[str]:
@@ -111,6 +115,8 @@ def _iter_suggested_names(kind: Definition) -> Iterator[str]:
     # Any of the strings may be a regular expression, as in `matches('^db-[a-z]+$')`.
     matches = [sample_string(pattern) for pattern in strings[:_MAX_CANDIDATES]]
     yield from dict.fromkeys(filter(None, (*strings, *matches)))
+    # The shortest match of `^(rbd|nfs)?[.]example[.]org$` starts with a dot, which no name may.
+    yield from (sample_string(pattern, fills_optional=True) for pattern in strings[:_MAX_AFFIXES])
     for prefix, suffix in permutations(["", *strings[:_MAX_AFFIXES]], 2):
         yield f"{prefix}{DEFAULT_NAME}{suffix}"
     length_limits = [literal for literal in literals if type(literal) is int and 0 < literal < _MAX_LENGTH]

@@ -3,10 +3,13 @@
 The method is generate and test. Each type yields candidates, most readable first, and the first that the validator
 accepts is used. For a required string, the order is its example, its default, its enum values, the sample of its format
 or `<string>`, and some common strings. An object tries its required fields, and then adds one or two optional ones
-until its rules pass. `UNSET` means that no value was found, because None is JSON's null.
+until its rules pass. Last, refused candidates get the literals of the rules that refused them.
+
+`UNSET` means that no value was found, because None is JSON's null.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from functools import partial
 from itertools import chain, combinations, islice, product
 from string import ascii_letters, digits
 from typing import Any
@@ -18,7 +21,8 @@ from apiglot.kubernetes.crossplane import choose_sample_parameters, find_paramet
 from apiglot.kubernetes.examples.main_fields import is_discouraged, is_poor_value, is_risky
 from apiglot.kubernetes.examples.manifest_yaml import Commented, strip_comments
 from apiglot.kubernetes.schema import NO_KEYWORDS
-from apiglot.kubernetes.validation.validator import Validator
+from apiglot.kubernetes.validation.repair import apply_literals, names_literals
+from apiglot.kubernetes.validation.validator import Result, Validator
 from apiglot.model.api import Definition, Field, Keywords, Number
 from apiglot.model.order import used_types
 from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, iter_references
@@ -30,6 +34,8 @@ _LABELS = {"app": SAMPLE_WORD}
 _EMBEDDED_RESOURCE = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": SAMPLE_WORD}}
 _MAX_FIELD_SETS = 60
 """How many combinations of fields to try for one object."""
+_MAX_REPAIRS = 8
+"""How many refused candidates for one value are tried again with the literals of their rules."""
 _MAX_ITEMS = 10
 _MAX_LENGTH = 256
 _MAX_DEPTH = 16
@@ -64,9 +70,11 @@ class ValueSearch:
 
     def accepts(self, type_: Type, keywords: Keywords, value: Any) -> bool:
         """Return whether a value is certainly valid. This counts as an attempt."""
+        return is_accepted(self._validate(type_, keywords, value))
+
+    def _validate(self, type_: Type, keywords: Keywords, value: Any) -> Result:
         self._attempts += 1
-        result = self.validator.validate_value(type_, keywords, strip_comments(value))
-        return result.is_valid and not result.unknown_fields
+        return self.validator.validate_value(type_, keywords, strip_comments(value))
 
     def find_value(self, type_: Type, keywords: Keywords, parents: tuple[str, ...]) -> Any:
         """Return the first valid candidate, or UNSET."""
@@ -74,9 +82,8 @@ class ValueSearch:
 
     def _iter_values(self, type_: Type, keywords: Keywords, parents: tuple[str, ...]) -> Iterator[Any]:
         if self._attempts < _MAX_ATTEMPTS and len(parents) < _MAX_DEPTH:
-            for candidate in chain(_iter_stated_values(keywords), self._iter_candidates(type_, keywords, parents)):
-                if self.accepts(type_, keywords, candidate):
-                    yield candidate
+            candidates = chain(_iter_stated_values(keywords), self._iter_candidates(type_, keywords, parents))
+            yield from iter_accepted(candidates, partial(self._validate, type_, keywords))
 
     def _list_distinct_items(self, items: Type, keywords: Keywords, parents: tuple[str, ...], count: int) -> list[Any]:
         """Return up to `count` items of a list that differ in their value, or in their keys if the list has some."""
@@ -257,6 +264,26 @@ class ValueSearch:
         if self.validator.validate_value(template_type, NO_KEYWORDS, labelled).unknown_fields:
             return {}
         return {"selector": selector, "template": labelled}
+
+
+def is_accepted(result: Result) -> bool:
+    """Return whether a value is certainly valid, also under strict field validation."""
+    return result.is_valid and not result.unknown_fields
+
+
+def iter_accepted(candidates: Iterable[Any], validate: Callable[[Any], Result]) -> Iterator[Any]:
+    """Yield the valid candidates, and then those that become valid with the literals of their rules."""
+    repairable = []
+    for candidate in candidates:
+        result = validate(candidate)
+        if is_accepted(result):
+            yield candidate
+        elif any(map(names_literals, result.errors)):
+            repairable.append(candidate)
+    for candidate in repairable[:_MAX_REPAIRS]:
+        repaired = apply_literals(candidate, validate)
+        if is_accepted(validate(repaired)):
+            yield repaired
 
 
 def has_metadata(definition: Definition) -> bool:

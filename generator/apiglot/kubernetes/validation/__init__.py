@@ -2,4 +2,5 @@
 
 defaulting.py prepares a value. constraints.py and raw_schemas.py check it against the schema's keywords, metadata.py
 checks object metadata, and rules.py evaluates CEL rules. Each returns the records of problem.py.
+repair.py edits a generated value until its rules pass.
 """
