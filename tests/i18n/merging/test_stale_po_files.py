@@ -102,6 +102,17 @@ def test_a_file_without_the_format_passes_the_check_and_is_left_alone(lamps):
     assert file.read_text(encoding="utf-8") == HEADER.sub("", current)
 
 
+def test_catalogs_that_only_have_an_earlier_number_pass_the_check_until_an_update_raises_it(lamps):
+    current = {file: file.read_text(encoding="utf-8") for file in lamps.glob("locales/**/*.po*")}
+    for file, text in current.items():
+        file.write_text(re.sub(r"Format: \d+", "Format: 9", text), encoding="utf-8")
+
+    assert "catalog-stale" not in run(lamps, "check", "--only", "catalogs")
+    run(lamps, "update")
+
+    assert current == {file: file.read_text(encoding="utf-8") for file in current}
+
+
 def test_a_file_of_a_later_release_is_refused_and_left_alone(lamps):
     file = po_file(lamps, "uk")
     later = re.sub(r"Format: \d+", "Format: 99", file.read_text(encoding="utf-8"))

@@ -8,7 +8,7 @@ from apiglot.commands.checking.locale_folders import find_foreign_catalogs
 from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.files.plan import Plan, read_tree
 from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE
-from apiglot.i18n.po.updating import differ_only_in_hints
+from apiglot.i18n.po.updating import differ_only_in_bookkeeping, differ_only_in_hints
 from apiglot.output import format_count
 from apiglot.workspace.state import ProjectState
 
@@ -31,6 +31,8 @@ def report_drift(plan: Plan, project: ProjectState, folder: str, noun: str) -> I
         place = _relative_path(folder, file.path)
         before = (project.root / place).read_bytes()
         if place.endswith(".po") and differ_only_in_hints(before, file.content):
+            continue
+        if place.endswith(".pot") and differ_only_in_bookkeeping(before, file.content):
             continue
         if place.endswith(f"/{MODEL_WRITTEN_FILE}") and before.split() == file.content.split():
             continue

@@ -30,7 +30,7 @@ from apiglot.record import Record
 
 _FORMAT_FIELD = FORMAT_HEADER[0]
 _STATED_FORMAT = re.compile(rf"{_FORMAT_FIELD}: *(\d+)")
-"""Matches `X-Apiglot-Catalog-Format: 9`."""
+"""Matches `X-Apiglot-Catalog-Format: 10`."""
 _FORMAT_WITHOUT_POT = "2"
 """Lone PO files get the migrations after this format. Those add a translation only where its English is the same."""
 

@@ -24,6 +24,7 @@
 9. There are no continuation lines, and no references to them. Status lines have new words, and stay after approval.
    The provenance of a fuzzy text is a tag on its status line. `model-written.txt` also keeps the approved entries.
    Only known boilerplate is cut from the description of an operation or of metadata.
+10. A POT entry can have a previous msgid: the text that its last edit replaced, while a translation of it is outdated.
 
 Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid
 identifies the entry to correct in a file of any format; see migrations/media_type.py.
@@ -37,7 +38,7 @@ from collections.abc import Iterable, Sequence
 from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
-FORMAT = 9
+FORMAT = 10
 """Raise this only if a catalog can no longer be read without it. The number ends the header of each PO file, and PO
 editors add their fields there, so a new one conflicts with translators' open branches."""
 _FUZZY_MODEL_TEXT_SINCE = 8

@@ -18,7 +18,7 @@ from apiglot.i18n.merging.archive import MANAGED_FLAGS
 from apiglot.i18n.po.archive_slots import join_in_slots
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import WIDTH, format_entry, format_po, format_string, header_entry, quote, read_po
-from apiglot.i18n.po.formats import read_format
+from apiglot.i18n.po.formats import FORMAT_HEADER, read_format
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
 from apiglot.i18n.po.syntax import parse_entries
@@ -29,6 +29,8 @@ _WRAPPED = re.compile(rb'^msg\S+ ""\n".+(?<!\\n)"$|^(?:msg\S+ )?".+(?<!\\n)"\n".
 """A string that goes on in the next line, but not after a line break of its text: `msgid ""`, then `"The door "`."""
 _PIECE = re.compile(r"[^ \n]*(?:\n| +\n?)|[^ \n]+")
 """A word with the spaces or the line break after it."""
+_POT_BOOKKEEPING = re.compile(rf'^(?:#\| |"{FORMAT_HEADER[0]}: ).*\n'.encode(), re.MULTILINE)
+"""A line of a POT file that describes no message: `#| msgid "The door."`, or the number of the format."""
 
 _Content = tuple[object, ...]
 """A key that is equal for two entries if they differ only in their layout."""
@@ -117,6 +119,14 @@ def differ_only_in_hints(before: bytes, after: bytes) -> bool:
     old = {strip_hints(entry) for entry in read_po(before, where="", domain="").entries}
     new = {strip_hints(entry) for entry in read_po(after, where="", domain="").entries}
     return old == new
+
+
+def differ_only_in_bookkeeping(before: bytes, after: bytes) -> bool:
+    """Return whether two versions of a POT file differ only in the number of the format and in previous msgids.
+
+    An upgrade changes the number. A previous msgid ends when a translator corrects an entry, and they run no command.
+    """
+    return _POT_BOOKKEEPING.sub(b"", before) == _POT_BOOKKEEPING.sub(b"", after)
 
 
 def _needs_new_header(catalog: Catalog) -> bool:
