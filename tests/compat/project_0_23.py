@@ -8,7 +8,7 @@ from tests.compat.project_0_13 import finish_with_a_break
 from tests.compat.project_0_22 import INPUTS, harvest_oven
 
 FLOUR = "З чого спечено хлібину."
-OUTDATED_TITLE = "Прочитати хлібину"
+OUTDATED_SUMMARY = "Прочитати хлібину"
 LONG_ANSWER = "요청한 빵이며, 주문할 때 고른 밀가루의 종류와 화덕에서 구운 시각에 대한 정보를 모두 함께 담고 있다."
 """gettext wraps it."""
 
@@ -19,7 +19,7 @@ def make_project_of_0_23(project, run):
     run("init . api.yaml kubernetes.yaml --locales en,uk,ko")
     run("sync")
     harvest_oven(project, run)
-    edit_entry(project, "Read a loaf", OUTDATED_TITLE)
+    edit_entry(project, "Read a loaf", OUTDATED_SUMMARY)
     edit_entry(project, "The loaf.", LONG_ANSWER, locale="ko")
     for path in project.glob("locales/ko/*/*.po"):
         subprocess.run(["msgcat", "--output", path, path], check=True)

@@ -22,7 +22,7 @@ from tests.compat.project_0_19 import DOOR_NAME, DOUBT, DOUBTED
 from tests.compat.project_0_20 import FRAME_NAME, LOOM_OVERLAY
 from tests.compat.project_0_21 import CASK_SIZE, STACK_SIZE
 from tests.compat.project_0_22 import HELD_BACK_DOOR, KOREAN_TIME, OVEN_WORDINGS, harvest_oven
-from tests.compat.project_0_23 import FLOUR, LONG_ANSWER, OUTDATED_TITLE
+from tests.compat.project_0_23 import FLOUR, LONG_ANSWER, OUTDATED_SUMMARY
 from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, read_text, run
 from tests.support.git_commands import git
 
@@ -243,7 +243,7 @@ def test_a_filler_in_a_wrapped_file_is_no_translation(built):
 def test_an_outdated_translation_stays_off_the_pages(built):
     ukrainian = read_text(built / "site/uk", "*.html")
 
-    assert (FLOUR in ukrainian, OUTDATED_TITLE in ukrainian) == (True, False)
+    assert (FLOUR in ukrainian, OUTDATED_SUMMARY in ukrainian) == (True, False)
 
 
 @of_0_23
