@@ -201,12 +201,13 @@ $(VENV)/.locked: requirements-runtime.lock
 
 LOWEST = $(TOOLS)/bin/uv pip install --quiet --resolution lowest-direct --requirement pyproject.toml --editable .
 # Two environments with the lowest allowed dependencies. `site` has the oldest Material that Apiglot's own sites accept.
-# `guest` has the oldest Material that a host site may use, and no CEL library.
+# `guest` has the oldest Material that a host site may use, and no CEL library. A third has only the oldest supported pip.
 build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
-	@for each in site guest; do $(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)/$$each || exit; done
+	@for each in site guest pip; do $(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)/$$each || exit; done
 	@$(LOWEST) --python $(@D)/site 'mkdocs-material==9.7.7'
 	@$(LOWEST) --python $(@D)/guest
-	@$(TOOLS)/bin/uv pip uninstall --quiet --python $(@D)/guest cel-expr-python
+	@$(TOOLS)/bin/uv pip uninstall --quiet --python $(@D)/guest cel-expr-python google-re2
+	@$(TOOLS)/bin/uv pip install --quiet --python $(@D)/pip pip==24.1
 	@touch $@
 
 build/next-python/.installed: requirements.lock pyproject.toml $(TOOLS)/.ready
