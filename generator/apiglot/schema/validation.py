@@ -19,8 +19,8 @@ from functools import cache
 from typing import Any
 
 from apiglot.schema.conversion import Selection, Subschema
+from apiglot.schema.ecmascript import matches_rest
 from apiglot.schema.formats import matches_rest_format
-from apiglot.schema.patterns import matches
 from apiglot.schema.raw_keywords import UNCHECKED, JsonSchema
 from apiglot.schema.verdicts import Verdict, Violation
 
@@ -178,7 +178,7 @@ def list_property_schemas(schema: JsonSchema, name: str) -> list[Any]:
 def _list_pattern_schemas(schema: JsonSchema, name: str) -> list[Any]:
     schemas = []
     for pattern, inner in schema.get("patternProperties", {}).items():
-        is_match = matches(pattern, name)
+        is_match = matches_rest(pattern, name)
         if is_match is None:
             raise UndecidedError
         if is_match:
@@ -464,7 +464,7 @@ def _create_evaluator() -> Any:
         **dict.fromkeys(UNCHECKED, _skip),
         **{keyword: _trust_only_if_certain(standard[keyword]) for keyword in ("not", "if", "contains")},
         "$ref": _check_reference,
-        "pattern": _check_string("pattern", matches),
+        "pattern": _check_string("pattern", matches_rest),
         "format": _check_string("format", matches_rest_format),
         "multipleOf": _check_multiple,
         "uniqueItems": _check_unique,

@@ -11,6 +11,7 @@ from itertools import chain, product
 from typing import Any
 
 from apiglot.changes.schemas.nodes import SchemaNode
+from apiglot.schema.ecmascript import list_escaped_characters
 from apiglot.schema.patterns import OPCODES, parse_pattern, sample_string
 from apiglot.schema.scalars import SAMPLES, iter_resized
 
@@ -152,7 +153,8 @@ def iter_strings(node: SchemaNode, literals: Iterable[str], lengths: Iterable[in
     yield from ("", *words, *(literal + seed for literal in literals))
     padded = seed.ljust(min(min_length, MAX_LENGTH), seed[-1])
     # Mutate the sample by one character: at its end, at its start, after it, and between two copies.
-    for character in dict.fromkeys(_CHARACTERS + pattern):
+    named_characters = pattern + list_escaped_characters(pattern)
+    for character in dict.fromkeys(_CHARACTERS + named_characters):
         yield from (padded[:-1] + character, character + padded[1:], padded + character, padded + character + seed)
     yield from SAMPLES.values()
-    yield from dict.fromkeys(pattern)
+    yield from dict.fromkeys(named_characters)

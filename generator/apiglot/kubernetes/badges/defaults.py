@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Definition, Field, Parameter
 from apiglot.model.types import IntOrString, Json, OneOf, Ref, Scalar, Type
-from apiglot.schema.cel_support import find_library_fault
+from apiglot.schema.cel_support import watch_demand
 from apiglot.text.blocks import EnumTable
 from apiglot.text.defaults import StatedDefault, find_stated_default
 from apiglot.text.description import parse_description
@@ -74,9 +74,10 @@ def infer_default(
         value = stated.text
     if value is None:
         return None
-    result = Validator(definitions).validate_value(subject.type, subject, value)
+    with watch_demand() as demand:
+        result = Validator(definitions).validate_value(subject.type, subject, value)
     # A rule hardly ever refuses the default that its author states, and a missing library must not change the page.
-    if result.errors or (result.unchecked and not find_library_fault()):
+    if result.errors or (result.unchecked and not demand.is_unmet):
         return None
     return Json(value)
 

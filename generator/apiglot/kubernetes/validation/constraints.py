@@ -16,7 +16,7 @@ from apiglot.model.api import Keywords, RequiredSet
 from apiglot.model.types import Array, IntOrString, Json, Map, Object, Scalar
 from apiglot.schema.cel_support import find_library_fault
 from apiglot.schema.formats import matches_format, parse_quantity
-from apiglot.schema.patterns import load_re2, matches
+from apiglot.schema.patterns import Matcher, load_re2
 
 _OPTIONAL_FORMATS = frozenset({"int32", "k8s-long-name", "k8s-short-name"})
 """Kubernetes 1.34 does not enforce these in custom resources. Later versions may."""
@@ -62,9 +62,9 @@ def check_constraints(schema: Schema, value: Any) -> Iterator[Problem]:
         # Go cannot tell an empty string from an unset field.
         if keywords.enum and not (schema.built_in and value == ""):
             yield from _check_enum(keywords, value)
-        yield from _check_bounds(keywords, value)
+        yield from _check_bounds(keywords, value, schema.matcher)
         for rule in keywords.other_rules:
-            yield from check_raw_schema(rule, value)
+            yield from check_raw_schema(rule, value, schema.matcher)
             yield from check_name_rules(rule, value)
 
 
@@ -111,12 +111,12 @@ def _test_format(schema: Schema, value: Any) -> tuple[str, bool | None]:
     return name, True
 
 
-def _check_bounds(keywords: Keywords, value: Any) -> Iterator[Problem]:
+def _check_bounds(keywords: Keywords, value: Any, matcher: Matcher) -> Iterator[Problem]:
     match value:
         case str():
             yield from _check_size(len(value), keywords.min_length, keywords.max_length, "Length", "characters")
             if keywords.pattern:
-                yield from _check_pattern(keywords.pattern, value)
+                yield from _check_pattern(keywords.pattern, value, matcher)
         case list():
             yield from _check_size(len(value), keywords.min_items, keywords.max_items, "Items", "items")
             if keywords.unique_items:
@@ -130,10 +130,12 @@ def _check_bounds(keywords: Keywords, value: Any) -> Iterator[Problem]:
             yield from _check_number(keywords, value)
 
 
-def _check_pattern(pattern: str, text: str) -> Iterator[Problem]:
-    result = matches(pattern, text)
+def _check_pattern(pattern: str, text: str, matcher: Matcher) -> Iterator[Problem]:
+    result = matcher(pattern, text)
     if result is None:
-        reason = find_library_fault() if find_library_fault() and not load_re2() else "it is not valid RE2"
+        reason = "it is not valid RE2"
+        if not load_re2() and find_library_fault():
+            reason = find_library_fault()
         message = f"the pattern {pattern} was not checked: {reason}"
         yield Problem(keyword="pattern", rule=pattern, message=message, unchecked=True)
     elif not result:

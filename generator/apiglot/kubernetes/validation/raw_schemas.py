@@ -16,7 +16,7 @@ from apiglot.kubernetes.validation.problem import Problem
 from apiglot.model.api import Keywords, Validation
 from apiglot.model.types import Json, Scalar
 from apiglot.schema.formats import matches_format
-from apiglot.schema.patterns import matches
+from apiglot.schema.patterns import Matcher
 
 # jsonschema would fetch a reference, and would run patterns with Python's backtracking engine for the other two.
 _UNSAFE_KEYWORDS = ('"$ref":', '"$schema":', '"patternProperties":')
@@ -26,7 +26,7 @@ class _UndecidedError(Exception):
     """A pattern or format could not be evaluated."""
 
 
-def check_raw_schema(fragment: Json, value: Any) -> Iterator[Problem]:
+def check_raw_schema(fragment: Json, value: Any, matcher: Matcher) -> Iterator[Problem]:
     """Yield the problems of a value, or one unchecked problem if the fragment cannot be evaluated."""
     schema = fragment.value
     # Problems are reported under the first keyword. A fragment with only extensions constrains nothing.
@@ -36,7 +36,7 @@ def check_raw_schema(fragment: Json, value: Any) -> Iterator[Problem]:
     if not keyword:
         return
     try:
-        errors = list(_validator_class()(schema).iter_errors(value)) if is_draft_7(fragment) else None
+        errors = list(_validator_class(matcher)(schema).iter_errors(value)) if is_draft_7(fragment) else None
     except _UndecidedError:
         errors = None
     if errors is None:
@@ -80,7 +80,7 @@ def is_draft_7(fragment: Json) -> bool:
 
 
 @cache
-def _validator_class() -> Any:
+def _validator_class(matcher: Matcher) -> Any:
     from jsonschema import Draft7Validator, ValidationError, validators  # noqa: PLC0415 - see the module docstring
 
     def string_keyword(test: Callable[[str, str], bool | None]) -> Callable[..., Iterator[ValidationError]]:
@@ -93,5 +93,5 @@ def _validator_class() -> Any:
 
         return check
 
-    keywords = {"pattern": string_keyword(matches), "format": string_keyword(matches_format)}
+    keywords = {"pattern": string_keyword(matcher), "format": string_keyword(matches_format)}
     return validators.extend(Draft7Validator, keywords)  # type: ignore[no-untyped-call]

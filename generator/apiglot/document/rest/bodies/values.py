@@ -31,7 +31,8 @@ from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.types import AnyType, Array, Json, Map, Object, Ref, Type, iter_references
 from apiglot.schema.conversion import Converter
-from apiglot.schema.patterns import matches, sample_string
+from apiglot.schema.ecmascript import matches_rest
+from apiglot.schema.patterns import sample_string
 from apiglot.schema.validation import RestValidator
 
 MAX_LINES = 60
@@ -172,7 +173,7 @@ class ValueComposer:
     def _has_unchecked_pattern(self, type_: Type, keywords: Keywords, text: str) -> bool:
         for shape in self._finder.list_shapes(type_, keywords):
             for layer in shape.layers:
-                if layer.pattern and matches(layer.pattern, text) is None:
+                if layer.pattern and matches_rest(layer.pattern, text) is None:
                     return True
         return False
 

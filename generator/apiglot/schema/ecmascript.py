@@ -1,0 +1,77 @@
+r"""Match the patterns of a REST API, which are ECMAScript, with RE2.
+
+The dialects agree on most syntax. RE2 lacks `\u0400`, and its `\s` is only ASCII, so those are rewritten:
+
+>>> convert_pattern(r"^[\u0400-\u04FF]+$")
+'^[\\x{400}-\\x{4ff}]+$'
+
+RE2 cannot read a lookahead, a back reference or half a surrogate pair. Such a pattern stays unchecked.
+"""
+
+import re
+import sys
+from functools import lru_cache
+
+from apiglot.schema.patterns import matches
+
+_ESCAPE = re.compile(
+    r"\\u(?P<high>[dD][89abAB][0-9a-fA-F]{2})\\u(?P<low>[dD][c-fC-F][0-9a-fA-F]{2})"  # `\uD83E\uDD94`
+    r"|\\u(?P<unit>[0-9a-fA-F]{4})"  # `\u0400`
+    r"|\\u\{(?P<point>[0-9a-fA-F]+)\}"  # `\u{1F994}`
+    r"|\\."  # Any other escape, so that `\\u0400` is no letter.
+)
+_CLASS_OR_ESCAPE = re.compile(rf"(?P<members>\[\^?+\]?+(?:\[:\w+:\]|\\.|[^\]\\])*+\]?)|{_ESCAPE.pattern}")
+"""Matches `[^a-z\\]]` or an escape outside a class. A class ends where RE2 ends it, so `[]a[:digit:]]` is one."""
+_SURROGATES = range(0xD800, 0xE000)
+
+# Both lists of members start and end with a class, since a hyphen beside one is literal: `[a-z\s-_]` has no range.
+_SPACES = r"\s\v\x{feff}\p{Z}"
+_NON_SPACES = (
+    r"\d\x00-\x08\x0e-\x1f\x21-\x9f\xa1-\x{167f}\x{1681}-\x{1fff}\x{200b}-\x{2027}\x{202a}-\x{202e}"
+    r"\x{2030}-\x{205e}\x{2060}-\x{2fff}\x{3001}-\x{fefe}\x{ff00}-\x{10ffff}\d"
+)
+_MEMBERS = {r"\s": _SPACES, r"\S": _NON_SPACES}
+
+
+def matches_rest(pattern: str, text: str) -> bool | None:
+    """Return whether an ECMAScript pattern matches anywhere in a string, or None if RE2 cannot tell."""
+    return matches(convert_pattern(pattern), text)
+
+
+@lru_cache(maxsize=1024)
+def convert_pattern(pattern: str) -> str:
+    """Return an ECMAScript pattern in RE2's syntax."""
+    return _CLASS_OR_ESCAPE.sub(_convert_class_or_escape, pattern)
+
+
+def _convert_class_or_escape(token: re.Match[str]) -> str:
+    if token["members"]:
+        return _ESCAPE.sub(_convert_escape, token["members"])
+    if token[0] in _MEMBERS:
+        return f"[{_MEMBERS[token[0]]}]"
+    return _convert_escape(token)
+
+
+def _convert_escape(escape: re.Match[str]) -> str:
+    """Return an escape as RE2 spells it inside a class."""
+    if character := _decode_escape(escape):
+        return rf"\x{{{ord(character):x}}}"
+    return _MEMBERS.get(escape[0], escape[0])
+
+
+def list_escaped_characters(pattern: str) -> str:
+    r"""Return the characters that a pattern spells with `\u`: `[\u03B1-\u03C9]` gives alpha and omega."""
+    return "".join(map(_decode_escape, _ESCAPE.finditer(pattern)))
+
+
+def _decode_escape(escape: re.Match[str]) -> str:
+    r"""Return the character that a `\u` escape stands for, or "" for any other escape."""
+    if escape["high"]:
+        return bytes.fromhex(escape["high"] + escape["low"]).decode("utf-16-be")
+    digits = escape["unit"] or escape["point"]
+    if not digits:
+        return ""
+    code_point = int(digits, 16)
+    if code_point in _SURROGATES or code_point > sys.maxunicode:
+        return ""
+    return chr(code_point)
