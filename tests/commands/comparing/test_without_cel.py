@@ -175,6 +175,29 @@ def test_an_undecided_verdict_is_not_recorded(empty, apiglot, run_without_cel, c
     assert not (empty / "api/model/changes.yaml").exists()
 
 
+RECORD_IN_ANOTHER_PROJECT = """
+from apiglot import Project
+report = Project.load("api").diff("1.0.yaml", ack="ack.yml")
+Project.load("api").record_release("1.1", report)
+"""
+
+
+def test_a_report_tells_any_project_that_it_lacked_the_library(empty, apiglot, tmp_path_factory):
+    write(empty, "1.0.yaml", format_crd(RULE[0]))
+    save_oven(empty, RULE[1])
+    assert 0 == apiglot("init", "api", "crds", "--locales", "en").exit_code
+    changes = read_report("1.0.yaml", "crds")["changes"]
+    entries = [{"fingerprint": change["fingerprint"], "reason": "Intended."} for change in changes]
+    write(empty, "ack.yml", json.dumps({"acknowledgements": entries}))
+
+    environment = hide_libraries(tmp_path_factory.mktemp("hide"))
+    command = [sys.executable, "-c", RECORD_IN_ANOTHER_PROJECT]
+    result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+
+    assert f"may be breaking, but {CAUSE}" in result.stderr
+    assert not (empty / "api/model/changes.yaml").exists()
+
+
 def test_a_verdict_that_needs_no_rule_is_recorded(empty, apiglot, run_without_cel):
     write(empty, "1.0.yaml", format_crd(RULE[1], "door"))
     save_oven(empty, RULE[1], "tray")
