@@ -20,6 +20,7 @@ from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
 OTHER_UK = "Дзвінок лунає двічі."
+BELL_WITH_OPENING = f"bell is {BELL[0].lower()}{BELL[1:]}"
 
 
 @pytest.fixture
@@ -113,6 +114,25 @@ def test_a_doubt_that_ended_under_another_spelling_does_not_return(hall, msgstr)
     hall.release(bell=BELL[:-1]).approve(BELL[:-1], msgstr)
 
     assert msgstr in hall.release(bell=BELL).read_page()
+
+
+@pytest.mark.parametrize("is_doubted", [False, True], ids=["approved", "doubted"])
+def test_a_corrected_text_does_not_return_when_the_english_loses_its_opening(hall, is_doubted):
+    hall.approve(BELL, BELL_UK)
+    hall.release(bell=BELL_WITH_OPENING).approve(BELL_WITH_OPENING, OTHER_UK)
+    if is_doubted:
+        hall.doubt(BELL_WITH_OPENING)
+
+    assert BELL in hall.release(bell=BELL).read_page()
+    entry = hall.find(BELL)
+    assert (entry.msgstr, entry.fuzzy) == (OTHER_UK, True)
+
+
+def test_an_uncorrected_text_returns_when_the_english_loses_its_opening(hall):
+    hall.approve(BELL, BELL_UK)
+    assert BELL_UK in hall.release(bell=BELL_WITH_OPENING).read_page()
+
+    assert BELL_UK in hall.release(bell=BELL).read_page()
 
 
 def test_an_empty_entry_under_another_spelling_does_not_end_a_doubt(hall):
