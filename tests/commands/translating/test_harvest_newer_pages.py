@@ -102,6 +102,17 @@ def test_a_text_that_was_read_for_other_english_is_never_approved(translated, si
     assert (read_entry(translated, NOON).msgstr, read_entry(translated, NOON).translated) == (AT_NOON, True)
 
 
+@pytest.mark.parametrize("flags", [(), ("fuzzy",)], ids=["approved", "still outdated"])
+def test_a_stale_text_is_not_quoted_beside_its_correction(translated, flags):
+    import_ferry(translated, {"gate": NOON})
+    edit_entry(translated, "uk", NOON, "demo", msgstr=AT_NOON, flags=flags)
+
+    for _ in range(2):
+        assert harvest(translated, NOON, AT_DAWN) == "doubtful"
+        entry = read_entry(translated, NOON)
+        assert (entry.msgstr, AT_DAWN in entry.notes) == (AT_NOON, False)
+
+
 @pytest.mark.parametrize("text", [AT_DAWN, CORRECTED], ids=["the translation", "a quoted one"])
 def test_without_the_record_the_catalogs_show_what_was_read_for_other_english(translated, text):
     harvest(translated, DAWN, CORRECTED)
