@@ -6,4 +6,5 @@ announcements.py  marks the changes that a release announced; deprecation_dates.
 locations.py      the file and line of a change in the model or in source documents
 translations.py   counts the affected translations
 releases.py       records a release in the model; history.py collects the releases for `apiglot history`
+corrections.py    keeps a change in that record although an overlay corrects its value
 """
