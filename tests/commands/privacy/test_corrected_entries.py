@@ -9,7 +9,7 @@ from apiglot.project import Project
 from tests.commands.comparing.commits import commit
 from tests.commands.comparing.overlaid import OVERLAY, create_project, patch_fields, update_oven, write_overlay
 from tests.commands.privacy.projects import configure
-from tests.commands.privacy.test_recorded_entries import format_api, list_entries, record_documents, release
+from tests.commands.privacy.recording import format_api, list_entries, record_documents, release
 from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
 
