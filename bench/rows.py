@@ -160,7 +160,7 @@ def count_small_project(workspace: Workspace, _: int) -> Iterator[Figure]:
 
 def count_small_project_on_next_python(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Do the same on Python 3.15, where the command loads its modules lazily."""
-    yield from _count_small_project(workspace, workspace.on_next_python, " on Python 3.15", 0.85)
+    yield from _count_small_project(workspace, workspace.on_next_python, " on Python 3.15", 1.02)
 
 
 def _count_small_project(
