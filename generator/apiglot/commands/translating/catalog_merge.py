@@ -18,6 +18,7 @@ from apiglot.i18n.catalogs.round_trips import has_same_translations, is_rebuilt_
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.extraction.urls import offer_urls
+from apiglot.i18n.merging.last_edits import drop_unneeded_texts
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.merging.sentence_drafts import annotate_known_sentences
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
@@ -116,6 +117,10 @@ def plan_catalogs(
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
     _refuse_collisions(project, {catalog.where for catalog in (*result.pots, *result.catalogs)})
     has_same_messages = all(existing.get(path) == content for path, content in desired.items())
+    # Only now, after a review or a harvest, is it known which translations stay outdated.
+    for pot in drop_unneeded_texts(result.pots, result.catalogs):
+        if pot not in result.pots:
+            desired[pot.where] = format_po(pot).encode()
     settled = {path: existing[path] for path in find_settled_files(languages, result)}
     desired |= settled
 

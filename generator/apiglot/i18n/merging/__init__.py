@@ -4,6 +4,7 @@ merge.py is the entry point, and decides which translation a changed message sta
 
     predecessors.py     the message that a new one replaced; stale_po_files.py does that for an out-of-date file
     rewordings.py       the previous wording of a title in `nav`, or of an override's string
+    last_edits.py       keeps the text that an edit replaced in the POT file, for `update --accept`
     inheritance.py      the translation that a new message gets from the one that it replaced
     cosmetic.py         changes of the source text that need no new translation; addresses.py follows links
     sentence_drafts.py  drafts from sentences that other messages have translated

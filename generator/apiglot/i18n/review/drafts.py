@@ -118,7 +118,9 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         # "Doubtful" can hide "unverified". Find the state beneath it; `_find_objection` handles the doubts.
         state = entry.without_notes(DOUBTFUL).state if entry.state == "doubtful" else entry.state
         is_still_valid = (locale, entry.key) in still_valid
-        if state in acceptable_states or is_still_valid:
+        if is_still_valid and (locale, entry.key) in held:
+            reason, detail = held[locale, entry.key], ""  # An objection would advise --doubtful, which does not help.
+        elif state in acceptable_states or is_still_valid:
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:
             reason, detail = _REASONS[state], ""

@@ -1,0 +1,51 @@
+"""Record in the POT files which source text the last edit of a message replaced. `update --accept` relies on it.
+
+"Includes the lamps that are lit." becomes "Excludes the lamps that are lit.", and then "Excludes the lit lamps." The
+POT entry gets the second text as its `#| msgid`. So a translation of the first is known to have missed an earlier edit.
+
+A PO file cannot keep this fact: platforms drop its comments, and a merge can bring a translation that missed an edit.
+"""
+
+from collections.abc import Iterable, Mapping
+
+from msgspec.structs import replace
+
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
+
+
+def read_replaced_texts(pots: Iterable[Catalog]) -> dict[MessageKey, str]:
+    """Return the text that the last edit replaced, for each message that records one."""
+    texts = {}
+    for pot in pots:
+        texts.update((entry.key, entry.previous) for entry in pot.entries if entry.previous)
+    return texts
+
+
+def set_replaced_texts(pots: Iterable[Catalog], texts: Mapping[MessageKey, str]) -> tuple[Catalog, ...]:
+    """Return POT files that record these replaced texts, and no others."""
+
+    def set_text(entry: PoEntry) -> PoEntry:
+        text = texts.get(entry.key, "")
+        return entry if text == entry.previous else replace(entry, previous=text)
+
+    return tuple(pot.mapped(set_text) for pot in pots)
+
+
+def drop_unneeded_texts(pots: tuple[Catalog, ...], catalogs: Iterable[Catalog]) -> tuple[Catalog, ...]:
+    """Return POT files that keep a replaced text only while some language has an outdated translation of it.
+
+    The edit may have removed a customer's name, and POT files go to outside translators.
+    """
+    recorded = read_replaced_texts(pots)
+    if not recorded:
+        return pots
+    needed = {}
+    for catalog in catalogs:
+        if catalog.domain == ARCHIVE:
+            continue
+        for key in recorded.keys() & catalog.by_key.keys():
+            entry = catalog.by_key[key]
+            if entry.state == "outdated" and entry.previous == recorded[key]:
+                needed[key] = entry.previous
+    return pots if needed == recorded else set_replaced_texts(pots, needed)
