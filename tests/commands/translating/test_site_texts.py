@@ -8,7 +8,7 @@ import pytest
 from apiglot import Project
 
 from tests.commands.loaded_modules import list_loaded_modules
-from tests.i18n.projects import LOWERED_CHECKS, configure, run
+from tests.i18n.projects import LOWERED_CHECKS, configure, edit_entry, read_entries, run
 from tests.support.installed_commands import serving, wait_for_text
 from tests.support.site_texts import NAV, TITLE, announce, create_site, edit, list_msgids, set_nav, translate
 from tests.support.small_sources import snapshot, write
@@ -319,7 +319,7 @@ def test_sync_names_a_translated_starter_once_the_original_is_written(project):
     assert "index.md" not in run(project, "sync")
 
 
-def test_harvest_advises_a_new_project_if_other_translations_are_in_the_way(project):
+def test_harvest_advises_what_to_do_if_other_translations_are_in_the_way(project):
     def harvest(word, *options):
         text = (project / "bikes.json").read_text(encoding="utf-8")
         for number, english in enumerate((TITLE, "Rent a bike.", "List rides", "No rides.")):
@@ -327,8 +327,17 @@ def test_harvest_advises_a_new_project_if_other_translations_are_in_the_way(proj
         write(project, {f"{word}/bikes.json": text})
         return run(project, "harvest", "--locale", "ja", project / word / "bikes.json", *options)
 
-    assert "new project" not in harvest("甲", "--accept") + harvest("甲")
-    assert "start a new project" in harvest("乙")
+    assert "not taken" not in harvest("甲", "--accept") + harvest("甲")
+    assert "To take one, empty its msgstr and harvest again" in harvest("乙")
+
+    edit_entry(project, "ja", "List rides", "common", msgstr="")
+    harvest("乙", "--accept")
+    assert "乙乙乙乙" == read_entries(project, "ja", "common")["List rides"].msgstr
+
+    assert "To take all of a PO file, delete it and harvest again" in harvest("乙")
+    for file in project.glob("locales/ja/LC_MESSAGES/*.po"):
+        file.unlink()
+    assert "not taken" not in harvest("乙", "--accept")
 
 
 def test_the_preview_follows_the_catalogs(project):
