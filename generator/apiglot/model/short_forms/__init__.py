@@ -1,6 +1,6 @@
 """The short forms of hand-written model files. Reading expands them, so that no other package knows about them.
 
-    operation_sets.py   `operations: standard` and model/operations.yaml; standard.yaml has the built-in sets
+    operation_sets.py   `operations: standard` and model/operations.yaml; the two YAML files have the built-in sets
     placeholders.py     `<<kind>>` and the other placeholders of a set
     rest_api.py         the servers, security and `all` of a hand-written REST API, in discovery.yaml
     wordings.py         one operation's own wording of a shared parameter

@@ -1,0 +1,138 @@
+"""A hand-written kind of Kubernetes itself gets the operations that Kubernetes' OpenAPI document gives it."""
+
+import pytest
+import yaml
+from apiglot.errors import ModelError
+from apiglot.model.api import Resource
+from apiglot.model.paths import Stems
+from apiglot.model.storage.files import load_model
+from apiglot.project import Project
+
+from tests.support.data_folder import require_data
+
+WATCHES = {"watch", "watchlist"}
+STRATEGIC_PATCH = "application/strategic-merge-patch+json"
+PROXY = {"proxy", "proxy/{path}"}
+OF_POD = {"attach", "binding", "dynamic", "ephemeralcontainers", "eviction", "exec", "log", "portforward", "resize"}
+DIFFERENT_KINDS = {
+    # These have subresources of their own, which an author adds. A Namespace also has no Delete Collection.
+    "v1 Namespace": {"finalize", "DELETE /api/v1/namespaces"},
+    "v1 Node": PROXY,
+    "v1 Pod": PROXY | OF_POD,
+    "v1 Service": PROXY,
+    "v1 ServiceAccount": {"token"},
+    "certificates.k8s.io/v1 CertificateSigningRequest": {"approval"},
+    # Their Delete has another response than that of v1, and kinds.yaml has one entry for all versions.
+    "resource.k8s.io/v1beta2 DeviceTaintRule": {"DELETE /apis/resource.k8s.io/v1beta2/devicetaintrules/{name}"},
+    "resource.k8s.io/v1alpha3 DeviceTaintRule": {"DELETE /apis/resource.k8s.io/v1alpha3/devicetaintrules/{name}"},
+}
+"""The subresources and requests in which a kind differs from the document."""
+
+
+def load_operations(operations, *, group="coordination.k8s.io", kind="Lease", sets=None):
+    page = {"group": group, "version": "v1", "kind": kind, "plural": f"{kind.lower()}s", "scope": "Namespaced"}
+    page |= {"operations": operations, "definitions": [{"name": kind}]}
+    path = f"{group.partition('.')[0]}/{kind.lower()}-v1.yaml"
+    files = {path: yaml.safe_dump(page), "operations.yaml": yaml.safe_dump({"sets": sets or {}})}
+    (resource,) = load_model(files).resources
+    return {operation.id: operation for operation in resource.operations}
+
+
+def has_usual_operations(page):
+    usual_actions = {"list", "post", "get", "put", "patch", "delete"}
+    return isinstance(page, Resource) and usual_actions <= {operation.action for operation in page.operations}
+
+
+def write_by_hand(resource):
+    """Return the file that an author would write for an imported kind."""
+    paths = {operation.path.rpartition("/")[2] for operation in resource.operations}
+    page = {key: getattr(resource, key) for key in ("group", "version", "kind", "plural", "scope")}
+    page |= {"operations": "kubernetes", "status_subresource": "status" in paths}
+    if "scale" in paths:
+        page["scale_subresource"] = {"spec_replicas_path": ".spec.replicas", "status_replicas_path": ".status.replicas"}
+    return yaml.safe_dump(page | {"definitions": [{"name": resource.definitions[0].name}]})
+
+
+def describe_operations(api, resource):
+    """Return everything but the prose of a kind's operations, by request."""
+    slots = {parameter.key: parameter.slot for parameter in api.parameters}
+    return {
+        operation.request: (
+            operation.id,
+            operation.action,
+            {slots[key] for key in operation.parameters},
+            set(operation.consumes),
+            set(operation.produces),
+            operation.body and (operation.body.type, operation.body.required),
+            {response.code: response.type for response in operation.responses},
+        )
+        for operation in resource.operations
+    }
+
+
+@pytest.mark.data
+def test_the_set_kubernetes_equals_the_document_of_1_38():
+    real = Project.from_sources(require_data("kubernetes/upstream/kubernetes-1.38-swagger.json")).api
+    kinds = {stem: page for stem, page in Stems(real).pages(real) if has_usual_operations(page)}
+
+    different = {}
+    for stem, kind in kinds.items():
+        written = load_model({f"{stem}.yaml": write_by_hand(kind)})
+        ours, theirs = describe_operations(written, written.resources[0]), describe_operations(real, kind)
+        requests = [request for request in ours | theirs if ours.get(request) != theirs.get(request)]
+        if requests:
+            different[str(kind.gvk)] = {request.rpartition("{name}")[2].strip("/") or request for request in requests}
+
+    assert (len(kinds), different) == (89, DIFFERENT_KINDS)
+
+
+def test_standard_gives_a_kind_of_kubernetes_its_real_operations_without_the_watches():
+    standard, kubernetes = load_operations("standard"), load_operations("kubernetes")
+
+    assert STRATEGIC_PATCH in standard["patchCoordinationV1NamespacedLease"].consumes
+    assert standard == {name: operation for name, operation in kubernetes.items() if operation.action not in WATCHES}
+    assert len(kubernetes) == len(standard) + 3
+
+
+def test_a_custom_resource_in_a_group_of_kubernetes_keeps_its_operations():
+    operations = load_operations("standard", group="snapshot.storage.k8s.io", kind="Snapshot")
+
+    assert STRATEGIC_PATCH not in operations["patchSnapshotStorageK8sIoV1NamespacedSnapshot"].consumes
+
+
+def test_a_kind_that_apiglot_does_not_know_can_name_the_set_kubernetes():
+    operations = load_operations("kubernetes", kind="Truce")
+
+    assert STRATEGIC_PATCH in operations["patchCoordinationV1NamespacedTruce"].consumes
+    assert "watchCoordinationV1NamespacedTruce" in operations
+
+
+@pytest.mark.parametrize("kind", ["Lease", "Truce"])
+@pytest.mark.parametrize(
+    "sets",
+    [
+        {"standard": {"extends": "standard", "drop": ["delete"]}},
+        {"standard": {"extends": "kubernetes", "drop": ["delete"]}},
+        {"kubernetes": {"extends": "kubernetes", "drop": ["delete"]}},
+        {"other": {"extends": "kubernetes"}, "standard": {"extends": "kubernetes", "drop": ["delete"]}},
+    ],
+)
+def test_the_set_kubernetes_has_the_changes_of_the_project(sets, kind):
+    unchanged = load_operations("kubernetes", kind=kind)
+    del unchanged[f"deleteCoordinationV1Namespaced{kind}"]
+
+    assert unchanged == load_operations("kubernetes", kind=kind, sets=sets)
+
+
+@pytest.mark.parametrize("name", ["standard", "kubernetes"])
+def test_a_project_keeps_its_own_watch_operation(name):
+    watch = {"id": "follow", "action": "watch", "path": "<<base>>/watch/<<collection>>/{name}"}
+
+    operations = load_operations(name, sets={name: {"extends": "standard", "add": {"watch": watch}}})
+
+    assert ["follow"] == [name for name, operation in operations.items() if operation.action in WATCHES]
+
+
+def test_a_misspelled_set_suggests_kubernetes():
+    with pytest.raises(ModelError, match="did you mean kubernetes"):
+        load_operations("kubernets")
