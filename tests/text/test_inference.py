@@ -237,3 +237,33 @@ def test_the_stage_of_one_value_is_not_that_of_its_field(stage: str):
 
     assert infer_status(f"The kind of profile. {value}") == Status()
     assert infer_status(f"{value} {field}") == Status(stage="beta", feature_gate="Lamps")
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        "the `--burner-name` flag (default: `gas`)",
+        "--burner-name (default: gas)",
+        "the --burner-name controller flag (defaults to gas)",
+        "the `--burner-name` flag of the controller [default: gas]",
+        "the BURNER_NAME environment variable (default: gas)",
+        'the annotation `clay.example.org/burner` (default "gas")',
+        "the `burner` field (by default gas)",
+        "the operator's flag (default: gas)",
+    ],
+)
+def test_the_default_of_another_setting_is_not_that_of_the_field(other: str):
+    assert find_stated_default(f"To pick ours, use the name in {other}.") is None
+    assert find_stated_default(f"It overrides {other}. Defaults to `wood`.").text == "wood"
+
+
+@pytest.mark.parametrize(
+    "description",
+    [
+        "Whether the `--dry` flag is passed to the burner (default: false).",
+        "The debug flag (default: false).",
+        "The `dry` field (default: false).",
+    ],
+)
+def test_a_field_keeps_its_own_default_beside_a_flag(description: str):
+    assert find_stated_default(description).text == "false"

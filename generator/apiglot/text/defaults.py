@@ -48,6 +48,20 @@ _STATEMENTS = tuple(
         rf"(?P<lead>.*)[,;] (?:it |and )?(?:defaults? to|default is) {_VALUE}{_TAIL}\.?",
     )
 )
+_DEFAULT_IN_BRACKETS = re.compile(r"[(\[](?:by )?default", re.IGNORECASE)
+_SETTING = r"(?:flag|option|argument|parameter|setting|field|annotation|label|variable|env var)"
+# `` `burnerName` ``, `BURNER_NAME`, `burner-name`.
+_SETTING_NAME = r"(?:`[^`]+`|\"[^\"\s]+\"|'[^'\s]+'|\$?\w+(?:[_./-]\w+)+)"
+_FLAG = r"[`\"']?--\w[\w.=-]*[`\"']?"
+# ``the `--burner-name` flag (default: x)`` states the default of another setting, which says nothing about this field.
+_OTHER_SETTING = (
+    rf"(?P<setting>(?<!\S)(?:{_FLAG}(?: (?:[\w-]+ ){{0,2}}{_SETTING})?"  # `--burner-name controller flag`
+    rf"|{_SETTING_NAME} (?:(?:environment|command[ -]line|CLI|controller|operator) )?{_SETTING}"
+    rf"|{_SETTING} {_SETTING_NAME}"  # `variable BURNER_NAME`
+    r"|(?:command[ -]line|CLI|controller|operator)(?:'s)? (?:flag|option|argument))"  # One without its name.
+    r"(?: (?:of|on|in) the(?: [\w-]+){1,2})?)"  # `of the controller`
+    r" ?[(\[](?:by default|default)[^()\[\]]*[)\]]"
+)
 # Go comments often lack the full stop before these words.
 _MISSING_STOP = re.compile(r"(?<![:,])(?<!\b[Tt]he)(?<!\band) +(?=Defaults? (?:to|is|value is) |More info:)")
 _CONDITION_WORDS = r"\b(?:if|when\w*|unless|except|only|otherwise|else\w*|depend\w*|other|case|mode is|since|until)\b"
@@ -108,8 +122,21 @@ def _iter_sentences(description: str) -> Iterator[tuple[str, str]]:
     """Yield the kind of a block, such as `paragraph` or `value Retain`, with each of its sentences."""
     for block_kind, block in iter_translatable(parse_description(description).blocks):
         for sentence in split_sentences(block.text):
-            for part in _MISSING_STOP.split(sentence):
+            for part in _MISSING_STOP.split(_drop_defaults_of_others(sentence)):
                 yield block_kind, part
+
+
+def _drop_defaults_of_others(sentence: str) -> str:
+    """Remove the `(default: x)` that follows the name of a flag or of another setting."""
+    if not _DEFAULT_IN_BRACKETS.search(sentence):
+        return sentence
+
+    def drop(match: re.Match[str]) -> str:
+        # In ``The `mode` field (default: x).``, a description opens with the name of its own field.
+        is_subject = sentence[: match.start()].lower() in {"", "the "}
+        return match[0] if is_subject and "--" not in match["setting"] else match["setting"]
+
+    return re.sub(_OTHER_SETTING, drop, sentence, flags=re.IGNORECASE)
 
 
 def _parse_statement(sentence: str) -> StatedDefault | None:
