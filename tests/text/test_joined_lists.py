@@ -66,3 +66,36 @@ def test_what_follows_a_joined_list_of_sentences_is_a_paragraph():
 )
 def test_a_dash_or_star_within_a_sentence_splits_nothing(text: str):
     assert [text.removeprefix("- ")] == list(iter_texts(blocks(text)))
+
+
+@pytest.mark.parametrize(
+    "description",
+    [
+        "How many run. Default: 1. Set it to 0 to let\nthe kiln cool.",
+        "Give a count (e.g. 1) or a share.\nIt excludes burners.",
+        "The burners (minimum: 1) that run\nat once.",
+        "The burners (minimum: 1) and shelves (maximum: 2) in use.",
+        "Minimum: 1. Maximum: 2. Other values fail.",
+        "Default: 1. Set it to 2. Both then run.",
+        "Write `step: 1. fire 2. cool` there.",
+        "Give a count (e.g.\n1) or a share.",
+    ],
+)
+def test_a_number_inside_a_sentence_starts_no_list(description: str):
+    assert blocks(description) == (paragraph(description.replace("\n", " ")),)
+
+
+def test_the_second_item_of_another_list_makes_no_list_of_a_sentence():
+    found = blocks("Default: 1. Set it to 0\nto stop.\n\nSteps:\n1. Fire\n2. Cool")
+
+    assert found == (paragraph("Default: 1. Set it to 0 to stop."), paragraph("Steps:"), numbers("Fire", "Cool"))
+
+
+def test_a_first_item_inside_a_line_is_split_if_the_second_follows():
+    assert blocks("Steps: 1. Fire the\n   kiln.\n2. Cool it.") == (
+        paragraph("Steps:"),
+        numbers("Fire the kiln.", "Cool it."),
+    )
+    assert list(iter_texts(blocks("Steps: 1. Fire:\n   1. Load\n   2. Light\n2. Cool"))) == [
+        "Steps:", "Fire:", "Load", "Light", "Cool",
+    ]  # fmt: skip

@@ -6,6 +6,7 @@
     blocks.py       the block records and their traversal
     inline.py       code spans, links and emphasis; urls.py finds the end of a bare URL
     sentences.py    sentence boundaries
+    wrapping.py     joins the wrapped lines of Chinese and Japanese
     plurals.py      English plurals, for the other packages
     literals.py     where code spans, URLs and fenced blocks are, for the other packages
     origins.py      strings that know their position in a source

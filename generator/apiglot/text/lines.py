@@ -17,6 +17,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from apiglot.text.sentences import split_sentence_for_msgid
+from apiglot.text.wrapping import unwrap_cjk
 
 MARKER = re.compile(r"(?P<indent> *)(?P<mark>[-*+•]|[0-9]{1,2}[.)]|[a-z]\)) +(?=\S)(?![-*•| ]+$)")
 """A list marker and its indentation. A line of nothing but markers is a diagram."""
@@ -50,6 +51,10 @@ _INTRODUCED = re.compile(r"\b(?:to|are|is|be|of)$")
 _OPERAND = re.compile(r"[\w)\]]+\)$|\d+$")
 # `... - b If both are set, a wins`: the text after the last entry.
 _RESUMED = re.compile(r"""(?<=[\w)\]"'`]) (?=(?:If|When|This|The|These|Note|Apart) )""")
+# `Maximum: ` or `Set it to `: the number after these is a value, and starts no further item.
+_NOT_AFTER_VALUE_LEAD = r"(?<![:=] )(?<!\b(?:to|is|be|of) )(?<!\b(?:than|most) )(?<!\bleast )(?<!\b(?:e\.g|i\.e)\. )"
+_MAX_ITEM_LINES = 100
+"""The number of lines that are searched for the second item of a numbered list."""
 _BULLET_WIDTH = len(" - ")
 _MIN_ITEM_WORDS = 3
 """The minimum length of an item when only a capital letter signals the next one."""
@@ -121,7 +126,7 @@ def convert_markup(text: str) -> Markup:
     end = 0
     for match in _TAG.finditer(text):
         before = text[end : match.start()]
-        parts.append(" ".join(before.split("\n")) if in_item else before)
+        parts.append(unwrap_cjk(before).replace("\n", " ") if in_item else before)
         end = match.end()
         if match["code"]:
             parts.append(match["code"])
@@ -178,9 +183,8 @@ def split_joined_lists(lines: Sequence[str]) -> Iterator[str]:
             yield line
         else:
             next_line = lines[index + 1] if index + 1 < len(lines) else ""
-            yield from (
-                _split_bullets(line, next_line) or _split_numbered_items(line, next_line) or _TERM_BEGINS.split(line)
-            )
+            below = lines[index + 1 : index + 1 + _MAX_ITEM_LINES]
+            yield from _split_bullets(line, next_line) or _split_numbered_items(line, below) or _TERM_BEGINS.split(line)
 
 
 def _is_indented_code(line: str) -> bool:
@@ -324,9 +328,11 @@ def _split_last_item(items: list[str]) -> tuple[str, str]:
     return item, rest
 
 
-def _split_numbered_items(line: str, next_line: str) -> list[str]:
-    """Split a line of joined numbered items; return no lines if it has none."""
+def _split_numbered_items(line: str, below: Sequence[str]) -> list[str]:
+    """Split a line of joined numbered items, given the lines below it; return no lines if it has none."""
+    next_line = below[0] if below else ""
     marker = MARKER.match(line)
+    masked = _mask_code_and_parentheses(line)
     starts: list[int] = []
     if marker and not marker["mark"][0].isdigit():
         return []
@@ -335,16 +341,16 @@ def _split_numbered_items(line: str, next_line: str) -> list[str]:
         starts.append(len(marker["indent"]))
     else:
         # The `1.` of `Three steps: 1. Add it. 2. Remove it.` Only the next number in turn starts another item.
-        begin = re.search(r"(?<=[:.] )1([.)]) +(?=[^\W\d])", line)
+        begin = re.search(r"(?<=[:.] )1([.)]) +(?=[^\W\d])", masked)
         if begin is None:
             return []
         number, delimiter = 1, begin[1]
         starts.append(begin.start())
-    while next_item := re.compile(rf"(?<= ){number + 1}\{delimiter} +(?=\D)").search(line, starts[-1]):
+    while next_item := _find_item(masked, f"{number + 1}{delimiter}", starts[-1]):
         starts.append(next_item.start())
         number += 1
-    # A single item is split from the text before it only if the list can go on in the next line.
-    if len(starts) == 1 and (marker or not next_line.strip()):
+    # The `1.` of `Default: 1. Set it to 0.` is no item, because no second one follows.
+    if len(starts) == 1 and (marker or not next_line.strip() or not _has_second_item(below, delimiter)):
         return []
     lead = line[: starts[0]].rstrip()
     entries = [_indentation(line) + line[start:stop].strip() for start, stop in pairwise([*starts, len(line)])]
@@ -353,6 +359,24 @@ def _split_numbered_items(line: str, next_line: str) -> list[str]:
         entries[-1], rest = _split_last_item(entries)
     lines = [lead, *entries] if lead else entries
     return [*lines, "", _indentation(line) + rest] if rest else lines
+
+
+def _find_item(masked: str, mark: str, start: int) -> re.Match[str] | None:
+    """Return the first place after `start` at which a marker such as `2.` starts an item inside a line."""
+    return re.compile(rf"(?<= ){_NOT_AFTER_VALUE_LEAD}{re.escape(mark)} +(?=\D)").search(masked, start)
+
+
+def _has_second_item(lines: Iterable[str], delimiter: str) -> bool:
+    """Return whether a line starts with a `2.` that does not belong to a list with a `1.` of its own."""
+    other_indent = None
+    for marker in filter(None, map(MARKER.match, lines)):
+        if marker["mark"] == f"1{delimiter}" and other_indent is None:
+            other_indent = marker["indent"]
+        # The other list can be nested in the first item, and then has more indentation.
+        is_in_other_list = other_indent is not None and len(marker["indent"]) >= len(other_indent)
+        if marker["mark"] == f"2{delimiter}" and not is_in_other_list:
+            return True
+    return False
 
 
 def _indentation(line: str) -> str:

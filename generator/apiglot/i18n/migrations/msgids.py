@@ -10,6 +10,7 @@ only adds translations: the old entries stay, and `update` moves them to the arc
     msgid_cuts.py        the sentences that the second 0.1.0 release cut out
     msgid_quotes.py      block quotes, which had a message for each line before format 3
     msgid_rewrites.py    an old translation, adapted to the new msgid
+    msgid_sentences.py   sentences that a number or a wrapped line divided before format 10
     repository_copies.py the authors of the catalogs in a copy of Apiglot's repository
     ui_strings.py        reworded UI strings
 
@@ -26,7 +27,7 @@ from msgspec.structs import replace
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.extraction.contexts import Splits
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, find_msgid, match_pattern
-from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.extraction.texts import ARCHIVE, UI, Described
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.grammar import fill_placeholders
 from apiglot.i18n.migrations.carrying import ENGLISH_NOTE, MigratedEntry, move_entry, note_untranslated
@@ -57,6 +58,12 @@ from apiglot.i18n.migrations.msgid_rewrites import (
     drop_operation_title,
     split_translation,
     stock_wording,
+)
+from apiglot.i18n.migrations.msgid_sentences import (
+    carry_unwrapped,
+    find_candidates,
+    has_unbroken_sentences,
+    join_fragments,
 )
 from apiglot.i18n.migrations.repository_copies import is_repository_copy, record_authors
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
@@ -96,6 +103,7 @@ def migrate_catalogs(
     find_quotes = cache(lambda: list(find_joined_quotes(load_api(), splits)))
     find_reparsed = cache(lambda: list(find_reparsed_descriptions(load_api(), splits)))
     find_restored = cache(lambda: list(find_restored_messages(load_api(), splits)))
+    find_divided = cache(lambda: list(find_candidates(load_api())))
 
     pots = catalogs.pots
     migrated: list[Catalog] = []
@@ -109,6 +117,8 @@ def migrate_catalogs(
             files = _migrate_commonmark(files, find_reparsed(), pots)
         if _has_unmigrated_translations(files, pots, has_whole_sentences) and find_restored():
             files = _migrate_boilerplate(files, find_restored())
+        if _has_unmigrated_translations(files, pots, has_unbroken_sentences) and find_divided():
+            files = _migrate_sentences(files, find_divided(), splits, pots)
         if has_new_parser:
             files = _migrate_pending(files, find_reparsed(), pots)
         migrated += files
@@ -191,6 +201,19 @@ def _migrate_pending(
 def _migrate_boilerplate(files: Sequence[Catalog], messages: Iterable[RestoredMessage]) -> list[Catalog]:
     index = _EntryIndex(files)
     return index.add_to_files(restore_sentences(messages, index.entries))
+
+
+def _migrate_sentences(
+    files: Sequence[Catalog], descriptions: Sequence[Described], splits: Splits, pots: Sequence[Catalog]
+) -> list[Catalog]:
+    index = _EntryIndex(files)
+    # The POT files count too, because a platform's export can leave out the untranslated messages.
+    old_msgids: set[str] = set()
+    for catalog in (*files, *pots):
+        if catalog.domain not in {UI, ARCHIVE} and not has_unbroken_sentences(catalog):
+            old_msgids.update(msgid for _, msgid in catalog.by_key)
+    joined = join_fragments(descriptions, splits, index.entries, old_msgids)
+    return index.add_to_files((*carry_unwrapped(descriptions, splits, index.entries), *joined))
 
 
 def _skip_partly_translated(candidates: Iterable[MigratedEntry]) -> Iterator[MigratedEntry]:

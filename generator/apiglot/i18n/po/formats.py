@@ -25,6 +25,7 @@
    The provenance of a fuzzy text is a tag on its status line. `model-written.txt` also keeps the approved entries.
    Only known boilerplate is cut from the description of an operation or of metadata.
 10. A POT entry can have a previous msgid: the text that its last edit replaced, while a translation of it is outdated.
+    A number inside a sentence starts no list, and wrapped lines of Chinese and Japanese are joined without a space.
 
 Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid
 identifies the entry to correct in a file of any format; see migrations/media_type.py.

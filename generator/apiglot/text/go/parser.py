@@ -26,6 +26,7 @@ from apiglot.text.go.code import (
     take_paragraph,
 )
 from apiglot.text.lines import MARKER
+from apiglot.text.wrapping import unwrap_cjk
 
 ENUM_TITLE = "Possible enum values:"
 
@@ -58,7 +59,7 @@ _NOT_QUOTED_PROSE = re.compile(
 # These start a paragraph if the line above lacks a full stop.
 _NOTE_LABEL = re.compile(r"D(?:eprecated|EPRECATED)\b|(?:Note|NOTE|Warning|WARNING|Important|IMPORTANT): ")
 # White space that a browser would show as one space.
-_SPACE = re.compile(r"[ \n]{2,}|\n")
+_SPACES = re.compile(r" {2,}")
 
 _MAX_DEPTH = 8
 """Lists are nested no deeper than this; more is text."""
@@ -322,9 +323,14 @@ class Parser:
         if not mark[0].isdigit():
             return True
         # In the middle of a sentence, a wrapped line can start with a number by chance.
-        if self.pending and self.pending[-1][-1] not in ".:;,)":
+        if self.pending and (self.pending[-1][-1] not in ".:;,)" or self.closes_parenthesis(mark)):
             return mark[:-1] == "1" and self.has_second_item(marker)
         return int(mark[:-1]) in {0, 1, self.next_number}
+
+    def closes_parenthesis(self, mark: str) -> bool:
+        """Return whether a marker such as `1)` can be the end of `(e.g. 1)`, which the line above has opened."""
+        above = self.pending[-1]
+        return mark.endswith(")") and above.rfind("(") > above.rfind(")")
 
     def has_second_item(self, marker: re.Match[str]) -> bool:
         """Return whether a second item follows within a few lines."""
@@ -481,6 +487,6 @@ def split_cells(line: str) -> list[str]:
 
 
 def join_lines(lines: Sequence[str]) -> str:
-    """Return wrapped lines as one, with single spaces."""
-    text = " ".join(lines)
-    return _SPACE.sub(" ", text) if "  " in text else text
+    """Return wrapped lines as one, with single spaces. Chinese and Japanese get none."""
+    text = unwrap_cjk("\n".join(lines)).replace("\n", " ")
+    return _SPACES.sub(" ", text) if "  " in text else text

@@ -13,6 +13,7 @@ from apiglot.text.sentinels import make_literal
 from apiglot.text.translated.emphasis import settle_marks, settle_unspaced_bold
 from apiglot.text.translated.images import SourceImages
 from apiglot.text.urls import end_known_urls
+from apiglot.text.wrapping import unwrap_cjk
 
 # A quick test: a translation without any of these leaves nothing to decide.
 _HINT = re.compile(r"[*_\\]|://|^[#>]")
@@ -38,6 +39,7 @@ def read_translation(
         resolve: Finds the pages that the relative links of a CommonMark text lead to.
         shows_images: Whether the images from the hosts of the msgid's images are shown. Any other is a link.
     """
+    translation = unwrap_cjk(translation)
     if not is_markdown and not _HINT.search(translation):
         return translation
     images = SourceImages(list_images(msgid) if is_markdown and shows_images else ())

@@ -17,6 +17,7 @@ from apiglot.text.inline import mask_code_and_urls
 from apiglot.text.lines import convert_markup, normalize_text
 from apiglot.text.sentences import split_sentences
 from apiglot.text.translated.positions import search_positions
+from apiglot.text.wrapping import unwrap_cjk
 
 # The marker with which the msgid of a heading or quotation starts: `## `, `> `.
 _PREFIX = re.compile(r"#{1,6} +|(?:> ?)+")
@@ -179,7 +180,7 @@ def _fit_into_markup(translation: str, msgid: str, original: str) -> tuple[str, 
     `original` is the msgid's range of the source. For the heading `## Title`, both `Titel` and `# Titel`
     give `("## ", "Titel", "")`.
     """
-    text = re.sub(r"\s*\n\s*", " ", normalize_text(translation).strip())
+    text = re.sub(r"\s*\n\s*", " ", unwrap_cjk(normalize_text(translation)).strip())
     head, tail = "", ""
     if prefix := _PREFIX.match(msgid):
         translated_prefix = _PREFIX.match(text)
