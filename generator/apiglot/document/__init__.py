@@ -12,6 +12,7 @@ except that exports describe `apiVersion`, `kind` and `metadata` if the model do
     rest/          the pages of a REST API
     website/       the page layout of kubernetes.io
     localize.py    translates, with commonmark.py for REST descriptions; alerts.py and mentions.py run afterwards
+    type_links.py  reads the `[Kiln]` of a Go comment as a link
     locale_translations.py  looks up one text or UI string
     unsegmented.py  finds the descriptions that a locale translates as one message
     continuations.py  finds what one wording of a parameter adds to another

@@ -81,7 +81,7 @@ class OriginalCollector:
             source_text = settle_unspaced_bold(source_text)
             if msgid in self._document.outline.commonmark:
                 source_text = read_inline(source_text, self._document.resolve_link, images=())
-            first, rest = _split_into_runs(source_text)
+            first, rest = _split_into_runs(self._document.link_types(source_text, [msgid]))
             correction = self._corrections.find(msgid, context) if self._corrections else None
             written_in = self._source_language.of(msgid)
             lang = language_tag(written_in)
