@@ -30,6 +30,7 @@ TESTED_ELSEWHERE = {
     "example-unchecked",
     "fallback-off",
     "flags-lost",
+    "glossary-ignored",
     "key-unused",
     "link-excluded",
     "link-unresolved",

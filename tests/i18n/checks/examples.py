@@ -396,6 +396,11 @@ EXAMPLES: tuple[Example, ...] = (
         ("생성 시간", "생성\u200b 시간"),
     ),
     *both(
+        "backslash-lost", "It writes to C:\\temp\\new first.",
+        ("Спершу пише в C:\\temp\\new.", "Спершу пише в C:\temp\new."),
+        ("먼저 C:\\temp\\new 경로에 쓴다.", "먼저 C:\\temp\new 경로에 쓴다."),
+    ),
+    *both(
         "newline-different", "Time of creation.",
         ("Час створення.", "Час створення.\n"),
         ("생성 시간.", "\n생성 시간."),

@@ -10,7 +10,7 @@ from tools.checks_page import render_checks_guide
 FILES = ("Model", "Catalogs", "Pages", "Links and site settings")
 WHOLE_LOCALE = {check for title in FILES for check in CATEGORIES[title]} | {
     "reading-missing", "term-unlisted", "translation-inconsistent", "translation-ambiguous", "translation-repeated",
-    "label-different", "ignore-wrong", "ignore-unused",
+    "label-different", "ignore-wrong", "ignore-unused", "glossary-ignored",
 }  # fmt: skip
 """Checks that look at more than one message; tests/commands/checking/test_every_check.py plants a fault for each."""
 

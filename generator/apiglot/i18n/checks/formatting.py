@@ -49,6 +49,9 @@ _KOREAN_SENTENCE_END = re.compile(r"[다요오자](?:\([^()]*\))?\.\s*\Z")
 _INVISIBLE = re.compile("[\u200b\u2060\ufeff\u00ad]")
 """A zero-width space, word joiner, byte order mark or soft hyphen."""
 _DOUBLED_SPACE = re.compile(r"(?<=\S)[ \u00a0]{2,}(?=\S)")
+_ESCAPES = {"\t": r"\t", "\n": r"\n", "\r": r"\r", "\a": r"\a", "\b": r"\b", "\f": r"\f", "\v": r"\v"}
+"""The characters that a PO file writes with a backslash and a letter."""
+_CHARACTER_NAMES = {"\t": "a tab", "\n": "a line break", "\r": "a line break"}
 
 
 def check_formatting(pair: Pair, context: CheckContext) -> Iterator[Hit]:
@@ -65,6 +68,8 @@ def check_formatting(pair: Pair, context: CheckContext) -> Iterator[Hit]:
         yield hit("punctuation-different", wanted=wanted, found=found)
     for edge in _find_uneven_newlines(pair.entry.msgid, msgstr):
         yield hit("newline-different", edge=edge)
+    if "\\" in pair.entry.msgid:
+        yield from _check_backslashes(pair.entry.msgid, msgstr)
     may_have_stray_space = "  " in msgstr or msgstr != msgstr.strip() or not msgstr.isprintable()
     if may_have_stray_space:
         yield from _check_spaces(pair)
@@ -76,6 +81,18 @@ def _find_uneven_newlines(msgid: str, msgstr: str) -> Iterator[Literal["begin", 
         yield "begin"
     if msgid.endswith("\n") != msgstr.endswith("\n"):
         yield "end"
+
+
+def _check_backslashes(msgid: str, msgstr: str) -> Iterator[Hit]:
+    r"""Report the first backslash that was not doubled: in a PO file, the `\t` of `C:\temp` is a tab."""
+    lost = []
+    for character, written in _ESCAPES.items():
+        if msgstr.count(written) < msgid.count(written) and msgstr.count(character) > msgid.count(character):
+            lost.append(msgstr.index(character))
+    if lost:
+        start = min(lost)
+        name = _CHARACTER_NAMES.get(msgstr[start], "a control character")
+        yield hit("backslash-lost", start, start + 1, character=name, written=_ESCAPES[msgstr[start]])
 
 
 def _describe_ending(text: str) -> str:

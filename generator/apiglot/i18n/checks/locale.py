@@ -120,6 +120,9 @@ def check_locale_catalogs(
     yield from _check_msgids(unarchived, context)
     yield from _check_pairs(pairs, context, recall)
     yield from _check_glossary(entries, pairs, context)
+    if context.is_enabled("glossary-ignored"):
+        for lineno, advice in context.glossary.mistakes:
+            yield create_finding("glossary-ignored", context.glossary.where, advice, locale=context.locale, line=lineno)
 
 
 def _check_status(entry: PoEntry) -> Iterator[Hit]:

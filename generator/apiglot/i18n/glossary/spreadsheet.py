@@ -5,6 +5,7 @@ import io
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from apiglot.errors import CatalogError
 from apiglot.model.storage.encoding import decode_unicode
@@ -18,8 +19,18 @@ _MIN_ROW_DELIMITERS = 4
 """A line inside a quoted cell needs at least this many delimiters to be taken for a row of its own."""
 
 
-def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the line number and the cells, by lower-case column name, of each row below the header.
+class Table(NamedTuple):
+    """The content of a CSV file."""
+
+    header_line: int
+    columns: list[str]
+    """The names in the header, in lower case and with underscores: `search_synonyms`."""
+    rows: list[tuple[int, dict[str, str]]]
+    """The line number of each row below the header, and its cells by column. A cell keeps its line breaks."""
+
+
+def read_table(data: bytes | str, required: Sequence[str], where: str) -> Table:
+    """Read the content of a CSV file.
 
     The header is the first line that has the `required` columns. It also determines the delimiter.
 
@@ -34,6 +45,12 @@ def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterat
     header_line, delimiter, columns = _find_header(lines, required, where)
     if repeated := [name for name in required if columns.count(name) > 1]:
         raise CatalogError(f"the column {repeated[0]!r} appears twice; remove one", where=where, lineno=header_line)
+    return Table(header_line, columns, list(_read_rows(lines, header_line, delimiter, columns, where)))
+
+
+def _read_rows(
+    lines: list[str], header_line: int, delimiter: str, columns: list[str], where: str
+) -> Iterator[tuple[int, dict[str, str]]]:
     reader = csv.reader(lines[header_line:], delimiter=delimiter, skipinitialspace=True)
     # A quoted cell can span lines, so a row is `lines[start:end]`.
     start = header_line
@@ -43,7 +60,7 @@ def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterat
             if _has_unclosed_quote(lines[start:end], delimiter, len(columns)):
                 message = 'a quote in this row is never closed; close it, and write a quote inside a cell as ""'
                 raise CatalogError(message, where=where, lineno=start + 1)
-            cells = [" ".join(cell.split()) for cell in raw_cells]
+            cells = [_trim_lines(cell) for cell in raw_cells]
             if any(cells[len(columns) :]):
                 message = f"too many cells; put quotes around a cell that contains {delimiter!r}"
                 raise CatalogError(message, where=where, lineno=start + 1)
@@ -52,6 +69,12 @@ def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterat
             start = end
     except csv.Error as error:
         raise CatalogError(f"{error}; look for an unclosed quote", where=where, lineno=start + 1) from None
+
+
+def _trim_lines(cell: str) -> str:
+    """Return a cell with single spaces, and without empty lines."""
+    lines = (" ".join(line.split()) for line in cell.splitlines())
+    return "\n".join(filter(None, lines))
 
 
 def _find_header(lines: list[str], required: Sequence[str], where: str) -> tuple[int, str, list[str]]:
