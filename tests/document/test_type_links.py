@@ -10,7 +10,7 @@ from apiglot.i18n.translations import Translations
 
 from tests.document.builders import api, definition, field, resource
 
-GLAZE = "(apiglot:reference/g/glaze-v1.md#Glaze)"
+GLAZE = "(apiglot:reference/g/glaze-v1.md#)"
 
 
 def shown(description, translation=""):

@@ -36,24 +36,28 @@ def find_type_links(api: Api, sitemap: SiteMap) -> tuple[TypeLink, ...]:
             continue
         places = places or _index_types(api, sitemap)
         own_name = described.path.owner.rpartition(".")[2]
+        own_page = page_target(sitemap.link(described.path.owner).src_uri, "")
         for text in iter_texts(parse_description(described.text).blocks):
             for match in _find_brackets(text):
                 if match["type"] not in places or _BEFORE_LIST.search(text, 0, match.start()):
                     continue
                 key = (text, match[0])
-                # A type needs no link to itself, and another package can have a type of the same name.
-                if match["type"] == own_name or match["package"]:
+                target = _choose_target(places[match["type"]])
+                is_here = match["type"] == own_name or target == own_page
+                # Another package can have a type of the same name.
+                if is_here or match["package"]:
                     targets[key] = ""
                 else:
-                    targets.setdefault(key, _choose_target(places[match["type"]]))
+                    targets.setdefault(key, target)
     return tuple(TypeLink(msgid=text, written=written, target=to) for (text, written), to in sorted(targets.items()))
 
 
 def _index_types(api: Api, sitemap: SiteMap) -> dict[str, list[Link]]:
-    """Return the places of each type name. The name of a kind leads to its preferred version."""
+    """Return the places of each type name. The name of a kind leads to the page of its preferred version."""
     kinds: dict[str, list[Link]] = {}
     for preferred, *_ in sitemap.families:
-        kinds.setdefault(preferred.kind, []).append(sitemap.link(preferred.definitions[0].name))
+        page = Link(text=preferred.kind, src_uri=sitemap.page(preferred))
+        kinds.setdefault(preferred.kind, []).append(page)
     types: dict[str, list[Link]] = {}
     for definition in api.definitions():
         types.setdefault(definition.short_name, []).append(sitemap.link(definition.name))
