@@ -1,15 +1,19 @@
 """Catalog format 10 keeps a sentence whole at a number or a wrapped line, and its translations stay published."""
 
+import pytest
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.extraction.contexts import Contexts, HarvestedContext, format_place
 from apiglot.i18n.extraction.texts import iter_descriptions
 from apiglot.i18n.migrations.carrying import ENGLISH_NOTE
+from apiglot.i18n.migrations.msgid_sentences import differ_only_in_sentences
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.po.entries import Catalog
 from apiglot.i18n.po.formats import FORMAT_HEADER
 from msgspec.structs import replace
 
 from tests.i18n.migrations.old_catalogs import api_with, po, pot, published
+from tests.sources.build import crd
+from tests.support.command_line import run_apiglot
 
 DESCRIPTION = "Give a count (e.g. 1) or a share.\nIt excludes burners.\n\nThat is all."
 WHOLE = "Give a count (e.g. 1) or a share. It excludes burners."
@@ -103,3 +107,37 @@ def test_fragments_that_were_wrapped_too_are_joined():
     entries = migrate(file, description=f"Default: 1. {WRAPPED}")
 
     assert entries["", f"Default: 1. {UNSPACED}"].msgstr == "Standard: 1. Sonst automatisch."
+
+
+@pytest.mark.parametrize(
+    ("number", "msgids", "expected"),
+    [
+        ("9", [WHOLE, UNSPACED], True),
+        ("9", [WHOLE, UNSPACED, "A new text."], False),
+        ("9", [WHOLE], False),
+        ("9", [*FRAGMENTS, SPACED], False),
+        ("10", [WHOLE, UNSPACED], False),
+    ],
+)
+def test_the_upgrade_is_told_from_an_authors_edit(number, msgids, expected):
+    assert differ_only_in_sentences([pot(number, *FRAGMENTS, SPACED)], [pot("10", *msgids)]) is expected
+
+
+def test_the_upgrade_alone_fails_no_check(tmp_path):
+    source = tmp_path / "kiln.json"
+    # Separate paragraphs give the msgids that format 9 had for one sentence.
+    source.write_bytes(crd({"a": {"type": "string", "description": "Burners. Default:\n\nSet it."}}).data)
+    root = tmp_path / "site"
+    run_apiglot("init", root, source, "--locales", "en,de")
+    catalogs = {path: path.read_text(encoding="utf-8") for path in root.glob("locales/**/*.po*")}
+    original = source.read_text()
+
+    def check(sentence, exit_code):
+        source.write_text(original.replace("\\n\\nSet it.", sentence))
+        run_apiglot("sync", cwd=root)
+        for path, text in catalogs.items():
+            path.write_text(text.replace(": ".join(FORMAT_HEADER), f"{FORMAT_HEADER[0]}: 9"), encoding="utf-8")
+        return run_apiglot("check", cwd=root, exit_code=exit_code).output
+
+    assert "warning catalog-stale" in check(" 1. Set it.", exit_code=0)
+    assert "error catalog-stale" in check(" 1. Raise it.", exit_code=1)

@@ -13,7 +13,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from apiglot.i18n.extraction.contexts import Splits, find_context
-from apiglot.i18n.extraction.texts import Described, iter_descriptions
+from apiglot.i18n.extraction.texts import UI, Described, iter_descriptions
 from apiglot.i18n.migrations.carrying import MigratedEntry, combine_entries, list_keys, move_entry, note_untranslated
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
@@ -38,6 +38,31 @@ class _Fragment(NamedTuple):
 def has_unbroken_sentences(catalog: Catalog) -> bool:
     """Return whether a catalog records a format in which neither a number nor a line break divides a sentence."""
     return (read_format(catalog) or 0) >= _SINCE
+
+
+def differ_only_in_sentences(old_pots: Sequence[Catalog], new_pots: Sequence[Catalog]) -> bool:
+    """Return whether the messages of an API have changed, and format 10 accounts for every change."""
+    if any(map(has_unbroken_sentences, old_pots)):
+        return False
+    old_msgids, new_msgids = _collect_api_msgids(old_pots), _collect_api_msgids(new_pots)
+    if old_msgids == new_msgids:
+        return False
+    by_wording = {drop_cjk_spaces(msgid): msgid for msgid in old_msgids}
+    carried = set(map(drop_cjk_spaces, new_msgids))
+    for msgid in new_msgids - old_msgids:
+        fragments = _find_fragments(msgid, by_wording)
+        if not fragments and drop_cjk_spaces(msgid) not in by_wording:
+            return False
+        carried.update(drop_cjk_spaces(fragment.msgid) for fragment in fragments)
+    return carried.issuperset(by_wording)
+
+
+def _collect_api_msgids(pots: Iterable[Catalog]) -> set[str]:
+    msgids: set[str] = set()
+    for pot in pots:
+        if pot.domain != UI:
+            msgids.update(msgid for _, msgid in pot.by_key)
+    return msgids
 
 
 def find_candidates(api: Api) -> Iterator[Described]:
