@@ -65,7 +65,19 @@ def test_a_swagger_operation_without_a_schema_saves_what_it_produces(errors):
 
 
 class Files(BaseHTTPRequestHandler):
+    def do_DELETE(self):
+        self.server.redirected.append(self.command)
+        self.send_response(302)
+        self.send_header("Location", "/manual")
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+    do_POST = do_DELETE  # noqa: N815 - the library's name
+
     def do_GET(self):
+        if self.path == "/stored":
+            self.do_DELETE()
+            return
         self.send_response(404 if self.path == "/missing" else 200)
         self.end_headers()
         self.wfile.write(EVENT if self.path == "/events" else ARCHIVE)
@@ -79,7 +91,7 @@ class Files(BaseHTTPRequestHandler):
 @pytest.fixture(scope="module")
 def server():
     with ThreadingHTTPServer(("127.0.0.1", 0), Files) as running:
-        running.finished = threading.Event()
+        running.finished, running.redirected = threading.Event(), []
         threading.Thread(target=running.serve_forever, args=(0.01,), daemon=True).start()
         yield running
         running.finished.set()
@@ -93,6 +105,9 @@ def samples(server):
         "/events": {"get": respond({"text/event-stream": {}})},
         "/manual": {"get": respond({"application/json": OBJECT, "application/zip": BINARY})},
         "/missing": {"get": respond({"application/zip": BINARY})},
+        "/old": {"delete": respond({"application/json": OBJECT})},
+        "/report": {"post": respond({"application/zip": BINARY})},
+        "/stored": {"get": respond({"application/zip": BINARY})},
     }
     printed = print_page(f"http://127.0.0.1:{server.server_port}", paths, accept="application/zip")
     return dict(zip(paths, printed, strict=True))
@@ -136,6 +151,12 @@ class TestPrograms:
             assert program.wait(20) != 0
         assert list(tmp_path.iterdir()) == []
 
+    def test_a_write_follows_no_redirect(self, server, start):
+        server.redirected.clear()
+        with start("/old") as program:
+            assert program.stdout.read().strip() in {b"", b"302"}  # curl prints no status.
+        assert server.redirected == ["DELETE"]
+
     def test_an_event_is_printed_while_its_stream_is_open(self, start):
         with start("/events") as program:
             deadline = threading.Timer(10, stop, [program])
@@ -144,3 +165,17 @@ class TestPrograms:
             deadline.cancel()
             stop(program)
         assert has_event
+
+
+@pytest.mark.slow
+@pytest.mark.samples
+@needs_programs
+@pytest.mark.parametrize("language", ["python", "javascript"])
+def test_only_a_get_downloads_a_file_behind_a_redirect(start, tmp_path):
+    with start("/report") as program:
+        assert program.wait(20) != 0
+    assert list(tmp_path.iterdir()) == []
+
+    with start("/stored") as program:
+        assert program.wait(20) == 0
+    assert (tmp_path / "response.zip").read_bytes() == ARCHIVE
