@@ -1,195 +1,438 @@
-"""The real Scalar opens the form of the operation that a page links to, and calls the API and no other host."""
+"""The form of the API console: its secrets, its keys, its responses and its looks."""
 
+import base64
 import json
-import re
 import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+import time
+from contextlib import suppress
 
 import pytest
 from apiglot.project import Project
 from playwright.sync_api import expect
 
-from tests.browser.console import SCALAR, expect_form, follow_link, visit
-from tests.rest.downloads import create_project, translate, write_sources
+from tests.browser.accessibility import SCHEMES, barriers
+from tests.browser.chromium import serving
+from tests.browser.console import REFUSED, Form, StandIn, standing_in, visiting
+from tests.browser.rest_controls import PHONE
+from tests.commands.library import REST
+from tests.rest.bodies import STRING, requiring
+from tests.rest.downloads import create_project
 from tests.rest.pages import OK, describe_api, json_body
+from tests.rest.printed_samples import require
+from tests.support import installed_commands
+from tests.support.small_sources import write
 
-LONG_TITLE = "Water a plot, optionally with all the beds that lie underneath it"
-AWKWARD = {
-    "/plots/{id}/": ["Ділянки / 100%"],
-    "/plots.query.all:run": ["C++", "C"],
-    "/plots#Action=Dig": ["C"],
-    "/untagged": [],
+ORDERS = "en/reference/operations/orders/"
+MARKUP = "<img src=x onerror='window.ran=1'>"
+PASSWORD = STRING | {"format": "password"}
+BODIES = {
+    "order": ("application/json", b'{"id":12345678901234567890,"tags":[]}'),
+    "markup": ("text/html", MARKUP.encode()),
+    "dense": ("application/json", json.dumps([[1]] * 30_000).encode()),
+}
+STREAMS = {
+    "events": ("text/event-stream", b"data: " + b"x" * 50_000 + b"\n\n"),
+    "bytes": ("image/png", bytes(1_000_000)),
 }
 
 
-class Api(BaseHTTPRequestHandler):
-    def do_OPTIONS(self):
+class Shop(StandIn):
+    hung_up = threading.Event()
+
+    def do_GET(self):  # noqa: N802 - the library's name
+        name = self.path.rpartition("/files/")[2]
+        if name == "moved":
+            self.send_response(302)
+            self.send_header("Location", "/v1/orders")
+            self.end_headers()
+        elif name in BODIES or name in STREAMS:
+            self._answer(name)
+        else:
+            self.record()
+
+    def _answer(self, name):
+        media_type, content = (BODIES | STREAMS)[name]
         self.send_response(200)
-        self.send_header("Access-Control-Allow-Origin", "*")
-        self.send_header("Access-Control-Allow-Headers", "*")
-        self.send_header("Content-Type", "application/json")
+        self.send_header("Content-Type", media_type)
         self.end_headers()
-
-    def do_POST(self):
-        self.server.received.append((self.path, json.loads(self.rfile.read(int(self.headers["Content-Length"])))))
-        self.server.logins.append(self.headers["X-Key"])
-        self.do_OPTIONS()
-        self.wfile.write(b'{"state": "sprouting"}')
-
-    def log_message(self, *_arguments):
-        """Keep the output of tests clean."""
+        self.wfile.write(content)
+        if name in STREAMS:
+            with suppress(ConnectionError):
+                while True:
+                    time.sleep(0.02)
+                    self.wfile.write(content)
+            self.hung_up.set()
 
 
-@pytest.fixture(scope="module")
-def api():
-    if not SCALAR.is_file():
-        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.90.0` brings it")
-    with ThreadingHTTPServer(("127.0.0.1", 0), Api) as server:
-        server.received, server.logins, server.url = [], [], f"http://127.0.0.1:{server.server_port}"
-        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
-        yield server
-        server.shutdown()
+def describe(summary, *parameters, tag="Orders", **more):
+    return {"summary": summary, "tags": [tag], "parameters": list(parameters), "responses": OK, **more}
 
 
-def describe_post(summary, tags):
-    body = json_body({"type": "object"}, example={"crop": "жито"})
-    return {"post": {"summary": summary, "tags": tags, "requestBody": body, "responses": OK}}
-
-
-@pytest.fixture(scope="module")
-def site(api, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("console")
-    # These fill the first screens, so that no other operation is in view by chance.
-    paths = {f"/beds/{number}": describe_post(f"Bed {number}", ["beds"]) for number in range(3)}
-    paths["/plots"] = describe_post("Plant a plot", ["plots"])
-    paths["/water"] = describe_post(LONG_TITLE, ["water"])
-    paths["/photos"] = describe_post("Add a photo", ["photos"]) | {"servers": [{"url": f"{api.url}/files"}]}
-    paths |= {path: describe_post(f"Awkward {number}", tags) for number, (path, tags) in enumerate(AWKWARD.items())}
-    groups = {"x-tagGroups": [{"name": "Garden", "tags": ["beds"]}]}
-    info = {"description": "A garden. <img src=x onerror='window.ran=1'> [Run](javascript:window.ran=1)"}
-    document = describe_api(paths, servers=[{"url": f"{api.url}/replaced"}], info=info, **groups)
-    document["components"]["securitySchemes"] = {"Key": {"type": "apiKey", "in": "header", "name": "X-Key"}}
-    for path in ("/plots", "/water"):
-        paths[path]["post"]["security"] = [{"Key": []}]
-    document["components"]["securitySchemes"] |= {
-        "Session": {"type": "apiKey", "in": "cookie", "name": "sessionid"},
+def describe_shop(url):
+    status = {"name": "status", "in": "query", "schema": STRING}
+    either = [{"User": []}, {"Admin": [], "Key": []}]
+    login = {"content": {"application/x-www-form-urlencoded": {"schema": requiring(client=STRING, secret=PASSWORD)}}}
+    hostile = {"name": MARKUP, "in": "query", "schema": STRING | {"enum": [MARKUP, "plain"]}}
+    model = {"name": "model", "in": "query", "schema": {"anyOf": [STRING | {"enum": ["small"]}, STRING]}}
+    tenant = [{"url": f"{url}/{{tenant}}", "variables": {"tenant": {"default": ""}}}]
+    paths = {
+        "/orders": {
+            "get": describe("List orders", status, model, security=either),
+            "post": describe("Add an order", requestBody=json_body({"type": "object"}, example={"crop": "жито"})),
+            "delete": describe("Delete orders", status, security=either),
+        },
+        "/login": {"get": describe("Log in", security=[{"Login": []}])},
+        "/users": {"post": describe("Add a user", requestBody=json_body(requiring(login=requiring(key=PASSWORD))))},
+        "/search": {"get": describe("Search", hostile, security=[{"Key": []}])},
+        "/tokens": {"post": describe("Get a token", require("header", "X-Api-Key", schema=STRING), requestBody=login)},
+        "/files/{name}": {"get": describe("Read a file", require("path", "name", schema=STRING))},
+        "/plan": {"get": describe("Read the plan", servers=tenant, security=either)},
+        "/staff": {"get": describe("List staff", security=[{"Admin": []}])},
+        "/stock": {"get": describe("List stock", tag="Stock", security=either)},
+    }
+    document = describe_api(paths, servers=[{"url": f"{url}/v1"}, {"url": f"{url}/sandbox"}])
+    bearer = {"type": "http", "scheme": "bearer", "description": "Copy it from your profile."}
+    document["components"]["securitySchemes"] = {
+        "User": bearer,
+        "Admin": bearer,
         "Login": {"type": "http", "scheme": "basic"},
+        "Key": {"type": "apiKey", "in": "query", "name": "key"},
     }
-    paths["/beds/2"]["post"]["security"] = [{"Session": []}, {"Login": []}, {"Key": []}]
-    create_project(folder, document)
+    return document
+
+
+@pytest.fixture(scope="module")
+def api(tmp_path_factory):
+    with standing_in(tmp_path_factory.mktemp("api"), Shop) as receiver:
+        yield receiver
+
+
+@pytest.fixture(scope="module")
+def shop(tmp_path_factory, api):
+    """The project's folder and the address of its site, on which only Ukrainian has instant navigation."""
+    folder = tmp_path_factory.mktemp("shop")
+    create_project(folder, describe_shop(api.url))
     with (folder / "apiglot.yml").open("a", encoding="utf-8") as settings:
-        settings.write(f"console: {SCALAR}\nservers: [{api.url}/v1, {api.url}/sandbox]\n")
-    assert translate(folder, {"Plant a plot": "Засадити ділянку"}).build(strict=True).published
-    return folder / "site"
+        settings.write("console: true\n")
+    write(folder, {"mkdocs.uk.yml": "theme: {features: [navigation.instant]}\n"})
+    with serving(folder / "site") as address:
+        assert Project.load(folder).build(strict=True, site_url=address).published
+        yield folder, address
 
 
-def send(console, api, summary, button="Send"):
-    expect_form(console, summary)
-    with console.expect_response(lambda response: response.request.method == "POST"):
-        console.get_by_role("dialog").get_by_role("button", name=button).first.click()
-    expect(console.get_by_role("dialog")).to_contain_text("sprouting")
-    return api.received.pop()
+@pytest.fixture
+def tab(tabs, shop, api):
+    api.take_requests()
+    Shop.hung_up.clear()
+    with visiting(tabs, shop[1]) as lent:
+        lent.open(ORDERS)
+        yield lent
 
 
-def test_a_ukrainian_reader_logs_in_once_and_sends_two_operations(browser, site, api):
-    with visit(browser, site, api) as page:
-        console = follow_link(page, site, "Засадити ділянку", "uk")
-        expect_form(console, "Засадити ділянку")
-        expect(console.locator("html")).to_have_attribute("lang", "uk")
-        console.get_by_role("dialog").get_by_role("textbox", name="Значення").fill("open-sesame", timeout=10_000)
-        assert send(console, api, "Засадити ділянку", "Надіслати") == ("/v1/plots", {"crop": "жито"})
-
-        assert follow_link(page, site, LONG_TITLE, "uk") is console
-        assert send(console, api, LONG_TITLE, "Надіслати")[0] == "/v1/water"
-
-        assert api.logins[-2:] == ["open-sesame"] * 2
-        stored = console.evaluate("JSON.stringify([localStorage, sessionStorage, document.cookie, location.href])")
-        assert "sesame" not in stored + json.dumps(page.context.storage_state(indexed_db=True))
+@pytest.fixture
+def open_form(tab, api):
+    return lambda summary: Form.open(tab.page, summary, api)
 
 
-def test_the_console_follows_the_colour_scheme_of_the_page(browser, site, api):
-    with visit(browser, site, api) as page:
-        for summary, toggle, scheme in (("Plant a plot", "dark", "dark-mode"), ("Bed 1", "light", "light-mode")):
-            page.goto("en/reference/operations/plots/")
-            page.get_by_title(f"Switch to {toggle} mode").click()
-            console = follow_link(page, site, summary)
-            expect_form(console, summary)
-            assert re.findall(r"\w+-mode", console.locator("body").get_attribute("class")) == [scheme]
+def choose(form, menu, index):
+    form.menu(menu).select_option(index=index)
 
 
-def test_a_reader_who_chose_the_sandbox_does_not_call_production(browser, site, api):
-    with visit(browser, site, api) as page:
-        page.goto("en/reference/operations/plots/")
-        page.get_by_role("combobox", name="Server").select_option(label=f"{api.url}/sandbox")
-        assert send(follow_link(page, site, "Plant a plot"), api, "Plant a plot")[0] == "/sandbox/plots"
+def request_file(open_form, name):
+    form = open_form("Read a file")
+    form.field("name").fill(name)
+    form.send_button.click()
+    return form
 
 
-def test_the_form_opens_on_the_security_scheme_that_the_page_shows(browser, site, api):
-    with visit(browser, site, api) as page:
-        console = follow_link(page, site, "Bed 2")
-        expect(console.get_by_role("dialog").get_by_role("textbox", name="Password")).to_be_visible(timeout=30_000)
-
-        page.get_by_role("combobox", name="Authentication").select_option("Key")
-        follow_link(page, site, "Bed 2")
-        console.get_by_role("dialog").get_by_role("textbox", name="Value").fill("chosen", timeout=10_000)
-        send(console, api, "Bed 2")
-
-        assert api.logins[-1] == "chosen"
+def download(form):
+    with form.box.page.expect_download() as started:
+        form.box.get_by_role("link", name="Download").click()
+    return started.value
 
 
-def test_a_link_of_0_7_0_opens_the_form_and_does_not_widen_a_phone(browser, site, api):
-    with visit(browser, site, api) as page:
-        page.set_viewport_size({"width": 360, "height": 720})
-        page.goto("en/console/?operation=POST+/water")
-        expect_form(page, LONG_TITLE)
-        page.keyboard.press("Escape")
-        expect(page.locator("#console header").get_by_text(LONG_TITLE)).to_be_in_viewport()
-        assert page.evaluate("document.documentElement.scrollWidth") == 360
+def test_no_secret_field_invites_the_browser_to_fill_in_a_saved_password(open_form):
+    for summary, label in (("Log in", "Password"), ("List orders", "Access Token"), ("Get a token", "secret")):
+        field = open_form(summary).field(label)
+        assert [field.get_attribute(name) for name in ("type", "autocomplete")] == ["password", "new-password"]
 
 
-def test_each_link_opens_the_form_of_its_operation(browser, site, api):
-    with visit(browser, site, api) as page:
-        assert send(follow_link(page, site, "Add a photo"), api, "Add a photo")[0] == "/files/photos"
-        for number in (*range(len(AWKWARD)), len(AWKWARD) - 1):
-            expect_form(follow_link(page, site, f"Awkward {number}"), f"Awkward {number}")
+def test_enter_in_a_field_sends_a_get_but_no_delete(open_form):
+    deleting = open_form("Delete orders")
+    deleting.field("Access Token").fill("sesame")
+    deleting.field("Access Token").press("Enter")
+    # The browser would submit a form that has only one field.
+    request_file(open_form, "a").wait()
+    listing = open_form("List orders")
+    listing.field("status").press("Enter")
+
+    assert [request.method for request in listing.wait()] == ["GET"]
+    expect(deleting.message).to_be_empty()
 
 
-def test_a_link_arrives_in_a_second_document_that_is_swagger_without_a_scheme(browser, api, tmp_path):
-    body = {"name": "body", "in": "body", "required": True, "schema": {"type": "object", "example": {"size": 1}}}
-    swagger = {
-        "swagger": "2.0",
-        "info": {"title": "Tools", "version": "1"},
-        "host": api.url.removeprefix("http://"),
-        "basePath": "/shed",
-        "paths": {"/rakes": {"post": {"summary": "Lend a rake", "parameters": [body], "responses": OK}}},
-    }
-    write_sources(tmp_path, {"api/a.yaml": describe_api({"/plots": describe_post("Plant", [])}), "api/b.yaml": swagger})
-    Project.from_sources(tmp_path / "api", settings={"console": str(SCALAR)}).build(site_dir=tmp_path / "site")
-    with visit(browser, tmp_path / "site", api) as page:
-        for _ in range(2):
-            console = follow_link(page, tmp_path / "site", "Lend a rake")
-            assert send(console, api, "Lend a rake") == ("/shed/rakes", {"size": 1})
-            expect_form(follow_link(page, tmp_path / "site", "Plant"), "Plant")
+def test_the_keyboard_alone_sends_a_delete_once_although_enter_is_held(tab, api):
+    keyboard = tab.page.keyboard
+    tab.page.locator("button.try[value=delete-orders]").press("Enter")
+    expect(tab.page.locator("form.console")).to_be_focused()
+    for text in ("", "sesame", "open", ""):  # The first stop is the link to the scheme.
+        keyboard.press("Tab")
+        keyboard.type(text)
+    for _ in range(3):
+        keyboard.down("Enter")
+        expect(tab.page.locator("form.console .facts")).to_contain_text("0 bytes")
+        expect(tab.page.locator("button.send")).to_have_attribute("aria-disabled", "false")
+    keyboard.up("Enter")
+
+    assert [request.target for request in api.take_requests()] == ["/v1/orders?status=open"]
 
 
-def test_the_first_form_after_a_change_of_document_has_the_body_of_its_page(browser, api, tmp_path):
-    schema = {"type": "object", "required": ["size"], "properties": {"size": {"const": 1}, "note": {"type": "string"}}}
-    body = {"required": True, "content": {"application/json": {"schema": schema}}}
-    sources = {}
-    for name in ("Plant", "Rake"):
-        operation = {"summary": name, "requestBody": body, "responses": OK}
-        document = describe_api({f"/{name}": {"post": operation}}, servers=[{"url": api.url}])
-        sources[f"api/{name}.yaml"] = document | {"info": {"title": name, "version": "1"}}
-    write_sources(tmp_path, sources)
-    Project.from_sources(tmp_path / "api", settings={"console": str(SCALAR)}).build(site_dir=tmp_path / "site")
-    with visit(browser, tmp_path / "site", api) as page:
-        for name in ("Plant", "Rake", "Plant", "Rake"):
-            console = follow_link(page, tmp_path / "site", name)
-            assert send(console, api, name) == (f"/{name}", {"size": 1, "note": "string"})
+def test_a_double_click_sends_once_although_the_answer_comes_between_the_clicks(tab, open_form):
+    form = open_form("Add an order")
+    form.send_button.click()
+    assert [json.loads(request.body) for request in form.wait()] == [{"crop": "жито"}]
+
+    tab.page.mouse.down(click_count=2)
+    tab.page.mouse.up(click_count=2)
+
+    assert form.wait() == []
+    form.send_button.click()
+    assert len(form.wait()) == 1
 
 
-def test_a_console_that_cannot_load_its_document_says_so(browser, site, api):
-    with visit(browser, site, api) as page:
-        page.route("**/openapi.json", lambda route: route.abort())
-        page.goto("en/console/")
-        expect(page.get_by_role("alert")).to_contain_text("could not start")
+def test_a_token_is_shared_by_the_forms_of_its_server_and_scheme_only(tab, open_form):
+    listing, deleting = open_form("List orders"), open_form("Delete orders")
+    listing.field("Access Token").fill("sesame")
+    assert deleting.send().headers["authorization"] == "Bearer sesame"
+    for summary in ("Read the plan", "List staff"):
+        expect(open_form(summary).field("Access Token")).to_be_empty()
+    stored = tab.page.evaluate("JSON.stringify([localStorage, sessionStorage, document.cookie, location.href])")
+    assert "sesame" not in stored + tab.page.content()
+
+    choose(listing, "Authentication", 1)
+    assert deleting.send() == f"{REFUSED}. Fill in: key, Access Token"
+
+    listing.fill()
+    assert deleting.send().query == [("key", "key-1")]
+    for server in (1, 0):
+        choose(listing, "Server", server)
+        assert deleting.send() == f"{REFUSED}. Fill in: key, Access Token"
+
+
+def test_a_token_does_not_follow_a_variable_of_the_server(open_form):
+    form = open_form("Read the plan")
+    form.field("TENANT").fill("acme")
+    form.field("Access Token").fill("sesame")
+    assert form.send().path == "/acme/plan"
+
+    form.field("TENANT").fill("other")
+
+    assert form.send() == f"{REFUSED}. Fill in: Access Token"
+
+
+@pytest.mark.parametrize("way", ["menu", "other tab", "leaving"])
+def test_a_header_and_a_password_do_not_follow_the_reader_to_another_server(tab, api, open_form, way):
+    form = open_form("Get a token")
+    form.fill(typed={"client": "shop"})
+
+    if way == "menu":
+        choose(form, "Server", 1)
+    elif way == "other tab":
+        with tab.page.context.new_page() as other:
+            other.goto(tab.page.url)
+            choose(Form.open(other, "Get a token", api), "Server", 1)
+            expect(form.box.locator(".line")).to_contain_text("/sandbox/")
+    else:
+        # Without its window, Chromium keeps no page for the Back button.
+        tab.page.evaluate("dispatchEvent(new PageTransitionEvent('pagehide', {persisted: true}))")
+
+    assert form.send() == f"{REFUSED}. Fill in: X-Api-Key, secret"
+    assert form.read_values() == {"client": "shop"}
+
+
+def test_a_json_body_stays_for_another_server_unless_it_can_have_a_password(open_form):
+    order, user = open_form("Add an order"), open_form("Add a user")
+    for form in (order, user):
+        form.field("application/json").fill('"sesame"')
+
+    choose(order, "Server", 1)
+
+    assert [b"sesame" in form.send().body for form in (order, user)] == [True, False]
+
+
+def test_a_pasted_token_loses_its_prefix_and_spaces_but_a_password_does_not(open_form):
+    listing, search, login = open_form("List orders"), open_form("Search"), open_form("Log in")
+    listing.field("Access Token").fill(" bearer  abc ")
+    search.field("key").fill("abc ")
+    login.fill(typed={"Username": "олена", "Password": " a "})
+
+    assert listing.send().headers["authorization"] == "Bearer abc"
+    assert search.send().query == [("key", "abc")]
+    expect(search.box).not_to_contain_text("abc")
+    assert login.send().headers["authorization"] == f"Basic {base64.b64encode('олена: a '.encode()).decode()}"
+
+
+def test_the_token_links_to_the_description_of_its_scheme(tab, open_form):
+    open_form("List orders").box.get_by_role("link", name="User").click()
+    expect(tab.page.locator("article")).to_contain_text("Copy it from your profile.")
+    assert ORDERS not in tab.path
+
+
+def test_a_value_with_a_free_alternative_is_not_limited_to_the_listed_ones(open_form):
+    form = open_form("List orders")
+    form.fill()
+    form.field("model").fill("tuned")
+    expect(form.box.locator(".line")).to_have_text(f"GET {form.api.url}/v1/orders?model=tuned")
+
+
+@pytest.mark.parametrize(("text", "outcome"), [("", "Fill in: name"), ("..", "dots as the value of: name")])
+def test_a_path_that_would_name_another_resource_is_refused(open_form, text, outcome):
+    form = request_file(open_form, text)
+    expect(form.message).to_contain_text(outcome)
+    expect(form.field("name")).to_be_focused()
+    assert form.wait() == []
+
+
+def test_a_response_keeps_its_large_numbers_and_can_be_downloaded(open_form):
+    form = request_file(open_form, "order")
+    file = download(form)
+
+    assert form.box.locator(".content").text_content() == '{\n  "id": 12345678901234567890,\n  "tags": []\n}'
+    assert (file.suggested_filename, file.path().read_bytes()) == ("response.json", BODIES["order"][1])
+
+
+def test_the_text_of_a_document_or_a_response_does_not_become_markup(tab, open_form):
+    search = open_form("Search")
+    search.field(MARKUP).select_option(MARKUP)
+    expect(request_file(open_form, "markup").box.locator(".content")).to_have_text(MARKUP)
+
+    assert tab.page.locator("form.console img").count() == 0
+    assert tab.page.evaluate("window.ran") is None
+
+
+def test_large_json_is_not_coloured(open_form):
+    form = request_file(open_form, "dense")
+    form.wait()
+    assert form.box.locator(".content").evaluate("code => [code.childElementCount, code.textContent.length > 1e5]") == [
+        0,
+        True,
+    ]
+
+
+def test_a_redirect_is_not_followed(open_form):
+    form = request_file(open_form, "moved")
+    assert form.wait() == []
+    expect(form.message).to_contain_text("a redirect, which the console does not follow")
+
+
+def test_an_endless_response_stops_at_the_limit_and_offers_what_has_arrived(open_form):
+    form = request_file(open_form, "bytes")
+
+    expect(form.message).to_contain_text("The response was stopped at 20 MB.")
+    assert download(form).path().stat().st_size == 20_000_000
+    assert Shop.hung_up.wait(20)
+
+
+def test_a_cancelled_stream_offers_the_events_that_were_not_shown(open_form):
+    form = request_file(open_form, "events")
+    expect(form.box).to_contain_text("Only the start is shown.")
+
+    form.box.get_by_role("button", name="Cancel").click()
+
+    assert download(form).path().stat().st_size > len(form.box.locator(".content").text_content())
+    expect(form.message).to_contain_text("Cancelled.")
+
+
+def test_closing_the_form_stops_its_stream(open_form):
+    form = request_file(open_form, "events")
+    expect(form.box.locator(".content")).to_be_visible()
+
+    form.button.click()
+
+    expect(form.box).to_be_hidden()
+    assert Shop.hung_up.wait(20)
+
+
+def test_instant_navigation_stops_a_stream_and_keeps_the_token(tab, open_form):
+    page = tab.open(ORDERS.replace("en/", "uk/"), "networkidle")
+    open_form("List orders").field("Токен доступу").fill("sesame")
+    expect(request_file(open_form, "events").box.locator(".content")).to_be_visible()
+
+    page.locator(".md-nav--primary a[href$='/stock/']").locator("visible=true").first.click()
+    expect(page.locator("h1")).to_contain_text("Stock")
+
+    assert Shop.hung_up.wait(20)
+    form = open_form("List stock")
+    assert form.send().headers["authorization"] == "Bearer sesame"
+    expect(form.box).to_have_css("border-top-style", "solid")
+
+
+def test_the_new_policy_allows_the_request_and_an_old_one_is_named(tab, shop, api, open_form):
+    policy = (shop[0] / "site/content-security-policy.txt").read_text().strip()
+
+    def send_under(header):
+        tab.page.reload()
+        # An element cannot have `frame-ancestors`, which is the last directive.
+        meta = {"httpEquiv": "Content-Security-Policy", "content": header.rpartition("; ")[0]}
+        tab.page.evaluate("(meta) => document.head.append(Object.assign(document.createElement('meta'), meta))", meta)
+        return open_form("Add an order").send()
+
+    assert send_under(policy).method == "POST"
+    tab.expect_errors("Content Security Policy")
+    blocked = f"{REFUSED}. This site's Content Security Policy does not allow {api.url}"
+    assert send_under(policy.replace(f" {api.url}", "")) == blocked
+
+
+def test_a_server_that_does_not_answer_is_reported(tab, api, open_form):
+    tab.block_requests(lambda url: url.startswith(api.url), script_errors=())
+    assert open_form("Add an order").send().endswith("(CORS). It may have received the request.")
+
+
+def test_a_form_that_cannot_load_says_so_and_opens_on_the_next_click(tab, open_form):
+    tab.block_requests(lambda url: url.endswith("console.json"), script_errors=("Failed to fetch",))
+    tab.page.locator("button.try").first.click()
+    expect(tab.page.get_by_text("The console could not start.")).to_be_visible()
+
+    tab.page.unroute_all()
+    open_form("List orders")
+    expect(tab.page.get_by_text("The console could not start.")).to_be_hidden()
+
+
+def test_the_form_is_loaded_only_when_it_is_opened_and_is_small(tab, open_form):
+    list_sizes = """() => performance.getEntriesByType("resource")
+      .filter(({ name }) => name.includes("console")).map((entry) => entry.decodedBodySize)"""
+    assert tab.page.evaluate(list_sizes) == []
+
+    open_form("List orders")
+
+    assert 30_000 < sum(tab.page.evaluate(list_sizes)) <= 60_000
+
+
+@pytest.mark.parametrize("scheme", SCHEMES)
+def test_the_form_has_no_barriers_and_fits_a_phone(tabs, shop, api, scheme):
+    with visiting(tabs, shop[1], viewport=PHONE, color_scheme=scheme) as tab:
+        page = tab.open(ORDERS.replace("en/", "uk/"))
+        Form.open(page, "List orders", api).send()
+        request_file(lambda summary: Form.open(page, summary, api), "order").wait()
+
+        assert barriers(page, "form.console") == []
+        assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
+
+
+def test_the_preview_of_a_hand_written_api_sends_its_request(browser, api, tmp_path):
+    Project.create(tmp_path, locales=("en",))
+    write(tmp_path, REST | {"apiglot.yml": f"locales: [en]\nconsole: true\nservers: [{api.url}]\n"})
+
+    with (
+        installed_commands.serving("apiglot", "serve", "--port", "{port}", cwd=tmp_path) as url,
+        browser.new_context() as context,
+    ):
+        # The files above the locales come last. A page that is opened earlier reloads itself.
+        installed_commands.wait_for_text(f"{url}content-security-policy.txt", "connect-src")
+        page = context.new_page()
+        page.goto(f"{url}en/reference/operations/books/")
+        form = Form.open(page, "Add or replace a book", api)
+        form.fill(typed={"Access Token": "sesame", "isbn": "966"})
+        sent = form.send()
+
+    assert (sent.method, sent.path, sent.headers["authorization"]) == ("PUT", "/books/966", "Bearer sesame")
+    assert json.loads(sent.body) == {"title": "Kobzar"}

@@ -39,7 +39,6 @@ def test_a_fresh_clone_passes_without_the_schemas_for_editors(lights):
     assert not (lights.root / "model/.schema").exists()
     lights.run("check")
     lights.run("import", "--check")
-    assert "console" not in lights.read(WORKFLOW)
 
 
 def test_a_stale_schema_for_editors_leads_to_sync(lights):
@@ -88,7 +87,6 @@ def test_an_unlisted_translated_document_leads_to_sync(tmp_path, apiglot):
     created = apiglot("init", tmp_path, tmp_path / "api.json", "--locales", "en,uk").output
     shop = Workspace(tmp_path, apiglot)
     assert "locales/*/LC_MESSAGES/*.po" in created
-    assert "console" in shop.read(WORKFLOW)
 
     output = shop.run("generate", "--format", "source", "--output", tmp_path / "out/{locale}")
     shop.write("apiglot.yml", shop.read("apiglot.yml") + "outputs: [{format: source, folder: 'out/{locale}'}]\n")

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from apiglot.site.csp import POLICY_FILE, hash_scripts
 
-from tests.rest.console import DOCUMENT, SCRIPT, configure
+from tests.rest.console import DOCUMENT, configure
 from tests.rest.downloads import create_project
 from tests.site.projects import write_files
 from tests.support.guide_runner import blocks
@@ -36,7 +36,7 @@ def find_block(guide, text):
 def site(tmp_path_factory):
     """A site with a console, built by the command for Read the Docs."""
     root = tmp_path_factory.mktemp("hosted")
-    create_project(root, DOCUMENT, {"scalar.js": SCRIPT})
+    create_project(root, DOCUMENT)
     configure(root)
     write_files(root, OWN_THEME)
     [command] = yaml.safe_load(find_block("hosts", "READTHEDOCS"))["build"]["jobs"]["build"]["html"]
@@ -57,7 +57,7 @@ def serve_with_nginx(nginx, site, folder, subpath):
     """Put the manual's blocks together as it says, and return a context in which nginx runs them."""
     (folder / "snippets").mkdir()
     run_program("sh", "-ec", find_block("security", "/etc/nginx").replace("/etc/nginx", str(folder)), cwd=site.parent)
-    security = find_block("security", "include snippets") + find_block("security", "/console/")
+    security = find_block("security", "include snippets")
     block = find_block("publishing", "alias" if subpath else "server_name").removesuffix("}\n") + security + "}\n"
     server = f"server {{\n{block}}}" if subpath else block
     rewrite = find_block("moving-a-site", "rewrite")
@@ -83,7 +83,7 @@ def test_nginx_serves_the_site_with_its_types_and_policies(nginx, site, tmp_path
         "uk/gone.md": (404, "404.html", "text/html", policy),
         "uk/index.md": (200, "uk/index.md", "text/plain", policy),
         "uk/llms.txt": (200, "uk/llms.txt", "text/plain", policy),
-        "uk/console/": (200, "uk/console/index.html", "text/html", "frame-ancestors 'none'"),
+        "uk/console/": (200, "uk/console/index.html", "text/html", policy),
     }
     with (
         serve_with_nginx(nginx, site, tmp_path, subpath) as host,

@@ -26,7 +26,7 @@ def list_outputs(name):
 def test_no_output_has_a_private_word(tmp_path, name, way):
     text = read_spec(name, is_marked=way == "mark")
     settings = {"hide": HIDE[name]} if way == "hide" else {}
-    project = create_project(tmp_path / "project", text, "en,uk", **settings)
+    project = create_project(tmp_path / "project", text, "en,uk", console=True, **settings)
     if name != "written":
         # The last release had other private texts and values, which the history could quote.
         old = text.replace("zqtext", "zqformer").replace("zqdefault", "zqpast").replace("okpublic", "earlier")
@@ -50,6 +50,7 @@ def test_no_output_has_a_private_word(tmp_path, name, way):
         assert "okpublic" in content or not output.has_descriptions, output
     pages = (file for file in (project / "site").rglob("*") if "schemas" not in file.parts)
     assert not find_private_words(read_files(pages))
+    assert name.startswith("crd") or list(project.glob("site/uk/**/console.json"))
 
 
 @pytest.mark.parametrize(("name", "way"), [("openapi", "mark"), ("crd-details", "mark"), ("swagger", "hide")])

@@ -12,7 +12,6 @@ from tests.support.pottery import KILN_CRD
 from tests.support.small_sources import FAN, LAMP, rest_document, snapshot, write
 
 pytestmark = pytest.mark.slow
-CONSOLE = "node_modules/@scalar/api-reference/dist/browser/standalone.js"
 
 
 @pytest.fixture
@@ -193,10 +192,10 @@ def test_a_change_to_a_referenced_file_is_reported(apiglot, operator):
     [
         ("api apis", {"examples": ["../config/samples"]}),
         (". apis --no-site", {"examples": ["config/samples"]}),
-        ("api rest.yaml", {"console": CONSOLE}),
+        ("api rest.yaml", {"console": True}),
         ("api rest.yaml --no-site", {}),
-        ("api rest.yaml apis", {"examples": ["../config/samples"], "console": CONSOLE}),
-        ("api", {"console": CONSOLE}),
+        ("api rest.yaml apis", {"examples": ["../config/samples"], "console": True}),
+        ("api", {"console": True}),
     ],
 )
 def test_the_settings_suggest_examples_and_the_console_in_comments(apiglot, operator, arguments, suggested):

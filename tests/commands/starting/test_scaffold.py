@@ -123,10 +123,10 @@ def test_git_ignores_the_files_that_an_editor_compiles_but_not_those_of_an_appli
     assert ("shop.mo" in untracked) == has_own_catalogs
 
 
-def test_git_ignores_the_npm_package_of_the_console(tmp_path, apiglot):
+def test_git_ignores_npm_packages(tmp_path, apiglot):
     git(tmp_path, "init", "-q")
     assert apiglot("init", tmp_path, "--locales", "en").exit_code == 0
     (tmp_path / "node_modules").mkdir()
-    (tmp_path / "node_modules/standalone.js").touch()
+    (tmp_path / "node_modules/index.js").touch()
 
     assert "node_modules" not in git(tmp_path, "status", "--short")

@@ -190,40 +190,6 @@ def load_job(name):
     return yaml.safe_load((ROOT / "action.yml").read_text())["runs"]
 
 
-SCALAR = "node_modules/@scalar/api-reference/dist/browser/standalone.js"
-NPM = f"""#!/bin/sh
-echo "$1" >> "$RUNNER_TEMP/calls"
-folder=$(if [ "$1" = ci ]; then dirname {SCALAR}; else echo "$RUNNER_TEMP/package/dist/browser"; fi)
-mkdir -p "$folder" && touch "$folder/standalone.js"
-[ "$1" = ci ] || {{ tar -czf "$RUNNER_TEMP/a.tgz" -C "$RUNNER_TEMP" package && echo a.tgz; }}
-"""
-"""Does what npm would, without a registry."""
-
-
-@pytest.mark.parametrize("name", CI_FILES)
-@pytest.mark.parametrize(
-    ("setting", "files", "calls"),
-    [
-        (f"console: {SCALAR}", {}, "pack"),
-        (f'console: "../{SCALAR}"  # ours\r', {"package-lock.json": '"node_modules/@scalar/api-reference": {'}, "ci"),
-        (f"console: ../{SCALAR}", {SCALAR: ""}, ""),
-        (f"# console: {SCALAR}", {}, ""),
-        ("console: vendor/scalar.js", {}, ""),
-    ],
-)
-def test_the_script_of_the_console_is_installed_if_it_is_missing(tmp_path, name, setting, files, calls):
-    write_files(tmp_path, {"api/apiglot.yml": f"{setting}\n", "api/bin/npm": NPM, "api/runner/calls": "", **files})
-    (tmp_path / "api/bin/npm").chmod(0o755)
-    steps = load_job(name)["steps"]
-    install = steps[[each.get("name") for each in steps].index("Build the site") - 1]
-
-    result = run(install["run"], tmp_path / "api")
-
-    assert 0 == result.returncode, result.stderr
-    assert calls == (tmp_path / "api/runner/calls").read_text().strip()
-    assert not calls or (tmp_path / "api" / yaml.safe_load(setting)["console"]).is_file()
-
-
 @pytest.mark.parametrize("name", CI_FILES)
 def test_a_failed_check_does_not_skip_the_reports(name):
     conditions = {each.get("name"): each.get("if", "") for each in load_job(name)["steps"]}

@@ -2,6 +2,7 @@
 
 from msgspec.structs import replace
 
+from apiglot.commands.checking.console import check_console_setting
 from apiglot.commands.checking.model.examples import add_missing_cel, check_examples
 from apiglot.commands.checking.model.rest_examples import format_warning
 from apiglot.commands.checking.settings import find_unused_settings
@@ -14,7 +15,8 @@ from apiglot.workspace.state import ProjectState
 
 def check_settings_and_examples(project: ProjectState, settings_file: str) -> list[Finding]:
     """Return the findings that `checks.ignore` does not suppress. `settings_file` is the name to report."""
-    findings = add_missing_cel(project, (*find_unused_settings(project), *check_examples(project)))
+    about_settings = (*find_unused_settings(project), *check_console_setting(project))
+    findings = add_missing_cel(project, (*about_settings, *check_examples(project)))
     if project.reads_sources_directly:
         findings = [replace(finding, file=_name_file(finding.file, project, settings_file)) for finding in findings]
     remaining = set(apply_ignores(findings, project.config.checks.ignore, {}, ()))
