@@ -8,6 +8,7 @@ from contextlib import suppress
 
 import pytest
 from apiglot.project import Project
+from apiglot.site.assembly.preview import EVENTS
 from playwright.sync_api import expect
 
 from tests.browser.accessibility import SCHEMES, barriers
@@ -419,6 +420,7 @@ def test_the_form_has_no_barriers_and_fits_a_phone(tabs, shop, api, scheme):
 
 
 def test_the_preview_of_a_hand_written_api_sends_its_request(browser, api, tmp_path):
+    books = "en/reference/operations/books/"
     Project.create(tmp_path, locales=("en",))
     write(tmp_path, REST | {"apiglot.yml": f"locales: [en]\nconsole: true\nservers: [{api.url}]\n"})
 
@@ -426,10 +428,11 @@ def test_the_preview_of_a_hand_written_api_sends_its_request(browser, api, tmp_p
         installed_commands.serving("apiglot", "serve", "--port", "{port}", cwd=tmp_path) as url,
         browser.new_context() as context,
     ):
-        # The files above the locales come last. A page that is opened earlier reloads itself.
-        installed_commands.wait_for_text(f"{url}content-security-policy.txt", "connect-src")
+        installed_commands.wait_for_text(url + books, "Kobzar")
         page = context.new_page()
-        page.goto(f"{url}en/reference/operations/books/")
+        # The preview reloads the page when it notices the files that it has generated itself.
+        page.route(f"**{EVENTS}*", lambda route: route.abort())
+        page.goto(url + books)
         form = Form.open(page, "Add or replace a book", api)
         form.fill(typed={"Access Token": "sesame", "isbn": "966"})
         sent = form.send()

@@ -54,6 +54,7 @@ TESTED_ELSEWHERE = {
     "page-unpublished",
     "page-partial-untranslated",
     "parameter-unused",
+    "setting-outdated",
     "source-differs",
     "source-unchecked",
     "tag-unused",

@@ -19,7 +19,7 @@ _SUBDOMAIN_VARIABLE = re.compile(r"//\{([^{}]+)\}\.[^/]+\.")
 
 def list_origins(api: Api) -> tuple[str, ...]:
     """Return the sorted origins of the servers that readers can choose."""
-    origins = set()
+    origins: set[str] = set()
     for _, urls in iter_called_urls(api):
         origins.update(map(_format_origin, urls))
     return tuple(sorted(filter(_ORIGIN.fullmatch, origins)))
