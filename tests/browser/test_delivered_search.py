@@ -22,6 +22,17 @@ def test_the_name_of_a_badge_finds_its_meaning_and_then_the_reference(ask, local
         assert answer.groups[1][0].url.startswith("reference/")
 
 
+@pytest.mark.parametrize("locale", ["en", "uk", "ko"])
+def test_a_field_comes_before_the_change_that_mentions_its_value(ask, locale):
+    value, release = ask(locale, "StorageHealthy", "1.38")
+
+    assert [group[0].url.partition("#")[0] for group in value.groups] == [
+        "reference/storage/csi-node-v1/",
+        "reference/changes/",
+    ]
+    assert release.url == "reference/changes/#release-1.38"
+
+
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_an_english_topic_finds_translated_descriptions(ask, locale):
     pagination, *others = ask(locale, "pagination", "encryption", "ownership", "username", "latency")

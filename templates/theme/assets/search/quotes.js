@@ -21,6 +21,11 @@ globalThis.Quotes = (() => {
       return this.words.length > 1 && spell(text).includes(this.phrase);
     }
 
+    /** Whether one of the strings with these numbers has the query word for word, even if that is one word. */
+    isIn(...numbers) {
+      return numbers.some((number) => spell(this.index.strings[number].text).includes(this.phrase));
+    }
+
     /** Return the entries whose description has the phrase. The copies of a parameter count once. */
     findEntries() {
       const { entries, holding, strings, tokens } = this.index;
