@@ -1,0 +1,247 @@
+"""Find the place of a recorded change on today's finished pages.
+
+A change to a schema records its type and field. A change to an operation records only a label, such as
+`GET /pets query limit maximum`, whose place is the row of `limit` under that operation.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain
+from typing import NamedTuple
+
+from apiglot.changes.shared_changes import WHOLE_OPERATION
+from apiglot.document.nodes import (
+    Badge,
+    DefinitionPage,
+    Details,
+    Entry,
+    Link,
+    OperationSection,
+    Page,
+    ParametersPage,
+    ResourcePage,
+    Section,
+    SplitPage,
+    TagPage,
+)
+from apiglot.document.structure.sitemap import SiteMap
+from apiglot.model.api import Api, ReleaseChange
+from apiglot.text.blocks import Block, EnumTable, EnumValue, Item, ListBlock, Paragraph, iter_texts, iter_translatable
+from apiglot.text.commonmark import CommonMark
+from apiglot.text.description import parse_description
+
+PARAMETER_LOCATIONS = ("query", "header", "path", "cookie")
+_PART_WORDS = (*PARAMETER_LOCATIONS, "body", "response", "consumes", "produces", "security", "servers")
+_LABEL = re.compile(rf"(?P<request>[A-Z]+ .+?)(?: (?P<part>(?:{'|'.join(_PART_WORDS)})\b.*))?")
+"""Matches `GET /pets` and `GET /pets query limit`. The name of a webhook, in place of the path, can have spaces."""
+_PATH_VARIABLE = re.compile(r"\{[^{}]*\}")
+"""Matches `{id}` in `/pets/{id}`. The operation stays the same if a later release renames it."""
+
+
+def split_label(label: str) -> tuple[str, str]:
+    """Split `GET /pets query limit` into the request and its part. A shared change has no request."""
+    if match := _LABEL.fullmatch(label):
+        return match["request"], match["part"] or ""
+    return "", label
+
+
+class Place(NamedTuple):
+    """A type, field, operation, parameter, body or response, as its page has it."""
+
+    link: Link
+    """Without a target if nothing is left of the place."""
+    blocks: tuple[Block, ...] = ()
+    badges: tuple[Badge, ...] = ()
+
+
+_NOWHERE = Place(Link(text=""))
+
+
+class Places:
+    """An index of the finished pages.
+
+    Args:
+        api: The model.
+        sitemap: The links to its types.
+        pages: All pages but that of the changes.
+        partials: The descriptions of the shared parameters, by the names of their partials.
+    """
+
+    def __init__(self, api: Api, sitemap: SiteMap, pages: Iterable[Page], partials: Mapping[str, Details]) -> None:
+        self._sitemap = sitemap
+        self._partials = partials
+        self._definitions = {definition.name: definition for definition in api.definitions()}
+        self._has_commonmark = any(operation.is_rest for operation in api.standalone_operations)
+        self._sections: dict[tuple[str, str], tuple[Page, Section]] = {}
+        self._operations: dict[str, tuple[Page, OperationSection]] = {}
+        self._common_parameters: dict[str, list[Place]] = {}
+        for page in pages:
+            self._add_page(page)
+
+    def _add_page(self, page: Page) -> None:
+        if isinstance(page, ResourcePage | DefinitionPage | SplitPage):
+            for section in page.sections:
+                self._sections[page.src_uri, section.anchor] = page, section
+        if isinstance(page, ResourcePage | TagPage):
+            for operation in page.operations:
+                self._operations[f"{operation.method} {operation.path}"] = page, operation
+        if isinstance(page, ParametersPage):
+            for parameter in page.entries:
+                entries = [wording.entry for wording in parameter.shared_wordings]
+                self._common_parameters[f"query {entries[0].name}"] = [self._place(page, entry) for entry in entries]
+
+    def find(self, change: ReleaseChange) -> Place:
+        """Return the place of a change. For a part that is gone, that is the type or operation that had it."""
+        if change.type:
+            return self._find_schema(change)
+        request, part = split_label(change.label)
+        if change.rule == "response-added":
+            part = f"response {change.revision}"
+        elif change.rule.startswith("body-"):
+            part = "body"
+        elif change.rule == "parameter-removed":
+            part = ""  # Otherwise, a removed `filter[name]` would lead to a remaining `filter`.
+        if not request:
+            return self._find_shared(change, part)
+        found = self._find_operation(request)
+        if not found:
+            return _NOWHERE
+        return self._find_part(*found, part) or _place_operation(*found)
+
+    def select_new_blocks(self, place: Place, change: ReleaseChange) -> tuple[Block, ...]:
+        """Return the texts that a change brought to a place, and that still equal its record.
+
+        Each text is a block of its own, because the rest of its list or table may have been edited later.
+        """
+        if not place.blocks:
+            return ()
+        added = self._parse_texts(change.revision) - self._parse_texts(change.base)
+        # The diff records a meaning from `x-enum-descriptions` after its value: `"brief": One line.`
+        meanings = {text.partition(": ")[2] for text in added}
+        blocks: list[Block] = []
+        for _, text in iter_translatable(place.blocks):
+            match text:
+                case Paragraph() if text.text in added:
+                    blocks.append(Paragraph(text=text.text, context=text.context))
+                case Item() if text.text in added:
+                    blocks.append(ListBlock(items=(Item(text=text.text, context=text.context),)))
+                case EnumValue() if text.text in added or text.text in meanings:
+                    value = EnumValue(value=text.value, name=text.name, text=text.text, context=text.context)
+                    blocks.append(EnumTable(values=(value,)))
+        return tuple(dict.fromkeys(blocks))
+
+    def _parse_texts(self, description: str) -> set[str]:
+        """Return the messages of a recorded description. A record does not say which parser reads it."""
+        texts = set(iter_texts(parse_description(str(description)).blocks))
+        if self._has_commonmark:
+            texts.update(iter_texts(parse_description(CommonMark(description)).blocks))
+        return texts
+
+    def _find_schema(self, change: ReleaseChange) -> Place:
+        link = self._sitemap.link(change.type)
+        page, section = self._sections.get((link.src_uri, link.anchor), (None, None))
+        if not change.field:
+            if not section:
+                return Place(link)
+            warning = page.deprecation_warning if isinstance(page, ResourcePage) else ()
+            return Place(link, _list_blocks(section.details) + warning)
+
+        if page and section:
+            for entry in section.fields:
+                if entry.name == change.field:
+                    return self._place(page, entry)
+        # A page can give a field its anchor without a row in the section, as it does for `apiVersion`.
+        definition = self._definitions.get(change.type)
+        if definition and any(field.name == change.field for field in definition.fields):
+            return Place(self._sitemap.field_link(change.type, change.field, ""))
+        return Place(link)
+
+    def _find_operation(self, request: str) -> tuple[Page, OperationSection] | None:
+        if request in self._operations:
+            return self._operations[request]
+        if "{" in request:
+            pattern = _PATH_VARIABLE.sub("{}", request)
+            for other, found in self._operations.items():
+                if _PATH_VARIABLE.sub("{}", other) == pattern:
+                    return found
+        return None
+
+    def _find_part(self, page: Page, operation: OperationSection, part: str) -> Place | None:
+        """Return the innermost row that a part names or lies in: that of `ids` for `query ids[] maximum`."""
+        if part == "consumes":
+            part = "body"
+        rows = [(name, row) for name, row in self._iter_parts(page, operation) if _is_within(part, name)]
+        if not rows:
+            return None
+        _, place = max(rows, key=lambda row: len(row[0]))
+        return place
+
+    def _iter_parts(self, page: Page, operation: OperationSection) -> Iterator[tuple[str, Place]]:
+        """Yield the rows of an operation, each with the diff's name for it, such as `response 200 header etag`."""
+        entries = [entry for group in operation.groups for entry in group.entries]
+        for entry in entries:
+            # Only its anchor says where a row belongs: `list-pets-query-limit`.
+            tail = entry.anchor.removeprefix(f"{operation.anchor}-")
+            location, _, _ = tail.partition("-")
+            if tail == "body":
+                yield "body", self._place(page, entry)
+            elif location in PARAMETER_LOCATIONS:
+                yield f"{location} {entry.name}", self._place(page, entry)
+        for response in operation.responses:
+            yield f"response {response.code}", Place(_link(page, response.anchor), response.blocks)
+            for entry in entries:
+                anchors = (entry.anchor, *(link.anchor for link in entry.responses))
+                if any(anchor.startswith(f"{response.anchor}-header-") for anchor in anchors):
+                    yield f"response {response.code} header {entry.name.lower()}", self._place(page, entry)
+
+    def _find_shared(self, change: ReleaseChange, part: str) -> Place:
+        """Return a place for a change to several operations, which its record does not name.
+
+        That is a place that has the new text, or else the parameter on the common page, or else any use of the part,
+        provided that all of them changed.
+        """
+        if not part:
+            return _NOWHERE
+        common = []
+        for name, wordings in self._common_parameters.items():
+            if _is_within(part, name):
+                common = wordings
+        if change.rule == "description-changed":
+            for place in chain(common, self._iter_uses(part)):
+                if self.select_new_blocks(place, change):
+                    return place
+        if common:
+            return Place(common[0].link)
+        uses = list(self._iter_uses(part))
+        if 0 < len(uses) <= change.used_by:
+            return Place(uses[0].link)
+        return _NOWHERE
+
+    def _iter_uses(self, part: str) -> Iterator[Place]:
+        for page, operation in self._operations.values():
+            if part == WHOLE_OPERATION:
+                yield _place_operation(page, operation)
+            elif place := self._find_part(page, operation, part):
+                yield place
+
+    def _place(self, page: Page, entry: Entry) -> Place:
+        is_in_partial = entry.partial and not entry.is_open
+        details = self._partials[entry.partial] if is_in_partial else entry.details
+        return Place(_link(page, entry.anchor), _list_blocks(details), details.badges)
+
+
+def _is_within(part: str, name: str) -> bool:
+    return part == name or part.startswith((f"{name} ", f"{name}[", f"{name}{{", f"{name}."))
+
+
+def _place_operation(page: Page, operation: OperationSection) -> Place:
+    return Place(_link(page, operation.anchor), operation.summary + operation.blocks, operation.badges)
+
+
+def _link(page: Page, anchor: str) -> Link:
+    return Link(text="", src_uri=page.src_uri, anchor=anchor)
+
+
+def _list_blocks(details: Details) -> tuple[Block, ...]:
+    values = (details.values,) if details.values else ()
+    return (*details.title, *details.blocks, *values, *details.item_blocks)

@@ -1,0 +1,219 @@
+"""*What changed* of a REST API, from two documents to the page: translated paragraphs, labels and links."""
+
+import json
+import re
+
+import polib
+import pytest
+import yaml
+from apiglot.project import Project
+
+from tests.commands.privacy.projects import configure
+from tests.support.command_line import run_apiglot
+from tests.support.site_texts import edit, translate
+from tests.support.small_sources import write
+
+pytestmark = pytest.mark.slow
+
+OK = {"200": {"description": "OK"}}
+OLD_NOTE = "A note for the courier. It has up to 200 characters.\n\nIt is optional."
+NEW_NOTE = "A note for the courier. It has up to 200 bytes.\n\nIt is optional."
+TRANSLATIONS = {
+    "A note for the courier. It has up to 200 bytes.": "Примітка для курʼєра. До 200 байтів.",
+    "It is optional.": "Її можна не задавати.",
+}
+
+
+@pytest.fixture(autouse=True)
+def top(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    return tmp_path
+
+
+def format_api(paths=None, **fields):
+    content = {"application/json": {"schema": {"$ref": "#/components/schemas/Order"}}}
+    paths = {"/orders": {"responses": {"200": {"description": "OK", "content": content}}}, **(paths or {})}
+    operations = {path: {"get": {"tags": ["shop"], "responses": OK, **operation}} for path, operation in paths.items()}
+    schemas = {"Order": {"properties": {"id": {"type": "string"}, **fields}}}
+    info = {"title": "Shop", "version": "1"}
+    return json.dumps({"openapi": "3.0.3", "info": info, "paths": operations, "components": {"schemas": schemas}})
+
+
+def with_note(description, **keywords):
+    return format_api(note={"type": "string", "description": description, **keywords})
+
+
+def record(top, old, new, translations=None):
+    write(top, {"old.json": old, "api.json": new})
+    run_apiglot("init", ".", "api.json", "--locales", "en,uk")
+    run_apiglot("diff", "old.json", "--api-only", "--record", "1.1")
+    if translations:
+        translate(top, "uk", translations)
+
+
+def read_page(top, locale="uk"):
+    run_apiglot("sync")
+    return (top / f"docs/{locale}/reference/changes.md").read_text(encoding="utf-8")
+
+
+def list_links(top):
+    """Return the anchor of each entry's link by its label, after checking that the target has that anchor."""
+    links = {}
+    for label, file, anchor in re.findall(r"\[`([^`]+)`\]\(([^#)]+)#([^)]+)\)", read_page(top, "en")):
+        assert re.search(rf'[#"]{re.escape(anchor)}[ }}"]', (top / "docs/en/reference" / file).read_text()), anchor
+        links[label] = anchor
+    return links
+
+
+def test_a_changed_paragraph_is_translated_and_only_its_changed_sentence_is_compared(top):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE), TRANSLATIONS)
+
+    english, ukrainian = read_page(top, "en"), read_page(top)
+
+    assert "Примітка для курʼєра. До 200 байтів." in ukrainian
+    assert "Її можна не задавати." not in ukrainian
+    for page in (english, ukrainian):
+        assert "It has up to 200 <del>characters.</del> <ins>bytes.</ins>" in page
+        assert "courier" not in page
+    assert "characters" not in (top / "locales/uk/LC_MESSAGES/common.po").read_text(encoding="utf-8")
+
+
+def test_a_later_edit_of_the_paragraph_does_not_appear_under_the_release(top):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE), TRANSLATIONS)
+    edit(top / "api.json", "courier", "driver")
+    run_apiglot("sync")
+    catalog = polib.pofile(str(top / "locales/uk/LC_MESSAGES/common.po"), wrapwidth=0)
+    entry = catalog.find("A note for the driver. It has up to 200 bytes.")
+    entry.msgstr, entry.flags, entry.previous_msgid = "Примітка для водія. До 200 байтів.", [], None
+    catalog.save()
+
+    page = read_page(top)
+
+    assert "водія" in (top / "docs/uk/reference/definitions/order.md").read_text(encoding="utf-8")
+    assert "Примітка" not in page
+    assert "Змінені описи показано мовою оригіналу." in page
+
+
+@pytest.mark.parametrize("is_published", [False, True])
+def test_a_draft_is_shown_only_if_drafts_are_published_and_then_with_its_label(top, is_published):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE), TRANSLATIONS)
+    edit(top / "locales/uk/LC_MESSAGES/common.po", 'msgid "A note for', '#, fuzzy\nmsgid "A note for')
+    configure(top, translations={"publish_drafts": is_published})
+
+    page = read_page(top)
+
+    assert is_published == ("Примітка" in page) == (".draft" in page)
+
+
+def test_of_a_list_only_the_changed_item_is_shown(top):
+    old, new = (f"How it ships:\n\n- by {way}\n- on foot" for way in ("cart", "van"))
+    record(top, with_note(old), with_note(new), {"by van": "фургоном", "on foot": "пішки"})
+
+    page = read_page(top)
+
+    assert ("- фургоном" in page, "пішки" in page) == (True, False)
+
+
+def test_the_changed_meaning_of_a_value_is_translated(top):
+    def api(meaning):
+        return with_note("A note.", enum=["brief", "full"], **{"x-enum-descriptions": [meaning, "All of it."]})
+
+    record(top, api("One word."), api("One line."), {"One line.": "Один рядок."})
+
+    assert re.search(r"brief.*Один рядок\.", read_page(top))
+
+
+def test_a_record_of_single_sentences_stays_as_it_is_and_shows_no_translation_of_other_sentences(top):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE), TRANSLATIONS)
+    edit(top / "model/changes.yaml", "A note for the courier. ", "")
+    before = (top / "model/changes.yaml").read_bytes()
+
+    page = read_page(top)
+
+    assert "<del>characters.</del> <ins>bytes.</ins>" in page
+    assert "Примітка" not in page
+    assert 'id="release-1.1-texts"' in page
+    assert before == (top / "model/changes.yaml").read_bytes()
+
+
+def test_a_type_is_spelled_in_the_language_of_the_page(top):
+    record(top, format_api(), format_api(tags={"type": "array", "items": {"type": "string"}}))
+
+    assert "`масив string`" in read_page(top)
+
+
+def test_each_part_of_an_operation_links_to_its_row_under_a_readable_label(top):
+    def api(maximum, text, *codes):
+        limit = {"name": "limit", "in": "query", "schema": {"type": "integer", "maximum": maximum}}
+        trace = {"name": "X-Trace", "in": "header", "description": text, "schema": {"type": "string"}}
+        headers = {"ETag": {"description": text, "schema": {"type": "string"}}}
+        responses = {"200": {"description": "OK", "headers": headers}} | {code: {"description": "No"} for code in codes}
+        return format_api({"/carts": {"parameters": [limit, trace], "responses": responses}})
+
+    record(top, api(1000, "Old."), api(100, "New.", "404"), {"New.": "Нове."})
+
+    assert list_links(top) == {
+        "limit (query, GET /carts)": "get-carts-query-limit",
+        "X-Trace (header, GET /carts)": "get-carts-header-X-Trace",
+        "GET /carts response 200 header etag": "get-carts-response-200-header-ETag",
+        "GET /carts": "get-carts-response-404",
+    }
+    assert read_page(top).count("Нове.") == 2
+
+
+def test_an_entry_follows_its_operation_when_a_path_variable_is_renamed(top):
+    def api(name):
+        variable = {"name": name, "in": "path", "required": True, "schema": {"type": "string"}}
+        return format_api({f"/carts/{{{name}}}": {"parameters": [variable]}})
+
+    record(top, format_api(), api("id"))
+    write(top, {"api.json": api("cartId")})
+
+    assert list_links(top) == {"GET /carts/{id}": "get-carts-cartId"}
+
+
+def format_carts(count, code):
+    responses = {code: {"description": "Done"}}
+    return format_api({f"/carts{n}": {"responses": responses} for n in range(count)})
+
+
+def test_a_change_that_a_few_operations_share_names_each_of_them(top):
+    record(top, format_carts(2, "200"), format_carts(2, "203"))
+
+    assert set(list_links(top)) == {"GET /carts0", "GET /carts1"}
+
+
+def test_a_change_that_many_operations_share_has_their_number(top):
+    record(top, format_carts(11, "200"), format_carts(11, "203"))
+
+    assert "The response `200` of `11 operations` was removed\n" in read_page(top, "en")
+    assert "`11 операцій`: відповідь `200` вилучено\n" in read_page(top)
+
+
+def test_changes_that_were_recorded_as_shared_entries_are_not_recorded_again_under_another_name(top):
+    record(top, format_carts(2, "200"), format_carts(2, "203"))
+    file = top / "model/changes.yaml"
+    stored = yaml.safe_load(file.read_text())
+    (release,) = stored["releases"]
+    of_first = [change for change in release["changes"] if change["label"] == "GET /carts0"]
+    release["changes"] = [change | {"label": "operation", "used_by": 2} for change in of_first]
+    file.write_text(yaml.safe_dump(stored))
+
+    result = run_apiglot("diff", "old.json", "--api-only", "--record", "1.2", exit_code=3)
+
+    assert "already recorded as release 1.1" in result.output
+
+
+def test_a_private_name_in_an_unchanged_sentence_takes_no_entry_along(top):
+    def api(tons, mention="`zqOverride` turns it off. "):
+        brake = {"type": "string", "description": f"The brake. {mention}It holds {tons} tons."}
+        return format_api(brake=brake, zqOverride={"type": "boolean"})
+
+    record(top, api(5), api(9))
+    write(top, {"api.json": api(9, mention="")})
+    configure(top, hide=["Order.zqOverride"])
+
+    page = read_page(top, "en")
+
+    assert "It holds <del>5</del> <ins>9</ins> tons." in page
+    assert "zqOverride" not in page + repr(Project(top).visible.api.releases)
