@@ -45,4 +45,6 @@ definitions:
       The shard selector that was applied to this list. The field is set if the list is a subset of the full collection, filtered by a shard selector in the request. The selector is sent back so that clients can check which shard they have received, and can merge the responses for several shards. Clients should not cache the response for a shard as a full representation of the collection.
 
       Requires the `ShardedListAndWatch` feature gate (beta).
+
+      Since Kubernetes 1.38, this feature gate is on by default.
     since: '1.36'

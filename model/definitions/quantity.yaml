@@ -29,6 +29,8 @@ definitions:
 
     A quantity may have 9 decimal places at most, and more precise numbers are rounded up. For example, `0.1n` is rounded up to `1n`. Some fields are rounded further: in the resource requests of a container, `0.1m` becomes `1m`. With a suffix from `<binarySI>`, the magnitude is capped at 2^63-1.
 
+    The exponent after `e` or `E` is an integer, without a decimal point.
+
     A number with more than 29 significant digits is rounded away from zero to that many. An exponent beyond ±2147483647 is reduced to that limit.
 
     A Quantity that is parsed from a string keeps the type of its suffix and uses this type again when it is serialized.
