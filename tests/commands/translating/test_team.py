@@ -78,7 +78,11 @@ class Team:
     def land(self, branch, method, *steps):
         result = self.run_workflow(branch, *steps)
         assert result.returncode == 0, result.stdout + result.stderr
-        assert not git(self.top.with_name("runner"), "status", "--porcelain")
+        assert "do not have the latest messages" not in result.stdout
+        # The POT file drops a replaced text once its translations are corrected. That can wait for the next `sync`.
+        runner = self.top.with_name("runner")
+        assert not git(runner, "diff", "-I", "^#[|] ", "--", "*.pot")
+        assert not git(runner, "status", "--porcelain", "--", ":!*.pot")
         if method == "rebase":
             self.git(f"rebase -q main {branch}")
         self.git("checkout -q main")
