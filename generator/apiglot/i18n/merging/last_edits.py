@@ -16,7 +16,7 @@ from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 
 def read_replaced_texts(pots: Iterable[Catalog]) -> dict[MessageKey, str]:
     """Return the text that the last edit replaced, for each message that records one."""
-    texts = {}
+    texts: dict[MessageKey, str] = {}
     for pot in pots:
         texts.update((entry.key, entry.previous) for entry in pot.entries if entry.previous)
     return texts
