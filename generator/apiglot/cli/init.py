@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run, check_locales, warn_of_no_effect
+from apiglot.cli.context import Run, check_locales, question_locales, warn_of_no_effect
 
 if TYPE_CHECKING:
     from apiglot.commands.intake import Intake
@@ -92,6 +92,7 @@ def init(
         on_imported=partial(_print_intake, run),
         editor_schemas=True,
     )
+    question_locales(codes)
 
 
 def _describe_editable_files(
