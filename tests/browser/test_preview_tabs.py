@@ -48,6 +48,17 @@ def test_more_tabs_load_than_a_browser_has_connections_and_each_catches_up(windo
             expect(tab.get_by_role("heading")).to_have_text("Second")
 
 
+def test_a_notice_can_be_closed(window, tmp_path):
+    with serve(tmp_path, "First") as preview:
+        tab = open_tab(window, preview, is_hidden=False)
+        preview.notify(pages=(), error="a mistake")
+        expect(tab.get_by_role("alert")).to_contain_text("a mistake")
+
+        tab.get_by_role("button", name="Close").click()
+
+        expect(tab.get_by_role("alert")).to_have_count(0)
+
+
 def test_a_hidden_tab_catches_up_after_a_restart(window, tmp_path):
     with serve(tmp_path, "First") as preview:
         tab = open_tab(window, preview, is_hidden=True)
@@ -100,9 +111,9 @@ def test_an_error_is_on_new_and_reloaded_pages_until_it_is_repaired(window, tmp_
     with serve(tmp_path, "First") as preview:
         preview.notify(error="a mistake")
         tab = open_tab(window, preview, is_hidden=False)
-        expect(tab.get_by_role("alert")).to_have_text("a mistake")
+        expect(tab.get_by_role("alert")).to_contain_text("a mistake")
         tab.reload()
-        expect(tab.get_by_role("alert")).to_have_text("a mistake")
+        expect(tab.get_by_role("alert")).to_contain_text("a mistake")
 
         preview.notify(pages=())
 

@@ -92,6 +92,7 @@ def convert_documents(
         alternative_keys=alternative_keys,
         warning_summary=tuple(limit_repeats(notes.warnings.items())),
         left_out=tuple(sorted((*notes.left_out(), *unselected), key=lambda item: (item.reason, item.what))),
+        broken_references=tuple(sorted(notes.broken_references, key=lambda broken: (broken.where, broken.ref))),
         unplaced=_list_unplaced_kinds(whole, parts),
         unmatched=tuple(map(str, unmatched)),
     )

@@ -25,6 +25,18 @@ class LeftOut(Record, frozen=True, kw_only=True):
     """How often it occurs."""
 
 
+class BrokenReference(Record, frozen=True, kw_only=True):
+    """A `$ref` to a part of a local file, which has no target."""
+
+    ref: str
+    name: str
+    """The last segment of the reference."""
+    where: str
+    """Its place, as `file#pointer`."""
+    cause: str = ""
+    """Why it has no target, if there is more to say than that the name is not defined."""
+
+
 _MAX_NAMES = 8
 _HARMLESS = frozenset(
     {
@@ -74,6 +86,7 @@ class Notes:
         self.errors: dict[str, SourceError] = {}
         """The first error of each file that was skipped in whole or in part."""
         self.referenced_files: set[str] = set()
+        self.broken_references: set[BrokenReference] = set()
         self.source = ""
         """The source that is being read."""
 

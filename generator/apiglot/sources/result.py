@@ -6,7 +6,7 @@ from apiglot.errors import SourceError
 from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.sources.positions import Positions
-from apiglot.sources.report import LeftOut
+from apiglot.sources.report import BrokenReference, LeftOut
 
 
 class ImportResult(Record, frozen=True, kw_only=True):
@@ -17,6 +17,8 @@ class ImportResult(Record, frozen=True, kw_only=True):
     """The model before the selection, if selectors apply to it."""
     left_out: tuple[LeftOut, ...] = ()
     """Sorted by reason, thing and place."""
+    broken_references: tuple[BrokenReference, ...] = ()
+    """Sorted by place. `left_out` counts them too."""
     warning_summary: tuple[str, ...] = ()
     """Likely mistakes in the documents, one line each, with a count in place of most repetitions."""
     unplaced: tuple[str, ...] = ()

@@ -233,7 +233,7 @@ def test_a_strict_import_names_the_place_of_an_unresolved_ref(
     words = ("--strict",) if how == "option" else ()
     result = apiglot("--project", imported, "import", imported / "bad.json", *words)
 
-    assert "left out: no.such.Type: referenced by a $ref, but not defined, in bad.json#/" in lenient.stderr
+    assert "/properties/x: $ref '#/definitions/no.such.Type' has no target" in lenient.stderr
     assert 3 == result.exit_code
     assert "bad.json#/definitions/" in result.stderr
     assert "no.such.Type" in result.stderr

@@ -6,10 +6,13 @@ import json
 import re
 import time
 import weakref
+from urllib.error import HTTPError
+from urllib.parse import urljoin
 from urllib.request import urlopen
 
 import pytest
 
+from tests.commands.importing.shop import write_shop
 from tests.i18n.projects import configure, edit_entry, invoke, make_project, run
 from tests.site.assembly.preview import PATIENCE, Watched
 from tests.site.projects import new_project, write_files
@@ -215,6 +218,52 @@ def test_a_new_language_asks_once_for_a_restart_unless_it_is_left_out(tmp_path, 
         rebuild()
 
     assert count == capfd.readouterr().err.count("restart `apiglot serve` to see ko")
+
+
+def wait_for_notice(url, text):
+    """Open a page as a browser does, and follow its events until a notice has a text."""
+    try:
+        page = urlopen(url, timeout=PATIENCE)  # noqa: S310
+    except HTTPError as missing_page:
+        page = missing_page
+    with page:
+        events_path = re.search(r'EventSource\("(.*?)"', page.read().decode())[1]
+    deadline = time.monotonic() + PATIENCE
+    received = []
+    with urlopen(urljoin(url, events_path), timeout=PATIENCE) as events:  # noqa: S310
+        for line in events:
+            received.append(line.decode())
+            if text in received[-1]:
+                return
+            assert time.monotonic() < deadline, received
+    raise AssertionError("the preview ended")
+
+
+def test_the_missing_page_of_a_new_language_asks_for_a_restart(tmp_path):
+    project = make_project(tmp_path, "en,uk")
+    with preview(project) as (url, _):
+        configure(project, locales=["en", "uk", "de"])
+
+        wait_for_notice(f"{url}de/{LAMP}", "restart `apiglot serve` to see de")
+
+
+@pytest.mark.parametrize("has_project", [False, True])
+def test_a_mistyped_reference_is_shown_in_the_browser(tmp_path, capfd, has_project):
+    write_shop(tmp_path, "#/components/schemas/Address")
+    if has_project:
+        invoke("init", tmp_path, tmp_path / "shop.json")
+    source = () if has_project else ("shop.json",)
+    warning = "/Order/properties/address: $ref '#/components/schemas/Adress' has no target; did you mean Address?"
+
+    with serving("apiglot", "serve", *source, "--port", "{port}", cwd=tmp_path) as url:
+        wait_for_text(f"{url}en/", "Shop")
+        write_shop(tmp_path, "#/components/schemas/Adress")
+        if has_project:
+            run(tmp_path, "sync")
+
+        wait_for_notice(f"{url}en/", warning)
+
+    assert 1 == capfd.readouterr().err.count(warning)
 
 
 def test_the_folder_of_a_removed_language_is_not_written_until_the_language_returns(tmp_path, capfd):

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from apiglot.commands.importing.broken_references import describe_broken_references, list_other_omissions
 from apiglot.commands.importing.language_hint import suggest_source_locale
 from apiglot.commands.importing.listed_kinds import add_unlisted_parts, describe_unlisted_kinds
 from apiglot.commands.importing.missing_descriptions import warn_of_missing_descriptions
@@ -46,6 +47,7 @@ def describe_import(
     yield from map(StatusLine, suggest_source_locale(result.api, project.config))
     yield from describe_releases(api, project.config.release, sources)
     yield from map(create_warning, result.warning_summary)
+    yield from map(create_warning, describe_broken_references(result, project.config))
     yield from warn_of_missing_descriptions(result.api)
     # These are not warnings, which would fail a project with `strict` for a mistake of its source.
     yield from map(StatusLine, _describe_undefined_schemes(result.api))
@@ -62,7 +64,7 @@ def _describe_effects(
     project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str], kept: Container[EntryPath]
 ) -> Iterator[str]:
     """Yield one line for each thing that an import leaves out, removes, replaces or keeps."""
-    yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
+    yield from (f"left out: {line}" for line in left_out_lines(list_other_omissions(result, project.config)))
     in_sources = add_unlisted_parts(api, result.whole) if project.config.only and result.whole else api
     yield from _describe_removed_kinds(project.imported, in_sources)
     yield from _describe_other_removals(project.imported, in_sources, kept)
