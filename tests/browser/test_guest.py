@@ -1,5 +1,7 @@
 """The field tree and the host's own search work where Apiglot is a guest."""
 
+import re
+
 import pytest
 import yaml
 from playwright.sync_api import expect
@@ -55,6 +57,32 @@ def test_the_hosts_search_finds_a_field_in_the_language_of_the_page(tab, host, p
 
     page.wait_for_url(f"{tab.host}{prefix}{LAMP}**")
     expect(page.locator("[id='Lamp.spec.tls.issuers-fingerprint'] + dd")).to_contain_text(text)
+
+
+@pytest.mark.parametrize("host", ["material", "readthedocs"])
+def test_a_notice_names_a_field_that_is_absent(tab):
+    page = tab.open(f"{LAMP}#path=spec.tls.hsmSlot")
+    notice = page.locator(".fields-absent")
+    expect(notice).to_have_text("Not found: spec.tls.hsmSlot")
+    expect(notice).to_be_in_viewport()
+
+    page.evaluate("location.hash = '#path=spec.brightness'")
+
+    expect(find_row(page, "spec.brightness")).to_have_attribute("aria-selected", "true")
+    expect(notice).to_have_count(0)
+
+
+@pytest.mark.parametrize("host", ["readthedocs"])
+def test_the_styles_of_readthedocs_do_not_distort_a_kind(tab):
+    tab.page.set_viewport_size({"width": 1280, "height": 900})
+    page = tab.open(f"{LAMP}#path=spec.tls")
+
+    expect(page.locator(".fields-fragment")).to_have_css("box-shadow", re.compile(r"^rgba\(0, 0, 0, 0\)"))
+    expect(page.locator("dt[id] > code").first).to_have_css("overflow-x", "visible")
+    request, rbac = (
+        cell.bounding_box() for cell in page.locator("tr:has([data-method])").first.locator("td").all()[1:]
+    )
+    assert request["width"] > 2 * rbac["width"]
 
 
 @pytest.mark.parametrize("host", ["material", "bare", "readthedocs", "zensical"])

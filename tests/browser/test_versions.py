@@ -60,6 +60,18 @@ def test_both_switchers_keep_the_page(visit):
     assert [] == failed
 
 
+def test_the_header_does_not_break_the_name_of_a_kind(visit):
+    visit.set_viewport_size({"width": 390, "height": 300})
+    visit.goto(f"latest/uk/{PAGE}")
+    expect(visit.locator(".md-version__current")).to_be_visible()
+    title = visit.locator("[data-md-component=header-topic] .md-ellipsis")
+    short = title.bounding_box()["height"]
+
+    title.evaluate("title => title.textContent = 'CertificateSigningRequest'")
+
+    assert short == title.bounding_box()["height"]
+
+
 @pytest.mark.parametrize("width", [320, 390, 1280])
 def test_the_version_switcher_keeps_the_place(visit, width):
     visit.set_viewport_size({"width": width, "height": 300})
