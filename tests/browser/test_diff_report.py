@@ -41,6 +41,23 @@ def test_filters_select_by_language_and_cause(browser, report):
         assert "https://example.org/ko/reference/lights/sunset-timer-v1/#SunsetTimer.spec-offset" == link
 
 
+def test_two_filters_leave_no_card_without_an_edit(browser, report):
+    with browser.new_page() as page:
+        page.goto(report.as_uri())
+
+        page.locator("label", has=page.locator("#locale-en")).click()
+        assert page.locator("#pages > .fold:visible").count() > 0
+        page.locator("label", has=page.locator("#cause-translation")).click()
+        assert 0 == page.locator("#pages > .fold:visible").count()
+
+
+def test_the_counts_of_translations_fit_a_phone(browser, report):
+    with browser.new_page(viewport={"width": 320, "height": 600}) as page:
+        page.goto(report.as_uri())
+
+        assert page.locator("div:has(> .counts)").evaluate("box => box.scrollWidth <= box.clientWidth")
+
+
 def test_links_inside_the_report_have_a_target(browser, report):
     with browser.new_page() as page:
         page.goto(report.as_uri())
