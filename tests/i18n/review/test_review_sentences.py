@@ -8,7 +8,7 @@ from apiglot import Project
 from apiglot.commands.translating.sentence_search import SearchableText, find_passages
 from apiglot.i18n.review.built_in_review import make_copy
 
-from tests.i18n.projects import edit_entry, make_project, read_entries, render_page, run
+from tests.i18n.projects import edit_entry, make_project, read_entries, render_page, run, write_crd
 
 KEY = "The label key that the selector applies to."
 OWN = "The `glow` of the **lamp**. It isn't measured at night."
@@ -38,6 +38,19 @@ def read_listed_lines(project, output):
 
 def entry_line(msgid, domain="light"):
     return f"locales/uk/LC_MESSAGES/{domain}.po", f'msgid "{msgid}"'
+
+
+@pytest.mark.parametrize("copied", ["It isn't measured at night.", "Уночі його не вимірюють."])
+def test_a_sentence_of_an_older_release_is_found_in_the_archive(project, copied):
+    run(project, "import", write_crd(project, {"key": KEY, "own": "The colour."}))
+    run(project, "update")
+    edit_entry(project, "uk", "The colour.", msgstr="Колір.", flags=())
+
+    output = run(project, "update", "--review", copied)
+
+    assert "uk: 1 archived translation with this text" in output
+    assert read_listed_lines(project, output) == [entry_line(OWN, "archive")]
+    assert "matches no text" in run(project, "update", "--accept", copied, code=3)
 
 
 def test_a_built_in_sentence_is_corrected_at_the_printed_line(project):

@@ -40,6 +40,8 @@ class SearchableText(NamedTuple):
     page: str = ""
     """The file of a paragraph, relative to the project. Empty for a message."""
     line: int = 0
+    is_archived: bool = False
+    """Whether the message is in archive.po, which translates the older releases of an API."""
 
     @property
     def is_hand_written(self) -> bool:
