@@ -32,4 +32,6 @@ def test_the_first_sync_with_the_language_asks(tmp_path):
 
 
 def test_a_command_without_a_project_asks(tmp_path):
-    assert 1 == invoke("generate", LANTERNS, "--locale", "kr", "--format", "markdown", "--output", tmp_path).count(WARNING)
+    assert 1 == invoke("generate", LANTERNS, "--locale", "kr", "--format", "markdown", "--output", tmp_path).count(
+        WARNING
+    )

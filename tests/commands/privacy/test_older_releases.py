@@ -158,7 +158,9 @@ def test_a_part_that_is_internal_today_stops_the_build_until_it_is_hidden(tmp_pa
     if way == "source that is gone":
         (today / "api.yaml").unlink()
 
-    assert "today's checkout marks Order.zqmargin as internal" in export_older(3)[0]
+    refusal = export_older(3)[0]
+    assert "today's checkout marks Order.zqmargin as internal" in refusal
+    assert "Descriptions that mention a name keep it" in refusal
     configure(today, hide=["Order.zqmargin"])
     assert export_older()[1] == set()
 

@@ -41,7 +41,7 @@ def describe_later_marks(release: ProjectState, today: ProjectState) -> Iterator
         advice = "mark them on a branch of this release"
         if hideable := sorted(names & collect_hideable_names(release.api)):
             subject = "them" if len(hideable) == len(names) else format_list(hideable, 3)
-            advice = f"add {subject} to today's `hide`, or {advice}"
+            advice = f"add {subject} to today's `hide`, or {advice}. Descriptions that mention a name keep it"
         yield f"today's checkout marks {format_list(sorted(names), 3)} as internal; {advice}"
 
 
