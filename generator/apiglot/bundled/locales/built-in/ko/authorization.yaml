@@ -7,7 +7,7 @@ io.k8s.api.authorization.v1.AuthorizationOptions/handledDecisionTypes:
   8d6039651e83eead 893b3b067ab93732 A22: 현재 허용 값은 다음과 같다.
 - a78d3c28a2d35a42 A4A3A1A35: '[Allow, Deny, NoOpinion] (조건을 인식하지 않는 클라이언트용) 또는'
 - e49de632a9b067b5 A4A3A1A6A9A2A29A137A8A33A1A6: '[Allow, Deny, NoOpinion, ConditionsMap, Union, ...] (조건을 인식하는 클라이언트용). 인가자가 조건을 반환하려는데 클라이언트가 여기에서 조건을 처리하겠다고 선택하지 않았다면, 인가자는 허용하지 않는 쪽으로 처리하여 안전한 무조건적 결정(Deny 조건이 하나라도 있었으면 Deny, 그렇지 않으면 NoOpinion)을 내려야 한다.'
-- 6e25369e14aaa998 A52: 이 슬라이스에서 순서는 중요하지 않으며, 집합으로 취급해야 한다.
+- 6e25369e14aaa998 A52: 이 목록에서 순서는 중요하지 않으며, 집합으로 취급해야 한다.
   a9b9db42f8c84f18 7b49d21332dec8c0 A104: 서버는 인식하지 못하는 결정 타입을 거부하지 않으며, 서버가 지원하는 모드를 클라이언트도 지원하는지에 중점을 둔다.
   a02d02f1aa71077d 7631e9b015379189 A57: 모든 클라이언트는 조건을 인식하지 않는 "전통적인" 인가를 지원해야 한다.
 io.k8s.api.authorization.v1.Condition:

@@ -822,8 +822,8 @@ io.k8s.api.core.v1.DownwardAPIProjection/items:
 io.k8s.api.core.v1.DownwardAPIVolumeFile:
 - 6fb0790b711683e5 A7AAAA5A60: 파드 필드를 담는 파일을 생성하는 데 필요한 정보를 나타낸다.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/fieldRef:
-- 0f2400bc0e6fde2c A7A72: '필수: 파드의 필드를 선택한다. 어노테이션, 레이블, 이름, 네임스페이스, uid만 지원된다.'
-- 082e15bd42d89dff 5A75A7: 파드의 필드를 선택한다. 어노테이션, 레이블, 이름, 네임스페이스, uid만 지원된다. 필수이다.
+- 0f2400bc0e6fde2c A7A72: '필수: 파드의 필드를 선택한다. annotations, labels, name, namespace, uid만 지원된다.'
+- 082e15bd42d89dff 5A75A7: 파드의 필드를 선택한다. annotations, labels, name, namespace, uid만 지원된다. 필수이다.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/mode:
 - e2931f2ed8d65bde A98: '선택 사항: 이 파일의 권한을 설정하는 모드 비트이며, 0000에서 0777 사이의 8진수 값이거나 0에서 511 사이의 10진수 값이어야 한다.'
   dbb2812e3353fb95 5273ea850a4581df AAAA32AAAA32: YAML은 8진수 값과 10진수 값을 모두 허용하지만, JSON에서는 모드 비트에 10진수 값을 사용해야 한다.
@@ -1571,7 +1571,7 @@ io.k8s.api.core.v1.LifecycleHandler/tcpSocket:
 - f5e65825147c4ee3 A9: 사용 중단되었다.
   99c6ddfe1337b8ed 8a9956f5f5cb4df7 AAAA7AAA12A8A37: TCPSocket은 LifecycleHandler로 지원되지 않으며 하위 호환성을 위해 유지된다.
   a59cd23791ef003e c881ce68a2d97f4c A80: 이 필드는 검증되지 않으며, 지정하면 라이프사이클 훅이 실행 시점에 실패한다.
-- 8a9956f5f5cb4df7 3A7AAA12A8A37: tcpSocket은 LifecycleHandler로 지원되지 않으며 하위 호환성을 위해 유지된다.
+- 8a9956f5f5cb4df7 3A7AAA12A8A37: tcpSocket은 LifecycleHandler로 절대 지원되지 않으며 하위 호환성을 위해 유지된다.
   8adb91de833c4619 c881ce68a2d97f4c A80: 이 필드는 검증되지 않으며, 지정하면 라이프사이클 훅이 실행 시점에 실패한다.
   3163c87ff9843e48 f5e65825147c4ee3 A9: 사용 중단되었다.
 io.k8s.api.core.v1.LimitRange:

@@ -354,7 +354,7 @@ io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy:
   5295ed464e478f3a ed89958e4010ebbe A80: 선택한 정책 안의 필드 중 변경이 허용된 필드는 생성 후에도 업데이트할 수 있다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy/basic:
 - 72d266ad0999116f 77: 이 컴포지트 그룹에 속한 그룹을 서로 독립적으로 스케줄링하도록 지정한다.
-  71a1f6bd85b38007 6fd2e87bf4b5f0cc A97: 그룹을 생성할 때 이 필드를 설정하면 그룹에 기본 스케줄링이 적용되며, 이후에는 이 필드를 변경할 수 없다.
+  71a1f6bd85b38007 6fd2e87bf4b5f0cc A97: 그룹을 생성할 때 이 필드를 설정하면 그룹에 basic 스케줄링이 적용되며, 이후에는 이 필드를 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupSchedulingPolicy/gang:
 - 637617fa7fb8685c 89A99A5A4A15A51: 이 컴포지트 그룹에 속한 그룹을 모두 스케줄링하거나 하나도 하지 않도록 지정한다. 그룹을 생성할 때 이 필드를 설정하면 그룹에 갱 스케줄링이 적용된다. 이후에는 이 필드를 설정하거나 해제할 수 없다. 갱 스케줄링 정책의 minGroupCount 필드는 그룹을 생성한 후에도 변경할 수 있다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupStatus/conditions:
@@ -432,7 +432,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupSchedulingPolicy:
   c02a3d97cbeec8eb ed89958e4010ebbe A80: 선택한 정책 안의 필드 중 변경이 허용된 필드는 생성 후에도 업데이트할 수 있다.
 io.k8s.api.scheduling.v1beta1.PodGroupSchedulingPolicy/basic:
 - c26d177a35070762 66A27: 이 그룹의 파드를 쿠버네티스의 표준 스케줄링 동작에 따라 스케줄링하도록 지정한다.
-  ad5b159d9c291b08 6fd2e87bf4b5f0cc A97: 그룹을 생성할 때 이 필드를 설정하면 그룹에 기본 스케줄링이 적용되며, 이후에는 이 필드를 변경할 수 없다.
+  ad5b159d9c291b08 6fd2e87bf4b5f0cc A97: 그룹을 생성할 때 이 필드를 설정하면 그룹에 basic 스케줄링이 적용되며, 이후에는 이 필드를 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.PodGroupSchedulingPolicy/gang:
 - e714f30490958ec1 78A99A5A15A51: 이 그룹의 파드를 모두 스케줄링하거나 하나도 하지 않도록 지정한다. 그룹을 생성할 때 이 필드를 설정하면 그룹에 갱 스케줄링이 적용된다. 이후에는 이 필드를 설정하거나 해제할 수 없다. 갱 스케줄링 정책의 minCount 필드는 그룹을 생성한 후에도 변경할 수 있다.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/disruptionMode:

@@ -173,7 +173,7 @@ io.k8s.api.storage.v1.CSINodeDriver/topologyKeys:
   d820ab93d4b1d636 95db56c38978cdd5 A54: Різні вузли можуть використовувати різні ключі топології.
   b77e9c07e6bf4215 33a5a2b66aa640c5 A43: Список може бути порожнім, якщо драйвер не підтримує топологію.
 io.k8s.api.storage.v1.CSINodeDriverRegistration:
-- 9ee1f3a8c85409d4 AAAA3A5A23AA3AAA59AAA10: Містить ідентифікатор вузла для драйвера CSI, топологію та ліміт приєднання томів якого повідомляє контролер CSI.
+- 9ee1f3a8c85409d4 AAAA3A5A23AA3AAA59AAA10: Містить ідентифікатор вузла для такого драйвера CSI, у якого топологію та ліміт приєднання томів повідомляє контролер CSI.
 io.k8s.api.storage.v1.CSINodeDriverRegistration/name:
 - bb240336d99ec74e 18AAA6: Імʼя драйвера CSI.
   9563f7230890f6af f7266cb26ea555d7 A3AAAA26AAAA2A5A20: Воно МАЄ збігатися з імʼям, яке повертає виклик CSI GetPluginInfo() для цього драйвера.
