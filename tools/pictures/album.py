@@ -196,6 +196,19 @@ def photograph_operation(browser: Browser, scratch: Path) -> Pictures:
     yield locate("rest-operation"), print_row(browser, frame(operation))
 
 
+def photograph_console(browser: Browser, scratch: Path) -> Pictures:
+    """Yield the open form of an operation. It sends nothing."""
+    settings = scratch / "console.yml"
+    settings.write_text("console: true\n", encoding="utf-8")
+    site = sites.build_source(scratch / "console", sites.REST_API, "--settings", str(settings))
+    with open_page(browser, site, "en/reference/operations/orders/", WIDE) as page:
+        page.locator("button.try[value=post-orders]").click()
+        page.locator("form.console").wait_for()
+        height = measure(page, "#post-orders, form.console")["height"]
+        operation = cut_article(page, "#post-orders", max_height=int(height) + 2 * MARGIN)
+    yield locate("rest-console"), print_row(browser, frame(operation))
+
+
 def take_pictures(browser: Browser, scratch: Path) -> dict[Path, bytes]:
     """Build the sites in an empty folder, and return each PNG by the path where it belongs."""
     pictures: dict[Path, bytes] = {}
@@ -207,6 +220,7 @@ def take_pictures(browser: Browser, scratch: Path) -> dict[Path, bytes]:
         photograph_layouts,
         photograph_lamp,
         photograph_operation,
+        photograph_console,
     ):
         pictures.update(photograph(browser, scratch))
     return pictures

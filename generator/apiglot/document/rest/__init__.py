@@ -7,6 +7,7 @@
     bodies/         the samples of bodies
     request_builder.py  the request that sends one, with parameter_styles.py, request_bodies.py, variables.py,
                     server_urls.py and receiving.py; curl.py prints it
+    console_inputs.py   where the console puts the values that readers type; origins.py lists the hosts that it calls
     callbacks.py    links callbacks to their operations; links.py resolves the links in descriptions
 
 templates/parts/exchange.md.j2 lays an operation out. A page contains every choice of media type and sample, and a
