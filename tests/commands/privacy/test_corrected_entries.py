@@ -136,6 +136,63 @@ def test_a_corrected_break_is_recorded_as_the_page_shows_it(top, source, patch, 
     assert [(rule, revision) for rule, _, _, revision in list_entries(top)] == [expected]
 
 
+@pytest.mark.parametrize(
+    ("type_", "defaults", "shown"),
+    [
+        ("integer", (111122223333, 444455556666, 123456789012), "…"),
+        ("integer", (40, 60, 55), "40"),
+        ("object", [{host: 1} for host in HOSTS], "…"),
+    ],
+    ids=["account number", "small number", "key of an object"],
+)
+def test_an_earlier_default_is_withheld_if_it_can_identify_something(top, type_, defaults, shown):
+    old, new, corrected = defaults
+    create_project(top, format_field(type=type_, default=old))
+    release(top, "1.1", format_field(type=type_, default=new))
+
+    cover(top, default=corrected)
+
+    assert list_entries(top) == [("default-changed", "Oven.spec.host", shown, "…")]
+
+
+def test_a_default_that_a_patch_removes_has_no_entry(top):
+    create_project(top, format_field(default=HOSTS[0]))
+    release(top, "1.1", format_field(default=HOSTS[1]))
+
+    cover(top, default=None)
+
+    assert list_entries(top) == []
+
+
+@pytest.mark.parametrize("time", ["after recording", "two documents"])
+def test_a_corrected_limit_keeps_its_entry_without_the_number_of_the_source(top, time):
+    create_project(top, format_field(maxLength=90, minLength=1))
+    shutil.copytree(top / "crds", top / "crds-1.0")
+    update_oven(top, format_field(maxLength=50, minLength=2))
+    if time == "after recording":
+        run_apiglot(*RECORD)
+
+    cover(top, max_length=60)
+    if time == "two documents":
+        run_apiglot("history", "crds-1.0", "crds")
+
+    values = sorted((base, revision) for _, _, base, revision in list_entries(top))
+    assert values == [("maxLength 90", "maxLength …"), ("minLength 1", "minLength 2")]
+    assert "maxLength …" in read_page(top)
+
+
+@pytest.mark.parametrize(("corrected", "expected"), [("boolean", [("string", "boolean")]), ("string", [])])
+def test_a_corrected_type_is_recorded_from_documents_as_the_page_shows_it(top, corrected, expected):
+    create_project(top, format_field())
+    shutil.copytree(top / "crds", top / "crds-1.0")
+    update_oven(top, format_field(type="integer"))
+    cover(top, type=corrected)
+
+    run_apiglot("history", "crds-1.0", "crds")
+
+    assert [(base, revision) for _, _, base, revision in list_entries(top)] == expected
+
+
 def test_a_description_that_a_new_overlay_covers_is_not_recorded(top):
     create_project(top, format_field(description="Where to pull from. Staff use pull.zqcorp.lan."))
     update_oven(top, format_field(description="The registry. Staff use pull.zqcorp.lan."))
@@ -204,6 +261,18 @@ def test_a_removed_rule_is_not_printed_whatever_its_message(top, others):
     assert "zq" in read_page(top)
 
     cover(top, validations=None)
+
+    assert "zq" not in read_page(top)
+
+
+@pytest.mark.parametrize("message", ["too shrt", "too short"], ids=["alone", "beside a correction"])
+def test_the_earlier_expression_of_a_removed_rule_is_not_printed(top, message):
+    public = {"rule": "size(self) > 1", "message": "too shrt"}
+    create_project(top, format_field(validations=[public]))
+    for name, host in (("1.1", HOSTS[0]), ("1.2", HOSTS[1])):
+        release(top, name, format_field(host, validations=[public, {"rule": "self != 'HOST'", "message": "reserved"}]))
+
+    cover(top, validations=[public | {"message": message}])
 
     assert "zq" not in read_page(top)
 
