@@ -161,6 +161,21 @@ def test_each_part_of_an_operation_links_to_its_row_under_a_readable_label(top):
     assert read_page(top).count("Нове.") == 2
 
 
+@pytest.mark.parametrize("form", ["markdown", "hugo"])
+def test_an_export_has_the_translation_and_links_a_parameter_to_its_operation(top, form):
+    def api(text):
+        limit = {"name": "limit", "in": "query", "description": text, "schema": {"type": "integer"}}
+        return format_api({"/carts": {"parameters": [limit]}})
+
+    record(top, api("Old."), api("New."), {"New.": "Нове."})
+    run_apiglot("generate", "--format", form, "--output", "out/{locale}")
+
+    page = (top / "out/uk/changes.md").read_text(encoding="utf-8")
+
+    assert re.search(r'shop(\.md)?#get-carts[)"].*Нове\.', page)
+    assert 'id="release-1.1-texts"' in page
+
+
 def test_an_entry_follows_its_operation_when_a_path_variable_is_renamed(top):
     def api(name):
         variable = {"name": name, "in": "path", "required": True, "schema": {"type": "string"}}

@@ -22,6 +22,7 @@ from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import (
     Badge,
+    ChangeRow,
     Details,
     Entry,
     GroupRow,
@@ -32,6 +33,7 @@ from apiglot.document.nodes import (
     Rule,
     Section,
     Text,
+    TextChange,
     TypeText,
 )
 from apiglot.document.texts import draft_sources, first_sentence, title_draft_sources
@@ -508,6 +510,20 @@ class CommonMarkPage(PageMarkdown):
             anchor = self._link_to_heading(link, anchor)
         fragment = f"#{anchor}" if anchor else ""
         return f"[{escape_text(link.text)}]({safe_uri(file)}{fragment})"
+
+    def change(self, row: ChangeRow) -> str:
+        """Format one change of a release."""
+        link = self._lift_to_operation(row.link) if row.link else None
+        return super().change(replace(row, link=link))
+
+    def changed_place(self, change: TextChange) -> str:
+        """Format the name of the place whose text changed."""
+        return super().changed_place(replace(change, link=self._lift_to_operation(change.link)))
+
+    def _lift_to_operation(self, link: Link) -> Link:
+        """Lead a link to a parameter or response to its operation, because their rows have no anchors in an export."""
+        anchor = self._context.row_operations.get((link.src_uri, link.anchor), link.anchor)
+        return replace(link, anchor=anchor)
 
     def _link_to_heading(self, link: Link, exact: str) -> str:
         """Return the fragment that takes the place of `exact` in a link into another file.

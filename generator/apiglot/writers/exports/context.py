@@ -44,6 +44,17 @@ class ExportContext:
                 owners[page.src_uri, page.sections[0].anchor] = ""
         return owners
 
+    @cached_property
+    def row_operations(self) -> dict[tuple[str, str], str]:
+        """The anchor of the operation that has a parameter, body, response or header, by `src_uri` and anchor."""
+        operations = {}
+        for page in self._outline.pages:
+            for operation in getattr(page, "operations", ()):
+                entries = [entry for group in operation.groups for entry in group.entries]
+                for row in (*entries, *operation.responses):
+                    operations[page.src_uri, row.anchor] = operation.anchor
+        return operations
+
 
 def shorten_section_titles(page: Page, *, is_compact: bool) -> dict[str, str]:
     """Return a short title for each section that is named after a long path, by its anchor.
